@@ -17,7 +17,7 @@ void courier_submit(struct wf_worker *worker, enum wf_message message, const cha
                          .happened = wf_worker_now(worker),
                          .payload = wf_buffer_bytes(&packed)};
     bool is_taken = wf_worker_submit(worker, &act);
-    WF_ASSERT(is_taken); /* even a full worker takes an act that no one waits for */
+    WF_ASSERT(is_taken); /* even a full worker accepts an act that no one waits for */
     wf_buffer_fini(&packed);
 }
 
@@ -25,7 +25,7 @@ void courier_report(struct wf_worker *worker, enum wf_message message, const cha
                     const char *id, uint32_t attempt, const ProtobufCMessage *payload)
 {
     char message_id[WF_ID_MAX + 1];
-    /* The attempt comes first because a long ID is cut. */
+    /* The attempt's number comes first, because a long ID is truncated. */
     (void)snprintf(message_id, sizeof message_id, "%u.%.50s", attempt, id);
     courier_submit(worker, message, kind, id, message_id, payload);
 }

@@ -14,7 +14,7 @@ static const struct wf_setting settings[] = {
 
 /* The settings are needed by a reload, which gets only the service. */
 struct reference {
-    struct ratings_service ratings; /* first: machines and questions take this one */
+    struct ratings_service ratings; /* first, so that both structs have one address */
     const struct wf_config *config;
 };
 

@@ -1,4 +1,5 @@
-/* What raters wrote, as JSON for those who review the application.  SPEC 5.1, 5.2. */
+/* What raters wrote, as JSON for those who review the application.
+ * See SPEC.md, "Who reads the answers" and "What raters were promised". */
 #include "ratings_service.h"
 
 #include "wf_member.h"
@@ -212,7 +213,7 @@ int ratings_tell(struct ratings_service *service, const struct ratings_state *st
     int result = next_wanted(&telling, 0) ? 0 : deny(error);
     for (size_t bytes = 0; !result && request && bytes <= PAGE_BYTES;
          request = next_wanted(&telling, last)) {
-        /* If another reader came in between, a page without this answer would look complete. */
+        /* Fail if another reader was recorded meanwhile: skipping the answer would hide the gap. */
         result = ratings_may_read(request, wanted->reviewer_id, now)
                      ? tell(&telling, request, list, error)
                      : deny(error);

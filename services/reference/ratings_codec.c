@@ -77,7 +77,7 @@ static int decode_copied(const Endorse__V1__RatingLinkCopy *from, struct ratings
     return reader.bad ? -1 : 0;
 }
 
-/* A portal must name the reviewer it reads for.  Operators read only for themselves.  SPEC 5.1. */
+/* A portal must name the reviewer it reads for.  Operators read only for themselves. */
 static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_event *event,
                        struct wf_error *error)
 {
@@ -92,7 +92,7 @@ static int decode_read(const Endorse__V1__RatingsRead *from, struct ratings_even
     return reader.bad ? -1 : 0;
 }
 
-/* Maps the courier's delivery reports to events.  SPEC 6. */
+/* Maps the courier's delivery reports to events.  See SPEC.md, "Letters". */
 static enum ratings_event_kind kind_of_report(Endorse__V1__MailState state)
 {
     switch (state) {

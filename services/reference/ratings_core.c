@@ -1,5 +1,5 @@
-/* The machine `ratings`.  The grid handles one request at a time, and a tick visits every
- * request.  SPEC 2. */
+/* The machine `ratings`.  The grid handles one request at a time, and a tick visits every request.
+ * See SPEC.md, "States and events". */
 #include "ratings_core.h"
 
 #include "wf_days.h"
@@ -96,7 +96,7 @@ bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, w
            now - request->copied_at <= RATINGS_COPY_MINUTES * WF_MINUTE;
 }
 
-/* ---- time (SPEC 3) ---- */
+/* ---- time ---- */
 
 /* The edition that judges a link: the one in force on the local day it was sent. */
 static const struct wf_edition *edition_of(const struct ratings_policy *policy,
@@ -191,7 +191,8 @@ static void recall_letters(const struct turn *turn)
     struct ratings_request *request = request_of(turn);
     char(*recall)[WF_ID_MAX + 1] = turn->effects->recall[turn->place];
     memcpy(recall[0], request->late_letter, sizeof request->late_letter);
-    if (strcmp(request->failed_letter, turn->event->letter) != 0) /* that one is being replaced */
+    /* Unless this event replaces it. */
+    if (strcmp(request->failed_letter, turn->event->letter) != 0)
         memcpy(recall[1], request->failed_letter, sizeof request->failed_letter);
     memset(request->late_letter, 0, sizeof request->late_letter);
     memset(request->failed_letter, 0, sizeof request->failed_letter);
@@ -228,7 +229,7 @@ static void drop_change(const struct turn *turn)
     request_of(turn)->change = (struct ratings_paper){0};
 }
 
-/* From now on an answer is final, and an expired link stays dead.  SPEC 2.8. */
+/* From now on an answer is final, and an expired link stays dead. */
 static struct wf_verdict rule_close(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -241,7 +242,7 @@ static struct wf_verdict rule_close(struct turn *turn)
     return wf_applied();
 }
 
-/* One person must not count twice. */
+/* Makes the rater's earlier requests final, so that one person does not count twice. */
 static void close_earlier(const struct turn *turn)
 {
     struct turn earlier = *turn;
@@ -285,7 +286,7 @@ static bool is_same_application(const struct ratings_state *state,
             (state->category == event->category && state->age_line == event->age_line));
 }
 
-/* A corrected category asks the same people again, who have chosen their language already. */
+/* A rater who is asked again, as after a corrected category, keeps the language that they chose. */
 static void keep_language(const struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -297,7 +298,7 @@ static void keep_language(const struct turn *turn)
 }
 
 /* Adds a request and pins today's form to it.  All requests must describe the same application.
- * SPEC 2.3. */
+ * See SPEC.md, "A new request". */
 static struct wf_verdict rule_ask(struct turn *turn)
 {
     const struct ratings_event *event = turn->event;
@@ -347,7 +348,8 @@ static struct wf_verdict rule_waive(struct turn *turn)
     return wf_applied();
 }
 
-/* The courier drops the news of a withdrawal if the request itself never left.  SPEC 6. */
+/* Tells an awaited rater of a withdrawal.  The courier drops that letter if the request never left.
+ * See SPEC.md, "Letters". */
 static struct wf_verdict rule_cancel(struct turn *turn)
 {
     enum ratings_state_name state = request_of(turn)->state;
@@ -359,7 +361,7 @@ static struct wf_verdict rule_cancel(struct turn *turn)
 }
 
 /* Replaces the link.  A new address drops the draft, because someone else may have had the old one.
- * SPEC 2.4. */
+ * See SPEC.md, "A new address". */
 static struct wf_verdict rule_new_link(struct turn *turn)
 {
     if (!turn->association)
@@ -373,7 +375,7 @@ static struct wf_verdict rule_new_link(struct turn *turn)
     return wf_applied();
 }
 
-/* Whoever has the old address must not read or change the answers. */
+/* Ends the link after a change of address, so the old address cannot read or change the answers. */
 static struct wf_verdict rule_end_link(struct turn *turn)
 {
     if (!request_of(turn)->may_change)
@@ -382,7 +384,7 @@ static struct wf_verdict rule_end_link(struct turn *turn)
     return wf_applied();
 }
 
-/* Emails the current link, or a new one if it has expired.  SPEC 4.2. */
+/* Emails the current link, or a new one if it has expired. */
 static struct wf_verdict rule_renew(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -391,7 +393,7 @@ static struct wf_verdict rule_renew(struct turn *turn)
         return wf_refused((uint16_t)refused);
     if (!turn->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
-    if (takes_changes(request)) { /* the answer keeps its edition and its promise */
+    if (takes_changes(request)) { /* only the link changes, not the edition or promise */
         request->generation++;
         request->link_until = end_of_new_link(turn);
     } else if (request->state == RATINGS_SILENT || ratings_link_is_over(request, turn->now)) {
@@ -421,7 +423,7 @@ static struct wf_verdict rule_bounce(struct turn *turn)
     return wf_applied();
 }
 
-/* Pauses the rater's deadlines until the letter is sent or fails.  SPEC 3.1. */
+/* Pauses the rater's deadlines until the letter is sent or fails. */
 static struct wf_verdict rule_wait_for_letter(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -458,7 +460,7 @@ static bool give_days(const struct turn *turn)
     return true;
 }
 
-/* Resends a failed letter with the same link.  SPEC 6. */
+/* Resends a failed letter with the same link.  See SPEC.md, "Letters". */
 static struct wf_verdict rule_mail_again(struct turn *turn)
 {
     const struct ratings_request *request = request_of(turn);
@@ -469,14 +471,14 @@ static struct wf_verdict rule_mail_again(struct turn *turn)
     return wf_applied();
 }
 
-/* Ends an expired link, or sends one letter for all reminders that are due.  SPEC 3. */
+/* Ends an expired link, or sends one letter for all reminders that are due. */
 static struct wf_verdict rule_pass_time(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     if (request->late_letter[0])
         return wf_ignored();
     if (turn->now >= request->link_until) {
-        if (!request->may_change) /* else the draft waits for a new link */
+        if (!request->may_change) /* otherwise a new link restores the draft */
             drop_paper(turn);
         enter(turn, RATINGS_SILENT);
         return wf_applied();
@@ -558,7 +560,7 @@ static wf_time end_of_validity(const struct turn *turn, int32_t valid_days)
 }
 
 /* A valid answer counts unless too many items say "not enough information".  The recommendation
- * decides nothing.  SPEC 2.5. */
+ * decides nothing.  See SPEC.md, "An answer". */
 static struct wf_verdict rule_judge(struct turn *turn)
 {
     if (!turn->association)
@@ -588,7 +590,7 @@ static struct wf_verdict rule_decline(struct turn *turn)
     return wf_applied();
 }
 
-/* The sealed bytes stay in the journal, under the application's key.  SPEC 2.4. */
+/* The sealed bytes stay in the journal, under the application's key. */
 static struct wf_verdict rule_erase_reason(struct turn *turn)
 {
     if (request_of(turn)->is_reason_erased)
@@ -598,7 +600,7 @@ static struct wf_verdict rule_erase_reason(struct turn *turn)
 }
 
 /* Lets an operator fetch the link for a few minutes.  The journal records who, when, and why.
- * SPEC 4.1. */
+ * See SPEC.md, "Copying a link". */
 static struct wf_verdict rule_copy_link(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -608,7 +610,7 @@ static struct wf_verdict rule_copy_link(struct turn *turn)
     return wf_applied();
 }
 
-/* Lets one reader fetch the answer for a few minutes.  The journal records who.  SPEC 5.1. */
+/* Lets one reader fetch the answer for a few minutes.  The journal records who. */
 static struct wf_verdict rule_note_reader(struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
@@ -695,7 +697,8 @@ static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
     return whole;
 }
 
-/* A new address or an erasure affects the latest request to that rater, and each that they declined.  SPEC 2.4. */
+/* A new address or an erasure affects the latest request to that rater, and each that they
+ * declined.  See SPEC.md, "A new address". */
 static struct wf_verdict step_rater(struct turn *turn)
 {
     struct wf_verdict whole = wf_ignored();
@@ -714,7 +717,7 @@ static struct wf_verdict step_rater(struct turn *turn)
     return whole;
 }
 
-/* No request stays, so what follows does not depend on the answers that are gone.  SPEC 5.3. */
+/* Drops every request, so that no later step depends on the erased answers. */
 static struct wf_verdict step_erased(struct turn *turn)
 {
     struct wf_verdict verdict = step_all(turn, wf_ignored());

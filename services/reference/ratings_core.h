@@ -1,5 +1,5 @@
-/* ratings_core.h - the machine `ratings`: the reference requests of one application.  SPEC 1 to 4.
- * Pure (wf_step.h). */
+/* ratings_core.h - the machine `ratings`: the reference requests of one application.  Pure
+ * (wf_step.h).  See SPEC.md. */
 #ifndef RATINGS_CORE_H
 #define RATINGS_CORE_H
 
@@ -15,9 +15,9 @@ enum {
     RATINGS_PAPER_MAX = WF_FORM_REMARKS_TOTAL_MAX + 4096,
     RATINGS_COPY_MINUTES = 5,   /* time to fetch a link after giving a reason */
     RATINGS_READ_MINUTES = 5,   /* time to fetch answers after the reader is recorded */
-    RATINGS_RENEW_MINUTES = 10, /* between two links that a rater asks for, SPEC 4.2 */
+    RATINGS_RENEW_MINUTES = 10, /* between two links that a rater asks for */
     RATINGS_RENEWALS_MAX = 10,
-    RATINGS_REMINDER_HOUR = 9 /* hours after local midnight, SPEC 3 */
+    RATINGS_REMINDER_HOUR = 9 /* hours after local midnight */
 };
 
 enum ratings_state_name {
@@ -61,7 +61,7 @@ struct ratings_request {
     wf_time copied_at;  /* when an operator copied this link; 0: never */
     wf_time mailed_at;  /* 0: not reported as sent yet */
     int32_t reminders;  /* of this generation, sent or skipped */
-    /* An unsent letter for this link, or "".  Deadlines pause until it is sent.  SPEC 3.1. */
+    /* An unsent letter for this link, or "".  Deadlines pause until it is sent. */
     char late_letter[WF_ID_MAX + 1];
     int32_t late_days;                 /* added to this link's deadlines */
     char failed_letter[WF_ID_MAX + 1]; /* could not be delivered; "": none */
@@ -75,15 +75,15 @@ struct ratings_request {
     enum wf_form_promise promise;
     int32_t
         means[WF_FORM_DOMAIN_COUNT]; /* of the scores, in hundredths; 0: none given, or not known */
-    bool marked;                     /* for the reviewers, SPEC 2.7 */
+    bool marked;                     /* for the reviewers */
     wf_time read_at;                 /* when the last reader was recorded; 0: never */
     char reader[WF_ID_MAX + 1];      /* that reviewer; empty: staff or an operator */
-    bool may_change;                 /* until the application is submitted, SPEC 2.8 */
+    bool may_change;                 /* until the application is submitted */
     struct ratings_paper change;     /* a draft that was saved after the answer */
     char language[3];                /* of the rater's last page; "": not known */
     int32_t renewals;                /* links that the rater asked for */
     wf_time renewed_at;
-    bool is_reason_erased; /* the rater declined, and was erased later, SPEC 2.4 */
+    bool is_reason_erased; /* the rater declined, and was erased later */
 };
 
 struct ratings_state {
@@ -99,24 +99,24 @@ struct ratings_event {
     struct wf_event_meta meta;
     enum ratings_event_kind kind;
     uint32_t request;
-    uint32_t generation;        /* mail and links */
-    char letter[WF_ID_MAX + 1]; /* mail, late, again: its effect id */
-    int32_t days;               /* mail: days of delay */
-    wf_date named;              /* mail: the last day that a delayed letter named, or 0 */
-    /* asked */
-    char rater_id[WF_ID_MAX + 1]; /* and address */
+    uint32_t generation;        /* of the link that the event is about */
+    char letter[WF_ID_MAX + 1]; /* events about a letter: its ID */
+    int32_t days;               /* by which that letter was late */
+    wf_date named;              /* the last day that a late letter named, or 0 */
+    /* ASKED: */
+    char rater_id[WF_ID_MAX + 1]; /* also for a new address */
     char applicant_id[WF_ID_MAX + 1];
     char association[RATINGS_ASSOCIATION_MAX + 1];
     int32_t category, age_line, role;
     bool may_change;
     wf_time not_before;                  /* of the first letter */
-    bool waived;                         /* and waiver */
-    char reason[WF_SEALED_MAX(200) + 1]; /* copied */
+    bool waived;                         /* also for a changed waiver */
+    char reason[WF_SEALED_MAX(200) + 1]; /* why an operator copies the link */
     char reader[WF_ID_MAX + 1];          /* read: the reviewer; empty: staff or an operator */
     /* draft, submitted: the unsealed answers, or the problem that made them unreadable */
     struct wf_form_answers answers;
     enum wf_form_problem problem;
-    bool is_merged; /* with the paper whose hash follows */
+    bool is_merged; /* it builds on the response with the following hash */
     uint8_t based_on[32];
     char language[3]; /* any act of a rater */
     /* draft, submitted, declined */
@@ -160,7 +160,7 @@ bool ratings_hold(const void *state, const char **broken);
 wf_time ratings_request_deadline(const struct ratings_policy *policy,
                                  const struct ratings_state *state,
                                  const struct ratings_request *request);
-/* The request that a link opens, or NULL if the link is not valid now.  SPEC 4. */
+/* The request that a link opens, or NULL if the link is not valid now.  See SPEC.md, "Links". */
 const struct ratings_request *ratings_by_link(const struct ratings_state *state, uint32_t number,
                                               uint32_t generation, wf_time now);
 /* NULL if there is no request of that number. */
@@ -170,19 +170,19 @@ const struct ratings_request *ratings_latest(const struct ratings_state *state,
                                              const struct ratings_request *request);
 /* What the rater wrote last, sent or not. */
 const struct ratings_paper *ratings_newest_paper(const struct ratings_request *request);
-/* Why the rater cannot have a link emailed now, or RATINGS_NO_REASON.  SPEC 4.2. */
+/* Why the rater cannot have a link emailed now, or RATINGS_NO_REASON. */
 enum ratings_reason ratings_renewal_refused(const struct ratings_request *request, wf_time now);
-/* Whether an operator who has said why may read the link of this request now.  SPEC 4.1. */
+/* Whether an operator who has said why may read the link of this request now. */
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now);
-/* Whether this reviewer ("" for an operator) was just recorded as the answer's reader.  SPEC
- * 5.1. */
+/* Whether this reviewer ("" for an operator) was just recorded as the answer's reader.
+ * See SPEC.md, "Who reads the answers". */
 bool ratings_may_read(const struct ratings_request *request, const char *reader, wf_time now);
 /* What the applicant may learn of an answer: never more than the rater was promised, nor than the
- * association's rule of today.  SPEC 5.2. */
+ * association's rule of today.  See SPEC.md, "What raters were promised". */
 enum wf_form_promise ratings_applicant_learns(const struct ratings_policy *policy,
                                               const struct ratings_state *state,
                                               const struct ratings_request *request, wf_time now);
-/* A link does not expire while its letter is still unsent.  SPEC 3.1. */
+/* A link does not expire while its letter is still unsent.  See SPEC.md, "Delayed letters". */
 bool ratings_link_is_over(const struct ratings_request *request, wf_time now);
 /* In the association's time zone, or in UTC if its policy is gone. */
 wf_date ratings_local_date(const struct ratings_policy *policy, const struct ratings_state *state,
@@ -197,7 +197,7 @@ int32_t ratings_uncounted_from(const struct ratings_policy *policy,
 
 /* ---- ratings_marks_core.c ---- */
 /* Stores an answer's mean in each domain, then recomputes which answers are marked for the
- * reviewers.  SPEC 2.7. */
+ * reviewers.  See SPEC.md, "What reviewers should read first". */
 void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t place,
                   const struct wf_form_answers *answers, struct ratings_effects *effects);
 enum wf_form_promise ratings_promise_of(const struct wf_edition *edition,

@@ -59,7 +59,7 @@ static const struct record_collection requests[] = {
                       request, NULL),
 };
 
-/* ---- as words: what format 1 kept ---- */
+/* ---- format 1, which stored enums as words ---- */
 
 static const uint32_t head_words[] = {RECORD_FORMAT, 1, 2, 3, 4};
 static const uint32_t request_words[] = {

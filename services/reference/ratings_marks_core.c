@@ -1,4 +1,5 @@
-/* Which answers the reviewers should read first, and what an applicant may learn.  SPEC 2.7, 5.2.  Pure. */
+/* Which answers the reviewers should read first, and what an applicant may learn.  Pure.
+ * See SPEC.md, "What reviewers should read first" and "What raters were promised". */
 #include "ratings_core.h"
 
 /* ---- what stands out ---- */

@@ -1,4 +1,4 @@
-/* The data for a rater's page.  Reading it changes nothing.  SPEC 4, 5. */
+/* The data for a rater's page.  Reading it changes nothing.  See SPEC.md, "Links" and "Secrecy". */
 #include "ratings_service.h"
 
 #include "wf_link.h"
@@ -16,7 +16,7 @@ static int read_draft(struct ratings_service *service, const char *application,
     if (!request->paper.length)
         return 0;
     struct ratings_request newest = *request;
-    if (request->change.length) { /* which is kept like any draft */
+    if (request->change.length) { /* an unsent change is stored like a draft */
         newest.paper = request->change;
         newest.answered_at = 0;
     }

@@ -1,4 +1,5 @@
-/* Decisions -> messages to intake and courier, and the papers' index.  SPEC 2.2, 5, 6. */
+/* Decisions -> messages to intake and courier, and the papers' index.  See SPEC.md, "Events" and
+ * "Secrecy" and "Letters". */
 #include "ratings_service.h"
 
 #include "wf_category_names.h"
@@ -110,7 +111,8 @@ static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned or
     wf_plan_mail(out->plan, ordinal, message, pairs, count);
 }
 
-/* 0 on the ordinary path: the first link is good, or the thanks have ended its letters. */
+/* The oldest generation of the link that still works, or UINT32_MAX if none does.  0 if the first
+ * link was never replaced, so the ordinary case writes nothing. */
 static uint32_t first_good_link(const struct ratings_request *request)
 {
     if (!request || request->state == RATINGS_DECLINED || request->state == RATINGS_CANCELLED ||
@@ -119,7 +121,8 @@ static uint32_t first_good_link(const struct ratings_request *request)
     return request->generation > 1 ? request->generation : 0;
 }
 
-/* A letter that has left can come back, and must not be sent again with a dead link.  Courier SPEC 2.17. */
+/* Tells the courier which links are dead, so that it does not retry a returned letter with one.
+ * See courier/SPEC-delays.md, "Outdated letters". */
 static void note_links(const struct outgoing *out, const struct ratings_state *before)
 {
     for (int32_t i = 0; i < before->request_count; i++) {

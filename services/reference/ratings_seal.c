@@ -1,4 +1,4 @@
-/* What a rater wrote, sealed under the application's key.  SPEC 4, 5. */
+/* What a rater wrote, sealed under the application's key.  See SPEC.md, "Links" and "Secrecy". */
 #include "ratings_service.h"
 
 #include "wf_link.h"
@@ -40,7 +40,7 @@ static int open_key(struct ratings_service *service, const char *application, st
     return result;
 }
 
-/* A mark stays where a key was destroyed, which tells an erasure from damage. */
+/* Names the marker that stays where a key was destroyed, so an erasure is not taken for damage. */
 static void name_mark(const char *application, char name[static PLACE_MAX])
 {
     (void)snprintf(name, PLACE_MAX, "erased:%s", application);
@@ -74,7 +74,8 @@ int ratings_destroy_key(void *service, const struct wf_event_meta *meta, struct 
     return result || wf_store_forget(store, partition, name, error) < 0 ? -1 : 0;
 }
 
-/* After an erasure only a later request gets a key: an application can be reopened once its ratings have expired. */
+/* After an erasure, only a request that was made since gets a new key.  That happens if an
+ * application is reopened after its ratings were deleted. */
 static int check_request(struct ratings_service *service, const char *application, uint32_t number,
                          struct wf_error *error)
 {
@@ -213,7 +214,7 @@ struct wanted_paper {
     struct wf_buffer *sealed;
 };
 
-/* The state names its paper by length and hash. */
+/* Takes the bytes if their length and hash match the response that the state names. */
 static void take_if_same(struct wanted_paper *wanted, struct wf_bytes bytes)
 {
     uint8_t sha256[32];

@@ -9,8 +9,7 @@ enum { ARENA_SIZE = 256 * 1024 };
 int ratings_service_reload(struct ratings_service *service, const char *forms_folder,
                            struct wf_error *error)
 {
-    return wf_form_read(forms_folder, service->forms,
-                        error); /* which a failure leaves as they are */
+    return wf_form_read(forms_folder, service->forms, error); /* a failure keeps the old forms */
 }
 
 int ratings_service_init(struct ratings_service *service, const char *forms_folder,

@@ -1,4 +1,4 @@
-/* ratings_service.h - everything around the pure core of endorse-reference.  SPEC 4 to 6. */
+/* ratings_service.h - everything around the pure core of endorse-reference.  See SPEC.md. */
 #ifndef RATINGS_SERVICE_H
 #define RATINGS_SERVICE_H
 
@@ -48,7 +48,7 @@ void ratings_show(const void *state, struct wf_buffer *json);
 int ratings_read(const struct wf_fields *fields, void *state, struct wf_error *error);
 void ratings_write(const void *state, struct wf_fields *fields);
 
-/* ---- ratings_seal.c: the key of an application, and what is kept (SPEC 5) ---- */
+/* ---- ratings_seal.c: the key of an application, and what is kept ---- */
 /* Appends the sealed text of request `number`.  Creates the application's key on first use. */
 int ratings_seal_text(struct ratings_service *service, const char *application, uint32_t number,
                       struct wf_bytes text, struct wf_buffer *sealed, struct wf_error *error);
@@ -68,7 +68,8 @@ int ratings_read_paper(struct ratings_service *service, const char *application,
 /* wf_handler.seal of begin, draft, submit and decline. */
 int ratings_seal(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                  struct wf_buffer *kept, struct wf_error *error);
-/* wf_handler.seal of an erasure.  The message comes again until it is committed, so the key is surely gone. */
+/* wf_handler.seal of an erasure.  The message is retried until committed, so the key cannot
+ * survive. */
 int ratings_destroy_key(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                         struct wf_buffer *kept, struct wf_error *error);
 /* wf_domain.seal_text and wf_domain.show, for an operator's reason. */
@@ -84,7 +85,7 @@ int ratings_resolve(void *service, const ProtobufCMessage *payload, char id[stat
 const char *ratings_token(const ProtobufCMessage *payload);
 /* NULL if the message has none. */
 Endorse__V1__RatingKept *ratings_kept(const ProtobufCMessage *payload);
-int ratings_link_gone(struct wf_error *error); /* the same error for every bad link; SPEC 4 */
+int ratings_link_gone(struct wf_error *error); /* the same error for every bad link */
 
 /* ---- ratings_codec.c: messages -> events ---- */
 int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
@@ -98,7 +99,7 @@ enum { RATINGS_INDEX_MAX = WF_ID_MAX + 8 };
 /* Name of the index that holds the papers of an application. */
 void ratings_paper_index(const char *application, char name[static RATINGS_INDEX_MAX]);
 
-/* ---- ratings_answers.c: what raters wrote, for those who review (SPEC 5.1) ---- */
+/* ---- ratings_answers.c: what raters wrote, for those who review ---- */
 /* Packs one page of the answers that this reader was just recorded for.  WF_DENIED: there are
  * none. */
 int ratings_tell(struct ratings_service *service, const struct ratings_state *state,
@@ -106,7 +107,7 @@ int ratings_tell(struct ratings_service *service, const struct ratings_state *st
                  struct wf_buffer *reply, struct wf_error *error);
 
 /* ---- ratings_page.c: what a rater is shown ---- */
-/* The link of a request for an operator who has just said why (SPEC 4.1), packed; else WF_NOT_FOUND. */
+/* The link of a request for an operator who has just said why, packed; else WF_NOT_FOUND. */
 int ratings_link_text(struct ratings_service *service, const struct ratings_state *state,
                       const char *application, uint32_t number, wf_time now,
                       struct wf_buffer *reply, struct wf_error *error);
@@ -115,7 +116,7 @@ int ratings_link_text(struct ratings_service *service, const struct ratings_stat
 int ratings_page(struct ratings_service *service, const struct ratings_state *state,
                  const char *application, const char *token, wf_time now, struct wf_buffer *reply,
                  struct wf_error *error);
-/* Packs the page of a genuine link that opens no form; false for any other token.  SPEC 4.2. */
+/* Packs the page of a genuine link that opens no form; false for any other token. */
 bool ratings_dead_page(const struct ratings_service *service, const struct ratings_state *state,
                        const char *token, wf_time now, struct wf_buffer *reply);
 

@@ -1,4 +1,5 @@
-/* bounce_mailbox.h - what the settings of the hosted mailbox mean.  SPEC 5.3. */
+/* bounce_mailbox.h - what the settings of the hosted mailbox mean.
+ * See SPEC-relay.md, "Bounces that arrive by mail". */
 #ifndef BOUNCE_MAILBOX_H
 #define BOUNCE_MAILBOX_H
 

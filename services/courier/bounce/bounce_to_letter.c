@@ -16,7 +16,7 @@
 struct source {
     struct courier *courier;
     struct wf_mailbox_watch *watch; /* NULL: it is not set up */
-    bool is_shared;                 /* people get their own mail there */
+    bool is_shared;                 /* the mailbox also gets people's own mail */
     struct wf_mailbox_scan found;
 };
 
@@ -73,7 +73,8 @@ static bool is_test(const struct wf_mail_return *found)
     return g_str_has_prefix(found->id, WF_MAIL_TEST_ID);
 }
 
-/* Every instance sees every message.  The letter's owner takes it, and the first instance what has no owner. */
+/* Every instance sees every bounce.  The instance that owns the letter handles it, and instance 0
+ * handles the rest. */
 static bool is_mine(const struct wf_config *config, const struct wf_mail_return *found)
 {
     unsigned partition = found->id[0] && !is_test(found) ? wf_partition(found->id) : 0;
@@ -91,7 +92,7 @@ static int read_state(struct courier *courier, const char *id, enum effect_state
     return result;
 }
 
-/* Returns whether the letter must be told.  Otherwise `fate` says what becomes of the message. */
+/* Returns true if the bounce must go to its letter.  Otherwise `fate` says what happens to it. */
 static bool judge(const struct source *source, const struct wf_mail_return *found,
                   enum wf_mailbox_fate *fate)
 {
@@ -105,7 +106,7 @@ static bool judge(const struct source *source, const struct wf_mail_return *foun
     *fate = WF_MAILBOX_LATER;
     if (found->id[0] && read_state(courier, found->id, &state))
         return false;
-    /* A report can overtake the relay's "accepted", and the letter would ignore it. */
+    /* Try later: a bounce can arrive before the relay's "accepted", and would then be ignored. */
     if (state == EFFECT_SENDING || wf_worker_is_draining(courier->worker))
         return false;
     /* Other mail programs make Message-IDs that look like ours. */

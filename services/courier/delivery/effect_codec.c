@@ -38,14 +38,14 @@ static const char *find_value(const mail_requested *message, const char *name)
     return NULL;
 }
 
-/* A late letter costs no day of a renewal that has not opened. */
+/* Whether the letter is about a renewal that has not opened yet, so that a delay costs no days. */
 static bool is_far_off(const mail_requested *message)
 {
     const char *opened = find_value(message, "opened-on");
     return find_value(message, "next_due_on") && (!opened || !opened[0]);
 }
 
-/* Most letters about a status offer no late renewal, and a request may set no day for the answer. */
+/* Whether the letter lacks this optional deadline (of a late renewal, or of an answer). */
 static bool holds_nothing(const mail_requested *message, const char *deadline)
 {
     return (strcmp(deadline, "late-until") == 0 || strcmp(deadline, "answer-by") == 0) &&
@@ -204,7 +204,6 @@ int effect_decode_replaced(void *service, const ProtobufCMessage *payload, void 
     return reader.bad ? -1 : 0;
 }
 
-/* These messages have no payload. */
 int effect_decode_word(void *service, const ProtobufCMessage *payload, void *event_at,
                        struct wf_error *error)
 {

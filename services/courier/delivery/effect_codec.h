@@ -18,7 +18,7 @@ int effect_decode_replaced(void *service, const ProtobufCMessage *payload, void 
                            struct wf_error *error);
 int recall_decode(void *service, const ProtobufCMessage *payload, void *event,
                   struct wf_error *error);
-/* Taken back, released, retried. */
+/* Decodes the messages without a payload: withdrawn, released, and retried. */
 int effect_decode_word(void *service, const ProtobufCMessage *payload, void *event,
                        struct wf_error *error);
 const char *effect_state_name(enum effect_state state);
@@ -26,9 +26,9 @@ const char *effect_state_name(enum effect_state state);
 int effect_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-/* Letters to exam readers and examinees.  No one may learn which of them failed.  SPEC 2.12. */
+/* Letters to exam readers and examinees.  No one may learn which of them failed. */
 bool effect_is_of_desk(const struct effect_mail *mail);
-/* It goes to the address that the person had before.  SPEC 2.16. */
+/* Whether the letter goes to the person's former address. */
 bool effect_is_to_former(const struct effect_mail *mail);
 
 #endif

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* The wait after attempt 1, 2, and so on.  SPEC 2.3. */
+/* The wait after attempt 1, 2, and so on.  See SPEC-mail.md, "Retries". */
 static const wf_time delays[EFFECT_ATTEMPTS_MOST - 1] = {
     1 * WF_MINUTE, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR,
     5 * WF_HOUR,   10 * WF_HOUR,  14 * WF_HOUR,   24 * WF_HOUR,
@@ -85,7 +85,8 @@ static struct wf_verdict finish(const struct work *work, enum effect_state state
     return wf_applied();
 }
 
-/* The asker is told once that the letter is late; the deadline it announces then waits.  SPEC 2.11. */
+/* Tells the asker, once, that the letter is late, so that it pauses the deadline that the letter
+ * names.  See SPEC-delays.md, "Letters that announce a deadline". */
 static void mind_deadline(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
@@ -95,7 +96,7 @@ static void mind_deadline(const struct work *work, bool is_late)
     work->effects->say_late = true;
 }
 
-/* After a temporary failure, retry on the schedule; give up after the last attempt.  SPEC 2.3. */
+/* After a temporary failure, retry on the schedule; give up after the last attempt. */
 static struct wf_verdict wait_or_give_up(const struct work *work)
 {
     struct effect *after = work->after;
@@ -110,7 +111,8 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
     return wf_applied();
 }
 
-/* The letter may have arrived.  Send it again unless its template forbids that.  SPEC 2.4. */
+/* The result is unknown, so the letter may have arrived.  Resend it unless its template forbids
+ * that.  See SPEC-mail.md, "Unknown results". */
 static struct wf_verdict doubt(const struct work *work)
 {
     work->after->possibly_twice++;
@@ -119,7 +121,8 @@ static struct wf_verdict doubt(const struct work *work)
     return wait_or_give_up(work);
 }
 
-/* pace_queue.c ends this wait.  The deadline is for what cannot wait that long.  SPEC 5.5. */
+/* Queues the letter until pace_queue.c releases it.  Its timer is only for reporting it late, or
+ * for dropping a link that is about to expire.  See SPEC-mail.md, "Pace". */
 static struct wf_verdict await_turn(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
@@ -147,7 +150,7 @@ static void take_detail(const struct work *work)
     memcpy(work->after->detail, work->event->detail, sizeof work->after->detail);
 }
 
-/* A failure counts only for the current attempt.  SPEC 2.1. */
+/* A failure counts only for the current attempt.  See SPEC-mail.md, "States and events". */
 static bool take_result(const struct work *work)
 {
     if (work->event->attempt != work->after->attempt)
@@ -193,7 +196,7 @@ static struct wf_verdict rule_send_due(const struct work *work)
     return is_due(work) ? attempt(work) : wf_ignored();
 }
 
-/* The limit is not spent on a link that would arrive dead. */
+/* A letter whose link would arrive expired is withdrawn, so that it does not use up the limit. */
 static struct wf_verdict rule_take_turn(const struct work *work)
 {
     if (!pace_longest_wait(work->after->mail.template_name) || !is_due(work))
@@ -210,7 +213,7 @@ static struct wf_verdict rule_wait_on(const struct work *work)
     return must_tell ? await_turn(work, true) : rule_take_turn(work);
 }
 
-/* The mail sender gave the attempt back, so it does not count. */
+/* The sender put the letter back in the queue without trying it, so the attempt does not count. */
 static struct wf_verdict rule_line_up(const struct work *work)
 {
     if (!take_result(work))
@@ -219,7 +222,7 @@ static struct wf_verdict rule_line_up(const struct work *work)
     return work->after->unwanted ? finish(work, EFFECT_WITHDRAWN) : await_turn(work, false);
 }
 
-/* "Accepted" counts for any attempt, because the letter has arrived.  SPEC 2.1. */
+/* "Accepted" counts for any attempt, because the letter has arrived. */
 static struct wf_verdict rule_accept(const struct work *work)
 {
     struct effect *after = work->after;
@@ -257,7 +260,7 @@ static struct wf_verdict rule_overdue(const struct work *work)
 }
 
 /* The address may still arrive, so try three times.  A letter with a link does not wait: a first
- * address makes its asker issue a new link.  SPEC 2.5. */
+ * address makes its asker issue a new link.  See SPEC-mail.md, "No address". */
 static struct wf_verdict rule_miss(const struct work *work)
 {
     struct effect *after = work->after;
@@ -271,7 +274,7 @@ static struct wf_verdict rule_miss(const struct work *work)
     return wait_or_give_up(work);
 }
 
-/* A relay that refuses us says nothing about this letter, so the attempt does not count.  SPEC 2.10. */
+/* A relay that refuses us says nothing about this letter, so the attempt does not count. */
 static struct wf_verdict rule_stand_back(const struct work *work)
 {
     struct effect *after = work->after;
@@ -302,8 +305,8 @@ static struct wf_verdict rule_returned(const struct work *work)
     return finish(work, EFFECT_BOUNCED);
 }
 
-/* The letter came back, and its address may be right.  The attempt counts, or a relay that accepts and returns
- * everything would keep it going forever.  SPEC 5.3. */
+/* The relay returned the letter, but not for a bad address, so it is retried.  The attempt counts,
+ * or a relay that accepts and returns everything would cause endless retries. */
 static struct wf_verdict rule_reopen(const struct work *work)
 {
     struct effect *after = work->after;
@@ -317,17 +320,18 @@ static struct wf_verdict rule_reopen(const struct work *work)
         after->uncounted--;
     struct wf_verdict verdict =
         work->event->is_unfit ? finish(work, EFFECT_GIVEN_UP) : wait_or_give_up(work);
-    /* We do not answer for the recipient's mailbox, so only a delay of the next attempt counts.  SPEC 2.11. */
+    /* The fault was in the recipient's mailbox, so days count as lost only from the next retry. */
     if (loses_no_day && after->state == EFFECT_WAITING)
         after->asked = after->due;
-    /* An asker that hears "given up" has the address corrected, so only operators hear of our own fault. */
+    /* "Given up" would make the asker doubt the address, so only operators hear of our own
+     * fault. */
     if (work->event->is_our_fault)
         work->effects->report = false;
     return verdict;
 }
 
-/* During an attempt, its result decides.  A withdrawal that overtook its request is stored, so the
- * letter never leaves.  SPEC 2.13. */
+/* A withdrawal during an attempt waits for the attempt's result.  One that arrives before its
+ * request is stored, so that the letter never leaves.  See SPEC-mail.md, "Held and withdrawn". */
 static struct wf_verdict rule_take_back(const struct work *work)
 {
     struct effect *after = work->after;
@@ -346,7 +350,7 @@ static struct wf_verdict rule_say_sent(const struct work *work)
 }
 
 /* An operator's retry restarts the schedule and the count of lost days.  A rater's link may have
- * expired, so reference writes a new letter instead.  SPEC 2.12. */
+ * expired, so reference writes a new letter instead.  See SPEC-mail.md, "Undelivered letters". */
 static struct wf_verdict rule_again(const struct work *work)
 {
     struct effect *after = work->after;
@@ -363,7 +367,8 @@ static struct wf_verdict rule_again(const struct work *work)
     return attempt(work);
 }
 
-/* If the replacement failed, only the replacement can be retried. */
+/* A replacement letter has ended.  If it failed, this one is withdrawn, so only the new one is
+ * retried. */
 static struct wf_verdict rule_replace(const struct work *work)
 {
     take_detail(work);
@@ -396,7 +401,7 @@ static rule_f *const cells[EFFECT_KIND_COUNT][EFFECT_STATE_COUNT] = {
 #undef WF_CELLS
 };
 
-/* A letter that did not leave at once is listed for operators until it has left.  SPEC 2.12. */
+/* A letter that did not leave at once is listed for operators until it has left. */
 static void mind_list(struct effect *after)
 {
     bool is_over = after->state == EFFECT_SENT || after->state == EFFECT_WITHDRAWN;

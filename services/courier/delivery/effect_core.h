@@ -1,4 +1,5 @@
-/* effect_core.h - the life of one letter: holds, attempts, retries, bounces, unknown results.  Pure.  SPEC 2. */
+/* effect_core.h - the life of one letter: holds, attempts, retries, bounces, unknown results.
+ * Pure.  See SPEC-mail.md. */
 #ifndef EFFECT_CORE_H
 #define EFFECT_CORE_H
 
@@ -6,8 +7,8 @@
 #include "wf_step.h"
 
 enum {
-    EFFECT_ATTEMPTS_MOST = 9, /* refusals of us do not count.  SPEC 2.3. */
-    EFFECT_MISSING_MOST = 3,  /* attempts without an address.  SPEC 2.5. */
+    EFFECT_ATTEMPTS_MOST = 9, /* not counting the relay's refusals of us */
+    EFFECT_MISSING_MOST = 3,  /* attempts without an address */
     EFFECT_ARGUMENTS_MOST = 20,
     EFFECT_NAME_MAX = 48,    /* of a template or an argument */
     EFFECT_VALUE_MAX = 3000, /* of an argument: a whole list in words */
@@ -16,11 +17,11 @@ enum {
 };
 #define EFFECT_OVERDUE (2 * WF_MINUTE)
 #define EFFECT_RETENTION (30 * WF_DAY)
-/* The longest wait after the relay refused us; pace_queue.c retries sooner.  SPEC 2.10. */
+/* The longest wait after the relay refused us; pace_queue.c retries sooner. */
 #define EFFECT_REFUSED_MOST (1 * WF_DAY)
-/* After failing this long, a letter that announces a deadline is late.  SPEC 2.11. */
+/* After failing this long, a letter that announces a deadline is late. */
 #define EFFECT_LATE_AFTER (30 * WF_MINUTE)
-/* The same for one that waits for its turn longer than expected.  SPEC 5.5. */
+/* The same limit for a letter that waits in the queue longer than expected. */
 #define EFFECT_PACED_LATE_AFTER (5 * WF_MINUTE)
 
 enum effect_state {
@@ -55,7 +56,7 @@ struct effect_mail {
     struct effect_argument arguments[EFFECT_ARGUMENTS_MOST];
     int32_t argument_count;
     bool hold;                      /* the template forbids a second mail after an unknown result */
-    bool announces;                 /* a deadline: SPEC 2.11 */
+    bool announces;                 /* it names a deadline that moves if it is late */
     wf_time not_before;             /* 0: it leaves at once */
     bool has_no_portal;             /* its application was entered by hand */
     char instead_of[WF_ID_MAX + 1]; /* a letter that failed, whose link may be dead; "" if none */
@@ -66,14 +67,14 @@ struct effect_mail {
 struct effect {
     enum effect_state state;
     uint32_t attempt;        /* made so far, including the current one */
-    uint32_t uncounted;      /* of these: refusals of us, and those before an operator's retry */
+    uint32_t uncounted;      /* attempts that were refusals of us, or before an operator's retry */
     uint32_t missing;        /* attempts that found no address */
     uint32_t possibly_twice; /* attempts with an unknown result */
     wf_time requested;
     wf_time asked; /* lost days are counted from here */
     wf_time begun; /* of the latest attempt, or of the wait for its turn */
     wf_time due;   /* overdue, next attempt or end of retention, by state */
-    bool late;     /* its asker was told so, and waits for the next report */
+    bool late;     /* the asker was told so, and has paused its deadline */
     bool unwanted; /* withdrawn during an attempt */
     bool listed;   /* `endorsectl mails list` shows it */
     char detail[EFFECT_DETAIL_MAX + 1];
@@ -85,25 +86,25 @@ struct effect_event {
     enum effect_kind kind;
     uint32_t attempt; /* results: which one ended */
     char detail[EFFECT_DETAIL_MAX + 1];
-    bool is_unwanted;  /* NO_ADDRESS: the recipient has died, or the letter is outdated */
-    bool is_our_fault; /* SENT_BACK: a server refuses us, whoever the recipient is */
-    bool is_unfit;     /* REJECTED, SENT_BACK: for the letter itself, and not for its address */
-    bool is_paced;     /* REQUESTED: it waits for its turn */
-    bool is_delayed;   /* ... and this minute has no room for it */
+    bool is_unwanted;           /* NO_ADDRESS: the recipient has died, or the letter is outdated */
+    bool is_our_fault;          /* SENT_BACK: the server refuses us, not the recipient */
+    bool is_unfit;              /* REJECTED, SENT_BACK: for its size or content, not its address */
+    bool is_paced;              /* REQUESTED: it waits for its turn */
+    bool is_delayed;            /* ... and this minute has no room for it */
     enum effect_state state;    /* REPLACED: how the other letter ended */
     struct wf_named_days named; /* ACCEPTED, UNCERTAIN */
     struct effect_mail mail;    /* requested */
 };
 
 struct effect_effects {
-    bool send;     /* the attempt that `after` counts */
-    bool report;   /* to the asker: `after` is its end */
-    bool say_late; /* to the asker: its deadline waits for the next report */
+    bool send;     /* start the attempt numbered `after->attempt` */
+    bool report;   /* tell the asker how the letter ended */
+    bool say_late; /* tell the asker to pause its deadline */
     bool ask_anew; /* ask the asker for a new letter */
     bool end;      /* the aggregate's life is over */
 };
 
-/* All that the step knows of the shell: whether the mail sender is full. */
+/* The step's only input from the shell: whether the mail sender is full. */
 struct effect_policy {
     bool full;
 };
@@ -112,16 +113,16 @@ struct wf_verdict effect_step(const void *policy, const void *before, const void
                               wf_time now, void *after, void *effects);
 wf_time effect_next_deadline(const void *policy, const void *state);
 bool effect_holds(const void *state, const char **broken);
-/* The value of an argument, or NULL if the letter lacks it.  Like strchr(), it lends what may be changed. */
+/* The value of an argument, or NULL.  As with strchr(), the result is not const. */
 char *effect_value(const struct effect_mail *mail, const char *name);
 /* The argument that names the template's n-th deadline in effect_deadlines.def; NULL past the last. */
 const char *effect_deadline(const char *template_name, unsigned n);
 bool effect_ended(enum effect_state state);
-/* It waits for pace_queue.c. */
+/* Whether a letter in this state waits in the queue of pace_queue.c. */
 bool effect_is_queued(enum effect_state state);
-/* It ended undelivered and can be retried.  SPEC 2.12. */
+/* Whether a letter in this state ended undelivered and can be retried. */
 bool effect_failed(enum effect_state state);
-/* Days that its recipient lost; 0 for a letter that announces nothing.  SPEC 2.11 */
+/* Days that its recipient lost; 0 for a letter that announces nothing. */
 int32_t effect_days_late(const struct effect *effect);
 
 #endif

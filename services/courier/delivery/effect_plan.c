@@ -1,5 +1,6 @@
-/* Turns a decision about a letter into reports, its row in the operators' list, and the attempt itself.  SPEC
- * 2.6, 2.11, 2.12. */
+/* Turns a decision about a letter into reports, its row in the operators' list, and the attempt
+ * itself.  See SPEC-mail.md, "Reports" and "Undelivered letters", and
+ * SPEC-delays.md, "Letters that announce a deadline". */
 #include "effect_codec.h"
 #include "news_other_letters.h"
 #include "pace_queue_stored.h"
@@ -52,7 +53,7 @@ static void report(const struct effect_event *event, const struct effect *before
 {
     const struct effect_mail *sent = &after->mail;
     enum wf_message message = report_to(&sent->asker);
-    /* Lost days are reported once, and not again when a sent letter bounces later.  SPEC 2.11. */
+    /* Lost days are reported once, and not again when a sent letter bounces later. */
     int32_t days = effects->report && !effect_ended(before->state) ? effect_days_late(after) : 0;
     bool names_day = event->named.last || event->named.on_time;
     if (message == WF_MESSAGE_TICK ||
@@ -62,7 +63,7 @@ static void report(const struct effect_event *event, const struct effect *before
     bool doubtful = after->state == EFFECT_SENT && after->possibly_twice;
     Endorse__V1__MailReported reported = ENDORSE__V1__MAIL_REPORTED__INIT;
     reported.effect_id = (char *)event->meta.self.id;
-    /* An asker that hears "given up" has the address corrected. */
+    /* "Given up" would make the asker doubt the address, so an unfit letter reads "withdrawn". */
     reported.state =
         event->is_unfit ? ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN : reported_state(after, effects);
     reported.at_ms = wf_plan_now(plan);
@@ -86,8 +87,8 @@ bool effect_is_to_former(const struct effect_mail *mail)
            strcmp(mail->template_name, "records-joined") == 0;
 }
 
-/* The person's record notes it, whoever asked for the letter.  That of the desk would show who reads, so only
- * the reader's own record hears of it. */
+/* Reports a bounce to the recipient's record.  A bounce of an exam desk letter would reveal who is
+ * a reader, so it goes only to the reader's own aggregate. */
 static void report_bounce(const struct effect *before, const struct effect *after,
                           struct wf_plan *plan)
 {
@@ -106,7 +107,8 @@ static void report_bounce(const struct effect *before, const struct effect *afte
     }
 }
 
-/* This report goes on to exam, so it names no person, letter, or answer of the relay.  Exam SPEC 6.10. */
+/* This report goes on to exam, so it names no person, letter, or answer of the relay.
+ * See exam/seat/SPEC.md, "A late email". */
 static void report_delay(const struct effect *before, const struct effect *after,
                          const struct effect_effects *effects, struct wf_plan *plan)
 {
@@ -189,7 +191,8 @@ static void watch(const struct effect *before, const struct effect *after, bool 
                   failed_since(before, false), failed_since(after, is_over));
 }
 
-/* A short queue is no news, but someone is waiting for each link. */
+/* When a queued letter starts to need attention.  Links do so sooner, since someone waits for
+ * each. */
 static wf_time paced_too_long_from(const struct effect *effect)
 {
     if (effect->state != EFFECT_PACED)
@@ -218,7 +221,8 @@ static void list(const char *id, const struct effect *before, const struct effec
 
 /* ---- the attempt ---- */
 
-/* A reader's sign-in link lasts as much longer as its letter is late, and the letter says so.  SPEC 2.12. */
+/* Extends a reader's sign-in link, and its date in the letter, by the days that the letter is
+ * late. */
 static void extend_sign_in(struct effect *job)
 {
     struct effect_mail *mail = &job->mail;
@@ -229,7 +233,7 @@ static void extend_sign_in(struct effect *job)
         wf_date_format((wf_date)mail->link_request, effect_value(mail, "until_on"));
 }
 
-/* A late letter names the extended deadline.  SPEC 2.11. */
+/* A late letter names the extended deadline. */
 static void name_later_days(struct effect *job)
 {
     struct effect_mail *mail = &job->mail;
@@ -272,7 +276,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
     if (effects->end)
         wf_plan_end(plan);
     if (effect_is_to_former(&after->mail))
-        return 0; /* its failure says nothing about the address in use, and no one could mend it */
+        return 0; /* its failure says nothing about the current address */
     report_bounce(before, after, plan);
     if (strcmp(after->mail.asker.kind, "reader") == 0)
         report_delay(before, after, effects, plan);

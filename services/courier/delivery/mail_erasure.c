@@ -1,5 +1,6 @@
-/* After an erasure, every kept email is looked at, a few in each turn.  Its file is named after its effect, which
- * says whom it concerns.  Once the effect has ended, the audit copy does.  So is every letter that has not left. */
+/* After an erasure, this checks every unsent letter and every email in the maildir, a few in each
+ * turn.  A file is named after its letter, whose state says whom it concerns.  Once the letter is
+ * removed, the audit copy tells. */
 #include "mail_erasure.h"
 
 #include "courier_acts.h"
@@ -27,8 +28,8 @@ static const wf_time between_rounds = 10 * WF_MINUTE;
 struct mail_erasure {
     struct courier *courier;
     char *folder;
-    char *mark;       /* a file that exists until all were looked at, so that a restart goes on */
-    bool is_wanted;   /* an erasure came since `paths` was made */
+    char *mark;       /* path of a file that exists during a scan, so a restart resumes it */
+    bool is_wanted;   /* an erasure came since `paths` was listed */
     GPtrArray *paths; /* still to look at; NULL: none are */
     char *asked;      /* the path about which the audit copy is being asked, or NULL */
     wf_time again_at;
@@ -62,7 +63,7 @@ void mail_erasure_destroy(struct mail_erasure **erasure)
 
 /* ---- one letter ---- */
 
-/* A watcher can come back, so it leaves no mark: it is gone while it has no address. */
+/* A registry watcher can subscribe again and so has no erasure mark.  No address means erased. */
 static int is_one_erased(struct courier *courier, const struct wf_about *about, bool *is_erased,
                          struct wf_error *error)
 {
@@ -93,7 +94,7 @@ static int is_anyone_erased(struct courier *courier, const char *association,
     return 0;
 }
 
-/* `is_known` stays false once the effect has ended. */
+/* `is_known` stays false if the letter has been removed. */
 static int judge_effect(struct courier *courier, const char *id, bool *is_known, bool *is_erased,
                         struct wf_error *error)
 {
@@ -152,7 +153,7 @@ static void try_later(struct mail_erasure *erasure, char *path, const struct wf_
     erasure->again_at = clock->monotonic(clock) + patience;
 }
 
-/* An effect's first line is the request for it. */
+/* The first journal line of a letter has its request, which names the people. */
 static int judge_line(struct mail_erasure *erasure, const ProtobufCBinaryData *bytes,
                       struct wf_error *error)
 {

@@ -1,5 +1,6 @@
-/* mail_erasure.h - deletes the emails that were kept for lack of a relay, and withdraws the letters that have not
- * left, if they are to or about someone who was erased.  SPEC-mail 2.15. */
+/* mail_erasure.h - deletes the emails that were kept for lack of a relay, and withdraws the letters
+ * that have not left, if they are to or about someone who was erased.
+ * See SPEC-mail.md, "After an erasure". */
 #ifndef MAIL_ERASURE_H
 #define MAIL_ERASURE_H
 
@@ -7,7 +8,7 @@
 
 struct mail_erasure *mail_erasure_create(struct courier *courier);
 void mail_erasure_destroy(struct mail_erasure **erasure);
-/* A letter did not leave, and an erasure may be why. */
+/* Queues an unsent letter, to check whether it is to or about someone who was erased. */
 void mail_erasure_add(struct mail_erasure *erasure, const char *id);
 /* Returns when it wants the next turn. */
 wf_time mail_erasure_turn(struct mail_erasure *erasure, wf_time now);

@@ -27,7 +27,7 @@
 
 #include "letter_texts.def"
 
-/* A letter in progress reports this often, or its attempt would count as lost and be repeated.  SPEC 2.4. */
+/* A letter in progress reports this often, or its attempt would count as lost and be repeated. */
 #define SAY_EVERY (45 * WF_SECOND)
 /* After this long without a letter leaving, status says that the relay does not answer. */
 #define NOTICED (10 * WF_SECOND)
@@ -146,7 +146,7 @@ static bool is_trouble(struct mail_sender *sender, const struct job *job,
 static void note_answer(struct mail_sender *sender, const struct job *job,
                         const struct wf_mail_answer *answer)
 {
-    /* The day's last letters may be confirmed after the first refusal, and do not end it. */
+    /* An acceptance that was in flight when the relay began to refuse does not end the trouble. */
     if (answer->result == WF_MAIL_ACCEPTED && !pace_queue_pace(sender->release)->refusals) {
         sender->accepted = monotonic(sender);
         sender->refusal.result = 0;
@@ -179,7 +179,8 @@ static attempt_result result_of(const struct job *job, const struct wf_mail_answ
                                              [WF_MAIL_REFUSED_US] = ATTEMPT(REFUSED_US)};
     if (answer->result == WF_MAIL_REJECTED && answer->is_unfit)
         return ATTEMPT(UNFIT);
-    /* A full day is shown as a refusal, but only a paced link is dropped when it ends. */
+    /* A letter that hits a limit goes back to the queue.  At the daily limit it counts as refused,
+     * except a link that someone waits for, since only the queue drops those when they expire. */
     if (answer->limit != WF_MAIL_LIMIT_NONE && (answer->limit != WF_MAIL_LIMIT_DAY || job->is_link))
         return ATTEMPT(PACED);
     return results[answer->result];
@@ -195,7 +196,7 @@ static void answered(void *context, const char *id, uint32_t attempt,
     answer.result = relay_refusals_judge(&sender->history, id, job->address, given);
     pace_queue_answered(sender->release, id, &answer);
     note_answer(sender, job, &answer);
-    if (answer.result == WF_MAIL_REJECTED && answer.is_unfit) /* as for returned mail */
+    if (answer.result == WF_MAIL_REJECTED && answer.is_unfit) /* worded as for a bounce */
         (void)snprintf(answer.detail, sizeof answer.detail, "letter refused %.20s", given->detail);
     Endorse__V1__NamedDays named = effect_news_named(news_facts_named(&job->effect.mail));
     bool may_arrive = answer.result == WF_MAIL_ACCEPTED || answer.result == WF_MAIL_UNCERTAIN;
@@ -250,7 +251,7 @@ static int open_words(struct courier *courier, const struct effect_mail *mail,
     return result;
 }
 
-/* An application keeps its applicant's ID through a join, but the registry has the record that continues. */
+/* Follows joins to the recipient's surviving record, whose ID the registry's link needs. */
 static int read_joined(struct courier *courier, const struct effect_mail *mail,
                        struct wf_person_card *joined, struct wf_error *error)
 {
@@ -275,7 +276,7 @@ static int read_joined(struct courier *courier, const struct effect_mail *mail,
     return result;
 }
 
-/* False if it cannot be written; that is then already reported. */
+/* False if the letter cannot be written.  The failed attempt is then already reported. */
 static bool write_letter(const struct job *job, struct mail_letter letter,
                          struct wf_buffer *message)
 {
@@ -295,8 +296,8 @@ static bool write_letter(const struct job *job, struct mail_letter letter,
     return is_written || end_early(job, ATTEMPT(UNFIT), "no template");
 }
 
-/* Leaves the address to which the letter goes in the card's `email`.  A former address that differs only in letter
- * case is still in use, and gets no letter.  SPEC 2.16. */
+/* Leaves the address to which the letter goes in the card's `email`.  A former address that differs
+ * only in letter case is still in use, and gets no letter. */
 static int choose_address(struct courier *courier, const struct effect_mail *mail,
                           struct wf_person_card *to)
 {
@@ -316,7 +317,7 @@ static int choose_address(struct courier *courier, const struct effect_mail *mai
     return result;
 }
 
-/* False if it is outdated, or if that cannot be told; either is then already reported.  SPEC 2.17. */
+/* False if the letter is outdated or cannot be checked.  The attempt is then already reported. */
 static bool check_news(struct mail_sender *sender, struct job *job)
 {
     if (effect_news_judge(sender->courier, job->id, &job->effect, &job->news,
@@ -435,7 +436,7 @@ void mail_sender_add(struct mail_sender *sender, const char *id, const struct ef
 
 /* ---- test emails ---- */
 
-/* Only success counts for the letters: a failure may be due to the typed address.  SPEC 6. */
+/* Only success counts for the letters: a failure may be due to the typed address. */
 static void test_answered(void *context, const char *id, uint32_t attempt,
                           const struct wf_mail_answer *answer)
 {
@@ -477,7 +478,7 @@ static wf_time earlier(wf_time one, wf_time other)
     return one < other ? one : other;
 }
 
-/* Returns when the next progress report is due. */
+/* Reports that these jobs are still in progress.  Returns when the next report is due. */
 static wf_time say_what_is_in_hand(struct mail_sender *sender, const GQueue *list, wf_time now)
 {
     wf_time next = WF_NEVER;
@@ -494,7 +495,8 @@ static wf_time say_what_is_in_hand(struct mail_sender *sender, const GQueue *lis
     return next;
 }
 
-/* Retries, and letters that were here before the relay named a limit, join the queue like all others. */
+/* Under a sending limit, puts the waiting jobs that have no turn, such as retries, into the
+ * queue. */
 static void give_back(struct mail_sender *sender)
 {
     for (GList *at = sender->waiting.head, *next; at; at = next) {

@@ -1,5 +1,5 @@
 /* mail_sender.h - carries out the attempts of mails: finds the address, writes, sends, reports.
- * SPEC 2.2, 2.8 and 4. */
+ * See SPEC-templates.md, "Headers" and "Templates", and SPEC.md, "The shell". */
 #ifndef MAIL_SENDER_H
 #define MAIL_SENDER_H
 
@@ -10,14 +10,14 @@ struct mail_sender *mail_sender_create(struct courier *courier);
 int mail_sender_send_test(struct mail_sender *sender, const struct wf_mail *mail,
                           wf_mail_done_f *done, void *context,
                           struct wf_error *error) WF_MUST_CHECK;
-/* The attempt that `effect` counts.  Under a sending limit, it is given back unless it has its turn. */
+/* Takes on the letter's current attempt.  Under a sending limit, it is queued unless `has_turn`. */
 void mail_sender_add(struct mail_sender *sender, const char *id, const struct effect *effect,
                      bool has_turn);
 /* Sends waiting letters while there is room; returns the time of the next turn. */
 wf_time mail_sender_turn(struct mail_sender *sender, wf_time now);
-/* Waiting and on the way. */
+/* The number of letters that wait or are being sent. */
 unsigned mail_sender_in_hand(const struct mail_sender *sender);
-/* The relay has refused us, and has taken no letter since. */
+/* Whether the relay has refused us, and has accepted no letter since. */
 bool mail_sender_is_refused(const struct mail_sender *sender);
 /* Whether a drain or a sandbox's clock should wait.  They do not wait for a relay that hangs. */
 bool mail_sender_is_engaged(const struct mail_sender *sender);

@@ -9,7 +9,7 @@
 
 #include "courier_texts.def"
 
-/* Spares a burst of letters two round trips each. */
+/* How long branding is cached, which saves two round trips for each letter of a burst. */
 #define FRESH_FOR WF_SECOND
 
 struct mail_looks {
@@ -44,7 +44,8 @@ void mail_look_standard(const struct courier *courier, const struct effect_mail 
     choose_language(courier, mail, look);
 }
 
-/* A text that no longer fits its letter gives way to the standard one; the workspace shows why. */
+/* Reads the association's own text.  If it no longer fits the template, the standard one is
+ * used. */
 static int read_wording(struct wf_store *intake, const struct effect_mail *mail,
                         struct mail_look *look, struct wf_error *error)
 {

@@ -1,4 +1,5 @@
-/* mail_branding.h - what the association decides about a letter: branding, language, and text.  SPEC 2.14. */
+/* mail_branding.h - what the association decides about a letter: branding, language, and text.
+ * See SPEC-templates.md, "Branding and language". */
 #ifndef MAIL_BRANDING_H
 #define MAIL_BRANDING_H
 
@@ -14,14 +15,14 @@ struct mail_look {
     struct mail_template own;             /* used if it has a text */
 };
 
-/* By the policy and the installation's texts alone. */
+/* Fills `look` from the policy and the shipped texts, ignoring the workspace's settings. */
 void mail_look_standard(const struct courier *courier, const struct effect_mail *mail,
                         struct mail_look *look);
-/* With what the workspace had set a second ago at most.  It lives until the next call.  NULL: the store cannot
- * be read. */
+/* Includes the workspace's settings, cached for a second.  Valid until the next call.  NULL: the
+ * store cannot be read. */
 const struct mail_look *mail_look_of(struct courier *courier, const struct effect_mail *mail,
                                      struct wf_error *error);
-/* Frees what was read, so that the next look is fresh. */
+/* Empties the cache. */
 void mail_looks_forget(struct courier *courier);
 
 #endif

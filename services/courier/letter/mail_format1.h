@@ -1,5 +1,6 @@
-/* mail_format1.h - letters that programs of data format 1 asked for, and that still wait or are retried.
- * Their arguments have codes and one-line lists where the templates expect words.  SPEC 2.8. */
+/* mail_format1.h - letters that programs of data format 1 asked for, and that still wait or are
+ * retried.  Their arguments have codes and one-line lists where the templates expect words.
+ * See SPEC-templates.md, "Templates". */
 #ifndef MAIL_FORMAT1_H
 #define MAIL_FORMAT1_H
 

@@ -20,7 +20,7 @@ static bool is_trusted(const struct mail_html *letter, const char *address)
     return false;
 }
 
-/* The line as text and addresses by turns. */
+/* Splits a line into pieces that alternate between text and URLs. */
 static json_t *line_model(const struct mail_html *letter, const char *line)
 {
     char *whole[] = {(char *)line, NULL};

@@ -1,4 +1,5 @@
-/* mail_html.h - a letter's text once more as simple HTML: no images, nothing fetched.  SPEC 2.2. */
+/* mail_html.h - a letter's text once more as simple HTML: no images, nothing fetched.
+ * See SPEC-templates.md, "Headers". */
 #ifndef MAIL_HTML_H
 #define MAIL_HTML_H
 
@@ -6,9 +7,8 @@
 
 struct mail_html {
     const char *locale, *sender, *color, *subject;
-    const char *body; /* lines end in LF; an empty one ends a paragraph */
-    const char
-        *trusted; /* only addresses in this text become links, so that a name cannot be one */
+    const char *body;    /* lines end in LF; an empty one ends a paragraph */
+    const char *trusted; /* only URLs in this text become links, so that a name cannot inject one */
     const char *link, *button; /* the secure link or "", and the words of its button */
 };
 /* Appends a whole document. */

@@ -51,7 +51,8 @@ static struct door door_of(const struct courier *courier, uint8_t purpose)
     }
 }
 
-/* News that also goes to people without a role at its association leads to their own start page. */
+/* Whether the letter links to the association's workspace.  Letters that also go to people without
+ * a role there link to the reader's start page instead. */
 static bool leads_to_association(const struct effect_mail *mail)
 {
     static const char *const to_outsiders[] = {"staff-first-coordinator", "staff-namesake-alone",
@@ -73,7 +74,7 @@ static void write_secure_link(const struct courier *courier, const struct effect
         return;
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_STAFF && !link.request) {
         bool has_place = leads_to_association(mail);
-        /* It is news, which signs no one in.  Some people work for several associations. */
+        /* This link signs no one in.  It names the association, as some staff have several. */
         wf_buffer_format(out, "%s/staff%s%s", door.url, has_place ? "/" : "",
                          has_place ? mail->association : "");
         return;
@@ -107,7 +108,7 @@ static void write_sign_in_link(const struct courier *courier, const struct mail_
         wf_buffer_text(out, "&lang=es");
 }
 
-/* An address that needs an ID which the letter does not have is left out. */
+/* Fills in a portal's URL, or nothing if the URL needs an ID that the letter lacks. */
 static void write_portal_link(const char *url, const struct effect_mail *mail,
                               struct wf_buffer *out)
 {
@@ -128,7 +129,8 @@ static void write_entry_link(const struct courier *courier, const struct effect_
                          handle);
 }
 
-/* The registry has no entry for someone without a name, and a letter that an earlier release queued names none. */
+/* The link to a registry entry needs the person's name and `designation`, which a letter that an
+ * earlier release queued lacks. */
 static void write_public_links(const struct courier *courier, const struct mail_letter *letter,
                                struct wf_buffer out[static VALUE_COUNT])
 {
@@ -151,7 +153,7 @@ static void write_public_links(const struct courier *courier, const struct mail_
     }
 }
 
-/* A portal keeps its own applications, and an advisor has no use for the applicant's page. */
+/* Whether to link to the applicant's own page: not if a portal owns it, and not for an advisor. */
 static bool leads_to_own_page(const struct mail_letter *letter)
 {
     const struct effect_mail *mail = &letter->effect->mail;
@@ -159,7 +161,7 @@ static bool leads_to_own_page(const struct mail_letter *letter)
            !g_str_has_prefix(mail->template_name, "advisor-");
 }
 
-/* Every letter to an applicant gets its places from here: where to go on, and where to start anew. */
+/* Fills in where an applicant continues their application, and where they start a new one. */
 static void write_applicant_places(const struct courier *courier, const struct mail_letter *letter,
                                    struct wf_buffer out[static VALUE_COUNT])
 {
@@ -222,8 +224,8 @@ static void write_renewal_link(const struct courier *courier, const struct mail_
     wf_buffer_format(out, "%s/renew/%s", courier->public_url, token);
 }
 
-/* No application starts on a renewal page.  The placeholder itself changes, so that an association's own text is true
- * too. */
+/* For someone who must apply again, `renewal-link` leads to a new application.  Changing the
+ * placeholder's value keeps an association's own wording true too. */
 static void write_way_to_apply(const struct mail_letter *letter,
                                struct wf_buffer out[static VALUE_COUNT])
 {
@@ -325,7 +327,8 @@ static bool names_categories(const char *argument)
         argument);
 }
 
-/* It follows the list that asks for the fee, so that an association's own email texts have it too. */
+/* Appends how to pay to the list of what is missing, so that an association's own texts have it
+ * too. */
 static void add_how_to_pay(const struct mail_look *look, const struct effect_mail *mail,
                            const char *argument, struct wf_buffer *list)
 {
@@ -340,14 +343,15 @@ static void add_how_to_pay(const struct mail_look *look, const struct effect_mai
         wf_buffer_format(list, "\n%s", paying->link);
 }
 
-/* `words` are those of standing_letter_texts.def. */
+/* The fixed start of a list item, to find it by.  `words` is from standing_letter_texts.def. */
 static char *start_of_item(const char *locale, const char *words)
 {
     const char *item = wf_in(locale, words);
     return g_strdup_printf("- %.*s", (int)strcspn(item, "{"), item);
 }
 
-/* Once a deadline has moved, a form can be later than the due date, and membership must reach the form. */
+/* After a deadline has moved, the form may be sent after the due date.  This adds to the list that
+ * membership must then last until the form is sent. */
 static void extend_membership(const char *locale, struct wf_buffer *list)
 {
     g_autofree char *start = start_of_item(locale, "membership through {{date}}");

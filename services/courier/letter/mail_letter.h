@@ -1,5 +1,5 @@
-/* mail_letter.h - one letter, ready to send: its template, filled from the request, the people's records,
- * and the association's branding.  SPEC 2.2 and 2.8. */
+/* mail_letter.h - one letter, ready to send: its template, filled from the request, the people's
+ * records, and the association's branding.  See SPEC-templates.md, "Headers" and "Templates". */
 #ifndef MAIL_LETTER_H
 #define MAIL_LETTER_H
 
@@ -11,7 +11,7 @@ struct mail_letter {
     const struct effect *effect;
     const char *address;
     const char *name, *about_name; /* "" if unknown */
-    const char *joined;            /* the record that continues the recipient's, or NULL */
+    const char *joined;            /* the recipient's surviving record after a join, or NULL */
     const struct mail_look *look;
     const char *words; /* the argument "sealed-words", opened; or NULL */
     bool is_preview;   /* personal links are stand-ins */

@@ -77,7 +77,7 @@ static void write_from(const char *name, const char *address, struct wf_buffer *
     wf_buffer_format(out, " <%s>\r\n", address);
 }
 
-/* RFC 2045 section 6.7. */
+/* Quoted-printable, as RFC 2045 defines it. */
 static void write_quoted_printable(struct wf_bytes text, struct wf_buffer *out)
 {
     size_t column = 0;

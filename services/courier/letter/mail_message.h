@@ -1,5 +1,5 @@
 /* mail_message.h - one mail as bytes: headers and quoted-printable text.  Pure but for memory.
- * SPEC 2.2. */
+ * See SPEC-templates.md, "Headers". */
 #ifndef MAIL_MESSAGE_H
 #define MAIL_MESSAGE_H
 

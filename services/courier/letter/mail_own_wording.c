@@ -34,11 +34,11 @@ static const char *fault_of(const struct mail_template *standard, const char *na
         return TEXT_WORDING_UNKNOWN;
     if (!mail_template_allows(standard, name, in_subject))
         return TEXT_WORDING_SUBJECT;
-    /* As part of another address, a personal link would be handed to that site. */
+    /* A personal link inside another URL would leak to that site. */
     return g_str_has_suffix(name, "link") && !g_ascii_isspace(before) ? TEXT_WORDING_LINK : NULL;
 }
 
-/* Between placeholders, a brace is a slip of the pen. */
+/* Reports a brace outside a placeholder, which is a typing error. */
 static void check_braces(const char *from, size_t length, struct wf_buffer *problem)
 {
     char place[4 * QUOTED_CHARACTERS + 1];

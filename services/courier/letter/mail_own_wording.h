@@ -1,4 +1,5 @@
-/* mail_own_wording.h - an association's own text in place of a template's.  SPEC 2.14. */
+/* mail_own_wording.h - an association's own text in place of a template's.
+ * See SPEC-templates.md, "Branding and language". */
 #ifndef MAIL_OWN_WORDING_H
 #define MAIL_OWN_WORDING_H
 

@@ -1,4 +1,5 @@
-/* mail_preview.h - the workspace's questions about letters.  Nothing is sent or stored.  SPEC 2.14. */
+/* mail_preview.h - the workspace's questions about letters.  Nothing is sent or stored.
+ * See SPEC-templates.md, "Branding and language". */
 #ifndef MAIL_PREVIEW_H
 #define MAIL_PREVIEW_H
 

@@ -38,7 +38,7 @@ bool mail_template_next_argument(const char **at, char *name, size_t size, bool 
     *at = begin + length;
     *optional = begin[length - 1] == '?';
     length -= *optional;
-    WF_ASSERT(length < size); /* the rows are ours */
+    WF_ASSERT(length < size); /* the names come from templates.def */
     memcpy(name, begin, length);
     name[length] = '\0';
     return true;
@@ -157,7 +157,7 @@ static int read_text(struct mail_template *row, const char *path, struct wf_erro
     return result;
 }
 
-/* An operator's own folder lacks the letters that came with a later release. */
+/* Falls back to the shipped text, since an operator's folder lacks letters of later releases. */
 static void take_shipped(struct mail_template *row, const struct wf_asset *shipped,
                          const char *file)
 {
@@ -167,7 +167,7 @@ static void take_shipped(struct mail_template *row, const struct wf_asset *shipp
     }
 }
 
-/* Lines that begin with "#" may stand before the subject: who translated it. */
+/* Drops the lines that begin with "#" before the subject, such as a translator's note. */
 static void drop_notes(char *text)
 {
     for (char *end; text[0] == '#' && (end = strchr(text, '\n')) != NULL;)
@@ -267,7 +267,8 @@ static void replace(struct wf_buffer *text, uint8_t old, uint8_t with)
         text->data[i] = text->data[i] == old ? with : text->data[i];
 }
 
-/* An empty placeholder takes its sentence with it, and someone's own wording may have a needed one there too. */
+/* Appends each required placeholder that was lost because another, empty one removed its
+ * sentence. */
 static void add_needed(const struct mail_template *which, const struct wf_value *values,
                        size_t count, struct wf_buffer *body)
 {

@@ -1,4 +1,5 @@
-/* mail_template.h - the texts of mails and what may be filled into them.  SPEC 2.8. */
+/* mail_template.h - the texts of mails and what may be filled into them.
+ * See SPEC-templates.md, "Templates". */
 #ifndef MAIL_TEMPLATE_H
 #define MAIL_TEMPLATE_H
 
@@ -21,7 +22,7 @@ struct mail_template {
     const struct mail_template *spanish; /* NULL: there is none */
 };
 
-/* The way in, the promise to a rater, and what a coordinator wrote for this one person.  Ends with NULL. */
+/* The placeholders that a letter must never lose: link, privacy, and words.  Ends with NULL. */
 extern const char *const mail_template_needed[];
 
 /* Reads and checks every template of templates.def, and its Spanish in es/.

@@ -43,7 +43,8 @@ enum {
     IN = DATES | ACTIVE,
     OUT = LAPSED | LEAVE | ENDED | INACTIVE | RETURNING,
     OPEN = TASK | MORE_TIME | IN_REVIEW | PAUSE | SITTING | NO_SITTING | ACTIVE,
-    /* Undoing one of these leaves all as it was, so someone who never heard of it needs no correction. */
+    /* Undoing one of these restores everything, so someone who was never told needs no
+     * correction. */
     TRACELESS = SANCTION | ENDED | AUDIT | REVIEW | PAYMENT | RATING
 };
 
@@ -76,7 +77,7 @@ struct news news_of(const struct effect_mail *mail)
             memcpy(news.matter, argument->value, WF_ID_MAX);
         if (strcmp(argument->name, "opened-on") == 0 && argument->value[0])
             news.tells_of_opening = true;
-        /* Extra time is undone by an ordinary letter that names the last day. */
+        /* An extension is undone by an ordinary letter that names the last day. */
         if (strcmp(argument->name, "until") == 0 && argument->value[0])
             news.row.ends |= MORE_TIME;
         if (strcmp(argument->name, "withdrawn-until") == 0 && argument->value[0]) {
@@ -119,7 +120,7 @@ static bool are_apart(const struct news *one, const struct news *other)
     return one->matter[0] && other->matter[0] && strcmp(one->matter, other->matter) != 0;
 }
 
-/* News about one endorsement does not end a letter that is also about another. */
+/* Whether `newer` makes `older` obsolete.  It must cover all of the older letter's endorsements. */
 static bool ends(const struct news *newer, const struct news *older)
 {
     return newer->written > older->written && (newer->row.ends & older->row.tells) &&
@@ -141,7 +142,7 @@ static bool is_corrected(const struct news *letter, const struct news *others, s
     return false;
 }
 
-/* Only a letter that the mistake or its correction has ended needs the correction to stand in for it. */
+/* Whether `older` was made obsolete by the correction, or by a letter that the correction ends. */
 static bool is_displaced(const struct news *older, const struct news *correction,
                          const struct news *others, size_t count)
 {

@@ -1,5 +1,5 @@
-/* news_core.h - whether a letter that has waited is still true, judged by the other letters from its asker to its
- * recipient.  Pure.  SPEC 2.17. */
+/* news_core.h - whether a letter that has waited is still true, judged by the other letters from
+ * its asker to its recipient.  Pure.  See SPEC-delays.md, "Outdated letters". */
 #ifndef NEWS_CORE_H
 #define NEWS_CORE_H
 
@@ -36,11 +36,11 @@ struct news_verdict {
 const struct news_row *news_row_of(const char *template_name);
 /* Without `written` and `may_have_left`.  The result borrows from `mail`. */
 struct news news_of(const struct effect_mail *mail);
-/* It is pointless once its endorsements are gone. */
+/* Whether the letter is pointless once its endorsements are gone. */
 bool news_needs_endorsement(const struct effect_mail *mail);
-/* It is pointless once its application is closed. */
+/* Whether the letter is pointless once its application is closed. */
 bool news_needs_application(const struct effect_mail *mail);
-/* It is pointless once its deadline has passed. */
+/* Whether the letter is pointless once its deadline has passed. */
 bool news_only_asks(const struct effect_mail *mail);
 struct news_verdict news_judge(const struct news *letter, const struct news *others, size_t count);
 

@@ -1,4 +1,5 @@
-/* news_dates.h - what a delay does to each date in a letter.  SPEC 2.17. */
+/* news_dates.h - what a delay does to each date in a letter.
+ * See SPEC-delays.md, "Outdated letters". */
 #ifndef NEWS_DATES_H
 #define NEWS_DATES_H
 

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-/* An empty value drops its sentence. */
+/* Empties an argument, which removes its sentence from the letter. */
 static void clear(struct effect_mail *mail, const char *name)
 {
     char *value = effect_value(mail, name);
@@ -81,7 +81,8 @@ static void remove_gone(const struct news_facts *facts, wf_time written, struct 
 
 /* ---- deadlines ---- */
 
-/* A seat counts each wait from its notice, so only the longest moves its deadlines.  Exam SPEC 6.10. */
+/* An exam reader's delays are all counted from the same notice, so only the longest counts.
+ * See exam/seat/SPEC.md, "A late email". */
 void news_facts_add_try(struct news_facts *facts, const struct effect_mail *mail, int32_t days)
 {
     if (strcmp(mail->asker.kind, "reader") == 0)
@@ -125,7 +126,8 @@ struct wf_named_days news_facts_named(struct effect_mail *mail)
     return named;
 }
 
-/* Other letters' delays move a deadline too, and days that two letters lost together count once. */
+/* The deadline to print in place of `written`.  If the asker has noted its current date, that is
+ * used, so that days that two letters lost together count once. */
 static wf_date day_that_holds(const struct news_facts *facts, const char *deadline, wf_date written)
 {
     for (int cycle = 0; cycle < 2; cycle++) {
@@ -180,7 +182,7 @@ static void move_days(const struct news_facts *facts, struct effect_mail *mail,
         verdict->has_moved = true;
     }
     if (g_strcmp0(effect_value(mail, "due_on"), effect_value(mail, "late-until")) == 0)
-        clear(mail, "late-until"); /* more time has swallowed the late period */
+        clear(mail, "late-until"); /* an extension covers the late period */
     (void)fall_back(facts, mail, "records-by", "until_on");
     if (has_passed(facts, effect_value(mail, "listed-until")))
         clear(mail, "listed-until");

@@ -1,5 +1,5 @@
-/* news_facts.h - brings a delayed letter up to date with what its asker has noted since (wf_mail_facts.h).  It reads
- * nothing itself.  SPEC 2.17. */
+/* news_facts.h - brings a delayed letter up to date with what its asker has noted since
+ * (wf_mail_facts.h).  It reads nothing itself.  See SPEC-delays.md, "Outdated letters". */
 #ifndef NEWS_FACTS_H
 #define NEWS_FACTS_H
 
@@ -14,14 +14,14 @@ struct news_facts {
     int32_t days_late;  /* of this try; its dates have them already */
 };
 
-/* Counts the days that an earlier try lost.  `days_late` must be set. */
+/* Counts the days that an earlier attempt lost.  `days_late` must be set. */
 void news_facts_add_try(struct news_facts *facts, const struct effect_mail *mail, int32_t days);
 /* Gives corrected categories their new titles, so that letters from before and after can be compared. */
 bool news_facts_rename(const struct news_facts *facts, wf_time written, struct effect_mail *mail);
-/* Adds to the verdict. */
+/* Rewords the letter by the facts, and adds the result to the verdict. */
 void news_facts_apply(const struct news_facts *facts, wf_time written, struct effect_mail *mail,
                       struct news_verdict *verdict);
-/* Reads the deadlines from the arguments as they are printed.  SPEC 2.11. */
+/* Reads the deadlines from the arguments as they are printed. */
 struct wf_named_days news_facts_named(struct effect_mail *mail);
 
 #endif

@@ -129,7 +129,8 @@ static bool has_waited(const struct effect *effect)
     return effect->attempt > 1 || effect->begun > effect->requested || effect->listed;
 }
 
-/* An older letter whose attempt began after this one's request will find this one in the index. */
+/* Whether `other` may have reached the recipient.  An older letter that is being sent does not
+ * count if it began after this one's request, since it will find this one and be dropped. */
 static bool may_have_left(const struct effect *other, bool is_older, const struct effect *effect)
 {
     bool will_see =
@@ -190,7 +191,7 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
         read_facts(courier, id, effect, &search.facts, error) ||
         read_others(store, &search, effect, error))
         return -1;
-    /* A correction that leaves at once must not depend on a race with the next letter. */
+    /* A letter that has not waited ignores newer ones, so its text does not depend on a race. */
     for (guint i = others->len; is_fresh && i-- > 0;) {
         if (g_array_index(others, struct news, i).written > search.letter.written)
             g_array_remove_index_fast(others, i);

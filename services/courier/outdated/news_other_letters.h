@@ -1,4 +1,5 @@
-/* news_other_letters.h - finds the other letters from one asker to one person, for news_core.h.  SPEC 2.17. */
+/* news_other_letters.h - finds the other letters from one asker to one person, for news_core.h.
+ * See SPEC-delays.md, "Outdated letters". */
 #ifndef NEWS_OTHER_LETTERS_H
 #define NEWS_OTHER_LETTERS_H
 
@@ -11,7 +12,7 @@
 /* A letter is in the index from its request until its removal. */
 void effect_news_plan(const struct effect_event *event, const struct effect *after, bool is_removed,
                       struct wf_plan *plan);
-/* Keeps the days that a try has just reported as lost, in case the letter is sent again.  SPEC 5.3. */
+/* Keeps the days that a try has just reported as lost, in case the letter is sent again. */
 void effect_news_keep_days(const char *id, const struct effect *after, struct wf_plan *plan);
 /* Updates the letter's arguments.  Reads the store only for a letter that has waited, or that corrects another. */
 int effect_news_judge(struct courier *courier, const char *id, struct effect *effect,

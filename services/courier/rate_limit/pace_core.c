@@ -68,7 +68,7 @@ static void forget_oldest(struct pace *pace, enum pace_span span)
     pace->used[span][use_at(pace, pace->first[span]++)->rank]--;
 }
 
-/* Times in the future would hold letters back for as long as the clock was wrong. */
+/* Shifts the recorded times back with the clock.  Left in the future, they would block letters. */
 static void go_back(struct pace *pace, wf_time by)
 {
     for (size_t place = pace->first[PACE_DAY]; place < pace->end; place++)
@@ -168,7 +168,7 @@ wf_time pace_next_change(const struct pace *pace)
 wf_time pace_estimate(struct pace *copy, unsigned waiting[static PACE_RANKS], enum pace_rank rank)
 {
     wf_time begun = copy->now;
-    /* The relay will name its limit again after we have forgotten it. */
+    /* Assume that the relay's limit lasts, since it would refuse us again once we forget it. */
     copy->limits[PACE_MINUTE] = limit_of(copy, PACE_MINUTE);
     for (enum pace_rank each = 0; each < PACE_RANKS; each++) {
         for (; copy->under_way[each]; copy->under_way[each]--)
@@ -190,7 +190,7 @@ wf_time pace_estimate(struct pace *copy, unsigned waiting[static PACE_RANKS], en
 void pace_accepted(struct pace *pace)
 {
     if (pace->refusal != PACE_OTHER && pace->now < pace->paused_until)
-        return; /* it was on its way when the limit was reached */
+        return; /* the letter was in flight when the limit was reached */
     pace->refusals = 0;
     pace->paused_until = 0;
     if (pace->closed)
@@ -205,7 +205,7 @@ static wf_time pause_after(enum pace_refusal refusal, unsigned in_a_row)
                                     [PACE_DAY_IS_FULL] = PACE_PAUSE_MOST};
     wf_time pause = first[refusal];
     if (refusal == PACE_OTHER && in_a_row < REFUSALS_BEFORE_PAUSE)
-        return 0; /* it may be about one letter */
+        return 0; /* the refusal may be about one letter */
     for (unsigned i = 1; i < in_a_row && pause < PACE_PAUSE_MOST; i++)
         pause *= 2;
     return pause < PACE_PAUSE_MOST ? pause : PACE_PAUSE_MOST;

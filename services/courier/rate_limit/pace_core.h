@@ -1,4 +1,5 @@
-/* pace_core.h - whether a letter may leave now, by the sending limits and the relay's latest answers.  Pure.  SPEC 5.5. */
+/* pace_core.h - whether a letter may leave now, by the sending limits and the relay's latest
+ * answers.  Pure.  See SPEC-mail.md, "Pace". */
 #ifndef PACE_CORE_H
 #define PACE_CORE_H
 
@@ -48,7 +49,7 @@ struct pace {
 };
 
 enum pace_rank pace_rank_of(const char *template_name);
-/* 0: it is worth sending however late. */
+/* How long a letter of this template may wait before it is dropped; 0: without limit. */
 wf_time pace_longest_wait(const char *template_name);
 
 /* Sets the time for all other calls.  It may also go back. */
@@ -56,18 +57,19 @@ void pace_advance(struct pace *pace, wf_time now);
 /* Whether new letters must wait for their turn. */
 bool pace_is_limited(const struct pace *pace);
 bool pace_allows(const struct pace *pace, enum pace_rank rank);
-/* Whether a letter with so many before it finds no room in this minute. */
+/* Whether a letter with `ahead` letters before it finds no room in this minute. */
 bool pace_delays(const struct pace *pace, enum pace_rank rank, unsigned ahead);
 /* The next time at which more may be allowed, or WF_NEVER. */
 wf_time pace_next_change(const struct pace *pace);
-/* How long it takes until the last letter of this rank leaves.  It plays the future on `copy`, its log, and `waiting`. */
+/* Estimates when the last letter of this rank leaves.  The simulation changes `copy`, its log, and
+ * `waiting`. */
 wf_time pace_estimate(struct pace *copy, unsigned waiting[static PACE_RANKS], enum pace_rank rank);
 
-/* The relay has counted a letter. */
+/* Counts one letter against the limits. */
 void pace_count(struct pace *pace, enum pace_rank rank);
 void pace_accepted(struct pace *pace);
 void pace_refused(struct pace *pace, enum pace_refusal refusal);
-/* Ends a pause at most so long after its refusal. */
+/* Ends a pause at the latest `most` after the refusal that began it. */
 void pace_shorten_pause(struct pace *pace, wf_time most);
 
 #endif

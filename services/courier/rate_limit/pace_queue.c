@@ -14,7 +14,8 @@ enum { LOG_SPARE = 4096, OFTEN_REFUSED = 3 };
 #define PROBE_EVERY PACE_PAUSE_MOST
 #define LINK_PROBES_AFTER (30 * WF_SECOND)
 #define WITHDRAWAL_TAKES (5 * WF_SECOND)
-/* Monotonic time.  A parked letter never reaches the desk, and a commit whose answer was lost is never noted. */
+/* Monotonic time.  A released letter may be parked and never reach the sender, and a commit's
+ * answer may be lost, so the queue times out and rereads the store. */
 #define ARRIVES_WITHIN (10 * WF_SECOND)
 #define READ_EVERY WF_MINUTE
 
@@ -65,8 +66,8 @@ static void forget(struct pace_queue *release, struct entry *entry)
     (void)g_hash_table_remove(release->known, entry->id);
 }
 
-/* "You have lapsed" must not arrive after "you are reinstated", so older bulk letters about the same matter go first.
- * Their asker may be withdrawing them at this moment. */
+/* Moves older bulk letters about the same matter ahead, so that "you have lapsed" does not arrive
+ * after "you are reinstated".  They wait briefly, as their asker may be withdrawing them. */
 static void take_along(struct pace_queue *release, const GQueue *bulk, guint matter)
 {
     for (GList *at = bulk->head, *next; at; at = next) {
@@ -95,7 +96,7 @@ static void add(void *release_at, const char *id, const struct effect *effect)
     (void)g_strlcpy(entry->id, id, sizeof entry->id);
     if (!effect->attempt && release->expected[entry->rank])
         release->expected[entry->rank]--;
-    /* A letter that alone is refused would be tried again after each of a thousand others. */
+    /* Back off, or a letter that is always refused would be retried after every other letter. */
     if (is_refused && effect->uncounted >= OFTEN_REFUSED && pace_is_limited(&release->pace))
         entry->not_before = effect->begun + PROBE_EVERY;
     if (entry->rank < PACE_CASE && !effect->attempt)
@@ -142,7 +143,7 @@ static void read_store(struct pace_queue *release, wf_time now)
     bool is_read = release->knows_use && !pace_queue_stored_waiting(release->worker, release->known,
                                                                     add, release, &error);
     memset(release->expected, 0,
-           sizeof release->expected); /* held and repeated requests never come */
+           sizeof release->expected); /* held and duplicate requests never arrive */
     release->read_at = now + (is_read ? READ_EVERY : WF_SECOND);
 }
 

@@ -1,5 +1,6 @@
-/* pace_queue.h - the queue of letters that wait for their turn under a sending limit, or because the relay refuses
- * us.  It holds only their IDs, and releases each when pace_core.h allows it.  SPEC 2.10, 5.5. */
+/* pace_queue.h - the queue of letters that wait for their turn under a sending limit, or because
+ * the relay refuses us.  It holds only their IDs, and releases each when pace_core.h allows it.
+ * See SPEC-mail.md, "A relay that refuses us" and "Pace". */
 #ifndef PACE_QUEUE_H
 #define PACE_QUEUE_H
 
@@ -11,7 +12,7 @@
 struct pace_queue;
 
 struct pace_queue *pace_queue_create(struct wf_worker *worker);
-/* A new letter will join the queue.  Returns how many are ahead of it. */
+/* Announces a new letter before its commit.  Returns how many are ahead of it. */
 unsigned pace_queue_expect(struct pace_queue *release, enum pace_rank rank);
 /* Takes a letter's new state after its commit.  True if this is an attempt that the queue released. */
 bool pace_queue_note(struct pace_queue *release, const char *id, const struct effect *effect);
@@ -23,7 +24,7 @@ void pace_queue_done(struct pace_queue *release, const char *id);
 /* Returns the monotonic time of the next turn. */
 wf_time pace_queue_turn(struct pace_queue *release, wf_time now);
 
-/* As of now. */
+/* The limits and their use, advanced to the current time. */
 const struct pace *pace_queue_pace(struct pace_queue *release);
 unsigned pace_queue_waiting(const struct pace_queue *release, enum pace_rank rank);
 /* A released letter has no result yet, or the next turn releases one. */

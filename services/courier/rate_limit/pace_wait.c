@@ -16,7 +16,7 @@ static void mark(struct courier *courier, Endorse__V1__MailRequested *request)
 {
     const struct pace *pace = pace_queue_pace(courier->release);
     enum pace_rank rank = pace_rank_of(request->template_name);
-    /* Without a limit, the queue is a link's way past a full mail sender. */
+    /* Links are always queued, because the queue lets them pass when the sender is full. */
     request->is_paced = pace_is_limited(pace) || rank < PACE_CASE;
     request->is_delayed =
         request->is_paced && pace_delays(pace, rank, pace_queue_expect(courier->release, rank));
@@ -67,7 +67,7 @@ static wf_time estimate(struct pace_queue *release, enum pace_rank rank, unsigne
     return wait;
 }
 
-/* Letters spread evenly over the instances, so this one's part stands for the whole. */
+/* Letters spread evenly over the instances, so this instance's queue gives the estimate. */
 int mail_pace_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                      const char *id, const void *state, struct wf_buffer *reply,
                      struct wf_error *error)

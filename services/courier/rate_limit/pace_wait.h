@@ -1,4 +1,5 @@
-/* pace_wait.h - tells a new letter whether it must wait, and staff how long.  SPEC 5.5. */
+/* pace_wait.h - tells a new letter whether it must wait, and staff how long.
+ * See SPEC-mail.md, "Pace". */
 #ifndef PACE_WAIT_H
 #define PACE_WAIT_H
 

@@ -23,7 +23,7 @@ struct wf_mail_login mail_login_of(const struct wf_config *config)
         .ca_file = wf_config_text(config, "mail_ca_file"),
         .client_id = wf_config_text(config, "oauth_client_id"),
         .client_secret = wf_config_secret(config, "smtp-client-secret"),
-        /* One that is left over from Google must not go to Microsoft. */
+        /* A refresh token that is left over from Google must not go to Microsoft. */
         .refresh_token = tenant[0] ? NULL : wf_config_secret(config, "smtp-refresh-token"),
         .scope = tenant[0] && !scope[0] ? MICROSOFT_SCOPE : scope,
     };

@@ -47,7 +47,7 @@ static bool is_withheld(struct curl_mailer_settings relay, mail_probe_f *probe)
 {
     struct wf_mail_answer answer = probe(&relay);
     note_answer(&answer);
-    /* Without a token, the relay has not been asked yet. */
+    /* Getting the token failed before the relay was contacted, so probe it without a login. */
     if (answer.step == WF_MAIL_STEP_TOKEN) {
         relay.login.user = NULL;
         answer = probe(&relay);

@@ -1,4 +1,5 @@
-/* relay_login_check.h - the check before an upgrade asks the relay whether we can sign in.  SPEC-mail.md 5.2. */
+/* relay_login_check.h - the check before an upgrade asks the relay whether we can sign in.
+ * See SPEC-relay.md, "TLS". */
 #ifndef RELAY_LOGIN_CHECK_H
 #define RELAY_LOGIN_CHECK_H
 

@@ -51,7 +51,8 @@ static void note_accepted(struct relay_refusals *history, const char *to)
     }
 }
 
-/* Notes the doubt if it is the first.  Letters to a blocked address share one, or each would look like an outage. */
+/* Finds or adds the entry for a refused letter.  Letters to a blocked address share one entry, or
+ * each would look like a new outage. */
 static struct mail_doubt *doubt_of(struct relay_refusals *history, const char *id, const char *to)
 {
     uint64_t letter = digest(id), address = digest(to);

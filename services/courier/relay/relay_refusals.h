@@ -1,5 +1,5 @@
-/* relay_refusals.h - uses the relay's answers to other letters to tell whether a refusal is about us.  Pure.
- * SPEC 5.1. */
+/* relay_refusals.h - uses the relay's answers to other letters to tell whether a refusal is about
+ * us.  Pure.  See SPEC-relay.md, "Whose fault a refusal is". */
 #ifndef RELAY_REFUSALS_H
 #define RELAY_REFUSALS_H
 
@@ -16,18 +16,19 @@ struct mail_domains {
 struct relay_refusals {
     uint64_t accepted; /* letters that the relay took */
     char refusal[WF_MAIL_DETAIL];
-    struct mail_domains alike;  /* that got `refusal` since the last accepted letter */
+    struct mail_domains alike;  /* domains that got `refusal` since the last accepted letter */
     uint64_t open_domain;       /* of the last accepted letter */
-    struct mail_domains closed; /* others that were refused while only that one got mail */
+    struct mail_domains closed; /* domains refused while only `open_domain` got mail */
     struct mail_doubt {
-        uint64_t letter, accepted;   /* as it was when the letter was refused */
-        uint64_t blocked;            /* its address, once the refusal has proved to be narrow */
+        uint64_t letter, accepted;   /* the ID's digest; `accepted` at its refusal */
+        uint64_t blocked;            /* its address, once the refusal proved to be about it alone */
     } doubts[RELAY_REFUSALS_DOUBTS]; /* the oldest is forgotten first */
     unsigned next_doubt;
 };
 
-/* A refusal that may be narrow counts as a failed attempt only after the relay has accepted another letter, and never
- * while everyone is refused.  `to` is the recipient's address. */
+/* A refusal that may be about one recipient counts as a failed attempt only after the relay has
+ * accepted another letter, and never while everyone is refused.  `to` is the recipient's
+ * address. */
 enum wf_mail_result relay_refusals_judge(struct relay_refusals *history, const char *id,
                                          const char *to, const struct wf_mail_answer *answer);
 /* Whether this refusal is reason enough to say that no mail leaves. */

@@ -1,4 +1,5 @@
-/* relay_settings.h - what the settings of the relay mean.  SPEC 5.2, 5.4. */
+/* relay_settings.h - what the settings of the relay mean.  See SPEC-relay.md, "TLS", and
+ * SPEC-mail.md, "Limits". */
 #ifndef RELAY_SETTINGS_H
 #define RELAY_SETTINGS_H
 

@@ -91,7 +91,8 @@ wf_time mail_probe_turn(struct courier *courier, wf_time now)
 
 /* ---- the tests that are remembered ---- */
 
-/* The same key of the same asker is the same test, so a repeated request sends nothing. */
+/* The ID depends only on the account and the idempotency key, so a repeated request sends
+ * nothing. */
 static void write_id(const char *account, const char *key, char id[static ID_LENGTH + 1])
 {
     g_autofree char *both = g_strconcat(account, "/", key, NULL);

@@ -1,4 +1,5 @@
-/* mail_probe.h - test emails.  Each is tried once, and only memory knows it.  SPEC 6. */
+/* mail_probe.h - test emails.  Each is tried once, and only memory knows it.
+ * See SPEC-mail.md, "Test emails". */
 #ifndef MAIL_PROBE_H
 #define MAIL_PROBE_H
 

@@ -94,7 +94,7 @@ static const struct mail_run *find_run(const struct courier *courier, const char
     return NULL;
 }
 
-/* A letter that fails again keeps its row, or has one of its replacement. */
+/* A resent letter that is still listed has failed if it got stuck after the run began. */
 static const char *fate_of_row(const struct mail_run *run, const Endorse__V1__MailRow *row)
 {
     return is_stuck(row) && row->at_ms > run->begun ? "failed" : "underway";
@@ -205,7 +205,7 @@ static struct mail_run *begin_run(struct courier *courier, const char *name, wf_
     return run;
 }
 
-/* The run's name is the act's key, so even after a restart the same run sends no letter twice. */
+/* The run's name is the idempotency key, so even after a restart it sends no letter twice. */
 static void resend(struct wf_worker *worker, struct mail_run *run, const char *actor,
                    const char *id)
 {

@@ -1,4 +1,5 @@
-/* undelivered_causes.h - undelivered letters counted by cause, sent again in bulk, and followed.  proto/SPEC.md 11.4. */
+/* undelivered_causes.h - undelivered letters counted by cause, sent again in bulk, and followed.
+ * See proto/SPEC-operations.md, "Emails by cause". */
 #ifndef UNDELIVERED_CAUSES_H
 #define UNDELIVERED_CAUSES_H
 

@@ -1,4 +1,5 @@
-/* undelivered_list.h - answers operators' questions about undelivered letters.  SPEC 2.12. */
+/* undelivered_list.h - answers operators' questions about undelivered letters.
+ * See SPEC-mail.md, "Undelivered letters". */
 #ifndef UNDELIVERED_LIST_H
 #define UNDELIVERED_LIST_H
 

@@ -1,11 +1,12 @@
-/* undelivered_of_person.h - the letters that ended without leaving, for the pages that list someone's emails.  SPEC 2.18. */
+/* undelivered_of_person.h - the letters that ended without leaving, for the pages that list
+ * someone's emails.  See SPEC-delays.md, "Letters that were not sent". */
 #ifndef UNDELIVERED_OF_PERSON_H
 #define UNDELIVERED_OF_PERSON_H
 
 #include "effect_core.h"
 #include "wf_worker.h"
 
-/* It has left after a retry, which moves `asked` and leaves the earlier attempts uncounted. */
+/* Whether the letter left only after an operator's retry. */
 bool effect_is_resent(const struct effect *effect);
 void effect_unsent_plan(const char *id, const struct effect *before, const struct effect *after,
                         struct wf_plan *plan);

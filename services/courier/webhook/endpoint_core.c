@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-/* The wait after each failure in a row.  The last one repeats, so that a receiver that is back does not
- * wait half a day.  SPEC 3.3. */
+/* The wait after each failure in a row.  The last one repeats, so that a receiver that is back does
+ * not wait half a day.  See SPEC-webhooks.md, "Answers". */
 static const wf_time delays[] = {5 * WF_SECOND, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR};
 enum { DELAY_COUNT = sizeof delays / sizeof delays[0] };
 
@@ -22,7 +22,7 @@ static wf_time delay_after(uint32_t failures)
     return delays[failures < DELAY_COUNT ? failures : DELAY_COUNT - 1];
 }
 
-/* If a crash loses the result, the attempt is repeated, but no sooner than after a failure.  SPEC 3.4. */
+/* If a crash loses the result, the attempt is repeated, but no sooner than after a failure. */
 static struct wf_verdict attempt(const struct work *work)
 {
     struct endpoint *after = work->after;
@@ -145,7 +145,7 @@ static struct wf_verdict rule_hear(const struct work *work)
     return after->state == ENDPOINT_IDLE ? go_on(work) : wf_applied();
 }
 
-/* An earlier attempt of the same outcome counts too, because it has arrived.  SPEC 3.1. */
+/* An earlier attempt of the same outcome counts too, because it has arrived. */
 static struct wf_verdict rule_delivered(const struct work *work)
 {
     struct endpoint *after = work->after;
@@ -165,8 +165,8 @@ static struct wf_verdict rule_delivered(const struct work *work)
     return go_on(work);
 }
 
-/* Retry on the schedule, or later if the receiver asks; give up after three days.  For giving up, an
- * earlier attempt counts too, because a sandbox's clock can overtake every attempt.  SPEC 3.3. */
+/* Retry on the schedule, or later if the receiver asks; give up after three days.  For giving up,
+ * an earlier attempt counts too, because a sandbox's clock can overtake every attempt. */
 static struct wf_verdict rule_failed(const struct work *work)
 {
     struct endpoint *after = work->after;
@@ -194,7 +194,7 @@ static struct wf_verdict rule_rejected(const struct work *work)
     return is_current_attempt(work) ? disable(work) : wf_ignored();
 }
 
-/* Never give up without a result: we may have crashed, or the clock may have jumped.  SPEC 3.4. */
+/* Never give up without a result: we may have crashed, or the clock may have jumped. */
 static struct wf_verdict rule_overdue(const struct work *work)
 {
     if (work->now < work->after->due)
@@ -209,7 +209,7 @@ static struct wf_verdict rule_send_again(const struct work *work)
     return work->now >= work->after->due ? attempt(work) : wf_ignored();
 }
 
-/* A test is sent once, even to a webhook that was given up, and its result decides nothing.  SPEC 3.6. */
+/* A test is sent once, even to a webhook that was given up, and its result decides nothing. */
 static struct wf_verdict rule_test(const struct work *work)
 {
     work->effects->test = true;

@@ -1,4 +1,5 @@
-/* endpoint_core.h - one webhook receiver: a cursor into its portal's log of outcomes, strictly in order.  Pure.  SPEC 3. */
+/* endpoint_core.h - one webhook receiver: a cursor into its portal's log of outcomes, strictly in
+ * order.  Pure.  See SPEC-webhooks.md. */
 #ifndef ENDPOINT_CORE_H
 #define ENDPOINT_CORE_H
 
@@ -31,7 +32,7 @@ enum endpoint_kind {
 
 struct endpoint {
     enum endpoint_state state;
-    char url[ENDPOINT_URL_MAX + 1]; /* as last set; the portal's card wins at sending */
+    char url[ENDPOINT_URL_MAX + 1]; /* as last set; the portal's current URL wins */
     uint32_t attempt;               /* never reset; each result names its attempt */
     uint32_t failures;              /* in a row */
     wf_time failing_since;          /* the first of these failures; 0 if none */

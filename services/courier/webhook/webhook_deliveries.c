@@ -62,7 +62,7 @@ static void prepend(void *list, uint64_t number, struct wf_bytes value)
     endorse__v1__webhook_delivery__free_unpacked(row, NULL);
 }
 
-/* Takes the list. */
+/* Releases `list`. */
 static void write_page(const struct endpoint *endpoint, json_t *list, uint64_t next,
                        struct wf_buffer *reply)
 {

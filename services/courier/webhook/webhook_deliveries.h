@@ -1,4 +1,5 @@
-/* webhook_deliveries.h - the last requests to each webhook, and what the receiver answered.  SPEC 3.6. */
+/* webhook_deliveries.h - the last requests to each webhook, and what the receiver answered.
+ * See SPEC-webhooks.md, "What a portal does itself". */
 #ifndef WEBHOOK_DELIVERIES_H
 #define WEBHOOK_DELIVERIES_H
 

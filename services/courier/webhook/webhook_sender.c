@@ -35,7 +35,7 @@ struct webhook_sender {
     wf_time busy_since, calm_since; /* monotonic */
 };
 
-enum { SLOW_DOWN_S = 60 }; /* the shortest wait after 429, 502, or 504.  SPEC 3.3. */
+enum { SLOW_DOWN_S = 60 }; /* the shortest wait after 429, 502, or 504 */
 
 /* A sandbox's clock waits this long for receivers, then moves on.  A pause shorter than CALM_LEAST, as between
  * two outcomes, does not restart that time. */
@@ -56,7 +56,7 @@ struct webhook_sender *webhook_sender_create(struct courier *courier)
     return sender;
 }
 
-/* 2xx is delivered; 410 or an unusable URL gives up; anything else is retried.  SPEC 3.3. */
+/* 2xx is delivered; 410 or an unusable URL gives up; anything else is retried. */
 static Endorse__V1__AttemptResult judge(const struct wf_http_answer *answer)
 {
     if (answer->result == WF_HTTP_REFUSED)
@@ -156,7 +156,7 @@ static void sign(const struct courier *courier, const char *portal, const struct
     }
 }
 
-/* The timestamp is real time, not business time, because receivers compare it with their clock.  SPEC 3.2. */
+/* The timestamp is real time, not business time, because receivers compare it with their clock. */
 static int post(struct call *call, const struct webhook_push *push, struct wf_error *error)
 {
     struct courier *courier = call->sender->courier;
@@ -226,7 +226,7 @@ static void outcome_read(void *context, const struct wf_outcome_rows *rows,
         return;
     }
     struct wf_error still = {0};
-    if (error && !rows->is_copy_away && /* the next attempt finds a connection again */
+    if (error && !rows->is_copy_away && /* reconnect for the next attempt */
         wf_store_reconnect(call->sender->courier->people, &still))
         wf_log(WF_LOG_STORE_LOST, "cause=%s", still.text);
     char lost[64];

@@ -1,4 +1,5 @@
-/* webhook_sender.h - carries out the attempts of webhooks: signs, posts, reports.  SPEC 3.2, 3.3. */
+/* webhook_sender.h - carries out the attempts of webhooks: signs, posts, reports.
+ * See SPEC-webhooks.md, "A request" and "Answers". */
 #ifndef WEBHOOK_SENDER_H
 #define WEBHOOK_SENDER_H
 

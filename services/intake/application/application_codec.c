@@ -305,7 +305,7 @@ static const struct record_member held[] = {
     RECORD_ENUM(5, application_held, kind, event_name, APPLICATION_EVENT_COUNT),
 };
 
-/* held_entry, listed_entry, and so on */
+/* Defines the tables held_entry, listed_entry, and so on. */
 /* clang-format off */
 #define HELD_ROW(number, type, object, member) \
     {number, RECORD_##type, offsetof(struct application_held, is) + offsetof(struct object, member), \
@@ -387,7 +387,7 @@ static const struct record_collection collections[] = {
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 
-/* Earlier releases stored no details, so their applications stay as they wrote them. */
+/* Only applications with details are compressed, so those of earlier releases stay as written. */
 bool application_is_folded(const struct application_state *state)
 {
     bool has_details = false;

@@ -1,4 +1,4 @@
-/* application_codec.h - the application's stored fields and events.  SPEC 2.
+/* application_codec.h - the application's stored fields and events.  See SPEC.md.
  *
  * Stored: "head", and one field for each entry, transcript, fee, rater, reviewer and held event. */
 #ifndef APPLICATION_CODEC_H
@@ -15,12 +15,12 @@ void application_write(const void *state, struct wf_fields *fields);
 /* The public type of a portal's event.  `entry` is the kind of entry, or 0. */
 const char *application_event_type(enum application_event_id kind, uint8_t entry);
 
-/* Takes what intake found of the person whom the event names.  Every decoder calls it. */
+/* Copies intake's findings about the person whom the event names.  Every decoder calls it. */
 void application_decode_check(const ProtobufCMessage *payload, struct application_event *event);
 /* wf_handler.decode.  The event's meta is already filled in and names the message. */
 intake_decode_f application_decode;
 
-/* Whether it is stored compressed.  SPEC 2.25 */
+/* Whether the application's lists are stored compressed. */
 bool application_is_folded(const struct application_state *state);
 
 #define APPLICATION_INDEX "applications" /* deploy/redis/list-applications.lua names it too */

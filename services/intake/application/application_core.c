@@ -1,4 +1,5 @@
-/* The application: the grid of states and events, registration, held events and ends.  SPEC 2. */
+/* The application: the grid of states and events, registration, held events and ends.
+ * See SPEC.md. */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -55,8 +56,6 @@ const char *application_event_name(enum application_event_id event)
     return "";
 }
 
-/* ---- helpers for rules ---- */
-
 struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind)
 {
@@ -90,7 +89,7 @@ struct wf_verdict application_unchanged(struct application_work *work,
     effect->reason = reason;
     say_about(effect, work->event->kind, &work->event->is);
     if (application_by_staff(work) || work->event->is_by_vendor) {
-        /* The answer is theirs, not the owner's. */
+        /* The outcome goes to the sender, not to the portal that owns the application. */
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
         memcpy(effect->portal, work->event->meta.actor, sizeof effect->portal);
     }
@@ -120,7 +119,7 @@ void application_enter(struct application_work *work, enum application_state_id 
     memset(&work->after->form, 0, sizeof work->after->form);
     work->after->form.on = WF_NO_DATE;
     bool is_open = state != APPLICATION_EXAM_ELIGIBLE && !application_state_is_final(state);
-    /* The next approval counts the payments and refunds that came after the last one. */
+    /* Payments and refunds that came after an approval count toward the next approval. */
     for (int32_t i = 0; is_open && i < work->after->fee_count; i++) {
         struct application_fee *fee = &work->after->fees[i];
         work->after->recheck |= fee->repaid_late_minor > 0;
@@ -239,7 +238,7 @@ struct wf_verdict application_rule_staff_amends(struct application_work *work)
     return verdict;
 }
 
-/* ---- held events, SPEC 2.2 ---- */
+/* ---- held events ---- */
 
 void application_forget_dates(struct application_state *state)
 {
@@ -338,7 +337,7 @@ static void apply_held(struct application_work *work)
     work->event = registration;
 }
 
-/* ---- registration, SPEC 2.2 ---- */
+/* ---- registration ---- */
 
 static bool same_registration(const struct application_registration *a,
                               const struct application_registration *b)
@@ -392,7 +391,7 @@ static enum application_reason_id may_register(const struct application_work *wo
         return APPLICATION_REASON_ASSOCIATION_UNKNOWN;
     wf_date today = wf_policy_local_date(work->policy->book, association, work->now);
     *on = wish->on == WF_NO_DATE ? today : wish->on;
-    if (*on > today + 1) /* application_is_ahead, before the application has an association */
+    if (*on > today + 1) /* allows one day, as application_is_ahead does */
         return APPLICATION_REASON_DATE_AHEAD;
     *edition = wf_policy_edition(association, *on);
     if (!is_offered(*edition, wish->category, wish->age_line))
@@ -441,7 +440,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     return wf_applied();
 }
 
-/* ---- correcting the registration of a draft, SPEC 2.2 ---- */
+/* ---- correcting the registration of a draft ---- */
 
 static enum application_reason_id change_category(struct application_work *work, wf_date on)
 {
@@ -468,8 +467,8 @@ static enum application_reason_id change_category(struct application_work *work,
     return APPLICATION_REASON_NONE;
 }
 
-/* The draft's last day goes with the day of arrival, keeping the days that it has gained, unless staff have set it.
- * WF_NO_DATE: it has none. */
+/* The draft's last day if its registration is corrected to `arrived`, or WF_NO_DATE.  The deadline
+ * moves with the registration and keeps any days gained, unless staff extended it. */
 static wf_date last_day_from(const struct application_work *work, wf_date arrived)
 {
     const struct application_state *state = work->after;
@@ -483,7 +482,8 @@ static wf_date last_day_from(const struct application_work *work, wf_date arrive
     return arrived + days + (last != WF_NO_DATE && had > 0 ? last - was - had : 0);
 }
 
-/* A mistyped year must not end the application, since only a draft can be corrected. */
+/* Checks a corrected registration date.  A mistyped year must not make the draft expire, because
+ * only a draft can be corrected. */
 static enum application_reason_id may_arrive(const struct application_work *work, wf_date arrived)
 {
     const struct wf_edition *edition = application_edition(work, arrived);
@@ -527,7 +527,7 @@ struct wf_verdict application_rule_category(struct application_work *work)
         move_arrival(work, wish->arrived_on);
     if (turns) {
         known->returning = wish->returning;
-        application_link(work, ROLE_APPLICANT, 0, false); /* a return goes by fresh facts */
+        application_link(work, ROLE_APPLICANT, 0, false); /* refreshes the facts for a return */
     }
     if (moves || turns)
         application_corrected_as(work, APPLICATION_EVENT_REGISTERED);
@@ -544,7 +544,7 @@ struct wf_verdict application_rule_category_late(struct application_work *work)
                : application_rule_refuse_submitted(work);
 }
 
-/* ---- proof of registration, as often as someone needs it: SPEC 2.11 ---- */
+/* ---- proof of registration, as often as someone needs it ---- */
 
 struct wf_verdict application_rule_confirmation(struct application_work *work)
 {
@@ -566,7 +566,7 @@ struct wf_verdict application_rule_confirmation_early(struct application_work *w
     return application_rule_hold(work);
 }
 
-/* ---- ends, SPEC 2.7 ---- */
+/* ---- ends ---- */
 
 static void tell_end(struct application_work *work, enum intake_outcome outcome,
                      enum application_mail_id mail, wf_date day)
@@ -578,7 +578,7 @@ static void tell_end(struct application_work *work, enum intake_outcome outcome,
     application_mail(work, mail, day);
 }
 
-/* A withdrawn or expired application can be reopened where it left off.  SPEC 2.12 */
+/* A withdrawn or expired application can be reopened where it left off. */
 static void remember_where_it_was(struct application_work *work)
 {
     struct application_left *left = &work->after->left;
@@ -619,7 +619,7 @@ static bool is_of_other_portal(const struct application_work *work)
     bool is_operator = strncmp(actor, "operator/", 9) == 0; /* limited by messages.def */
     const char *association = work->after->registration.association;
     bool registers = work->event->kind == APPLICATION_EVENT_REGISTERED;
-    /* The network has only an exam office, which office_rights.def keeps to the exam. */
+    /* Network staff are the exam office, and office_rights.def limits them to exam events. */
     if (wf_is_staff_of(actor, STAFF_NETWORK))
         return !association[0];
     if (application_by_staff(work))
@@ -655,14 +655,15 @@ struct wf_verdict application_apply(struct application_work *work)
     return application_settle_early(work, application_judge_form(work, verdict));
 }
 
-/* While a decision is pending, no other deadline fires.  SPEC 2.18 */
+/* While a decision is pending, no other deadline fires. */
 static struct wf_verdict take_event(struct application_work *work)
 {
     bool is_tick = work->event->kind == APPLICATION_EVENT_TICK;
     bool releases = is_tick && work->after->pending.kind;
     if (releases && work->now < work->after->pending.until)
         return wf_ignored();
-    /* The standing may have changed during the hold, and a deadline brings no findings.  SPEC 2.12 */
+    /* The standing may have changed during the 30 minutes.  A tick comes without the applicant's
+     * record, so the plan sends a message that has intake read it (look_again). */
     if (releases && work->after->pending.look != LOOK_NONE && !work->event->has_findings) {
         bool is_owed = work->after->pending.look == LOOK_OWED;
         work->after->pending.look = LOOK_ASKED;

@@ -1,4 +1,4 @@
-/* application_core.h - decides what happens to an application; pure.  SPEC 2.
+/* application_core.h - decides what happens to an application; pure.  See SPEC.md.
  *
  * A new field of an event that can be held is a row in application_fields.def.  Any other new member of the state
  * needs a row with a new number in application_codec.c. */
@@ -16,28 +16,27 @@
 enum {
     APPLICATION_ENTRIES = 200,
     APPLICATION_HELD_EVENTS = 64,
-    APPLICATION_EARLY_STEPS = 24, /* of the review, while the submission waits */
+    APPLICATION_EARLY_STEPS = 24, /* review events that wait with the submission */
     APPLICATION_TRANSCRIPTS = 32,
     APPLICATION_FEES = 24,
     APPLICATION_RATERS = 12,
     APPLICATION_REVIEWERS = 8,
     APPLICATION_PROVIDERS = 24,  /* people who provided RSC or supervised work */
-    APPLICATION_SPANS = 256,     /* endorsements of everyone on the application */
-    APPLICATION_FACT_SPANS = 24, /* of one person */
+    APPLICATION_SPANS = 256,     /* endorsed periods of everyone on the application */
+    APPLICATION_FACT_SPANS = 24, /* endorsed periods of one person */
     APPLICATION_REASONS = 8,     /* codes of one decision */
     APPLICATION_CODE = 64,       /* bytes of such a code, and of a version */
-    APPLICATION_MISTAKEN = 24,   /* portals and associations that one person's record refuses */
+    APPLICATION_MISTAKEN = 24,   /* portals and associations that mean someone else by an ID */
     APPLICATION_EXCEPTIONS = 24,
     APPLICATION_OPPOSED = 8,
     APPLICATION_SECTIONS = 7,                  /* on which an advisor comments */
     APPLICATION_SENTENCE = WF_SEALED_MAX(200), /* bytes in the reason for a correction */
     APPLICATION_WORDS = 2880,                  /* bytes of staff's sealed words */
-    APPLICATION_VOICES =
-        4, /* whose words one letter carries: the most reviewers that a policy asks for */
+    APPLICATION_VOICES = 4,   /* reviewers quoted in one letter: the most that a policy asks for */
     APPLICATION_EFFECTS = 256 /* worst case: a registration with 64 held events */
 };
 
-#define APPLICATION_HOLD (30 * WF_MINUTE) /* of a decision or a reminder from the workspace */
+#define APPLICATION_HOLD (30 * WF_MINUTE) /* time to undo a decision or a reminder */
 
 enum application_state_id {
 #define APPLICATION_STATE(symbol, name, final) APPLICATION_##symbol,
@@ -90,7 +89,7 @@ enum {
     WORK_IS_INTERNSHIP,
     WORK_IS_VOLUNTEER
 };
-enum application_topic { /* of a notice, and the section of a requirement.  SPEC 2.28 */
+enum application_topic { /* of a notice, and the section of a requirement */
                          NOTICE_NONE,
                          NOTICE_FEES,
                          NOTICE_MEMBERSHIP,
@@ -98,7 +97,7 @@ enum application_topic { /* of a notice, and the section of a requirement.  SPEC
                          NOTICE_SUPERVISION,
                          NOTICE_RATERS,
                          NOTICE_EXAM,
-                         NOTICE_ANSWER, /* it waits for no one, so it is only in the log */
+                         NOTICE_ANSWER, /* waits for no one, so it is only logged */
 };
 enum { APPEAL_CLERICAL = 1, APPEAL_RESCORE = 2 };
 enum {
@@ -109,15 +108,15 @@ enum {
     MAIL_IS_WITHDRAWN = 7
 };
 
-/* ---- the exam, SPEC 2.10 ---- */
+/* ---- the exam ---- */
 enum { EXAM_PART_ONE = 1, EXAM_PART_TWO = 2 };
 enum exam_part_state { EXAM_OPEN, EXAM_PASSED, EXAM_NOT_PASSED };
 enum exam_step { EXAM_ELIGIBLE, EXAM_SCHEDULED, EXAM_SCORING, EXAM_FAILED, EXAM_OVER };
 /* Stored: never change a number. */
 enum exam_hold { EXAM_NOT_HELD, EXAM_HELD_BY_PORTAL, EXAM_HELD_BY_OFFICE };
 enum {
-    EXAM_EARLIER = 8, /* attempts that are remembered after a retake */
-    EXAM_HANDLE = 26, /* of a paper */
+    EXAM_EARLIER = 8, /* earlier attempts that are kept */
+    EXAM_HANDLE = 26, /* characters in a paper's handle */
     EXAM_FORM = 40,
     EXAM_CRITERIA = 6,
     EXAM_COMMENTS = 40,
@@ -144,35 +143,33 @@ struct application_exam {
     int32_t sat_one;            /* the attempt in which part one was taken */
     int32_t correct, items;
     char paper[EXAM_HANDLE + 1]; /* handle of the attempt's essays; empty: none */
-    wf_date essays_on;           /* when they came; 0: not known */
+    wf_date essays_on;           /* when the essays came; 0: not known */
     char form[EXAM_FORM + 1];
     wf_date retake_from, retake_on;
-    int32_t retake_parts; /* one bit for each */
-    int32_t appeals;      /* one bit for each kind */
-    uint32_t resolution;  /* of part two */
-    wf_date resolved_on;  /* the last one; WF_NO_DATE: not known */
+    int32_t retake_parts; /* a bit for each part of the requested retake */
+    int32_t appeals;      /* a bit for each kind of appeal that was used */
+    uint32_t resolution;  /* counts the results of part two; 0: none yet */
+    wf_date resolved_on;  /* day of the latest result; WF_NO_DATE: not known */
     int32_t score_hundredths, most;
     int32_t criterion_count, comment_count;
     struct application_criterion criteria[EXAM_CRITERIA];
-    struct application_comment comments[EXAM_COMMENTS]; /* codes of the form's bank */
-    int32_t
-        parts; /* of this attempt, one bit for each; 0: it began while deadlines still failed parts */
+    struct application_comment comments[EXAM_COMMENTS]; /* codes from the comment bank */
+    int32_t parts;             /* a bit for each part to take; 0: from an earlier release */
     int32_t missed;            /* the parts for which the examinee was absent */
     int32_t hold;              /* enum exam_hold */
-    bool is_one_untold;        /* part one came during the hold */
-    bool is_two_untold;        /* no result of these essays has gone out yet */
-    bool is_paper_gone;        /* the application was closed for a while, which destroyed it */
-    bool are_essays_lost;      /* and they must come again */
-    bool is_doubted;           /* a reader's request, or the new reading that it led to, is open */
-    uint32_t lost_resolutions; /* those of destroyed papers with the same essays */
-    int32_t
-        spared; /* the parts that left this attempt, since an earlier one passed them after all */
-    bool was_absent; /* a part that arrived overruled an absence from the whole sitting */
+    bool is_one_untold;        /* part one's score came during a hold and is unreleased */
+    bool is_two_untold;        /* no result of these essays has been released */
+    bool is_paper_gone;        /* the paper was destroyed, as by a closing */
+    bool are_essays_lost;      /* the essays must be handed in again */
+    bool is_doubted;           /* a reader asked to correct their scores, and that is not settled */
+    uint32_t lost_resolutions; /* results from destroyed papers of the same essays */
+    int32_t spared;            /* parts dropped because an earlier attempt passed them after all */
+    bool was_absent;           /* a part that arrived overruled an absence from the whole sitting */
     /* These five are 0 where they do not apply. */
     wf_date owed_on;         /* since when a part is missing */
     wf_date ready_on;        /* since when a whole result is held */
-    wf_date result_on;       /* when the result that stands went out */
-    wf_date first_result_on; /* no later reading moves it, only a part that is replaced or late */
+    wf_date result_on;       /* when the current result was released */
+    wf_date first_result_on; /* first release; only a replaced or late part moves it */
     wf_date appealed_on;     /* of the appeal that has no answer yet */
 };
 /* Bits for what a letter says of a later reading.  Stored: never change a number. */
@@ -189,11 +186,12 @@ struct application_attempt {
     bool is_elsewhere, is_lapsed;
     char form[EXAM_FORM + 1];
     char id[WF_ID_MAX + 1];
-    /* Its paper can still bring a result.  Empty: there is none, or the next attempt carries it on. */
+    /* The handle of the paper whose new results go to this attempt.  Empty if there is none, or if
+     * a later attempt has taken the paper over. */
     char paper[EXAM_HANDLE + 1];
     uint32_t resolution;
     bool is_doubted, is_appealed;
-    int32_t untold;               /* enum exam_news */
+    int32_t untold;               /* enum exam_news: not yet told to the examinee */
     char essays[EXAM_HANDLE + 1]; /* the handle of its own essays, wherever their results go */
     int32_t gained; /* the parts that were passed elsewhere, or in an attempt that is not kept */
     int32_t spared;
@@ -209,7 +207,7 @@ struct application_attempts {
     struct application_absence
         absences[EXAM_EARLIER]; /* from whole sittings, which are no attempts */
 };
-/* What a letter needs of a reading, beyond what an earlier attempt keeps. */
+/* The criteria and comments of a paper's result, which an earlier attempt does not keep. */
 struct application_feedback {
     char paper[EXAM_HANDLE + 1];
     int32_t criterion_count, comment_count;
@@ -217,7 +215,7 @@ struct application_feedback {
     struct application_comment comments[EXAM_COMMENTS];
 };
 
-/* Its results come from an exam that was taken elsewhere, which has no ID and no scores. */
+/* Whether the exam was taken elsewhere and only recorded here.  It then has no ID and no scores. */
 static inline bool application_exam_is_recorded(const struct application_exam *exam)
 {
     return exam->attempt > 0 && !exam->id[0];
@@ -240,7 +238,8 @@ enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRA
 #include "application_fields.def"
 /* clang-format on */
 
-/* Why a join of two records keeps a rating from counting.  Stored: never change a number.  SPEC 2.4 */
+/* Whom a rater turned out to be after two records were joined, so that the rating cannot count.
+ * Stored: never change a number.  See SPEC-evidence.md, "Raters". */
 enum application_repeat { REPEATS_NOBODY, REPEATS_APPLICANT, REPEATS_RATER };
 struct application_rater {
     uint32_t request; /* position + 1 */
@@ -253,12 +252,12 @@ struct application_rater {
     bool waived;
     bool asked;    /* the request has gone to endorse-reference */
     bool replaced; /* or canceled because the application ended */
-    bool closed;   /* canceled by that end; asked again if the application reopens */
+    bool closed;   /* canceled by the end; asked again after a reopening */
     int32_t state; /* RATING_IS_... */
     int32_t not_enough_information;
     bool recommended;
     bool discounted;  /* by a coordinator: it stays readable and does not count */
-    bool was_against; /* when it was replaced */
+    bool was_against; /* did not recommend, before it was replaced */
     bool marked;      /* reviewers should read it before they decide */
     wf_time named_at; /* 0: not known */
     wf_time ask_at;   /* the first letter does not leave before; 0: at once */
@@ -268,10 +267,8 @@ struct application_rater {
     bool is_told;     /* the applicant knows that this address fails */
     bool had_bounced; /* when the link ran out */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
-    char continues_as[WF_ID_MAX +
-                      1]; /* the record that theirs has ended in, or is linked to; or empty */
-    bool
-        is_checked; /* the coordinator has linked their record, or could confirm nothing.  SPEC 2.9 */
+    char continues_as[WF_ID_MAX + 1]; /* after a join or link; or empty */
+    bool is_checked;   /* the coordinator has linked their record, or could confirm nothing */
     int32_t repeats;   /* enum application_repeat */
     int32_t reminders; /* that the applicant has sent */
     wf_time reminded_at;
@@ -292,23 +289,23 @@ struct application_reviewer {
     bool by_staff;                     /* assigned in the workspace */
     wf_date due;                       /* while it is their turn; 0: none */
     wf_time remind_at, drafted_at;     /* 0: never */
-    char words[APPLICATION_WORDS + 1]; /* for the applicant's letter, sealed */
+    char words[APPLICATION_WORDS + 1]; /* the reviewer's sealed text for the applicant */
 };
 
-/* An advisor's comment on one section.  SPEC 2.27 */
+/* An advisor's comment on one section.  See SPEC-applicant.md, "An advisor's comments". */
 struct application_advice {
     int32_t digest; /* of the sealed words; 0: there is no comment */
     wf_date on;
     char by[WF_ID_MAX + 1];            /* an account */
-    bool is_news;                      /* for the letter that waits, or else for the last one */
+    bool is_news;                      /* the pending or latest letter quotes this comment */
     char words[APPLICATION_WORDS + 1]; /* sealed.  After the end, only the journal has them */
 };
 
-/* A decision recorded in the workspace.  SPEC 2.18 */
+/* A decision recorded in the workspace.  See SPEC-review.md, "Decisions in the workspace". */
 struct application_ruling {
     int32_t decision;                /* DECIDES_... */
     wf_date on, answer_by;           /* 0: none */
-    char late_letter[WF_ID_MAX + 1]; /* it names `answer_by` and has not left; "": none */
+    char late_letter[WF_ID_MAX + 1]; /* unsent letter that names `answer_by`, or "" */
     char actor[WF_ID_MAX + 1];
     char reasons[APPLICATION_REASONS][APPLICATION_CODE + 1];
     char words[APPLICATION_WORDS + 1]; /* for the applicant's letter */
@@ -319,9 +316,10 @@ enum application_pending_kind {
     PENDING_RULING,
     PENDING_REVIEW,
     PENDING_RECALL,
-    PENDING_RESUMPTION /* what a sanction held up.  SPEC 2.22 */
+    PENDING_RESUMPTION /* an approval that a sanction had blocked */
 };
-/* The second look at the applicant's record, before a correction revokes.  Stored: never change a number. */
+/* The progress of rereading the applicant's record, which precedes a held correction that revokes
+ * an endorsement.  Stored: never change a number. */
 enum application_look { LOOK_NONE, LOOK_OWED, LOOK_ASKED };
 struct application_pending {
     int32_t kind; /* enum application_pending_kind */
@@ -334,7 +332,7 @@ struct application_pending {
 struct application_provider {
     char id[WF_ID_MAX + 1];
     bool known;      /* their record has answered */
-    bool is_checked; /* this and the next: as of a rater */
+    bool is_checked; /* this and the next: as in struct application_rater */
     char continues_as[WF_ID_MAX + 1];
 };
 /* A period in which someone on the application was endorsed or vetted. */
@@ -353,18 +351,17 @@ struct application_registration {
     int32_t age_line;
     wf_date on;
     char transfer_from[32]; /* an association; empty: not a transfer */
-    bool returning;         /* a reinstatement after a lapse.  SPEC 2.14 */
+    bool returning;         /* a reinstatement after a lapse */
     bool imported;          /* began elsewhere: no letters until it is submitted here */
     int32_t sector;         /* 0: not given */
     char discipline[APPLICATION_CODE + 1];
 };
-struct application_sanction { /* of the applicant, with this association.  SPEC 2.22 */
+struct application_sanction { /* of the applicant, with this association */
     int32_t state;            /* SANCTION_... */
     wf_date ended_on;         /* no grant is dated earlier; 0: none has ended */
     wf_time as_of;            /* when the standing said so; 0: it never did */
 };
-struct
-    application_opposed { /* the applicant's other applications here with a rating against them.  SPEC 2.14 */
+struct application_opposed { /* the applicant's other applications here with a negative rating */
     int32_t count;
     struct application_person_named files[APPLICATION_OPPOSED];
 };
@@ -376,10 +373,9 @@ struct application_facts { /* from a person; the role says which members matter 
     char region[12];
     char country[3];
     bool enrolled;
-    wf_date enrolled_until;      /* WF_NO_DATE: no end */
-    char earlier[WF_ID_MAX + 1]; /* their earlier open application there, or empty */
-    char continues_as[WF_ID_MAX +
-                      1]; /* the record that theirs has ended in or is linked to, or empty */
+    wf_date enrolled_until;           /* WF_NO_DATE: no end */
+    char earlier[WF_ID_MAX + 1];      /* their earlier open application there, or empty */
+    char continues_as[WF_ID_MAX + 1]; /* after a join or link; or empty */
     struct application_sanction sanction;
     struct application_opposed opposed;
     int32_t span_count;
@@ -411,11 +407,11 @@ union application_content {
     struct application_act { /* of staff */
         struct application_decision decision;
         wf_date answer_by; /* 0: none */
-        wf_time seen;      /* `since` or `pending.until` as their form had it; 0: any */
+        wf_time seen;      /* `since` or `pending.until` when the form was shown; 0: any */
         uint32_t request;
         bool is_undone;
-        bool makes_way; /* a discounted rating on paper, for a new one of the same rater */
-        bool gathers;   /* a reminder that is the one letter about what staff confirm next */
+        bool makes_way; /* the rater of this discounted paper rating may rate again */
+        bool gathers;   /* starts collecting staff's confirmations for one letter */
     } act;
     struct application_advising {
         char advisor[WF_ID_MAX + 1];
@@ -430,14 +426,14 @@ union application_content {
     struct application_exception exception;
     struct application_category_change category;
     struct application_removal {
-        wf_time ended; /* `since` when its time was found to be over; 0: the applicant is erased */
+        wf_time ended; /* the `since` that the retention search saw; 0: an erasure */
         bool ratings_only;
     } removal;
     struct application_facts facts;
     struct application_grant_answer {
         uint32_t asked;
-        struct application_sanction stopped_by; /* SANCTION_NONE: it is on the registry */
-        wf_date held_since, held_until;         /* 0: this grant put it there */
+        struct application_sanction stopped_by; /* SANCTION_NONE: the grant took effect */
+        wf_date held_since, held_until;         /* of an endorsement already held; 0: none */
     } answer;
     struct application_mail {
         int32_t state;
@@ -481,7 +477,7 @@ union application_content {
     } appeal;
     struct application_paper_result {
         char handle[EXAM_HANDLE + 1];
-        uint32_t resolution; /* 0: no result, only news of a doubt */
+        uint32_t resolution; /* 0: no result, only a change of `is_doubted` */
         bool passed, is_doubted;
         int32_t score_hundredths, most;
         int32_t criterion_count, comment_count;
@@ -498,13 +494,13 @@ struct application_event {
     const char *why, *words;
     const char *details, *identifiers;           /* of an entry, likewise */
     const char *note, *typed_name, *typed_email; /* of a notice and of a rater, likewise */
-    const char *marks; /* of a review: the competencies that are met.  SPEC 2.26 */
-    /* What intake found of the person whom the event names (person_sender_check.h).  SPEC 2.20 */
+    const char *marks;                           /* of a review: the competencies that are met */
+    /* What intake found of the person whom the event names (person_sender_check.h). */
     bool names_different, names_unrecognized, names_undescribed, names_erased;
     bool names_involved, names_assigned; /* the reviewer is in the file under another ID */
     bool is_second;                      /* it reopens an application beside another that is open */
-    bool grant_has_moved, grant_is_superseded; /* SPEC 2.12 */
-    bool is_by_vendor;      /* a testing vendor sent it, and may do so for any portal (SPEC 5.2) */
+    bool grant_has_moved, grant_is_superseded; /* why a correction cannot revoke the grant */
+    bool is_by_vendor;      /* sent by a testing vendor, which may act for any portal */
     bool has_findings;      /* intake has looked up the records that it concerns */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];
@@ -514,7 +510,7 @@ struct application_held {
     wf_time at;
     wf_time happened;
     char event[WF_ID_MAX + 1];
-    char portal[WF_ID_MAX + 1]; /* actor */
+    char portal[WF_ID_MAX + 1]; /* the sender, as an actor */
     enum application_event_id kind;
     union application_content is;
 };
@@ -522,7 +518,7 @@ struct application_held {
 /* The latest extension of a deadline. */
 struct application_extension {
     wf_date until;
-    wf_date was; /* the last day before it; 0: not known */
+    wf_date was; /* the last day before the extension; 0: not known */
     char reason[APPLICATION_SENTENCE + 1];
     char by[WF_ID_MAX + 1];
 };
@@ -533,7 +529,7 @@ struct application_left {
     bool emerging;
 };
 
-/* An incomplete submission.  Each new fact has it judged again, until it is complete.  SPEC 2.5 */
+/* An incomplete submission.  Each new fact has it judged again, until it is complete. */
 struct application_form {
     char event[WF_ID_MAX + 1]; /* the submitting event; empty: no submission is waiting */
     wf_date on;
@@ -541,7 +537,7 @@ struct application_form {
     bool amends;
 };
 
-/* A step of the review that waits with the submission. */
+/* A review event that waits until the submission is complete. */
 struct application_early {
     wf_time until;
     char event[WF_ID_MAX + 1];
@@ -549,22 +545,23 @@ struct application_early {
     struct application_decision is; /* of an assignment or its withdrawal, only the reviewer */
 };
 
-/* The latest grant.  It is announced when the standing has answered, or else taken back.  SPEC 2.21 */
+/* The latest grant.  It is announced when the standing has answered, or else taken back. */
 struct application_grant {
-    uint32_t asked; /* its number */
+    uint32_t asked; /* numbers the grants, to match the standing's answer */
     bool is_awaited;
     char event[WF_ID_MAX + 1]; /* the portal's event that led to it; empty: none */
-    bool was_emerging;         /* these three: as they were before it */
+    bool was_emerging;         /* these three: their values before the grant */
     wf_time emerging_ends;
     wf_date decided_on;
-    wf_date held_since, held_until; /* the applicant held it already; 0: they did not */
+    wf_date held_since, held_until; /* of an endorsement already held; 0: none */
 };
 
-/* Whether a return can tell from `spans` that it is not needed.  Stored: never change a number.  SPEC 2.14 */
+/* Whether `spans` is current enough to show that the applicant of a return is still endorsed.
+ * Stored: never change a number.  See SPEC-reinstatement.md, "Reinstatement". */
 enum application_trust {
-    SPANS_UNHEARD, /* the applicant's record has not reported them to this return */
+    SPANS_UNHEARD, /* the applicant's record has not reported yet */
     SPANS_TRUSTED,
-    SPANS_OWN_GRANT /* they may still show the grant that this application took back */
+    SPANS_OWN_GRANT /* `spans` may still show the grant that this application revoked */
 };
 
 struct application_state {
@@ -572,15 +569,15 @@ struct application_state {
     char portal[WF_ID_MAX + 1]; /* owner, as actor: "portal/<id>"; empty: entered by hand */
     struct application_registration registration;
     char edition[16];  /* of the latest judgement */
-    wf_time since;     /* of the state */
+    wf_time since;     /* when it entered the state */
     wf_time due;       /* 0 and WF_NEVER: none */
-    wf_time remind_at; /* when to remind of its expiry or of a request; 0: never, or done */
+    wf_time remind_at; /* when to remind of the expiry or of a request; 0: never, or done */
     int32_t round;     /* of review; 0 before the first submission */
     bool split;        /* the reviewers disagreed in this round */
     wf_date submitted_on, decided_on, eligible_until;
     wf_date review_opens;   /* for the current submission; WF_NO_DATE: none */
     bool partial;           /* complete only for emerging status */
-    bool emerging;          /* has emerging status.  SPEC 2.8 */
+    bool emerging;          /* has emerging status */
     wf_date emerging_until; /* its last day; WF_NO_DATE: no end */
     wf_time emerging_ends;  /* 0: none */
     char advisor[WF_ID_MAX + 1];
@@ -591,58 +588,59 @@ struct application_state {
     wf_date ethics_on;
     char agreement[APPLICATION_CODE + 1];
     wf_date agreement_on;
-    bool is_mistaken;      /* the applicant's ID is someone else's.  SPEC 2.20 */
-    bool has_died;         /* it was withdrawn because the applicant died.  SPEC 2.24 */
+    bool is_mistaken;      /* the applicant's ID is someone else's */
+    bool has_died;         /* it was withdrawn because the applicant died */
     bool is_recategorized; /* staff corrected the category after raters were named */
     bool member_known;
     wf_date member_until;
     char region[12];
     char country[3];
-    bool was_resident; /* when the submission was accepted, since the region has no history */
+    bool was_resident;           /* at the submission, since a record keeps no earlier regions */
     char earlier[WF_ID_MAX + 1]; /* the person's application that must end first; or empty */
-    wf_date earlier_ended;       /* when that one's end was reported; WF_NO_DATE: there was none */
-    char continues_as[WF_ID_MAX + 1]; /* the record that the applicant's has ended in; or empty */
+    wf_date earlier_ended;       /* when `earlier` was reported ended; WF_NO_DATE: none */
+    char continues_as[WF_ID_MAX + 1]; /* the record that the applicant's was joined to */
     int32_t amendments;
     struct application_form form;
     bool recheck; /* evidence was taken back after the submission: judge again at approval */
     bool takes_later_checks;             /* see application_spared_later_checks() */
     wf_time registered_at, submitted_at; /* when they were entered; 0: not known */
-    bool by_applicant;                   /* they have worked on it on their own pages.  SPEC 2.28 */
+    bool by_applicant;                   /* the applicant has worked on it on their own pages */
     wf_time
         noticed_at[NOTICE_ANSWER]; /* by topic: since when a notice waits for staff; 0: none does */
     struct application_left left;
     struct application_extension extension;
-    char late_letter[WF_ID_MAX + 1];    /* it announces a deadline and has not left; "": none */
-    wf_time late_ends;                  /* that deadline, which is on hold */
-    wf_time late_since;                 /* 0: not known */
+    char late_letter[WF_ID_MAX + 1];    /* an unsent letter that names a deadline, or "" */
+    wf_time late_ends;                  /* the deadline that `late_letter` has paused */
+    wf_time late_since;                 /* since when; 0: not known */
     wf_time extended_at;                /* 0: not known */
     struct application_ruling ruling;   /* the coordinator's, of this round */
     struct application_pending pending; /* not in effect yet; only staff may learn of it */
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
-    struct application_gathered {       /* for the one letter about what staff confirm together */
-        wf_time until;                  /* it leaves then; 0: none waits */
+    struct application_gathered {       /* staff's confirmations, collected for one letter */
+        wf_time until;                  /* when the letter leaves; 0: none waits */
         int32_t topics,
-            fees; /* a bit for each topic; how many of the last fees it is the receipt for */
+            fees; /* a bit for each topic; how many of the last payments it acknowledges */
     } gathered;
-    /* Since it was sent back, when staff last entered something, a letter about it failed, and staff wrote a note. */
+    /* For an application that was sent back: when staff last added evidence, when a letter that
+     * asks for an answer failed, and when staff last wrote a note. */
     wf_time added_at, unreached_at, noted_at;
     wf_date first_submitted_on, deferred_on; /* for a year's figures; 0: not known */
-    wf_date ratings_removed_on, removed_on;  /* SPEC 2.23; 0: they are kept */
+    wf_date ratings_removed_on, removed_on;  /* when each was deleted; 0: still kept */
     struct application_exam exam;
     struct application_feedback feedback; /* of the earlier attempt that was read last */
     struct application_exam exam_here; /* as it was before a result from elsewhere was recorded */
     struct application_attempts attempts; /* those before the current one */
-    /* The first day of its edition at registration.  It is spared what later editions ask only of new applications; 0: all. */
+    /* The first day of the edition at registration.  Rules that later editions set only for new
+     * applications do not apply.  0: none of those rules applies. */
     wf_date spared_rules_after;
     struct application_sanction sanction;
     int32_t told_bar;  /* the requirements_bar that the applicant was last told of */
-    wf_time free_from; /* a grant before then is held, because a bar has just ended.  SPEC 2.22 */
+    wf_time free_from; /* after a sanction ends, a grant before this time is held for Undo */
     int32_t trust;     /* enum application_trust */
     bool owes_welcome; /* the letters that follow the registration have not left */
-    bool contested;    /* it needs a decision although the rules ask for no review.  SPEC 2.14 */
-    bool
-        is_stopped; /* a decision was stopped, and a coordinator decides this round.  SPEC 2.18, 2.22 */
+    bool contested;    /* it needs a decision although the rules ask for no review */
+    bool is_stopped;   /* a decision was stopped, and a coordinator decides this round */
     struct application_opposed opposed;
     struct application_grant grant;
     int32_t early_count;
@@ -680,12 +678,12 @@ enum application_effect_id {
     APPLICATION_RESEND,          /* index of the rater */
     APPLICATION_REMIND_REVIEWER, /* index */
     APPLICATION_LINK,            /* role, index, ended */
-    APPLICATION_GRANT, /* emerging or full, as the state says; outcome: its answer announces that */
-    APPLICATION_ARCHIVE,      /* ends emerging status */
-    APPLICATION_UNGRANT,      /* day: of the endorsement that was a mistake */
-    APPLICATION_PAPER,        /* the event's essays become a paper */
-    APPLICATION_PAPER_APPEAL, /* index: kind */
-    APPLICATION_PAPER_END,    /* of the paper that it had before this step */
+    APPLICATION_GRANT,           /* outcome: announced once the standing has answered */
+    APPLICATION_ARCHIVE,         /* ends emerging status */
+    APPLICATION_UNGRANT,         /* revokes a grant; day: of the mistaken endorsement */
+    APPLICATION_PAPER,           /* the event's essays become a paper */
+    APPLICATION_PAPER_APPEAL,    /* index: kind */
+    APPLICATION_PAPER_END,       /* ends the paper from before this step */
     APPLICATION_MAIL /* mail; index: of the rater, or 1 if a correction revokes an endorsement */
 };
 enum application_mail_id {
@@ -745,13 +743,13 @@ struct application_effect {
     enum intake_outcome outcome;
     enum application_reason_id reason;
     enum application_event_id
-        about; /* TELL of an event that was held, refused or changed nothing; MAIL of a corrected exam */
+        about; /* the event that a TELL answers, or that corrected an exam (MAIL) */
     enum application_mail_id mail;
     enum application_cancel cause;
     enum application_state_id from; /* TELL of an end: the state it was in */
     int32_t role;
     int32_t index;
-    int32_t attempt; /* the earlier one that it is about, counted from 1; 0: the current one */
+    int32_t attempt; /* the earlier attempt concerned, from 1; 0: the current one */
     uint8_t entry;   /* TELL about an entry: its kind */
     bool ended;
     wf_time until;              /* TELL of a held event */
@@ -762,7 +760,7 @@ struct application_effect {
         int64_t minor;
         int32_t kind;
         char currency[4];
-    } payment; /* MAIL about one, which the state may have no longer.  `event` is then its ID */
+    } payment; /* of a receipt's MAIL, as the state may lack it by now; `event` has its ID */
 };
 struct application_effects {
     int32_t count;
@@ -773,7 +771,7 @@ struct application_effects {
 struct wf_verdict application_step(const void *policy, const void *before, const void *event,
                                    wf_time now, void *after, void *effects);
 wf_time application_next_deadline(const void *policy, const void *state);
-/* The same without the workspace's timers, which no one outside may notice. */
+/* The next deadline, leaving out the workspace's timers, which portals must not notice. */
 wf_time application_public_deadline(const struct application_state *application);
 bool application_holds(const void *state, const char **broken);
 
@@ -791,7 +789,7 @@ bool application_was_endorsed(const struct application_state *state,
                               const struct application_asked *asked);
 bool application_was_vetted(const struct application_state *state, const char *person, wf_date from,
                             wf_date until);
-/* NULL: no entry has named them. */
+/* Returns NULL if no entry names this person as a provider. */
 const struct application_provider *application_provider_of(const struct application_state *state,
                                                            const char *person);
 /* The ID by which two records of one provider compare as equal, after joins and links. */
@@ -803,28 +801,30 @@ bool application_has_history(const struct application_state *state, const char *
 /* The association's date at an instant; the UTC date if the association has left the policy folder. */
 wf_date application_day(const struct intake_policy *policy, const struct application_state *state,
                         wf_time at);
-/* The day on which the association's rules delete an ended application's ratings, or its contents.  WF_NO_DATE:
- * never. */
+/* The day on which an ended application's ratings or contents are deleted.  WF_NO_DATE: never. */
 wf_date application_removal_day(const struct wf_association *association, wf_date ended_on,
                                 bool ratings_only);
-/* A rater has answered the questions of its category here, and that rating is not set aside. */
+/* Whether a rating came in through a link and counts, which fixes the application's category. */
 bool application_is_rated(const struct application_state *state);
 /* The rater has been named and can still answer. */
 bool application_rating_is_open(const struct application_rater *rater);
-/* Their email failed, whether or not the link has run out since. */
+/* Whether the email to the rater bounced, even if the link has expired since. */
 bool application_rater_is_unreached(const struct application_rater *rater);
-/* By a coordinator, or by a join. */
+/* Whether the rating was discounted, or a join showed that its rater is the applicant or has
+ * rated. */
 bool application_rating_is_set_aside(const struct application_rater *rater);
-/* They answered, did not recommend the applicant, and the coordinator has not set the rating aside. */
+/* The rater answered, did not recommend the applicant, and was not discounted by the
+ * coordinator. */
 bool application_rating_is_against(const struct application_rater *rater);
-/* It has such a rating and has not ended in an endorsement, so the applicant's other applications must know. */
+/* Whether a rating is against the applicant and the application is not endorsed.  The applicant's
+ * other applications are then told. */
 bool application_is_opposed(const struct application_state *state);
-/* The edition under which it was registered.  A rule that is only for new applications looks here, so an edition that
- * reaches an installation late surprises no one.  NULL spares it those rules: it is stored without that edition. */
+/* The edition at registration, which decides the rules that apply only to new applications.  NULL
+ * if the application is stored without one; those rules then do not apply. */
 const struct wf_edition *application_first_edition(const struct wf_association *association,
                                                    wf_date spared_rules_after);
-/* An application that is stored without the mark keeps the checks that it began under, until an event with findings
- * reaches it.  SPEC 2.12 lists what that spares it. */
+/* Whether the application is exempt from checks that a later release added.  The exemption ends
+ * with the first event for which intake looks up a record. */
 static inline bool application_spared_later_checks(const struct application_state *state)
 {
     return !state->takes_later_checks;

@@ -449,7 +449,7 @@ DECODING(exception_withdrawn, ExceptionWithdrawn)
 
 _Static_assert((int)APPLICATION_MISTAKEN == (int)PERSON_CLAIMS, "a record's refusals fit");
 
-/* The list is no part of the content, since every held event has room for the largest content. */
+/* The list of mistaken senders stays outside the union, which would enlarge every held event. */
 static void decode_facts_and_mistaken(struct wf_payload_reader *reader,
                                       const ProtobufCMessage *payload,
                                       struct application_event *event)
@@ -461,7 +461,6 @@ static void decode_facts_and_mistaken(struct wf_payload_reader *reader,
                        from->mistaken[i]);
 }
 
-/* For events without content. */
 DECODING(removal, ApplicationRemoval)
 {
     (void)reader;
@@ -475,7 +474,7 @@ static void decode_nothing(struct wf_payload_reader *reader, const ProtobufCMess
     event->is.submission.on = WF_NO_DATE;
 }
 
-/* A tick that has passed the check, so it comes with the findings of the applicant's record.  SPEC 2.12 */
+/* Decodes a tick that the application sent itself, so that intake looked up the applicant first. */
 static void decode_hold_ended(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                               struct application_event *event)
 {
@@ -617,7 +616,8 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
     application_decode_check(payload, decoded);
     decode_sent(&reader, payload, &decoded->is);
     decoding->decode(&reader, payload, decoded);
-    /* The office's reason may name a held score or another examinee, so only the Record shows it. */
+    /* The exam office's reason may name a held score or another examinee, so a fixed sentence
+     * replaces it.  Only the Record shows the real one. */
     if (wf_is_staff(decoded->meta.actor) && (decoded->kind == APPLICATION_EVENT_PART_WITHDRAWN ||
                                              decoded->kind == APPLICATION_EVENT_EXAM_MISSED))
         strcpy(decoded->is.correction.reason, APPLICATION_STAFF_REASON);

@@ -12,7 +12,8 @@ bool application_judge(const struct intake_policy *policy, const struct applicat
 /* The same for another day; WF_NO_DATE: today. */
 bool application_judge_on(const struct intake_policy *policy, const struct application_state *state,
                           wf_date on, wf_time now, struct requirement_list *list);
-/* Counts what the applicant has reported and, `with_questions`, what the coordinator may confirm.  True if there is any. */
+/* Updates `list` as if the applicant's notices were confirmed and, `with_questions`, as if the
+ * coordinator had said yes to each open question.  True if that changes any result. */
 bool application_count_waiting(const struct intake_policy *policy,
                                const struct application_state *state, wf_time now,
                                bool with_questions, struct requirement_list *list);
@@ -20,22 +21,23 @@ bool application_count_waiting(const struct intake_policy *policy,
 bool application_is_coming(const struct intake_policy *policy,
                            const struct application_state *state, wf_time now,
                            const struct requirement_list *list, int32_t place);
-/* Beside a topic's own bit, `gathered.topics` has one for a person whom the coordinator could not confirm, and one for
- * a notice that was settled meanwhile.  Stored. */
+/* Shifts for a topic's bit in `gathered.topics`: the coordinator could not confirm a person; or a
+ * notice was settled while the letter was being collected.  Stored. */
 enum { GATHERED_DENIED = 8, GATHERED_SETTLED = 16 };
-/* As an approval today would judge a submitted application, or as its approval did, with the corrections since. */
+/* Judges a submitted application as an approval today would, or an approved one as its approval
+ * did, with the corrections since. */
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,
                                 struct requirement_list *list);
-/* It is approved, and a payment was taken out of it. */
+/* Whether a payment was withdrawn from an approved application, so that a fee may be owed. */
 bool application_may_owe(const struct application_state *state);
-/* The minor units that such an application lacks, and that are not waived. */
+/* What such an application still owes, in minor units, leaving out waived fees. */
 int64_t application_owed(const struct intake_policy *policy, const struct application_state *state,
                          wf_time now);
 /* Staff may still waive this requirement, by its code, or undo its waiver. */
 bool application_can_waive_late(const struct application_state *state, const char *requirement);
 
-/* It is the applicant's turn to complete it and submit it. */
+/* Whether it is the applicant's turn to complete and submit the application. */
 /* The sealed words that go into a request for more information or a deferral.  Returns their count. */
 int32_t application_words_told(const struct application_state *state,
                                const char *words[static APPLICATION_VOICES]);
@@ -44,7 +46,8 @@ bool application_is_with_reviewers(enum application_state_id state);
 /* The last day of the applicant's next deadline; WF_NO_DATE: there is none. */
 wf_date application_last_day(const struct intake_policy *policy,
                              const struct application_state *state);
-/* From the day the essays came until the result: all that anyone outside the exam learns of them. */
+/* True from the essays' arrival until the result.  No one outside the exam learns more than
+ * this. */
 static inline bool application_is_being_scored(const struct application_state *state)
 {
     return state->state == APPLICATION_EXAM_ELIGIBLE && state->exam.step == EXAM_SCORING &&
@@ -60,12 +63,12 @@ enum application_route application_route(const struct intake_policy *policy,
 /* The edition has an exam for this category, and for an application as old as this one. */
 bool application_has_exam(const struct wf_association *association,
                           const struct application_state *state, const struct wf_edition *edition);
-/* And this applicant still has to pass it. */
+/* Whether the edition has such an exam and this applicant still has to pass it. */
 bool application_needs_exam(const struct wf_association *association,
                             const struct application_state *state,
                             const struct wf_edition *edition);
 
-/* What an applicant can expect between their submission and the endorsement.  SPEC 7.1 */
+/* What an applicant can expect between their submission and the endorsement. */
 struct application_outlook {
     int32_t review_weeks; /* 0: there is no review, or it has no due date here */
     bool has_exam;
@@ -89,14 +92,15 @@ bool application_decision_counts(const struct application_reviewer *reviewer);
 const struct wf_edition *application_review_edition(const struct wf_association *association,
                                                     const struct application_tally *tally,
                                                     wf_date submitted);
-/* What those who have answered say together: DECIDES_..., or OF_TWO_MINDS. */
+/* The joint result of the reviews so far: DECIDES_..., or OF_TWO_MINDS if they differ. */
 int32_t application_advice(const struct wf_edition *edition, const struct application_tally *tally);
-/* Reviews are only advice on this file, whoever decides the others.  SPEC 2.14, 2.22 */
+/* Whether the coordinator must decide this application, even where reviewers usually do. */
 bool application_needs_coordinator(const struct application_state *state);
-/* It is approved, needs no decision, or has passed the exam, but has not gone on yet. */
+/* Whether the application is approved, needs no decision, or passed the exam, but is not
+ * granted. */
 bool application_lacks_only_grant(const struct intake_policy *policy,
                                   const struct application_state *state);
-/* It is a return or a transfer that was approved without anyone's decision. */
+/* Whether it is a return or a transfer that was approved without anyone's decision. */
 bool application_passed_undecided(const struct application_state *state);
 /* The coordinator may decide now. */
 bool application_is_coordinators(const struct intake_policy *policy,
@@ -104,10 +108,10 @@ bool application_is_coordinators(const struct intake_policy *policy,
 bool application_is_reviewers_turn(const struct intake_policy *policy,
                                    const struct application_state *state, int32_t place);
 
-/* Whom the file cannot go on without.  Lists and reminders both go by it, so that they agree. */
+/* Whom the application waits for.  Lists and reminders both use this, so that they agree. */
 struct application_needs {
     bool ratings;   /* a requirement about ratings is not met */
-    bool applicant; /* another one is not met, or a request has had no answer */
+    bool applicant; /* another requirement is unmet, or a request is unanswered */
 };
 struct application_needs application_needs(const struct intake_policy *policy,
                                            const struct application_state *state, wf_time now);
@@ -125,13 +129,14 @@ bool application_can_resend(const struct application_rater *rater);
 /* From when the applicant can remind the rater; WF_NEVER: they cannot. */
 wf_time application_remindable_at(const struct application_rater *rater);
 /* The topic of the notice that a requirement can be the reason for, or NOTICE_NONE. */
-/* The applicant has done their part of it, and waits for the coordinator. */
+/* Whether the applicant has sent a notice on this topic, which the coordinator must confirm. */
 bool application_is_reported(const struct application_state *state, enum application_topic topic);
 enum application_topic application_topic_of(enum requirement_id requirement);
 /* Since when the oldest notice has waited for staff; 0: none does. */
 wf_time application_first_notice(const struct application_state *state);
 
-/* The effect's `index` in a reminder about a draft that has just stopped being complete. */
+/* The `index` of a reminder's effect: the draft is no longer complete, or a confirmation was
+ * undone. */
 enum { REMINDER_WAS_COMPLETE = 1, REMINDER_TAKEN_BACK };
 
 #endif

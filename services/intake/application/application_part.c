@@ -1,4 +1,4 @@
-/* Applications.  The read floor shows them. */
+/* What the application folder declares to intake.  The folder read/ shows applications. */
 #include "intake_part.h"
 
 #include "application_briefs.h"

@@ -1,4 +1,4 @@
-/* Turns an application's effects into messages.  SPEC 2. */
+/* Turns an application's effects into messages.  See SPEC.md. */
 #include "application_plan.h"
 
 #include "account.h"
@@ -61,7 +61,8 @@ static bool awaits_submission(const struct application_state *state)
            state->state == APPLICATION_DEFERRED || state->state == APPLICATION_EMERGING;
 }
 
-/* Raters can change their answers until the application is submitted or ends.  Reference SPEC 2.8. */
+/* Raters can change their answers until the application is submitted or ends.
+ * See reference/SPEC.md, "Changing an answer". */
 static void close_ratings(struct planning *planning, const struct application_state *before)
 {
     Endorse__V1__RatingsClosed message = ENDORSE__V1__RATINGS_CLOSED__INIT;
@@ -145,7 +146,7 @@ static void link_person(struct planning *planning, const struct application_effe
 
 enum { STANDING = 32 + WF_ID_MAX + 2 };
 
-/* After a join, the endorsements are with the record that goes on. */
+/* The applicant's ID or, after a join, that of the surviving record, which has the endorsements. */
 static const char *holder(const struct application_state *state)
 {
     return state->continues_as[0] ? state->continues_as : state->registration.person;
@@ -233,7 +234,8 @@ static void ungrant(struct planning *planning, const struct application_effect *
     wf_buffer_fini(&packed);
 }
 
-/* The erasure itself finds all applications but one that was registered after it. */
+/* An erasure misses an application that is registered after it.  So when the applicant's record
+ * reports an erasure, the application sends itself the message to delete its contents. */
 static void follow_erasure(const struct planning *planning)
 {
     Endorse__V1__Empty message = ENDORSE__V1__EMPTY__INIT;
@@ -244,7 +246,7 @@ static void follow_erasure(const struct planning *planning)
                      &message.base);
 }
 
-/* The message comes back with what the applicant's record says now.  SPEC 2.12 */
+/* Sends the application a message that comes back with the applicant's current record. */
 static void look_again(const struct planning *planning, const struct application_state *before)
 {
     Endorse__V1__Empty message = ENDORSE__V1__EMPTY__INIT;
@@ -253,7 +255,9 @@ static void look_again(const struct planning *planning, const struct application
                      &message.base);
 }
 
-/* Whoever can read this portfolio from now on must lose a paper that the applicant wrote for another.  SPEC 12.1 */
+/* Whoever can read an application must not score its applicant's exam.  So a new application,
+ * reviewer, or advisor has the conflicts of the applicant's papers checked again.
+ * See exam/reader/SPEC.md, "Staff as readers". */
 static int touch_papers(const struct planning *planning, const struct application_state *before,
                         struct wf_error *error)
 {
@@ -277,8 +281,8 @@ static int touch_papers(const struct planning *planning, const struct applicatio
     return 0;
 }
 
-/* A namesake counts too, since the next assignment asks whether that is someone else.  After that answer they must be
- * able to review. */
+/* Whether the reviewer is also a rater, provider, or advisor here.  Having the same name counts
+ * too, until someone has confirmed that it is another person. */
 static int has_part(const struct planning *planning, const json_t *team,
                     const struct application_reviewer *reviewer, bool *has, struct wf_error *error)
 {
@@ -303,8 +307,8 @@ static int has_part(const struct planning *planning, const json_t *team,
     return result;
 }
 
-/* The core compares only IDs, and a reviewer can be named under a new one.  A review is checked too, since an address can
- * arrive at any time, and the one that settles the round is held.  SPEC 2.6 */
+/* Finds reviewers who have a part in the application under another ID, which the core cannot see.
+ * Each review triggers the check too, since an address can arrive at any time. */
 static int check_reviewers(const struct planning *planning, const struct application_state *before,
                            struct wf_error *error)
 {
@@ -456,7 +460,7 @@ static void refuse(struct planning *planning, const struct application_state *be
                                                  wf_plan_now(planning->outcomes.plan))});
 }
 
-/* The index holds only what never changes, so only the registration pays for a write.  SPEC 2.17. */
+/* The index holds only what never changes, so only the registration pays for a write. */
 static void list_application(struct wf_plan *plan, const char *id,
                              const struct application_state *before,
                              const struct application_state *after)

@@ -6,7 +6,7 @@
 #include "outcome_plan.h"
 #include "wf_domain.h"
 
-/* Puts the judgement of a submission, correction, or review into the journal line, if the effects show one. */
+/* Puts the judgement of a submission, correction, or review, if any, into the journal line. */
 void application_record(struct wf_plan *plan, const struct intake_policy *policy,
                         const struct application_state *after,
                         const struct application_effects *effects);
@@ -14,7 +14,8 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
 /* Judges as of today, or as of the submission once that is waiting or decided. */
 void application_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 
-/* An application keeps nothing of documents, so the one that a TranscriptReceived names goes to its plan as an aside. */
+/* The state holds no documents, so the document of a TranscriptReceived goes straight to the
+ * plan. */
 void application_lay_aside(const ProtobufCMessage *transcript, struct wf_buffer *aside);
 
 /* A step that was applied. */

@@ -61,14 +61,17 @@ application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
     application_rule_exam_essay, application_rule_paper_result, application_rule_exam_retake,
     application_rule_exam_appeal, application_rule_exam_missed, application_rule_exam_hold,
     application_rule_lapse_undone;
-/* After each step: no deadline runs while the examinee waits for us, and each such wait has its first day. */
+/* Runs after each step.  Stops the deadline while the examinee waits for a result, and notes when
+ * each wait began. */
 void application_mind_exam(struct application_work *work);
-/* `news` is of enum exam_news.  `called_off` is the day of a retake, or WF_NO_DATE. */
+/* Queues the letter about a new reading of the essays.  `news` has bits of enum exam_news, and
+ * `called_off` is the day of a retake that is no longer needed, or WF_NO_DATE. */
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);
 /* A letter about the exam that names parts or a kind of appeal. */
 void application_mail_about(struct application_work *work, enum application_mail_id mail,
                             wf_date day, int32_t about);
-/* After a reopening: closing destroyed the paper, and an earlier one may have brought a result since. */
+/* Restores the exam after a reopening.  The closing destroyed the current paper, and an earlier
+ * attempt's paper may have been scored since. */
 void application_resume_exam(struct application_work *work);
 /* application_letters_core.c */
 application_rule_f application_rule_mail_reported;
@@ -101,12 +104,13 @@ static inline bool application_by_staff(const struct application_work *work)
     return wf_is_staff(work->event->meta.actor);
 }
 
-/* Staff or the applicant, who read the answer on a page and have no outcomes. */
+/* Whether staff or the applicant sent the event.  They get the answer on a page, not as an
+ * outcome. */
 static inline bool application_by_hand(const struct application_work *work)
 {
     return application_by_staff(work) || wf_is_applicant(work->event->meta.actor);
 }
-/* Why an applicant may not send this event; NONE also for every other sender.  SPEC 2.28 */
+/* Why an applicant may not send this event; NONE also for every other sender. */
 enum application_reason_id application_why_not_theirs(const struct application_work *work);
 /* Ends an applied step: closes the notices that it settles, and tells an applicant who can now submit. */
 void application_mind_applicant(struct application_work *work);
@@ -116,14 +120,14 @@ void application_send_gathered(struct application_work *work);
 /* Applies one event, new or held, to work->after. */
 struct wf_verdict application_apply(struct application_work *work);
 
-/* Changes nothing and tells the portal why. */
+/* Accepts an event that changes nothing, and tells its sender why. */
 struct wf_verdict application_unchanged(struct application_work *work,
                                         enum application_reason_id reason);
 /* Judges a waiting submission again, after an event was applied or when its answer is due. */
 struct wf_verdict application_judge_form(struct application_work *work, struct wf_verdict verdict);
 wf_date application_day_that_judges(const struct application_state *state, enum wf_judged_by by,
                                     wf_date submitted, wf_date decided);
-/* Something that the submission may rest on was taken back, so the next approval judges it again. */
+/* Has the next approval judge the submission again, because some evidence was taken back. */
 void application_doubt_submission(struct application_state *state);
 /* False if the submission must be judged again at its approval and now falls short. */
 bool application_is_still_enough(struct application_work *work, wf_date on);
@@ -143,15 +147,15 @@ void application_link(struct application_work *work, int32_t role, int32_t index
 /* In a zeroed state, every date would be January 1, 1970. */
 void application_forget_dates(struct application_state *state);
 void application_enter(struct application_work *work, enum application_state_id state);
-/* On reopening: links everyone again and repeats the open rating requests. */
+/* After a reopening, links everyone's record again and repeats the open rating requests. */
 void application_come_back(struct application_work *work);
 void application_ask_again(struct application_work *work);
 /* Revokes any grant; the review continues as if nothing had been decided. */
 void application_undecide(struct application_work *work);
 bool application_revokes(const struct application_work *work);
-/* Whether it is a return on which the endorsement no longer rests. */
+/* Whether this is a return that the endorsement no longer depends on. */
 bool application_is_superseded(const struct application_work *work);
-/* Call it after the event's rule.  NONE, unless that rule would revoke a grant that cannot be taken back. */
+/* Why a grant that the event's rule would revoke must stay, or NONE.  Call it after that rule. */
 enum application_reason_id application_why_grant_stays(const struct application_work *work);
 /* Tells the owner what a correction or an exception has changed. */
 void application_corrected(struct application_work *work);
@@ -177,11 +181,11 @@ const struct wf_edition *application_edition(const struct application_work *work
 const struct wf_category_policy *application_category(const struct application_work *work,
                                                       const struct wf_edition *edition);
 
-/* Positions, or -1. */
+/* These return a position in the application's list, or -1. */
 int32_t application_find_rater(const struct application_state *state, const char *person);
 int32_t application_find_reviewer(const struct application_state *state, const char *person);
 bool application_is_rater(const struct application_state *state, const char *person);
-/* The rater's record has confirmed the link, so the rating can be requested. */
+/* Requests the rating, now that the rater's record has answered. */
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person);
 /* The round's result: DECIDES_..., or OF_TWO_MINDS. */
 int32_t application_mind(const struct application_work *work);
@@ -195,12 +199,12 @@ void application_conclude(struct application_work *work);
 void application_endorse(struct application_work *work, wf_date on);
 /* Tells the standing that emerging status has another last day. */
 void application_grant_again(struct application_work *work);
-/* Whether a deadline has passed.  It is on hold while its letter has not left.  SPEC 2.16 */
+/* Whether a deadline has passed.  It is on hold while its letter has not left. */
 bool application_is_over(const struct application_state *state, wf_time ends, wf_time now);
 bool application_waits_for_letter(const struct application_state *state, wf_time ends);
 /* Ends emerging status if its time is up; true if it did. */
 bool application_emerging_over(struct application_work *work);
-/* Links a provider or supervisor, whose record answers with their endorsements. */
+/* Links a provider or supervisor to their record, which answers with their endorsements. */
 enum application_reason_id application_add_provider(struct application_work *work,
                                                     const char *person, bool look_only);
 /* Replaces the person's known endorsements with those in the event; true if they differ. */
@@ -209,27 +213,28 @@ bool application_take_spans(struct application_work *work);
 bool application_earlier_waits(const struct application_state *state, int32_t place);
 void application_forget_reviews(struct application_state *state);
 
-/* Applies the review's waiting steps once no submission waits, and refuses those whose time is up. */
+/* Applies the waiting review events once no submission waits, and refuses those that timed out. */
 struct wf_verdict application_settle_early(struct application_work *work,
                                            struct wf_verdict verdict);
 /* True if the decision that the event takes back was still waiting. */
 bool application_withdraw_early_decision(struct application_work *work);
-/* A confirmation is about one provider and category.  Call it before another entry takes this one's ID. */
+/* Drops the confirmation of this entry's provider and category.  Call it before replacing the
+ * entry. */
 void application_unconfirm(struct application_state *state, const struct application_entry *entry);
 
-/* Keeps the later of what is known and what is told; true if that is news. */
+/* Stores the reported sanction unless a newer report is known.  True if the sanction changed. */
 bool application_take_sanction(struct application_work *work,
                                const struct application_sanction *told);
 enum application_reason_id application_why_barred(const struct application_state *state);
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);
-/* A bar ends in this step, or ended less than a hold ago. */
+/* Whether a bar (requirements_bar) ends in this step, or ended within APPLICATION_HOLD. */
 bool application_is_just_freed(const struct application_work *work);
-/* True if nothing may be granted now: a bar is in the way, or has just ended and the hold begins. */
+/* True if nothing may be granted now.  If a bar has just ended, this starts the hold for Undo. */
 bool application_is_held_up(struct application_work *work);
-/* Begins the hold, if only a sanction that is gone has held up the grant. */
+/* Starts the hold for Undo, if the grant waited only for a sanction that has now ended. */
 void application_hold_resumption(struct application_work *work);
-/* Grants what only a sanction has held up, if that is gone. */
+/* Goes on with an approval or a passed exam that a sanction had blocked, if no bar is left. */
 void application_resume(struct application_work *work);
 /* Tells applicant and portal that a sanction has come or gone, and resumes. */
 void application_mind_sanction(struct application_work *work);
@@ -243,9 +248,9 @@ void application_leave_to_coordinator(struct application_work *work);
 void application_recall(struct application_work *work);
 /* Puts the pending decision into effect. */
 void application_release(struct application_work *work);
-/* Drops a pending decision that this step has overtaken. */
+/* Drops a pending decision that no longer fits the state after this step. */
 void application_check_pending(struct application_work *work);
-/* A review that is held becomes one among others, since it no longer ends the round. */
+/* Counts a held review at once, because it no longer ends the round. */
 void application_count_held_review(struct application_state *state);
 /* A coordinator's reminder, and the due dates of reviews. */
 void application_set_staff_timers(struct application_work *work);
@@ -257,23 +262,23 @@ void application_fire_staff_timers(struct application_work *work);
 enum application_reason_id application_admit(struct application_work *work);
 /* For a person's facts: true if this application means someone else by their ID. */
 bool application_means_another(const struct application_work *work);
-/* Forgets what came from that record, and sends its owner nothing more. */
+/* Forgets what came from the wrong person's record, and sends that person nothing more. */
 struct wf_verdict application_drop_person(struct application_work *work);
-/* For the applicant's facts otherwise: true if they end a stop. */
+/* Resumes an application that was stopped for a mistaken ID.  True if it was stopped. */
 bool application_end_stop(struct application_work *work);
 
 /* ---- application_removal_core.c ---- */
 application_rule_f application_rule_removal, application_rule_removal_early;
-/* True if the event would need what was deleted. */
+/* True if the event needs ratings or contents that have been deleted. */
 bool application_is_too_late(const struct application_work *work);
 
-/* ---- a death, and a corrected category.  SPEC 2.24, 2.2 ---- */
+/* ---- a death, and a corrected category ---- */
 application_rule_f application_rule_lives, application_rule_category_late;
 /* Until the decision, sets aside the ratings that a join shows to be the applicant's, or a rater's second. */
 void application_mind_joins(struct application_work *work);
 /* Ends the open request to a rater who has died.  True if there was one. */
 bool application_lose_rater(struct application_work *work, const char *person);
-/* Before the category changes.  Anything but NONE refuses the change. */
+/* Asks the awaited raters anew, before the category changes.  Returns a refusal, or NONE. */
 enum application_reason_id application_ask_anew(struct application_work *work);
 
 #endif

@@ -1,16 +1,18 @@
-/* What applicants do for themselves, and what they leave to the coordinator to confirm.  SPEC 2.28. */
+/* What applicants do for themselves, and what they leave to the coordinator to confirm.
+ * See SPEC-applicant.md, "The applicant's own acts". */
 #include "application_judge.h"
 #include "application_rules.h"
 
 #include <string.h>
 
 enum { REMINDERS_MOST = 3 };
-#define REMINDER_GAP (3 * WF_DAY)  /* assumed */
-#define GATHERING (10 * WF_MINUTE) /* assumed */
+#define REMINDER_GAP (3 * WF_DAY)  /* between two reminders to a rater (assumed) */
+#define GATHERING (10 * WF_MINUTE) /* in which confirmations share a letter (assumed) */
 
 /* ---- what an applicant may send ---- */
 
-/* An earlier day could bring earlier rules and fees.  The association's today can be yesterday in UTC. */
+/* True if the event claims something that someone else must vouch for.  Backdating could bring
+ * older rules and fees; one day is allowed for time zones. */
 static bool needs_witness(const struct application_work *work)
 {
     const union application_content *is = &work->event->is;
@@ -123,7 +125,8 @@ struct wf_verdict application_rule_notice(struct application_work *work)
     return wf_applied();
 }
 
-/* A bit for each topic that lacks something.  The waiting time after the registration is no lack, since it passes. */
+/* Returns a bit for each topic with an unmet requirement.  The waiting time after the registration
+ * sets no bit, since it passes by itself; it moves *ready_on instead. */
 static unsigned lacks_of(const struct application_work *work, const struct application_state *state,
                          bool only_theirs, wf_date *ready_on)
 {
@@ -145,7 +148,7 @@ static unsigned lacks_of(const struct application_work *work, const struct appli
     return lacks;
 }
 
-/* An exception stands in for each answer about an entry. */
+/* Judges a copy in which an exception confirms each entry that the coordinator is asked about. */
 bool application_count_waiting(const struct intake_policy *policy,
                                const struct application_state *state, wf_time now,
                                bool with_questions, struct requirement_list *list)
@@ -175,7 +178,7 @@ bool application_count_waiting(const struct intake_policy *policy,
     return any;
 }
 
-/* Who of them is endorsed is their record's to know, until they answer. */
+/* Judges a copy in which every awaited rater has answered, and assumes that they are endorsed. */
 bool application_is_coming(const struct intake_policy *policy,
                            const struct application_state *state, wf_time now,
                            const struct requirement_list *list, int32_t place)
@@ -210,7 +213,7 @@ static bool awaits_raters(const struct application_state *state)
     return ANY(rater, raters, state, application_rating_is_open(rater));
 }
 
-/* Whoever has named fewer knows that more is to do. */
+/* An applicant who has named too few raters knows that more is to do, and needs no letter. */
 static bool has_named_enough(const struct application_work *work)
 {
     struct requirement_list list;
@@ -267,7 +270,8 @@ static bool is_left_by_raters(const struct application_work *work)
     return awaits_raters(work->before) && !awaits_raters(work->after) && has_named_enough(work);
 }
 
-/* A membership or an endorsement goes to a person's record and arrives here later, so a time ends the gathering. */
+/* Opens or restarts the window in which staff's confirmations are collected for one letter.  A
+ * timer closes it, because a confirmation that goes to a person's record arrives here later. */
 struct wf_verdict application_gather(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -293,7 +297,8 @@ static int32_t topics_of_person(const struct application_work *work)
     return facts->is_checked ? roles << GATHERED_DENIED : 0;
 }
 
-/* True if the gathered letter will leave, and so will also tell of this step. */
+/* Adds what this step confirmed to the collected letter.  True if that letter has news so far, in
+ * which case the step needs no letter of its own. */
 static bool gather_step(struct application_work *work)
 {
     const struct application_event *event = work->event;
@@ -318,7 +323,7 @@ static bool is_degree_on_file(const struct application_state *state, const char 
     return is;
 }
 
-/* The bits of `gathered.topics` that would be true to tell, since staff may have taken something back. */
+/* The bits of `gathered.topics` that are still true, since staff may have undone something. */
 static int32_t what_stands(const struct application_state *state, unsigned lacks)
 {
     int32_t topics = 1 << NOTICE_ANSWER | (state->gathered.fees > 0) << NOTICE_FEES |
@@ -353,7 +358,7 @@ void application_mind_applicant(struct application_work *work)
     wf_date ready_on = WF_NO_DATE;
     if (is_theirs) {
         after->by_applicant = true;
-        after->registration.imported = false; /* whoever works on it needs its letters */
+        after->registration.imported = false; /* so that the applicant gets letters */
     }
     if (!after->by_applicant && !application_first_notice(after))
         return;
@@ -370,14 +375,15 @@ void application_mind_applicant(struct application_work *work)
             *since = 0;
             after->gathered.topics |= settled;
         } else if ((lacks & ~lacked) >> topic & 1 && !*since && after->gathered.topics & settled) {
-            *since = work->now; /* no letter has told them that it was settled */
+            *since = work->now; /* reopens the notice; no letter had closed it */
         }
     }
     if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
         lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])
         after->noticed_at[NOTICE_TRANSCRIPTS] =
             work->now; /* only the coordinator can make it official */
-    /* The last thing to arrive, or the first to go, is often someone else's, and then only a letter tells the applicant. */
+    /* Someone else's step can complete the draft or make it incomplete.  The applicant learns that
+     * only from a letter. */
     if (gather_step(work) || !after->by_applicant || after->portal[0] || is_theirs ||
         before->state != after->state || !application_is_draft(after->state) ||
         mails_applicant(work))

@@ -1,4 +1,5 @@
-/* An application in brief: its stage, whom it waits for, and since when.  SPEC 15.5. */
+/* An application in brief: its stage, whom it waits for, and since when.
+ * See read/SPEC.md, "What staff read". */
 #include "application_briefs.h"
 
 #include "person_directory.h"
@@ -19,7 +20,7 @@ uint32_t read_brief_mark(const char *person)
     return hash ? hash : 1;
 }
 
-/* Replacing a rater who declined leaves the request canceled here, and declined at reference. */
+/* Replacing a rater who declined marks the request canceled here, so both states may mean that. */
 static bool may_have_declined(const struct application_rater *rater)
 {
     return rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_CANCELLED;
@@ -122,7 +123,8 @@ static void add_payments(struct read_brief *brief, const struct application_stat
     }
 }
 
-/* What was paid beyond all fees and a card's surcharge.  It is news only for a year after the last payment. */
+/* The amount paid beyond all fees, or 0 if it is at most a tenth of them (a card's surcharge) or
+ * the last payment is over a year old. */
 static int64_t overpaid(const struct read_brief *brief, const struct intake_policy *policy,
                         const struct application_state *state, wf_time now)
 {
@@ -168,7 +170,7 @@ static size_t size_of(const struct read_brief *brief)
            (size_t)brief->question_count * sizeof(struct read_question);
 }
 
-/* Someone is asked about once in each role.  Returns the brief, which may have moved. */
+/* Adds a question for the coordinator, once per person and role.  May reallocate the brief. */
 static struct read_brief *add_question(struct read_brief *brief, const char *person, bool is_rater,
                                        enum requirement_question kind)
 {
@@ -336,8 +338,8 @@ const struct read_question *read_question_at(const struct read_asked *asked,
     return suggested->len > 0 ? question : NULL;
 }
 
-/* When something arrived that staff must send back to review; 0: nothing did.  Where there is a portal, the applicant
- * hears of a new rating there and submits. */
+/* When evidence arrived that staff must send back to the reviewers; 0: none did.  A new rating
+ * counts only if staff keep the application; otherwise the applicant hears of it and submits. */
 static wf_time answered_at(const struct read_brief *brief)
 {
     bool is_sent_back =
@@ -350,7 +352,8 @@ static wf_time answered_at(const struct read_brief *brief)
     return at;
 }
 
-/* A rater who was named after a request may be what the reviewers asked for. */
+/* Whether the coordinator must follow up a rater who was not reached or did not answer.  One who
+ * was named after the application was sent back may be what the reviewers asked for. */
 static bool needs_troubled(const struct read_asked *asked, const struct read_brief *brief)
 {
     if (brief->needs.ratings && (brief->awaited == 0 || brief->ratings + brief->awaited <
@@ -415,7 +418,7 @@ static bool can_review(const struct read_asked *asked, const struct read_reviewe
            (!reviewer->by_staff || !invited || json_object_get(invited, reviewer->id));
 }
 
-/* Apart from the reviewers who are awaited, it lacks only a decision. */
+/* Whether the reviews so far are enough for a decision, even if more are awaited. */
 static bool has_enough_reviews(const struct wf_edition *edition, const struct read_brief *brief)
 {
     return brief->is_contested || application_advice(edition, &brief->tally) != DECIDES_NOTHING;
@@ -472,7 +475,7 @@ static struct read_place place_in_review(const struct read_asked *asked,
             first = reviewer;
     }
     bool lacks_one = !first || (!has_enough && brief->tally.decided + coming < edition->reviewers);
-    /* Where reviewers take turns, no one after them can begin until they are unassigned. */
+    /* In sequential mode, a reviewer who can no longer review blocks the later ones. */
     if (gone && (lacks_one || (edition->review_mode != WF_REVIEW_PARALLEL && gone < first)))
         return (struct read_place){"review", "gone", "me", gone->id, brief->since, 0};
     if (lacks_one)
@@ -480,7 +483,8 @@ static struct read_place place_in_review(const struct read_asked *asked,
     return place_with(asked, brief, first);
 }
 
-/* The coordinator hears of what the exam office has left for too long, and of all that no one else would do. */
+/* An exam step is the coordinator's if it is overdue, or if no registrar or portal would take
+ * it. */
 static struct read_place place_in_exam(const struct read_asked *asked,
                                        const struct read_brief *brief)
 {
@@ -562,7 +566,8 @@ static struct read_place place_by_bar(const struct read_asked *asked,
     return place;
 }
 
-/* A deadline tells someone by itself.  Without one, only the coordinator can end the wait. */
+/* A wait for the applicant that has no deadline becomes the coordinator's after ANSWER_DAYS or
+ * DRAFT_DAYS, because nothing else would end it. */
 struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
 {
     struct read_place place = place_by_bar(asked, brief);

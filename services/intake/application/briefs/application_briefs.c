@@ -1,4 +1,4 @@
-/* The briefs of all applications, in memory.  SPEC 15.5. */
+/* The briefs of all applications, in memory.  See read/SPEC.md, "What staff read". */
 #include "application_briefs.h"
 
 #include "application_codec.h"
@@ -12,7 +12,7 @@ struct read_shelves {
     const struct intake *intake;
     struct wf_mirror *mirror;
     wf_time go_on_at;               /* monotonic; WF_NEVER once all have been read */
-    GHashTable *shelves;            /* association -> ID -> brief */
+    GHashTable *shelves;            /* association -> application ID -> brief */
     struct application_state state; /* room to read one */
 };
 
@@ -82,7 +82,7 @@ static int refresh(struct intake *intake, struct wf_error *error)
                              error);
 }
 
-/* Rules and dates change what a file needs without any event, so a judgement serves for one day. */
+/* Invalidates cached judgements after a day, since dates and rules change them without an event. */
 static void doubt_old_judgements(const struct read_asked *asked)
 {
     struct read_shelves *all = asked->intake->application->files;

@@ -1,4 +1,5 @@
-/* application_briefs.h - applications in brief, for lists, and a question of staff about them.  SPEC 15.5. */
+/* application_briefs.h - applications in brief, for lists, and a question of staff about them.
+ * See read/SPEC.md, "What staff read". */
 #ifndef APPLICATION_BRIEFS_H
 #define APPLICATION_BRIEFS_H
 
@@ -17,10 +18,10 @@ struct read_brief;
 void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
                      const struct application_state *before, const struct application_state *after,
                      wf_time now);
-/* Finishes a first reading that was too long for one call.  Returns the monotonic time of its next turn. */
+/* Continues the initial load of the briefs.  Returns the monotonic time of its next turn. */
 wf_time read_files_turn(struct intake *intake, wf_time now);
 void read_files_close(struct intake *intake);
-/* Shows each of the association's applications as it is committed, or with STAFF_NETWORK those of all. */
+/* A callback for each committed application of an association, or with STAFF_NETWORK of all. */
 typedef void read_brief_f(void *context, const char *id, const struct read_brief *brief);
 int read_files_each(struct intake *intake, const char *association, read_brief_f *each,
                     void *context, struct wf_error *error) WF_MUST_CHECK;
@@ -29,7 +30,7 @@ int read_files_each(struct intake *intake, const char *association, read_brief_f
 int read_files_declined(struct intake *intake, const char *person, const char *association,
                         json_t *list, struct wf_error *error) WF_MUST_CHECK;
 
-/* One question while it is answered. */
+/* The context of one question from staff, while it is being answered. */
 struct read_asked {
     struct intake *intake;
     const Endorse__V1__StaffQuestion *question;
@@ -48,9 +49,9 @@ int read_asked_begin(struct read_asked *asked, struct intake *intake,
                      struct wf_error *error) WF_MUST_CHECK;
 /* The briefs of its association by ID, judged as of today.  NULL: see the error. */
 GHashTable *read_files_shelf(const struct read_asked *asked, struct wf_error *error);
-/* After that: whether an application is damaged, at whichever association. */
+/* After read_files_shelf: whether any application, at any association, is damaged. */
 bool read_files_are_incomplete(const struct intake *intake);
-/* Takes the answer.  NULL stands for a failure that is already in the caller's error. */
+/* Packs the answer into the reply and releases it.  NULL means that the caller's error is set. */
 int read_asked_reply(struct read_asked *asked, json_t *answer,
                      struct wf_buffer *reply) WF_MUST_CHECK;
 
@@ -62,9 +63,9 @@ enum read_end { READ_END_FILE, READ_END_EMERGING, READ_END_RATING, READ_END_RATE
 struct read_brief {
     char association[32], applicant[WF_ID_MAX + 1];
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
-    char troubled[WF_ID_MAX + 1]; /* the last who was not reached or did not answer */
+    char troubled[WF_ID_MAX + 1]; /* the last rater who bounced or stayed silent */
     char advisor[WF_ID_MAX + 1];
-    wf_date advised_on; /* their last comment; 0: none */
+    wf_date advised_on; /* the advisor's last comment; 0: none */
     int32_t bar;        /* requirements_bar */
     bool is_mistaken;   /* it is open, and its applicant's ID is someone else's */
     int32_t question_count;
@@ -80,13 +81,14 @@ struct read_brief {
     wf_time noticed_at;     /* application_first_notice */
     bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;
-    /* Of a file that was sent back, unless staff have followed up since; else 0. */
+    /* When staff added evidence, or a letter failed, after it was sent back; 0 after a
+     * follow-up. */
     wf_time added_at, unreached_at;
     wf_time registered_at, submitted_at; /* 0: not known */
     wf_time followed_at;                 /* the last reminder or note */
     wf_time rated_at[APPLICATION_RATERS];
-    uint32_t
-        decliners[APPLICATION_RATERS]; /* by request: the mark of who may have declined it, or 0 */
+    /* By request: read_brief_mark of a rater who may have declined, or 0. */
+    uint32_t decliners[APPLICATION_RATERS];
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
     bool is_answer_held; /* the request has not left, so `answer_by` is not known yet */
     bool is_return, is_transfer;
@@ -106,7 +108,7 @@ struct read_brief {
         wf_time drafted_at;
     } reviewers[]; /* those who are assigned, and those who left after they wrote in this round */
 };
-/* Few applications have an exam, so only their briefs are followed by this. */
+/* Stored after the brief, and only if the application has an exam, to save memory. */
 struct read_exam {
     struct application_exam exam;
     struct application_attempts attempts;
@@ -114,26 +116,26 @@ struct read_exam {
     bool has_portal, can_reopen;
 };
 const struct read_exam *read_exam_of(const struct read_brief *brief); /* NULL: it has none */
-/* A draft's brief ends with the raters and providers whom the coordinator may be asked about.  SPEC 2.9 */
+/* A draft's brief ends with the raters and providers whom the coordinator may be asked about. */
 struct read_question {
     char person[WF_ID_MAX + 1];
     bool is_rater, needs_suggestion;
 };
-/* The question at this place, or NULL if it is not asked.  It needs a fresh directory. */
+/* The question at this place, or NULL if it is not asked.  Refresh the person directory first. */
 const struct read_question *read_question_at(const struct read_asked *asked,
                                              const struct read_brief *brief, int32_t place);
 /* The caller frees it with g_free. */
 struct read_brief *read_brief_new(const struct intake_policy *policy,
                                   const struct application_state *state, wf_time now);
-/* Takes less room than the ID, and is never 0. */
+/* A hash of the person's ID, which takes less memory.  It is never 0. */
 uint32_t read_brief_mark(const char *person);
 bool read_brief_equal(const struct read_brief *one, const struct read_brief *other);
 
-/* When that deadline comes, or came last; 0: there is none. */
+/* When the deadline of this kind comes or, with `is_past`, last came; 0: there is none. */
 wf_time read_end_of(const struct read_asked *asked, const struct read_brief *brief,
                     enum read_end kind, bool is_past);
 
-/* Where a file stands today.  The texts are codes; services/staff/files has their words. */
+/* Where an application stands today.  The texts are codes; services/staff/files has their words. */
 struct read_place {
     const char *stage;
     const char *wait;   /* what for */

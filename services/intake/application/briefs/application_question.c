@@ -5,7 +5,7 @@
 #include "wf_json.h"
 #include "wf_staff.h"
 
-/* The gate has just read the accounts for any question of staff. */
+/* The accounts are current, because the permission check has just read them. */
 static bool has_registrar(struct intake *intake, const char *association)
 {
     GHashTable *members = account_members_read(intake);

@@ -1,11 +1,13 @@
-/* An approved application becomes an endorsement, in full or with emerging status.  SPEC 2.8. */
+/* An approved application becomes an endorsement, in full or with emerging status.
+ * See SPEC.md, "Emerging status". */
 #include "application_rules.h"
 
 #include "application_judge.h"
 
 #include <string.h>
 
-/* The standing has the last word: a sanction may have reached it that this application has not heard of. */
+/* Sends the grant to the standing, which can refuse it for a sanction that is not known here
+ * yet. */
 static void ask_standing(struct application_work *work, enum intake_outcome outcome)
 {
     struct application_grant *grant = &work->after->grant;
@@ -37,7 +39,7 @@ void application_endorse(struct application_work *work, wf_date on)
     const struct wf_category_policy *category =
         edition ? application_category(work, edition) : NULL;
     if (application_is_held_up(work))
-        return; /* application_resume comes back here */
+        return; /* application_resume calls this again */
     after->decided_on = on;
     if (after->partial && category) {
         endorse_emerging(work, on, category->emerging_months);
@@ -49,14 +51,14 @@ void application_endorse(struct application_work *work, wf_date on)
     application_end(work, APPLICATION_ENDORSED, CANCEL_CLOSED);
 }
 
-/* After a sanction, a grant would put them back on the registry without a return. */
+/* Skipped during a sanction, when a grant would relist the person without a reinstatement. */
 void application_grant_again(struct application_work *work)
 {
     if (work->after->sanction.state == SANCTION_NONE)
         application_push(work, APPLICATION_GRANT)->day = work->after->decided_on;
 }
 
-/* ---- the standing's answer, SPEC 2.21 ---- */
+/* ---- the standing's answer ---- */
 
 static void announce(struct application_work *work)
 {
@@ -68,11 +70,12 @@ static void announce(struct application_work *work)
         application_mail(work, APPLICATION_MAIL_HELD, after->decided_on);
     else if (after->emerging)
         application_mail(work, APPLICATION_MAIL_EMERGING, after->emerging_until);
-    else if (!after->registration.returning) /* renewal welcomes them back */
+    else if (!after->registration.returning) /* renewal sends the letter for a return */
         application_mail(work, APPLICATION_MAIL_ENDORSED, after->decided_on);
 }
 
-/* The approval stays, and waits where it would have waited had the sanction been known. */
+/* Undoes a grant that the standing refused for a sanction.  The approval stays, and the application
+ * returns to the state in which it would have waited. */
 static void take_back(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -108,9 +111,9 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
     }
     take_back(work);
     if (answer->stopped_by.state == SANCTION_BEING_ASKED)
-        return wf_applied(); /* the standing is erased, and the applicant's record says the rest */
+        return wf_applied(); /* the standing is erased; the applicant's record reports that */
     (void)application_take_sanction(work, &answer->stopped_by);
-    application_hold_resumption(work); /* the lift may have come first */
+    application_hold_resumption(work); /* the sanction may already be lifted */
     return wf_applied();
 }
 
@@ -125,7 +128,7 @@ bool application_emerging_over(struct application_work *work)
     effect->outcome = INTAKE_OUTCOME_EMERGING_ENDED;
     effect->from = after->state;
     effect->day = after->emerging_until;
-    if (after->grant.held_since == 0) { /* else the endorsement never rested on this application */
+    if (after->grant.held_since == 0) { /* otherwise they were already endorsed, and stay so */
         (void)application_push(work, APPLICATION_ARCHIVE);
         application_mail(work, APPLICATION_MAIL_EMERGING_ENDED, after->emerging_until);
     }

@@ -1,4 +1,5 @@
-/* The judgement in the journal line of an event: what was decided, by which rules.  SPEC 4.5. */
+/* The judgement in the journal line of an event: what was decided, by which rules.
+ * See requirements/SPEC.md, "Judgements in the journal". */
 #include "application_plan.h"
 
 #include "application_judge.h"
@@ -152,7 +153,8 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
 {
     for (int32_t i = 0; i < effects->count; i++) {
         const struct application_effect *effect = &effects->list[i];
-        /* A grant is decided when it is made, though it is announced a step later. */
+        /* A grant's judgement is recorded when it is sent, not when it is announced a step
+         * later. */
         bool grants = effect->outcome == INTAKE_OUTCOME_ENDORSED ||
                       effect->outcome == INTAKE_OUTCOME_EMERGING;
         if (effect->kind != (grants ? APPLICATION_GRANT : APPLICATION_TELL))

@@ -1,5 +1,5 @@
-/* Decisions made in the workspace.  Each waits in `pending`, which nothing outside reads, so that undoing it leaves
- * no trace.  SPEC 2.18. */
+/* Decisions made in the workspace.  Each waits in `pending`, which nothing outside reads, so that
+ * undoing it leaves no trace.  See SPEC-review.md, "Decisions in the workspace". */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -67,7 +67,7 @@ static struct wf_verdict hold(struct application_work *work, enum application_pe
     return wf_applied();
 }
 
-/* The form was drawn in another state, or in an earlier round. */
+/* Whether the application has changed its state or round since the sender's form was shown. */
 static bool is_stale(const struct application_work *work)
 {
     return work->event->is.act.seen != 0 && work->event->is.act.seen != work->after->since;
@@ -77,15 +77,15 @@ static bool approves_too_little(struct application_work *work)
 {
     if (work->event->is.act.decision.decision != DECIDES_APPROVE)
         return false;
-    bool partial = work->after->partial; /* judging sets it, and a held decision may not */
+    bool partial = work->after->partial; /* judging changes it, but a held decision must not */
     bool is_enough =
         application_is_still_enough(work, application_day_after(work, work->after->submitted_on));
     work->after->partial = partial;
     return !is_enough;
 }
 
-/* Going on without the last reviewers gives no right to overrule the others.  Asking for more decides nothing for good,
- * and is the way on if a requirement is missing. */
+/* A coordinator who decides before all reviews are in must agree with those that are.  Asking for
+ * more information is always allowed, since it is not final. */
 static bool overrules_reviewers(const struct application_work *work)
 {
     const struct application_state *after = work->after;
@@ -204,7 +204,8 @@ void application_count_held_review(struct application_state *state)
     forget_pending(state);
 }
 
-/* Whoever is counted first would otherwise win, against what the pages have announced. */
+/* A differing review arrived while another was held.  Both count and the coordinator decides;
+ * otherwise whichever was counted first would win. */
 static void contradict_held_review(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -240,7 +241,7 @@ struct wf_verdict application_rule_review(struct application_work *work)
     return wf_applied();
 }
 
-/* The plan keeps the words. */
+/* Notes only the time of a reviewer's draft.  The plan stores its text. */
 struct wf_verdict application_rule_draft(struct application_work *work)
 {
     int32_t place = application_find_reviewer(work->after, work->event->is.act.decision.reviewer);
@@ -253,7 +254,7 @@ struct wf_verdict application_rule_draft(struct application_work *work)
 void application_leave_to_coordinator(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (after->pending.kind != PENDING_REVIEW) /* a reviewer's work is kept, as advice */
+    if (after->pending.kind != PENDING_REVIEW) /* a held review is kept, as advice */
         forget_pending(after);
     memset(&after->ruling, 0, sizeof after->ruling);
     after->is_stopped = true;
@@ -261,7 +262,8 @@ void application_leave_to_coordinator(struct application_work *work)
         application_route(work->policy, after, after->submitted_on) == ROUTE_DECISION;
 }
 
-/* The file then waits for the coordinator.  A passed exam leaves them nothing to decide. */
+/* Undoes the approval that followed a lifted sanction, and leaves the decision to the coordinator.
+ * A passed exam cannot be stopped this way, since there is nothing to decide. */
 static struct wf_verdict stop_resumption(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -281,7 +283,7 @@ struct wf_verdict application_rule_undo(struct application_work *work)
         return application_refuse(APPLICATION_REASON_NOTHING_HELD);
     if (work->event->is.act.seen != 0 && work->event->is.act.seen != after->pending.until)
         return application_refuse(
-            APPLICATION_REASON_MOVED_ON); /* the button was for an earlier one */
+            APPLICATION_REASON_MOVED_ON); /* the Undo was for an earlier decision */
     if (after->pending.kind == PENDING_RESUMPTION)
         return stop_resumption(work);
     forget_pending(after);
@@ -293,7 +295,8 @@ struct wf_verdict application_rule_undo(struct application_work *work)
 
 /* ---- releasing ---- */
 
-/* The file goes back to whoever had decided, and to the coordinator if no one had. */
+/* Takes a decision back.  The application returns to whoever had decided, or to the coordinator if
+ * no one had. */
 void application_recall(struct application_work *work)
 {
     struct application_state *after = work->after;

@@ -127,7 +127,7 @@ static const void *field_of(const ProtobufCMessage *message, const char *name)
     return *(const void *const *)(const void *)((const char *)message + offset);
 }
 
-/* It only has to tell the versions of one entry apart, and an ended application has little room. */
+/* 30 bits are enough to tell the versions of one entry apart, and keep the state small. */
 int32_t application_digest(const char *sealed)
 {
     uint8_t hash[32];
@@ -159,7 +159,7 @@ static void add_member(json_t *members, const struct application_entry *entry)
         wf_put_text(members, member, entry->id);
 }
 
-/* Those that the state refers to, each with the ID of its entry. */
+/* The index members that the state refers to, each with the ID of its entry. */
 static json_t *members_of(const struct application_state *state)
 {
     json_t *members = json_object();
@@ -199,8 +199,9 @@ static json_t *identifiers_of(const struct intake *intake, json_t *rows, struct 
     return all;
 }
 
-/* The identifiers outlast the end, since an application can be reopened, and redaction cannot search the journal.  Sealed
- * together, they take a third of the room.  After any failure they stay as they are. */
+/* Seals all identifiers of an ended application together, which takes a third of the room.  They
+ * are kept because it may be reopened, and redaction cannot search the journal.  A failure changes
+ * nothing. */
 static void merge_identifiers(const struct intake *intake, struct wf_plan *plan, const char *id)
 {
     struct wf_error error = {0};
@@ -220,7 +221,7 @@ static void merge_identifiers(const struct intake *intake, struct wf_plan *plan,
 
 /* ---- what has changed since the last round ---- */
 
-/* An entry that only names other competencies is still the same entry, so the digest leaves them out. */
+/* Competencies stay out of the digests, so changing only them does not mark the entry as edited. */
 static json_t *outline_of(const struct application_entry *entry, json_t *details)
 {
     json_auto_t *words = json_copy(details);
@@ -237,7 +238,7 @@ static json_t *outline_of(const struct application_entry *entry, json_t *details
                      json_object_get(details, "competencies"));
 }
 
-/* After any failure there is no outline of this round, and so the pages mark nothing. */
+/* Stores an outline of the entries as reviewed.  If that fails, the pages mark no changes. */
 static void keep_reviewed(const struct intake *intake, struct wf_plan *plan, const char *id,
                           const struct application_state *state)
 {
@@ -363,7 +364,8 @@ int application_details_hide_erased(const struct intake *intake, const char *sup
         return -1;
     if (!is_erased)
         return 0;
-    /* A form that sends the same name back keeps the entry's supervisor, so the name is not left empty. */
+    /* The name reads "erased" rather than empty, since a form that sends the same name back keeps
+     * the entry's supervisor. */
     (void)json_object_update_existing_new(
         details,
         json_pack("{s:s s:s}", "providerName", WF_ERASED_TEXT, "supervisorName", WF_ERASED_TEXT));
@@ -407,7 +409,7 @@ static bool has_words(enum wf_message message)
     return application_adds_entry(message) || message == WF_MESSAGE_FILE_ACT;
 }
 
-/* A line that no journal has any more is no failure. */
+/* A line that is in neither the journal nor the audit copy is not an error. */
 static int search_journal(const struct intake *intake, struct search *search,
                           struct wf_error *error)
 {

@@ -1,5 +1,6 @@
-/* application_details.h - an entry's title, employer, competencies, and the like: sealed in the journal, with a working
- * copy in an index.  SPEC 2.25. */
+/* application_details.h - an entry's title, employer, competencies, and the like: sealed in the
+ * journal, with a working copy in an index.
+ * See SPEC-evidence.md, "An entry's details, and edits". */
 #ifndef APPLICATION_DETAILS_H
 #define APPLICATION_DETAILS_H
 
@@ -22,7 +23,8 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
 json_t *application_details_open(const struct intake *intake, const char *id,
                                  const struct application_state *state, const int32_t *places,
                                  size_t count, struct wf_error *error);
-/* The same for work and supervision alone, and from the working copy, so it can be called anywhere. */
+/* Like application_details_open(), but only for work and supervision.  It reads the working copy,
+ * so it can be called anywhere. */
 json_t *application_supervision_open(const struct intake *intake, const char *id,
                                      const struct application_state *state, struct wf_error *error);
 /* A new object with a list of names for each identifying detail of the entries, or NULL. */
@@ -38,8 +40,9 @@ json_t *application_reviewed_open(const struct intake *intake, const char *id,
 json_t *application_entry_change(const json_t *reviewed, const struct application_entry *entry,
                                  json_t *details);
 
-/* What someone typed about another person is sealed under the typist's key, so it outlives the other's
- * erasure, and must not be shown then.  Without an association, only an erasure everywhere counts. */
+/* Whether a person whom someone else typed in has been erased.  That text is sealed under the
+ * typist's key and so survives, but must not be shown.  Without an association, only an erasure
+ * everywhere counts. */
 int application_named_is_erased(const struct intake *intake, const char *person,
                                 const char *association, bool *is_erased,
                                 struct wf_error *error) WF_MUST_CHECK;
@@ -51,7 +54,7 @@ int application_details_hide_erased(const struct intake *intake, const char *sup
 /* Tells the versions of a sealed text apart, and is never 0. */
 int32_t application_digest(const char *sealed);
 
-/* The codes of the sections on which an advisor comments, by their stored place.  SPEC 2.27 */
+/* The codes of the sections on which an advisor comments, by their stored place. */
 extern const char *const application_sections[APPLICATION_SECTIONS];
 int32_t application_section_named(const char *code); /* -1: there is none */
 /* Like application_details_open, with the words of each comment under its section.  They are still sealed. */

@@ -1,4 +1,4 @@
-/* Evidence and facts of an application; SPEC 2.3. */
+/* Evidence and facts of an application.  See SPEC-evidence.md, "Evidence and facts". */
 #include "application_rules.h"
 
 #include "wf_ethics.h"
@@ -87,7 +87,8 @@ struct wf_verdict application_rule_entry_late(struct application_work *work)
                                                             : application_rule_entry(work);
 }
 
-/* Only the coordinator can make it official again, so an applicant's file comes back to Today. */
+/* Makes a transcript unofficial, and puts it on the coordinator's to-do list to be checked
+ * again. */
 static void unmark(struct application_work *work, struct application_transcript *transcript)
 {
     wf_time *since = &work->after->noticed_at[NOTICE_TRANSCRIPTS];
@@ -103,9 +104,9 @@ static void forget_transcript(struct application_work *work, const struct applic
 {
     struct application_state *state = work->after;
     bool is_same_kind = is->kind == was->kind && is->level == was->level;
-    /* The school is among the sealed details, so any change of them by the applicant needs a new look.  The page of
-     * a competency changes nothing but the competencies, and says so by leaving out `replaces`.  A degree that
-     * comes back may have been taken out for its transcript. */
+    /* The applicant's edit of a degree may change the school, which is sealed, so its transcript
+     * must be checked again.  So must that of a restored degree.  An edit of competencies alone
+     * comes without `replaces`. */
     bool is_changed = is->replaces && (is->until != was->until || is->details != was->details);
     bool needs_look = wf_is_applicant(work->event->meta.actor) && (is_changed || was->withdrawn);
     if (application_spared_later_checks(state) || was->kind != ENTRY_EDUCATION ||

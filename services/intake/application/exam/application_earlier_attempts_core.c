@@ -1,4 +1,4 @@
-/* The attempts before the current one, which are kept in brief.  SPEC 2.10. */
+/* The attempts before the current one, which are kept in brief.  See SPEC-exam.md. */
 #include "application_exam.h"
 
 #include <string.h>
@@ -92,7 +92,7 @@ static void restore_essays(const struct application_state *state, struct applica
     if (!exam->paper[0])
         return;
     exam->is_paper_gone = !last->paper[0];
-    /* Essays that came a second time have a result, though their new paper has none yet. */
+    /* Essays that were handed in again keep their result, though the new paper has none yet. */
     exam->lost_resolutions = !last->resolution && last->part_two != EXAM_OPEN;
     exam->resolution = last->resolution + exam->lost_resolutions;
     exam->resolved_on = last->resolved_on ? last->resolved_on : WF_NO_DATE;
@@ -121,7 +121,7 @@ int32_t application_essays_holder(const struct application_exam *exam,
 bool application_has_failed_reading(const struct application_exam *exam,
                                     const struct application_attempts *attempts, int32_t earlier)
 {
-    /* The answer must not give away a result that has not gone out. */
+    /* A refusal of an appeal must not reveal a result that is not released yet. */
     bool is_told = exam_is_finished(exam) || !(exam_parts_in(exam) & EXAM_TWO);
     if (!earlier)
         return is_told && exam->part_two == EXAM_NOT_PASSED && exam->resolution;
@@ -222,7 +222,7 @@ void application_drop_attempt(struct application_state *state, struct applicatio
     exam->sat_one =
         exam->sat_one == attempt->number ? 0 : exam->sat_one - (exam->sat_one > attempt->number);
     exam->attempt--;
-    memset(&state->exam_here, 0, sizeof state->exam_here); /* its numbers are outdated */
+    memset(&state->exam_here, 0, sizeof state->exam_here); /* its attempt numbers are outdated */
     if (attempt == end && !exam_is_finished(exam))
         exam->retake_from = WF_NO_DATE;
     for (; attempt < end; attempt++) {

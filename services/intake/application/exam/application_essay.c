@@ -90,7 +90,8 @@ static bool is_redactable(const char *language)
     return g_regex_match_simple("^(en|es)([-_]|$)", language, G_REGEX_CASELESS, 0);
 }
 
-/* An English form can be answered in Spanish, and the other way round.  The pool finds readers for the answers. */
+/* An English form can be answered in Spanish, and vice versa.  Readers are chosen by the answers'
+ * language. */
 static bool takes_language(const struct wf_exam_form *form, const char *language)
 {
     return strcmp(form->language, language) == 0 ||

@@ -1,4 +1,5 @@
-/* application_essay.h - the essays of part two on their way into a paper.  SPEC 11.1. */
+/* application_essay.h - the essays of part two on their way into a paper.
+ * See exam/paper/SPEC.md, "Sealing". */
 #ifndef APPLICATION_ESSAY_H
 #define APPLICATION_ESSAY_H
 

@@ -1,4 +1,5 @@
-/* application_exam.h - what follows from the state of an application's exam; pure.  SPEC 2.10. */
+/* application_exam.h - what follows from the state of an application's exam; pure.
+ * See SPEC-exam.md. */
 #ifndef APPLICATION_EXAM_H
 #define APPLICATION_EXAM_H
 
@@ -37,7 +38,7 @@ static inline int32_t exam_parts_in(const struct application_exam *exam)
     return exam->id[0] ? (has_one ? EXAM_ONE : 0) | (has_two ? EXAM_TWO : 0) : 0;
 }
 
-/* The parts that a deadline of an earlier release counted as not passed. */
+/* The parts that an earlier release failed because they did not arrive in time. */
 static inline int32_t exam_parts_lapsed(const struct application_exam *exam)
 {
     int32_t failed = (exam->part_one == EXAM_NOT_PASSED ? EXAM_ONE : 0) |
@@ -47,7 +48,8 @@ static inline int32_t exam_parts_lapsed(const struct application_exam *exam)
                                                     : 0;
 }
 
-/* Such a deadline failed a part, or ended the application while all of a sitting was missing. */
+/* Whether an earlier release failed a late part, or expired the application while both were
+ * missing. */
 static inline bool exam_has_lapsed(const struct application_exam *exam,
                                    enum application_state_id state)
 {
@@ -55,21 +57,21 @@ static inline bool exam_has_lapsed(const struct application_exam *exam,
            (state == APPLICATION_EXPIRED && exam->step == EXAM_SCHEDULED);
 }
 
-/* A part that arrives shows that it was taken.  After a retake of an earlier release, only a person can tell whether it
- * belonged to the attempt. */
+/* The parts that an earlier release failed as late, and that are still accepted.  After a retake,
+ * only a person can tell to which attempt a late part belongs. */
 static inline int32_t exam_parts_taken_late(const struct application_exam *exam)
 {
     return exam->missed | (exam->attempt == 1 ? exam_parts_lapsed(exam) : 0);
 }
 
-/* Earlier releases did not keep the day of an appeal. */
+/* Whether an appeal is open.  Earlier releases did not store its day, so `appealed_on` can be 0. */
 static inline bool exam_is_appealed(const struct application_exam *exam)
 {
     return exam->step == EXAM_FAILED &&
            (exam->appealed_on || (exam->appeals && exam->resolution == 1 && !exam->is_paper_gone));
 }
 
-/* The result of part two can still change. */
+/* Whether the result of part two can still change. */
 static inline bool exam_is_unsettled(const struct application_exam *exam)
 {
     return exam->is_doubted || exam->appealed_on || exam_is_appealed(exam);
@@ -85,7 +87,8 @@ static inline int32_t exam_parts_to_pass(const struct application_exam *exam)
     return EXAM_BOTH & ~exam_parts_with(exam->part_one, exam->part_two, EXAM_PASSED);
 }
 
-/* In `appeals`: one was made while the office was checking the scoring, and so used up neither kind.  Stored. */
+/* A bit in `appeals`: an appeal came while the office checked the scoring, and used up neither
+ * kind.  Stored. */
 enum { EXAM_APPEAL_FREE = 8 };
 
 static inline bool exam_has_appeal_left(int32_t appeals)
@@ -108,7 +111,7 @@ static inline int32_t attempt_parts_in(const struct application_attempt *attempt
     return attempt->parts & ((attempt->items ? EXAM_ONE : 0) | (attempt->essays[0] ? EXAM_TWO : 0));
 }
 
-/* The parts that a correction has left without a result so far. */
+/* The parts of an earlier attempt that a correction has reopened, and that have no result yet. */
 static inline int32_t attempt_parts_open(const struct application_attempt *attempt)
 {
     return exam_parts_with(attempt->part_one, attempt->part_two, EXAM_OPEN) |
@@ -120,20 +123,20 @@ static inline int32_t attempt_parts_owed(const struct application_attempt *attem
     return attempt_parts_open(attempt) & ~attempt_parts_in(attempt);
 }
 
-/* They were destroyed, and an appeal waits for them. */
+/* Whether an appeal waits for essays that were destroyed and must be handed in again. */
 static inline bool attempt_lacks_essays(const struct application_attempt *attempt)
 {
     return attempt->is_appealed && !attempt->paper[0];
 }
 
-/* The passes that later attempts have from this one. */
+/* The parts that this attempt passed, which carry over to later attempts. */
 static inline int32_t attempt_passes(const struct application_attempt *attempt)
 {
     return attempt->gained | (attempt->parts & ~attempt_parts_open(attempt) &
                               exam_parts_with(attempt->part_one, attempt->part_two, EXAM_PASSED));
 }
 
-/* An earlier attempt may yet pass a part that the examinee lacks. */
+/* Whether an earlier attempt may yet pass a part that the examinee lacks. */
 static inline bool exam_awaits_correction(const struct application_state *state)
 {
     for (int32_t i = 0; i < state->attempts.count; i++) {
@@ -143,7 +146,7 @@ static inline bool exam_awaits_correction(const struct application_state *state)
     return false;
 }
 
-/* A retake has its day, or had one that was missed, and nothing of it is in. */
+/* Whether a retake is scheduled or was missed, and no part of it has arrived. */
 static inline bool exam_is_unsat_retake(const struct application_exam *exam,
                                         const struct application_attempts *attempts)
 {
@@ -159,7 +162,7 @@ static inline bool exam_has_open_appeal(const struct application_state *state)
     return state->exam.appealed_on || exam_is_appealed(&state->exam);
 }
 
-/* The result of some attempt can still change. */
+/* Whether the result of any attempt can still change. */
 static inline bool exam_awaits_reading(const struct application_state *state)
 {
     for (int32_t i = 0; i < state->attempts.count; i++) {
@@ -169,7 +172,7 @@ static inline bool exam_awaits_reading(const struct application_state *state)
     return exam_is_unsettled(&state->exam) || exam_awaits_correction(state);
 }
 
-/* Between an exam, a paper's result, and the feedback that is kept. */
+/* Copies the criteria and comments between an exam, a paper's result, and the kept feedback. */
 #define EXAM_COPY_FEEDBACK(to, from)                                                               \
     ((to)->criterion_count = (from)->criterion_count, (to)->comment_count = (from)->comment_count, \
      memcpy((to)->criteria, (from)->criteria, sizeof(to)->criteria),                               \
@@ -177,10 +180,12 @@ static inline bool exam_awaits_reading(const struct application_state *state)
 
 /* In these four, `earlier` counts the earlier attempts from 1, and 0 is the current one. */
 struct application_exam application_exam_at(const struct application_state *state, int32_t earlier);
-/* The attempt that takes the results of this one's essays.  A retake of part one alone carries them on. */
+/* The attempt that gets new results for this attempt's essays.  A retake of part one alone takes
+ * the essays over from the attempt before it. */
 int32_t application_essays_holder(const struct application_exam *exam,
                                   const struct application_attempts *attempts, int32_t earlier);
-/* It holds essays whose failure the examinee was told, and that still matter. */
+/* Whether the attempt has essays that can be appealed: their failure was released, and no released
+ * pass has replaced it. */
 bool application_has_failed_reading(const struct application_exam *exam,
                                     const struct application_attempts *attempts, int32_t earlier);
 int32_t application_last_failed_reading(const struct application_state *state);
@@ -191,16 +196,18 @@ void application_note_absence(struct application_attempts *attempts, wf_date on,
 void application_sum_up_attempt(const struct application_exam *exam,
                                 struct application_attempt *attempt);
 void application_remember_attempt(struct application_state *state, bool with_paper);
-/* Makes the last remembered attempt the current one.  Passes stay. */
+/* Makes the last earlier attempt the current one again.  Parts that were passed since stay
+ * passed. */
 void application_restore_attempt(struct application_state *state);
-/* It was no attempt, so the later ones move up. */
+/* Removes an earlier attempt that turned out not to count, and renumbers the later ones. */
 void application_drop_attempt(struct application_state *state, struct application_attempt *attempt);
-/* Brings what the remembered attempts carry up to date, and returns the parts that they passed. */
+/* Updates the results that earlier attempts carry over, and returns the parts that they passed. */
 int32_t application_align_attempts(struct application_state *state);
 
-/* With the bits of the parts, these say what the letter about a corrected earlier attempt tells.  Neither: taken back. */
+/* Added to the parts' bits in the letter about a corrected earlier attempt.  With neither, the
+ * parts were taken back. */
 enum { EXAM_NOW_PASSED = 8, EXAM_NOW_NOT_PASSED = 16 };
-/* For that letter and the one about the current attempt: the essays that were taken back had an open appeal. */
+/* For the letters about a correction: the essays that were taken back had an open appeal. */
 enum { EXAM_APPEAL_ENDS = 32 };
 
 #endif

@@ -1,4 +1,4 @@
-/* The exam of an application: sittings, parts, retakes, appeals.  SPEC 2.10. */
+/* The exam of an application: sittings, parts, retakes, appeals.  See SPEC-exam.md. */
 #include "application_rules.h"
 
 #include "application_exam.h"
@@ -25,7 +25,8 @@ static int32_t senders_hold(const struct application_work *work)
     return application_by_staff(work) ? EXAM_HELD_BY_OFFICE : EXAM_HELD_BY_PORTAL;
 }
 
-/* The time that went by on our side is not held against the examinee. */
+/* Extends exam eligibility to at least held_days + more_days from today, so that our own delays do
+ * not use it up. */
 static void leave_time(struct application_work *work, int32_t more_days)
 {
     struct application_state *after = work->after;
@@ -65,7 +66,8 @@ static void remember_attempt(struct application_work *work, bool with_paper)
         application_remember_attempt(work->after, with_paper);
 }
 
-/* NULL: the ID is no earlier attempt's.  A result from elsewhere hides those that lack nothing. */
+/* The earlier attempt with this exam ID, or NULL.  While the current result is from elsewhere, only
+ * an attempt that still lacks a part or its essays is found. */
 static struct application_attempt *earlier_attempt(struct application_work *work, const char *id)
 {
     struct application_state *after = work->after;
@@ -89,7 +91,7 @@ static int32_t place_of(const struct application_attempts *attempts, const char 
     return earlier;
 }
 
-/* The effects from `first` on are about that attempt. */
+/* Marks the effects from `first` on as being about the earlier attempt `earlier`. */
 static void address_effects(struct application_work *work, int32_t first, int32_t earlier)
 {
     for (int32_t i = first; i < work->effects->count; i++)
@@ -118,14 +120,16 @@ static enum application_reason_id may_sit(const struct application_work *work,
         return APPLICATION_REASON_RETAKE_NOT_REQUESTED;
     if (exam->step == EXAM_FAILED && is_current(exam, wish->exam))
         return APPLICATION_REASON_EXAM_ID_USED;
-    /* A new attempt drops an appeal whose essays are lost, so they have until the day of the retake. */
+    /* A new attempt would drop an appeal that waits for lost essays.  So the retake cannot be
+     * scheduled before its day, which leaves time to hand them in. */
     if (exam->step == EXAM_FAILED && exam->appealed_on && exam->are_essays_lost &&
         wish->on > application_today(work))
         return APPLICATION_REASON_APPEAL_OPEN;
     if (exam->step != EXAM_FAILED && exam->parts && exam->retake_from != WF_NO_DATE &&
         wish->on < exam->retake_from)
         return APPLICATION_REASON_RETAKE_EARLY;
-    /* A retake has its own first day, and a revoked endorsement has moved the day of the decision. */
+    /* A sitting cannot precede the approval.  A retake is exempt: it has its own first day, and a
+     * revoked endorsement may have moved `decided_on`. */
     bool is_retake = exam->step == EXAM_FAILED;
     if (wish->on < work->after->decided_on && !is_retake)
         return APPLICATION_REASON_SITTING_EARLY;
@@ -134,7 +138,7 @@ static enum application_reason_id may_sit(const struct application_work *work,
     return APPLICATION_REASON_NONE;
 }
 
-/* A passed part carries forward; only the parts being retaken are reopened.  SPEC 2.10 */
+/* A passed part carries forward; only the parts being retaken are reopened. */
 static void begin_attempt(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -146,7 +150,7 @@ static void begin_attempt(struct application_work *work)
             *part_of(exam, part) = EXAM_OPEN;
     }
     exam->essays_on = 0;
-    /* Under a result from elsewhere, the handle is that of an earlier attempt. */
+    /* After a result from elsewhere, `paper` still has an earlier attempt's handle. */
     if (exam->part_two == EXAM_OPEN || (!exam->id[0] && exam->paper[0] && !exam->resolution))
         forget_essays(exam);
     exam->parts = exam_parts_owed(exam);
@@ -156,7 +160,7 @@ static void begin_attempt(struct application_work *work)
     exam->retake_parts = 0;
 }
 
-/* Whoever repeats the day need not repeat its time and place, but another day keeps neither. */
+/* An omitted time or place stays as it was, but only if the sitting keeps its day. */
 static struct application_venue venue_of(const struct application_exam *exam,
                                          const struct application_sitting *wish)
 {
@@ -175,7 +179,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     bool moves = exam->step == EXAM_SCHEDULED;
     bool was_canceled = exam->step == EXAM_ELIGIBLE && exam->attempt > 0;
     bool adds_hold = wish->is_held && exam->hold < senders_hold(work);
-    /* A portal or a vendor goes on using the ID that it knows. */
+    /* When staff reschedule, the exam ID stays, because a portal or vendor goes on using it. */
     bool keeps_id = (moves || was_canceled) && application_by_staff(work);
     struct application_venue venue = venue_of(exam, wish);
     bool keeps_day = exam->sitting_on == wish->on;
@@ -191,7 +195,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
         return application_refuse(reason);
     if (!moves && !was_canceled)
         begin_attempt(work);
-    /* A sitting that is entered afterward is no news to the examinee. */
+    /* A sitting that is entered after it took place needs no letter. */
     bool is_news =
         wish->on + application_by_staff(work) > application_today(work) && !(moves && keeps_all);
     exam->owed_on = 0;
@@ -235,7 +239,7 @@ static void date_result(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     exam->result_on = application_today(work);
-    /* An attempt that an earlier release finished has no `parts`, and its first day is unknown. */
+    /* An attempt that an earlier release finished has no `parts` and no known first result day. */
     if (!exam->first_result_on && (exam->parts || !exam_is_finished(exam)))
         exam->first_result_on = exam->result_on;
 }
@@ -274,7 +278,7 @@ static void decide(struct application_work *work)
     }
     exam->step = EXAM_FAILED;
     begin_waiting(work);
-    /* A request for a retake outlasts a correction. */
+    /* A requested retake survives a correction, if its day is still allowed. */
     if (exam->retake_on != WF_NO_DATE && exam->retake_on >= exam->retake_from)
         exam->retake_parts = exam_parts_to_pass(exam);
     else
@@ -285,7 +289,7 @@ static void decide(struct application_work *work)
 static void begin_scoring(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
-    if (exam->step == EXAM_ELIGIBLE) { /* they were told that it was no attempt */
+    if (exam->step == EXAM_ELIGIBLE) { /* the examinee had been reported absent */
         exam->was_absent = true;
         application_mail(work, APPLICATION_MAIL_EXAM_COUNTED, exam->sitting_on);
     }
@@ -321,7 +325,7 @@ static bool awaits_answer(const struct application_attempt *attempt)
     return attempt->is_appealed || attempt->untold & EXAM_NEWS_APPEAL;
 }
 
-/* Says why a result comes again, unless this step has done so. */
+/* Queues the letter that explains why a result comes again, unless this step already has. */
 static void explain_reading(struct application_work *work, int32_t part_two)
 {
     for (int32_t i = 0; i < work->effects->count; i++) {
@@ -332,7 +336,8 @@ static void explain_reading(struct application_work *work, int32_t part_two)
     application_mail_reading(work, part_two == EXAM_PASSED ? EXAM_NEWS_PASS : 0, WF_NO_DATE);
 }
 
-/* Whichever rule gave an earlier attempt a new result, it is dated and goes out like any other. */
+/* Compares an earlier attempt with its state before the step.  If its result changed, dates it and
+ * releases it with an outcome and a letter. */
 static void release_earlier(struct application_work *work, int32_t earlier)
 {
     const struct application_state *after = work->after;
@@ -361,7 +366,7 @@ static void release_earlier(struct application_work *work, int32_t earlier)
         attempt->result_on = application_today(work);
     else if (!is_answer)
         return;
-    /* What changed a finished exam has gone out with that exam's result. */
+    /* If the current exam is finished and has the same paper, its result had the new score. */
     if (is_rescored) {
         const char *paper = attempt->paper[0] ? attempt->paper : attempt->essays;
         if (exam_is_finished(&after->exam) && after->exam.resolution &&
@@ -406,7 +411,7 @@ void application_mind_exam(struct application_work *work)
         exam->ready_on = application_today(work);
 }
 
-/* ---- taking a part back, SPEC 2.12 ---- */
+/* ---- taking a part back ---- */
 
 static void take_endorsement_back(struct application_work *work)
 {
@@ -417,7 +422,7 @@ static void take_endorsement_back(struct application_work *work)
     application_come_back(work);
 }
 
-/* Undoes what these parts caused and waits for the right ones. */
+/* Reopens these parts of the current attempt, and revokes an endorsement that rested on them. */
 static void reopen_parts(struct application_work *work, int32_t parts)
 {
     struct application_state *after = work->after;
@@ -467,7 +472,8 @@ static void tell_amended(struct application_work *work, struct application_attem
     application_mail_about(work, APPLICATION_MAIL_EXAM_AMENDED, attempt->sitting_on, news);
 }
 
-/* Takes away the passes that no earlier attempt gives any more.  A retake that is still to be sat then covers them. */
+/* After an earlier attempt was corrected, removes the passes that the current one carried over from
+ * it.  A retake that has not been sat then covers those parts too. */
 static void follow_earlier(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -588,7 +594,7 @@ static struct wf_verdict score_earlier(struct application_work *work,
     bool amends = attempt->items != 0;
     if (amends && attempt->correct == part->correct)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    /* A verdict turns in one step, so that no letter tells of a state in between. */
+    /* A corrected score changes the verdict in one step, so no letter reports an open part. */
     bool turns = amends && verdict != attempt->part_one;
     if (amends && (!application_by_staff(work) || (turns && !exam->id[0])))
         return application_refuse(APPLICATION_REASON_PART_DIFFERS);
@@ -638,7 +644,7 @@ static void cancel_sitting(struct application_work *work, enum application_mail_
     after->exam.step = EXAM_ELIGIBLE;
     after->exam.was_absent = false;
     after->due = 0;
-    /* A result that was taken back took the last day with it. */
+    /* Taking a result back cleared the last day of eligibility, so it starts anew. */
     if (after->eligible_until == WF_NO_DATE && edition && edition->exam_eligibility_days)
         after->eligible_until = application_today(work) + edition->exam_eligibility_days;
     leave_time(work, 0);
@@ -714,7 +720,7 @@ struct wf_verdict application_rule_part_withdrawn(struct application_work *work)
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
     if (work->event->is_by_vendor && (exam_is_finished(exam) || exam->appealed_on))
         return application_refuse(APPLICATION_REASON_REGISTRAR_ONLY);
-    /* A part counts as missed only beside one that was taken. */
+    /* Reopens a missed part too, since it counts as failed only beside a part that was taken. */
     reopen_parts(work, part | unsat);
     application_corrected(work);
     if (exam->was_absent && !exam_parts_in(exam))
@@ -789,7 +795,7 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     take_late(work, EXAM_ONE);
-    /* Whether a score is the same would tell a portal what is held. */
+    /* Otherwise a portal could guess a held score, since resending it answers "known". */
     if (exam->is_one_untold && exam->hold == EXAM_HELD_BY_OFFICE && !application_by_staff(work))
         return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
     if (exam->part_one != EXAM_OPEN)
@@ -869,8 +875,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
         return application_refuse(reason);
     for (int32_t i = 0; exam->paper[0] && i < work->after->attempts.count; i++) {
         char *essays = work->after->attempts.list[i].essays;
-        if (strcmp(essays, exam->paper) ==
-            0) /* they were lost, and this attempt only carries them */
+        if (strcmp(essays, exam->paper) == 0) /* the lost essays were this earlier attempt's */
             memcpy(essays, work->event->is.essay.handle, sizeof exam->paper);
     }
     memcpy(exam->paper, work->event->is.essay.handle, sizeof exam->paper);
@@ -900,7 +905,8 @@ static void leave_time_to_retake(struct application_work *work)
         leave_time(work, edition->exam_retake_notice_days);
 }
 
-/* Returns the day of a requested retake that is no longer needed, or WF_NO_DATE. */
+/* Takes the part out of the requested retake.  Returns the retake's day if no part is left, or else
+ * WF_NO_DATE. */
 static wf_date drop_request(struct application_exam *exam, int32_t part)
 {
     wf_date day = exam->retake_on;
@@ -920,7 +926,7 @@ static void announce_again(struct application_work *work)
         tell_result(work);
 }
 
-/* A retake that is called off was no attempt. */
+/* Makes the previous attempt current again, since a retake that is called off does not count. */
 static void return_to_last_attempt(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
@@ -934,7 +940,8 @@ static void return_to_last_attempt(struct application_work *work)
         leave_time_to_retake(work);
 }
 
-/* An earlier attempt has passed the part.  Returns the day of a retake that has nothing left to test, or WF_NO_DATE. */
+/* Drops a part that an earlier attempt has now passed.  Returns the day of a retake that has
+ * nothing left to test, or WF_NO_DATE. */
 static wf_date spare_part(struct application_work *work, int32_t part)
 {
     struct application_exam *exam = &work->after->exam;
@@ -963,7 +970,7 @@ static wf_date carry_score(struct application_work *work, const struct applicati
     return spare_part(work, EXAM_ONE);
 }
 
-/* The earlier pass takes the place of any later essays. */
+/* Carries an earlier attempt's passed essays into the current one, and ends any later paper. */
 static wf_date carry_essays(struct application_work *work,
                             const struct application_attempt *attempt)
 {
@@ -1013,7 +1020,8 @@ static void settle_essays(struct application_work *work, struct application_atte
     }
 }
 
-/* Acts on what earlier attempts brought, and ends the waits that are over. */
+/* Carries new passes of earlier attempts into the current one.  Then decides the exam, or restarts
+ * its deadline if no reading is awaited anymore. */
 static void settle(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -1022,7 +1030,8 @@ static void settle(struct application_work *work)
         return;
     for (int32_t i = 0; i < after->attempts.count && exam->step != EXAM_OVER; i++) {
         struct application_attempt *attempt = &after->attempts.list[i];
-        /* A held score gives way whatever it is, or the letters would tell it. */
+        /* An earlier pass replaces even a held pass, or the letters would reveal the held
+         * result. */
         if (attempt_passes(attempt) & EXAM_ONE &&
             (exam->part_one != EXAM_PASSED || exam->is_one_untold))
             tell_carried(work, carry_score(work, attempt));
@@ -1035,7 +1044,8 @@ static void settle(struct application_work *work)
         leave_time_to_retake(work);
 }
 
-/* A result that has gone out never falls.  Any other gives way to the next. */
+/* Applies a paper's result; false if it is for another paper or outdated.  A new reading never
+ * lowers a released result, but replaces an unreleased one. */
 static bool take_result(struct application_work *work, struct application_exam *exam)
 {
     const struct application_paper_result *result = &work->event->is.paper_result;
@@ -1065,7 +1075,7 @@ static bool take_result(struct application_work *work, struct application_exam *
     return true;
 }
 
-/* Returns the earlier attempt that the event was news for, or NULL. */
+/* Applies a paper's result to the earlier attempt that has that paper, and returns it, or NULL. */
 static const struct application_attempt *take_earlier_result(struct application_work *work)
 {
     const struct application_paper_result *result = &work->event->is.paper_result;
@@ -1103,7 +1113,8 @@ static const struct application_attempt *take_earlier_result(struct application_
     return NULL;
 }
 
-/* For an examinee who has had a result of these essays.  A reading that no doubt went before is an appeal's. */
+/* Tells the examinee of a new reading of essays that already had a result.  It answers an appeal,
+ * unless it followed only a reader's request to correct their scores. */
 static void tell_later_result(struct application_work *work)
 {
     const struct application_exam *was = &work->before->exam;
@@ -1172,7 +1183,7 @@ void application_resume_exam(struct application_work *work)
         struct application_attempt *attempt = &work->after->attempts.list[i];
         if (strcmp(attempt->paper, exam->paper) != 0)
             continue;
-        attempt->is_doubted = false; /* no answer will come */
+        attempt->is_doubted = false; /* the paper is gone, so no answer will come */
         if (attempt->part_two == EXAM_NOT_PASSED)
             memset(attempt->paper, 0, sizeof attempt->paper);
     }
@@ -1181,7 +1192,8 @@ void application_resume_exam(struct application_work *work)
 
 /* ---- an exam that was taken elsewhere ---- */
 
-/* The paper's handle stays, so that the paper still ends with the application. */
+/* Saves the exam in `exam_here` before a result from elsewhere replaces it.  The paper's handle
+ * stays, so that the paper is still ended with the application. */
 static void set_exam_aside(struct application_state *after)
 {
     struct application_exam *exam = &after->exam;
@@ -1222,7 +1234,8 @@ struct wf_verdict application_rule_exam_recorded(struct application_work *work)
     return wf_applied();
 }
 
-/* After a retake was called off, only the list of attempts has the last one that was made here. */
+/* Rebuilds `exam_here` from the last attempt made here, as is needed after a retake was called
+ * off. */
 static void find_exam_here(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -1248,7 +1261,7 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
     call_off_request(work);
     if (!after->exam_here.attempt)
         find_exam_here(work);
-    bool stands = has_passed(&after->exam_here); /* by a later reading */
+    bool stands = has_passed(&after->exam_here); /* an appeal may have passed it since */
     if (stands)
         after->exam_here.step = EXAM_OVER;
     else
@@ -1362,7 +1375,8 @@ static enum application_reason_id open_appeal(struct application_work *work,
         return APPLICATION_REASON_APPEAL_OPEN;
     exam->appealed_on = application_today(work);
     exam->appeals |= exam->is_doubted ? EXAM_APPEAL_FREE : 1 << kind;
-    /* The result went out late, so the appeal is in time, and the essays must come again. */
+    /* The appeal is in time because the result was released late, but the text is gone.  The essays
+     * must be handed in again. */
     if (lacks_text && !exam->is_paper_gone) {
         application_push(work, APPLICATION_PAPER_END)->attempt = earlier;
         exam->is_paper_gone = true;

@@ -1,4 +1,4 @@
-/* An application's exam: messages to its paper and outcomes for the portal.  SPEC 2.10. */
+/* An application's exam: messages to its paper and outcomes for the portal.  See SPEC-exam.md. */
 #include "application_exam_plan.h"
 
 #include "application_exam.h"

@@ -1,5 +1,5 @@
 /* application_exam_plan.h - the exam of an application in messages and outcomes.
- * SPEC 2.10. */
+ * See SPEC-exam.md. */
 #ifndef APPLICATION_EXAM_PLAN_H
 #define APPLICATION_EXAM_PLAN_H
 

@@ -1,4 +1,5 @@
-/* In a sandbox, a portal scores its own applicants' essays.  GATEWAY 6. */
+/* In a sandbox, a portal scores its own applicants' essays.
+ * See gateway/SPEC.md, "Sandbox mail, clock, and scores". */
 #include "application_essay.h"
 
 #include "application_codec.h"
@@ -11,7 +12,8 @@
 
 #include <glib.h>
 
-/* The ends of the scale pass and fail under any rule pack.  A failed appeal keeps the scores that there are. */
+/* Makes up top scores for a pass and bottom scores for a failure, which hold under any rule pack.
+ * A failed appeal keeps its scores. */
 static void pack_scores(const struct application_exam *exam, const struct wf_exam_form *form,
                         bool passed, struct wf_buffer *kept)
 {

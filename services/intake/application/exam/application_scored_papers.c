@@ -13,9 +13,10 @@
 #include <glib.h>
 
 #define SCORED "scored-papers"
-/* In place of the association, and before the handle, of a second entry for a paper that was taken back. */
+/* Marks the second entry of a paper that was taken back.  It replaces the association and prefixes
+ * the handle. */
 #define TAKEN_BACK "~"
-enum { GROUPS_MOST = 150 }; /* fit one question */
+enum { GROUPS_MOST = 150 }; /* as many as fit in one question to exam */
 /* The words of an entry.  The handle is its member in the index. */
 enum { PACK, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
 
@@ -25,7 +26,7 @@ struct held_paper {
     bool is_scored;
 };
 
-/* Those of earlier attempts, and then that of the current one. */
+/* The paper at `index`: those of the earlier attempts come first, then that of the current one. */
 static struct held_paper paper_at(const struct application_state *state, int32_t index)
 {
     const struct application_exam *exam = &state->exam;
@@ -36,7 +37,7 @@ static struct held_paper paper_at(const struct application_state *state, int32_t
                                attempt->resolution > 0};
 }
 
-/* A paper moves between attempts, as when an appeal passes it after a retake was scheduled. */
+/* Searches all attempts, since a paper can move between them, as after a successful appeal. */
 static bool has_scored(const struct application_state *state, const char *handle)
 {
     for (int32_t i = 0; i <= state->attempts.count; i++) {
@@ -102,7 +103,7 @@ static json_t *taken_back_of(const GPtrArray *entries)
     return handles;
 }
 
-/* No report has shown a group that is not full, so a paper can still leave it. */
+/* Removes a paper from a group that is not full.  That is safe, since no report has shown it. */
 static void leave_group(json_t *papers, const char *handle)
 {
     for (size_t i = json_array_size(papers); i-- > 0;) {

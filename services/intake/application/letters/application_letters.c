@@ -1,5 +1,6 @@
 /* The arguments of an application's letters.  The templates are in deploy/mail, and
- * services/courier/letter/templates/templates_application.def lists the arguments of each.  SPEC 7. */
+ * services/courier/letter/templates/templates_application.def lists the arguments of each.
+ * See SPEC-letters.md. */
 #include "application_words.h"
 
 #include "application_details.h"
@@ -35,8 +36,8 @@ struct draft {
     struct application_exam exam; /* that attempt */
     wf_time now;
     wf_date today;
-    int32_t loss; /* if not 0, the letter must name what has gone, whoever can bring it back */
-    bool spares_raters; /* what the awaited raters can bring is one line of what is missing */
+    int32_t loss;       /* REMINDER_..., or 0: the letter must name what no longer counts */
+    bool spares_raters; /* one line stands for all that awaited raters can supply */
     json_t *arguments;
     struct wf_buffer text; /* the argument being written */
 };
@@ -140,16 +141,16 @@ static void put_missing(struct draft *draft)
     struct requirement_list list;
     if (!application_judge(draft->policy, draft->state, draft->now, &list))
         return;
-    /* The applicant's own record may not have arrived.  Do not ask for what it may show. */
+    /* The applicant's record may not have answered yet, so do not ask for what it may show. */
     for (int32_t i = 0; !draft->state->member_known && i < list.count; i++) {
         enum requirement_id id = list.results[i].id;
         list.results[i].met |= id == REQUIREMENT_MEMBERSHIP || id == REQUIREMENT_RESIDENCE ||
                                id == REQUIREMENT_TRANSFER || id == REQUIREMENT_HOLDS ||
                                id == REQUIREMENT_LAPSED;
     }
-    /* Nor for what the applicant has reported, least of all for the money again. */
+    /* Do not ask for what the applicant has reported in a notice, least of all a payment. */
     struct application_state told = *draft->state;
-    if (draft->loss == REMINDER_TAKEN_BACK) /* Taking a transcript back opens a notice too. */
+    if (draft->loss == REMINDER_TAKEN_BACK) /* undoing a transcript opens a notice too */
         told.noticed_at[NOTICE_TRANSCRIPTS] = 0;
     bool is_reported = application_count_waiting(draft->policy, &told, draft->now,
                                                  told.by_applicant && !draft->loss, &list);
@@ -189,7 +190,8 @@ static void put_outlook(struct draft *draft)
         put(draft, "exam", TEXT_EXAM_AHEAD);
 }
 
-/* By `case`, the courier pairs a receipt with its withdrawal.  The payment's ID may be the reference of a bank. */
+/* The courier pairs a receipt with its withdrawal by `case`.  That is a hash, because the payment's
+ * ID may be a bank's reference. */
 static void put_payment(struct draft *draft, const struct application_effect *effect)
 {
     put(draft, "amount",
@@ -285,7 +287,7 @@ static wf_date ratings_valid_through(const struct draft *draft)
     return first == WF_NEVER ? WF_NO_DATE : application_day(draft->policy, draft->state, first) - 1;
 }
 
-/* The waiver is chosen for each rater, and the letter must not deny a right that was kept. */
+/* Whether every rating was waived.  If not, the letter must not deny the right to read one. */
 static bool waived_all(const struct application_state *state)
 {
     bool has_kept = false;
@@ -300,7 +302,7 @@ static void put_sent_back(struct draft *draft)
                                                           "sealed-words-3", "sealed-words-4"};
     const char *words[APPLICATION_VOICES];
     int32_t voices = application_words_told(draft->state, words);
-    /* A ruling always has words, but its preview gets them only afterward. */
+    /* A coordinator's decision always has words, though a preview gets them only later. */
     if (put_reasons(draft, voices > 0 || draft->state->ruling.decision != DECIDES_NOTHING))
         wf_buffer_text(&draft->text,
                        waived_all(draft->state) ? TEXT_RATINGS_LOW_WAIVED : TEXT_RATINGS_LOW);
@@ -336,7 +338,7 @@ static unsigned free_at(const struct draft *draft, wf_date due)
                                 draft->state->decided_on, due);
 }
 
-/* A renewal that is open and lacks nothing is accepted together with the grant. */
+/* Whether the renewal due on `due` is open and complete, so that it is accepted with the grant. */
 static bool is_renewed_at_once(const struct draft *draft, wf_date due)
 {
     const struct wf_edition *edition = edition_on(draft, due);
@@ -351,8 +353,8 @@ static bool is_renewed_at_once(const struct draft *draft, wf_date due)
            (!edition->membership_required || draft->state->member_until >= due);
 }
 
-/* `renew-by` is the date that the registry shows.  Many associations ask only for membership then, but an endorsement
- * can still lapse for it, so the letter names both that day and the first that takes a form. */
+/* `renew-by` is the first due date, which the registry shows.  If that renewal needs no form, as
+ * where only membership is checked, `full-renewal-by` names the first one that does. */
 static void put_first_renewal(struct draft *draft)
 {
     wf_date submitted = draft->state->submitted_on, endorsed = draft->state->decided_on;
@@ -392,7 +394,7 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
                                                                : problems[rater->state]);
 }
 
-/* ---- exam results: never the number of readers, and never a reader's own words.  SPEC 2.10 ---- */
+/* ---- exam results: never the number of readers, and never a reader's own words ---- */
 
 /* `score` is in hundredths.  `most` is 0 if no result arrived, `mark` is 0 if it is not known. */
 static void say_part(struct draft *draft, const char *locale, const char *text, int32_t part,
@@ -523,7 +525,8 @@ static void put_ways_on(struct draft *draft)
     put_appeal(draft);
 }
 
-/* No result follows one from elsewhere that is taken back. */
+/* Says what follows a correction of the exam.  Undoing a result from elsewhere brings no new
+ * one. */
 static void put_what_stands(struct draft *draft, const struct application_effect *effect)
 {
     if (draft->exam.step == EXAM_ELIGIBLE) {
@@ -564,7 +567,7 @@ static void put_exam(struct draft *draft, bool is_appeal)
     }
 }
 
-/* It names no result of part one, which may be held. */
+/* The letter about a new reading names no result of part one, which may be held. */
 static void put_rescored(struct draft *draft, const struct application_effect *effect)
 {
     const struct application_exam *exam = &draft->state->exam;
@@ -650,7 +653,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_MORE_INFORMATION:
         put_sent_back(draft);
-        if (state->portal[0]) /* the letter has no room for an argument of its own */
+        if (state->portal[0]) /* reuses `by-hand`: the letter has no argument to spare */
             put(draft, "by-hand", TEXT_ANSWER_IN_PORTAL);
         if (state->ruling.answer_by != 0)
             put_day(draft, "answer-by", state->ruling.answer_by);
@@ -711,7 +714,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_designation(draft);
         put_day(draft, "endorsed-on", effect->day);
         (void)put_reasons(draft, false);
-        if (!state->grant.was_emerging) /* else renewals have been running since then */
+        if (!state->grant.was_emerging) /* with emerging status, renewals already run */
             put_first_renewal(draft);
         if (state->registration.transfer_from[0])
             put_other_association(draft);
@@ -757,7 +760,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
             put_what_stands(draft, effect);
         if (effect->index & EXAM_APPEAL_ENDS)
             put_day(draft, "appeal-ended-on", draft->today);
-        else if (effect->index) /* 2: the endorsement rests on something else */
+        else if (effect->index) /* 2: they stay endorsed on other grounds */
             put(draft, "revoked",
                 effect->index == 2                     ? TEXT_REVOKED_HELD
                 : state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
@@ -845,8 +848,9 @@ struct application_letter application_letter(const struct intake_policy *policy,
     bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
                       effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE;
     const char *about = registration->person;
-    if (effect->mail ==
-        APPLICATION_MAIL_RATER) /* One about someone erased would be withdrawn, and what an applicant typed must not show a record. */
+    /* Names no rater who may be erased (the courier would withdraw the letter), or whom the
+     * applicant typed in (that would reveal the name on the record). */
+    if (effect->mail == APPLICATION_MAIL_RATER)
         about = state->raters[effect->index].state == RATING_IS_CANCELLED || state->by_applicant
                     ? ""
                     : state->raters[effect->index].id;

@@ -1,4 +1,5 @@
-/* Who gets a letter, and what happens when one is late or fails.  SPEC 7 and 2.16. */
+/* Who gets a letter, and what happens when one is late or fails.  See SPEC-letters.md, "Letters"
+ * and "Letters that leave late". */
 #include "application_rules.h"
 
 #include "application_exam.h"
@@ -8,7 +9,8 @@
 
 #include <string.h>
 
-/* Someone whose return is not needed has been told that it asks nothing of them, and that we will close it. */
+/* Whether to skip this letter because the return is not needed.  The applicant was already told
+ * that they need do nothing. */
 static bool is_spared(const struct application_state *state, enum application_mail_id mail)
 {
     return requirements_bar(state) == BAR_NOT_NEEDED &&
@@ -23,14 +25,14 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
 {
     const struct application_state *after = work->after;
     if (after->is_mistaken)
-        return; /* it would reach or name a stranger */
+        return; /* the letter would reach or name a stranger */
     if (after->has_died || work->before->has_died)
         return; /* an advisor must not read that the applicant withdrew, or came back */
     if (is_spared(after, mail))
         return;
     if (mail == APPLICATION_MAIL_EXPIRING &&
         (exam_awaits_reading(after) || after->exam.retake_parts))
-        return; /* it does not expire while the wait is ours */
+        return; /* it does not expire while a result or a retake is awaited */
     if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
         requirements_bar(after) == BAR_NOT_NEEDED)
         return; /* it would promise a decision that will not come */
@@ -82,7 +84,7 @@ bool application_is_draft(enum application_state_id state)
            state == APPLICATION_DEFERRED || state == APPLICATION_EMERGING;
 }
 
-/* A portal may send a rater's address after naming them, so a failed email gets an hour to put itself right. */
+/* A bounce is reported only after an hour, because a portal may still send the rater's address. */
 void application_mail_about_rater(struct application_work *work, int32_t place)
 {
     struct application_rater *rater = &work->after->raters[place];
@@ -96,7 +98,7 @@ void application_mail_about_rater(struct application_work *work, int32_t place)
         push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, place);
 }
 
-/* True if a letter was due. */
+/* Tells the applicant of raters whose email has bounced for an hour.  True if a letter was due. */
 static bool mail_about_unreached(struct application_work *work)
 {
     bool any = false;
@@ -143,8 +145,8 @@ static bool lacks_transfer(const struct application_work *work,
     return false;
 }
 
-/* The first letter names what is missing at the start.  This one follows when the other association's endorsement
- * ends later, or when a submission first fails for it. */
+/* Tells the applicant that the endorsement to be transferred is not active: when it ends after the
+ * registration, or when a submission first fails for that reason. */
 static void mind_transfer(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -161,7 +163,7 @@ static void mind_transfer(struct application_work *work)
         application_mail(work, APPLICATION_MAIL_NO_TRANSFER, WF_NO_DATE);
 }
 
-/* ---- what lies ahead, and receipts.  SPEC 7.1, 7.2 ---- */
+/* ---- what lies ahead, and receipts ---- */
 
 struct application_outlook application_outlook(const struct intake_policy *policy,
                                                const struct application_state *state, wf_date today)
@@ -183,14 +185,14 @@ struct application_outlook application_outlook(const struct intake_policy *polic
     int32_t turns = edition->review_mode != WF_REVIEW_PARALLEL && edition->reviewers > 1
                         ? edition->reviewers
                         : 1;
-    /* A portal keeps its reviewers' time.  The extra week is for assigning and deciding (assumed). */
+    /* A portal sets its own due dates.  The extra week is for assigning and deciding (assumed). */
     if (!state->portal[0] && edition->review_days > 0 &&
         application_route(policy, state, submitted) == ROUTE_REVIEW)
         outlook.review_weeks = (turns * edition->review_days + 6) / 7 + 1;
     return outlook;
 }
 
-/* A portal has its own receipts and reminders, and so has whoever took an application elsewhere. */
+/* Only applications that began here get our receipts and reminders.  Others have their own. */
 static bool began_here(const struct application_state *state)
 {
     return !state->portal[0] && !state->registration.imported;
@@ -210,8 +212,8 @@ static void mail_about_payment(struct application_work *work, enum application_m
     memcpy(effect->event, fee->payment, sizeof effect->event);
 }
 
-/* An import promises that neither it nor its Undo emails anyone about its rows.  A payment that is taken out before
- * the gathered letter has told of it needs no correction. */
+/* Sends receipts and their withdrawals, except for an import or its Undo.  While confirmations are
+ * being collected, that one letter serves as the receipt. */
 static void mind_payments(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -236,11 +238,12 @@ static void mind_payments(struct application_work *work)
     }
 }
 
-/* ---- one reminder of a request for more information.  SPEC 7.3 ---- */
+/* ---- one reminder of a request for more information ---- */
 
 enum { REQUEST_DAYS = 14, REQUEST_LEAD_DAYS = 3, REQUEST_HOUR = 9 }; /* assumed */
 
-/* The request has left, and nothing waits for staff, a licensing board, or a rater who was named in answer. */
+/* Whether only the applicant can move a request for more information on: its letter has left, and
+ * nothing waits for staff, a sanction, or a newly named rater. */
 static bool is_applicants_to_answer(const struct application_state *state)
 {
     bool is = state->state == APPLICATION_MORE_INFORMATION && began_here(state) &&
@@ -262,7 +265,7 @@ static void set_request_reminder(struct application_work *work)
         work->after->remind_at = application_end_of(work, day - 1) + REQUEST_HOUR * WF_HOUR;
 }
 
-/* True if the reminder was due.  A coordinator's reminder of that week stands in for it. */
+/* True if the reminder was due.  It is skipped if a coordinator sent one in the last seven days. */
 static bool remind_of_request(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -280,7 +283,7 @@ static bool remind_of_request(struct application_work *work)
 
 static const wf_time reminder_lead = 30 * WF_DAY; /* assumed */
 
-/* A deadline that is already closer than that gets no reminder: its own letter has just named it. */
+/* A deadline less than reminder_lead away gets no reminder, since a letter has just named it. */
 static void set_reminder(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -308,7 +311,7 @@ bool application_remind(struct application_work *work)
     return true;
 }
 
-/* ---- what happens to a file that was sent back, for Today.  SPEC 15.5 ---- */
+/* ---- what happens to a file that was sent back, for Today ---- */
 
 static bool is_evidence(const struct application_work *work)
 {
@@ -405,7 +408,8 @@ static wf_time announced(const struct application_state *state, const char *temp
     return 0;
 }
 
-/* Another letter's hold and an extension know their deadline only by its day, so they move with it. */
+/* When the deadline `ends` moves by `days`, so must the copies of it that a late letter's hold and
+ * an extension keep. */
 static void move_along(struct application_work *work, wf_time ends, int32_t days)
 {
     struct application_state *after = work->after;
@@ -434,7 +438,8 @@ static void give_days(struct application_work *work, wf_time ends, int32_t days)
         application_put_off(&after->eligible_until, days);
 }
 
-/* Nothing expires on the day for an answer, so its hold is kept apart from that of an emerging status. */
+/* Whether the letter names the day by which an answer is due.  That day has its own hold
+ * (`ruling.late_letter`), since emerging status can be on hold at the same time. */
 static bool names_answer_day(const struct application_work *work)
 {
     return strcmp(work->event->is.mail.template_name, "application-more-information") == 0 &&
@@ -472,7 +477,8 @@ static struct wf_verdict wait_for_letter(struct application_work *work)
     return wf_applied();
 }
 
-/* The letter names a later day, although the deadline has changed or stopped since it was written. */
+/* Gives a late letter's lost days to a deadline that is not on hold for it, as when the deadline
+ * changed after the letter was written.  True if a date moved. */
 static bool give_to_changed(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
@@ -485,7 +491,8 @@ static bool give_to_changed(struct application_work *work)
     bool is_older =
         is_first || (after->extended_at != 0 && strcmp(name, "application-extended") != 0 &&
                      mail->days >= wf_days_lost(after->extended_at, work->now));
-    /* After an extension, an older letter names no day.  Courier SPEC 2.17. */
+    /* A letter from before an extension names no deadline, so it gives no days.
+     * See courier/SPEC-delays.md, "Outdated letters". */
     if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
         return false;
     if (ends != 0) {
@@ -499,7 +506,7 @@ static bool give_to_changed(struct application_work *work)
     return true;
 }
 
-/* True if days were given back or a hold was lifted. */
+/* Ends the pause for a letter that has left or failed.  True if it did, or if a deadline moved. */
 static bool letter_is_settled(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
@@ -527,7 +534,7 @@ static bool put_off_to(wf_date *day, wf_date named)
     return days > 0;
 }
 
-/* However the lost days were counted, no deadline is earlier than the letter said. */
+/* Moves a deadline to the day that a late letter printed, if it is earlier.  True if it moved. */
 static bool keep_named_day(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
@@ -567,7 +574,7 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     }
     if (state == MAIL_IS_SENT || state == MAIL_IS_WITHDRAWN)
         return is_settled ? wf_applied() : wf_ignored();
-    /* These two always follow another letter to the same person, which reports the missing address. */
+    /* These two always follow another letter, which already reports the missing address. */
     const char *name = work->event->is.mail.template_name;
     bool follows = strcmp(name, "application-ethics") == 0 || strcmp(name, "advisor-update") == 0;
     if (state != MAIL_IS_NO_ADDRESS || !follows)

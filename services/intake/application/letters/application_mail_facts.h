@@ -1,4 +1,5 @@
-/* application_mail_facts.h - notes what a step changes for letters that still wait.  Courier SPEC 2.17. */
+/* application_mail_facts.h - notes what a step changes for letters that still wait.
+ * See courier/SPEC-delays.md, "Outdated letters". */
 #ifndef APPLICATION_MAIL_FACTS_H
 #define APPLICATION_MAIL_FACTS_H
 

@@ -129,7 +129,7 @@ static void blame_field(const struct asking *asking, const struct application_ef
     }
 }
 
-/* The file's page judges today, so it cannot show what an earlier day lacked. */
+/* Lists what was missing on the submission's day, since the application's page shows only today. */
 static void name_missing(const struct asking *asking, wf_date day, json_t *data)
 {
     struct requirement_list list;
@@ -428,7 +428,7 @@ static json_t *endorsed(const struct intake_policy *policy, const struct applica
     return data;
 }
 
-/* With what is still missing. */
+/* The data of an approval with emerging status, and what is still missing. */
 static json_t *emerging(const struct intake_policy *policy, const struct application_state *state,
                         wf_time now)
 {
@@ -449,7 +449,8 @@ static json_t *emerging_ended(const struct application_effect *effect)
     return data;
 }
 
-/* Dated, so that a portal can show it in place of the letter. */
+/* The data of a proof of registration.  It is dated, so a portal can show it in place of the
+ * letter. */
 static json_t *confirmed(const struct application_state *state,
                          const struct application_effect *effect)
 {
@@ -479,7 +480,7 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
                          const struct application_effect *effect,
                          const struct application_event *event, wf_time now)
 {
-    /* A held event is no longer at hand, but its portal knows the reason. */
+    /* A held event's text is gone by now, so its reason is left out.  Its portal knows it. */
     bool in_hand = event && event->kind == effect->about;
     struct requirement_list list;
     json_t *data = json_object();

@@ -25,9 +25,9 @@ json_t *application_rater_json(const struct application_rater *rater);
 bool application_waived_any(const struct application_state *state);
 /* The reason codes of the decisions that count, without duplicates. */
 json_t *application_decision_reasons(const struct application_state *state);
-/* The reasons that the applicant may see.  Codes about a rating ("reference-...") are disclosed only after a
- * deferral, if the policy allows it and the applicant waived no rating.  Otherwise they become
- * "reference-rating" and *withheld (may be NULL) is set.  SPEC 2.4. */
+/* The reasons that the applicant may see.  Codes about a rating ("reference-...") are disclosed
+ * only after a deferral, if the policy allows it and the applicant waived no rating.  Otherwise
+ * they become "reference-rating" and *withheld (may be NULL) is set. */
 json_t *application_told_reasons(const struct intake_policy *policy,
                                  const struct application_state *state, bool *withheld);
 

@@ -1,4 +1,5 @@
-/* Outcomes that decide nothing: they follow from comparing the states before and after a step.  SPEC 6. */
+/* Outcomes that decide nothing: they follow from comparing the states before and after a step.
+ * See intake/SPEC.md, "Outcomes". */
 #include "application_plan.h"
 
 #include "application_codec.h"
@@ -22,7 +23,7 @@ static void tell(const struct application_news *news, enum intake_outcome outcom
 
 /* ---- events that end later than their receipt ---- */
 
-/* The owner has been told how the event ended, or will be when the submission is judged. */
+/* Whether the owning portal has been told how the event ended, or will be with the submission. */
 static bool has_its_answer(const struct application_news *news, const char *event)
 {
     for (int32_t i = 0; i < news->effects->count; i++) {

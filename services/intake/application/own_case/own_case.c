@@ -34,7 +34,7 @@ GPtrArray *own_ties(const struct intake *intake, const struct account_member *me
     FOR_EACH (grant, grants, account)
         add_tie(ids, account, grant->person);
     add_addressed(ids, intake, account, member->card.email);
-    /* Someone who signs up in a portal again does so under the address of their first record. */
+    /* Records that share an address with a tied record are tied too, as after a second sign-up. */
     for (guint i = 0; i < ids->len; i++) {
         const GPtrArray *addresses = person_directory_get(intake, ids->pdata[i])->addresses;
         for (guint n = 0; addresses && n < addresses->len; n++)
@@ -66,7 +66,8 @@ static void add_continued(GHashTable *set, const struct intake *intake,
         (void)g_hash_table_add(set, (char *)person_directory_continued(intake, ids->pdata[i]));
 }
 
-/* A stand-in also gets a record whose "no" is not confirmed, so that its case does not wait for that. */
+/* The coordinators' own records, which a stand-in handles.  A record that a coordinator has denied
+ * being theirs is included until that is confirmed, so that its case need not wait. */
 static GHashTable *coordinators_records(const struct own *own)
 {
     GHashTable *set = g_hash_table_new(g_str_hash, g_str_equal);
@@ -86,7 +87,7 @@ static GHashTable *coordinators_records(const struct own *own)
     return set;
 }
 
-/* A search finds only names that have all its words, so each word is searched alone. */
+/* A search matches only names that have all of its words, so each word is searched alone. */
 static void search_words(struct own *own, void (*search)(struct own *own, const char *word))
 {
     g_autoptr(GHashTable) done = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -139,7 +140,7 @@ void own_open_beside(struct own *own, const struct own *beside, const struct acc
                         .once = g_hash_table_new(g_str_hash, g_str_equal)};
     add_continued(own->tied, own->intake, member);
     search_words(own, search_earlier);
-    /* Whatever is renamed after a "no", the question stays. */
+    /* A record that the member denied being theirs stays a namesake, even if it is renamed. */
     for (int32_t i = 0; i < member->state.tie_count; i++) {
         const struct account_tie *tie = &member->state.ties[i];
         if (tie->kind == ACCOUNT_DENIED)
@@ -423,7 +424,8 @@ static int find_helper(const struct own *own, const struct person_state *applica
 {
     int result = 0;
     const struct person_link *open = NULL;
-    /* Hours stay for years, so they do not close the record of someone who has a case of their own. */
+    /* Supervision hours stay on a record for years, so they count only against a provider who has
+     * no case of their own here. */
     if (person_entry_is_named_at(person_directory_get(own->intake, person), own->place)) {
         FOR_EACH (activity, activities, applicant)
             *does |= strcmp(activity->provider, person) == 0;
@@ -452,7 +454,7 @@ static int is_named(struct own *own, const char *person, bool *is, struct wf_err
     return result;
 }
 
-/* A damaged application takes no act anyway. */
+/* A damaged application counts as unrelated, since it accepts no act anyway. */
 int own_is_helped_by(struct own *own, const char *subject, bool *is, struct wf_error *error)
 {
     const char *id = strchr(subject, '/') + 1;

@@ -1,4 +1,5 @@
-/* Facts from the records of the people on an application.  SPEC 2.9. */
+/* Facts from the records of the people on an application.
+ * See SPEC-evidence.md, "Who counts as endorsed". */
 #include "application_rules.h"
 
 #include <string.h>
@@ -97,7 +98,7 @@ bool application_take_spans(struct application_work *work)
         memcpy(after->spans[kept++].person, facts->person, sizeof facts->person);
     }
     int32_t dropped = after->span_count > kept ? after->span_count - kept : 0;
-    if (dropped > 0 && facts->role != ROLE_APPLICANT) /* such as by the Undo of a confirmation */
+    if (dropped > 0 && facts->role != ROLE_APPLICANT) /* as when a confirmation is undone */
         application_doubt_submission(after);
     memset(&after->spans[kept], 0, (size_t)dropped * sizeof after->spans[0]);
     after->span_count = kept;
@@ -106,7 +107,8 @@ bool application_take_spans(struct application_work *work)
 
 /* ---- who someone is ---- */
 
-/* True if that is news.  An erased record has forgotten its join, but it is still the same person's. */
+/* Stores the record that the person's was joined to; true if it changed.  An erased record no
+ * longer reports its join, so the known one stays. */
 static bool take_join(const struct application_facts *facts, char kept[static WF_ID_MAX + 1])
 {
     if (facts->erased || strcmp(kept, facts->continues_as) == 0)
@@ -115,7 +117,7 @@ static bool take_join(const struct application_facts *facts, char kept[static WF
     return true;
 }
 
-/* The same for a rater or a provider, whose record can also be linked. */
+/* Like take_join(), for a rater or a provider, whose record the coordinator can also link. */
 static bool take_identity(const struct application_facts *facts, char kept[static WF_ID_MAX + 1],
                           bool *is_checked)
 {
@@ -189,7 +191,8 @@ static struct wf_verdict provider_facts(struct application_work *work)
 
 /* ---- facts by role ---- */
 
-/* True if that is news. */
+/* Marks a return's `spans` as current, unless they still show its revoked grant.  True if
+ * changed. */
 static bool trust_spans(struct application_work *work)
 {
     struct application_state *after = work->after;

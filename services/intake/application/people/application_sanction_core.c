@@ -1,5 +1,5 @@
-/* An application waits while a sanction is in its way, and goes on by itself afterward.  So does a return that is
- * not needed.  SPEC 2.22, 2.14. */
+/* An application waits while a sanction is in its way, and goes on by itself afterward.  So does a
+ * return that is not needed.  See SPEC-reinstatement.md, "Sanctions" and "Reinstatement". */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -26,7 +26,8 @@ enum application_reason_id application_why_barred(const struct application_state
                                             : APPLICATION_REASON_NONE;
 }
 
-/* After a pause, much may have been done already. */
+/* Sends the letters that follow the registration.  If a sanction delayed them (`is_late`), the Code
+ * of Ethics may be signed already, and is then not sent. */
 static void send_welcome(struct application_work *work, bool is_late)
 {
     struct application_state *after = work->after;
@@ -41,25 +42,25 @@ static void send_welcome(struct application_work *work, bool is_late)
         application_mail(work, APPLICATION_MAIL_ETHICS, WF_NO_DATE);
 }
 
-/* The first letter asks for the fees, so it leaves only once the applicant's record allows that. */
+/* The first letter asks for the fees, so it waits until the record has shown no sanction. */
 void application_welcome(struct application_work *work)
 {
     if (requirements_bar(work->after) == SANCTION_NONE && work->after->told_bar == SANCTION_NONE)
         send_welcome(work, false);
 }
 
-/* ---- going on: a lift can be a mistake too, so what it sets free is held like a decision ---- */
+/* ---- resuming: lifting a sanction can be a mistake, so the grant is held for Undo ---- */
 
 static void begin_hold(struct application_work *work)
 {
     struct application_pending *pending = &work->after->pending;
     if (pending->kind)
-        return; /* its release or its undoing comes back here */
+        return; /* this is tried again when that act ends */
     pending->kind = PENDING_RESUMPTION;
     pending->until = work->now + APPLICATION_HOLD;
 }
 
-/* What a lift sets free may need further steps, such as the answer of a reviewer's record. */
+/* This lasts APPLICATION_HOLD, since the approval may come a few steps after the sanction ends. */
 bool application_is_just_freed(const struct application_work *work)
 {
     return work->after->told_bar != SANCTION_NONE || work->now < work->after->free_from;
@@ -104,7 +105,8 @@ static void pause_for_sanction(struct application_work *work)
         application_resolve(work); /* a portal may have reported decisions meanwhile */
 }
 
-/* If the endorsement ends after all, no approval from before goes out by itself. */
+/* Pauses a return that is not needed.  If the endorsement ends after all, the coordinator
+ * decides. */
 static void set_aside(struct application_work *work)
 {
     if (application_is_with_reviewers(work->after->state))

@@ -1,4 +1,5 @@
-/* An application that names a person ID by which its portal or its association means someone else.  SPEC 2.20. */
+/* An application that names a person ID by which its portal or its association means someone else.
+ * See SPEC-corrections.md, "An ID that is someone else's". */
 #include "application_rules.h"
 
 #include <string.h>
@@ -20,7 +21,7 @@ enum application_reason_id application_admit(struct application_work *work)
         return APPLICATION_REASON_UNRECOGNIZED;
     if (!event->meta.actor[0])
         return APPLICATION_REASON_NONE;
-    /* A closed application hears nothing from the person, so each event brings the finding anew. */
+    /* The record sends no news to a closed application, so each event's own finding counts. */
     if (application_state_is_final(after->state))
         after->is_mistaken = event->names_different;
     bool is_mistaken = after->is_mistaken || event->names_different;
@@ -51,7 +52,8 @@ static bool forget_spans(struct application_state *after, const char *person)
     return kept < count;
 }
 
-/* Rating forms show the applicant's name, so they close too. */
+/* Stops an application whose applicant's ID is someone else's.  Its rating requests are canceled
+ * too, because the forms show the applicant's name. */
 static void stop(struct application_work *work)
 {
     struct application_state *after = work->after;

@@ -1,13 +1,14 @@
-/* Raters of an application: asking, replacing, what reference reports.  SPEC 2.4. */
+/* Raters of an application: asking, replacing, what reference reports.
+ * See SPEC-evidence.md, "Raters". */
 #include "application_judge.h"
 #include "application_rules.h"
 
 #include <string.h>
 
-/* A portal's events come in any order, so it may yet say that its rater is someone else.  SPEC 2.20. */
+/* How long a rating request waits for the portal to describe a rater, who may prove to be someone
+ * else.  See SPEC-corrections.md, "An ID that is someone else's". */
 #define DESCRIBED_WITHIN (10 * WF_MINUTE)
 
-/* A rating that is too old or too thin to count is still its rater's word, also once they are replaced. */
 bool application_is_rated(const struct application_state *state)
 {
     return ANY(rater, raters, state,
@@ -29,7 +30,7 @@ bool application_is_opposed(const struct application_state *state)
     return is_against && state->state != APPLICATION_ENDORSED && !state->is_mistaken;
 }
 
-/* Every link of the applicant says it, so a step that has one needs no other. */
+/* Every link to the applicant's record carries this flag, so one link in a step is enough. */
 void application_tell_opposed(struct application_work *work)
 {
     bool is_told = application_is_opposed(work->before) == application_is_opposed(work->after);
@@ -83,7 +84,8 @@ static enum application_repeat whom_it_repeats(const struct application_work *wo
     return REPEATS_NOBODY;
 }
 
-/* Going backward leaves the first of a person's ratings, unless another one counts in its place already. */
+/* The loop runs backward so that a person's first rating stays, unless a later one already
+ * counts. */
 void application_mind_joins(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -225,7 +227,7 @@ static void cancel(struct application_work *work, int32_t place, enum applicatio
     effect->cause = cause;
 }
 
-/* A stranger's answer does not count, also one that is still on its way. */
+/* The rater was the wrong person, so even an answer that is still on its way is discounted. */
 bool application_drop_rater(struct application_work *work, const char *person)
 {
     int32_t place = application_find_rater(work->after, person);
@@ -259,7 +261,7 @@ bool application_lose_rater(struct application_work *work, const char *person)
     return true;
 }
 
-/* The form and the request name the category, so a rater who has not answered gets new ones. */
+/* The form and the request name the category, so raters who have not answered are asked anew. */
 enum application_reason_id application_ask_anew(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -299,7 +301,7 @@ struct wf_verdict application_rule_rater_replaced(struct application_work *work)
     return wf_applied();
 }
 
-/* A rating received elsewhere counts from its date, and no request is sent.  SPEC 2.15 */
+/* A rating received elsewhere counts from its date, and no request is sent. */
 struct wf_verdict application_rule_rating_received(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -370,7 +372,7 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
     if (*waived == wish->yes)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     const struct application_rater *rater = place >= 0 ? &work->after->raters[place] : NULL;
-    /* The rater was promised the waiver, and may be writing under it. */
+    /* The rater was promised that the applicant will not read the rating. */
     if (rater && !wish->yes && wf_is_applicant(work->event->meta.actor) &&
         (application_rating_is_open(rater) || rater->state == RATING_IS_COMPLETED))
         return application_refuse(APPLICATION_REASON_WAIVER_STANDS);
@@ -380,7 +382,7 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
     return wf_applied();
 }
 
-/* Another failure at the same address is no news to the applicant, but one at a new address is. */
+/* Whether the applicant already knows of this failure.  A failure at a new address is news. */
 static bool stays_told(const struct application_rater *rater,
                        const struct application_rating_report *report)
 {

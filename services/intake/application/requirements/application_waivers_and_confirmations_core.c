@@ -1,4 +1,5 @@
-/* Exceptions: staff waive a requirement, or confirm an entry or its supervisor so that it counts.  SPEC 2.13. */
+/* Exceptions: staff waive a requirement, or confirm an entry or its supervisor so that it counts.
+ * See SPEC-corrections.md, "Exceptions and extensions". */
 #include "application_judge.h"
 #include "application_rules.h"
 
@@ -96,7 +97,7 @@ bool application_can_waive_late(const struct application_state *state, const cha
     return application_may_owe(state) && row && row->of == REQUIREMENT_OF_FEES;
 }
 
-/* An approval stands when its check bounces, so all that is left to decide is the debt. */
+/* After the approval, only a fee can be waived: a bounced check leaves the approval standing. */
 struct wf_verdict application_rule_exception_late(struct application_work *work)
 {
     const struct application_state *after = work->after;

@@ -1,4 +1,4 @@
-/* Requirements about the applicant, signatures, fees, transcripts, and training.  SPEC 4. */
+/* Requirements about the applicant, signatures, fees, transcripts, and training.  See SPEC.md. */
 #include "requirements_rules.h"
 
 #include "application_judge.h"
@@ -163,7 +163,7 @@ static void judge_applicant(struct judging *judging)
     uint16_t base = judging_category(judging)->holds_one_of;
     if (rules->edition->membership_required)
         judging_add(judging, REQUIREMENT_MEMBERSHIP, 1, state->member_known && member);
-    /* An add-on needs its base again.  The rest was checked when they were first endorsed. */
+    /* A returning add-on needs its base endorsement again.  The rest was checked the first time. */
     if (state->registration.returning && base && !application_spared_later_checks(state))
         judging_add(judging, REQUIREMENT_HOLDS, 1, holds(judging, NULL, base));
     if (state->registration.returning)
@@ -206,7 +206,8 @@ static int64_t fee_needed(const struct judging *judging, enum wf_fee_kind kind)
     return wf_fee_of(&at, kind, rules->category).minor;
 }
 
-/* People call all that a return costs its reinstatement fee, so what is paid beyond that fee goes to processing. */
+/* People call everything that a return costs its reinstatement fee, so what they pay beyond that
+ * fee counts toward the processing fee. */
 void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind kind)
 {
     int64_t needed = fee_needed(judging, kind),
@@ -273,7 +274,8 @@ static bool needs_transcript(const struct judging *judging, const struct applica
     return stands_in;
 }
 
-/* Where no degree is required, withdrawing the only one would otherwise take the place of its transcript. */
+/* Where no degree is required, an applicant could avoid a missing transcript by withdrawing the
+ * degree.  This keeps the requirement unmet. */
 static void judge_withdrawn_degree(struct judging *judging)
 {
     const struct wf_category_policy *category = judging_category(judging);

@@ -1,4 +1,4 @@
-/* requirements_core.h - which requirements an application meets on a day; pure.  SPEC 4. */
+/* requirements_core.h - which requirements an application meets on a day; pure.  See SPEC.md. */
 #ifndef REQUIREMENTS_CORE_H
 #define REQUIREMENTS_CORE_H
 
@@ -55,9 +55,9 @@ struct requirement_result {
     enum requirement_id id;
     int64_t needed, have;      /* in the requirement's unit */
     int32_t items;             /* entries, payments or ratings that count */
-    struct requirement_set by; /* which these are */
+    struct requirement_set by; /* the positions of those items */
     char elsewhere[32];        /* RESIDENCE: the association that serves the applicant's region */
-    uint8_t exception;         /* that waives it: 1 + place in the application; 0: none */
+    uint8_t exception;         /* 1 + position of the exception that waives it; 0: none */
     uint16_t roles; /* RATER_ROLE: bits by RaterRole, one of which is asked for; else 0 */
     bool met;
     bool is_hoped; /* `have` includes what the coordinator has yet to confirm */
@@ -67,7 +67,8 @@ struct requirement_doubt {
     int32_t place;
     enum requirement_doubt_id why;
     char edition[16]; /* that set the rule; for hours, possibly the one of their own date */
-    /* Of hours: the days that would count, or 0, and the edition that says with whom, or NULL. */
+    /* For hours: the period that would count, or 0, and the edition that lists the providers, or
+     * NULL. */
     wf_date from, until;
     const struct wf_edition *providers;
 };
@@ -77,7 +78,7 @@ enum {
     REQUIREMENT_DOUBTS = APPLICATION_ENTRIES + APPLICATION_FEES + APPLICATION_RATERS
 };
 struct requirement_list {
-    char edition[16];            /* that judged */
+    char edition[16];            /* the edition that judged */
     char currency[4], locale[8]; /* for its amounts in words */
     int32_t category;
     wf_date on;
@@ -99,9 +100,9 @@ struct requirement_case {
     int32_t category;
     wf_date on;
     wf_time at;
-    wf_date today; /* tells which changes of fees are known */
-    bool
-        looks_back; /* on an accepted submission: a rating counts even if it has expired or come in since */
+    wf_date today; /* later changes of fees are not known yet */
+    /* Judges an accepted submission again: ratings count even if expired or received since. */
+    bool looks_back;
 };
 
 /* Lists every requirement of the edition for the category, met or not. */
@@ -113,25 +114,26 @@ bool requirements_met_but(const struct requirement_list *list, uint16_t may_lack
 bool requirement_set_has(const struct requirement_set *set, int32_t place);
 
 enum { BAR_NOT_NEEDED = 100 }; /* a return by someone who holds the endorsement.  Stored */
-/* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, _STATEMENT_OWED, or BAR_NOT_NEEDED.  SPEC 4.8 */
+/* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, _STATEMENT_OWED, or
+ * BAR_NOT_NEEDED.  See SPEC.md, "Sanctions". */
 int32_t requirements_bar(const struct application_state *state);
-/* Their record shows the endorsement that they apply for, without an end. */
+/* Whether the applicant's record shows the endorsement that they apply for, without an end. */
 bool requirements_shows_held(const struct application_state *state);
-/* It is for an endorsement that they held here before, whatever it calls itself. */
+/* Whether the applicant held this endorsement here before, even if `returning` is not set. */
 bool requirements_is_return(const struct application_state *state);
-/* They held any endorsement here before, and no exception waives the statement on sanctions. */
+/* Whether the applicant held any endorsement here before, and the statement is not waived. */
 bool requirements_would_need_statement(const struct application_state *state);
 
-/* The exception confirms the category that its entry gives for the provider.  SPEC 4.1 */
+/* Whether the exception confirms the category that its entry claims for the provider. */
 bool requirements_is_confirmation(const struct application_exception *exception);
-/* The entry gives its provider a category that neither their record nor an exception settles. */
+/* Whether the entry claims a category for its provider that no record or exception confirms. */
 bool requirements_is_open_claim(const struct application_state *state,
                                 const struct application_entry *entry);
-/* Whether the association asks its coordinator to confirm those, for an application registered then. */
+/* Whether the coordinator must confirm such claims, by the edition at registration. */
 bool requirements_confirm_claims(const struct wf_association *association,
                                  wf_date spared_rules_after);
 
-/* ---- requirements_questions_core.c: whom the coordinator is asked about.  SPEC 2.9 ---- */
+/* ---- requirements_questions_core.c: whom the coordinator is asked about ---- */
 
 enum requirement_question {
     QUESTION_NONE,
@@ -141,14 +143,14 @@ enum requirement_question {
 enum requirement_question requirements_question_of_rater(const struct application_state *state,
                                                          const struct requirement_list *list,
                                                          int32_t place);
-/* It is about the entry's provider, or the supervisor of an internship. */
+/* The question about the entry's provider, or about the supervisor of an internship. */
 enum requirement_question requirements_question_of_entry(const struct application_state *state,
                                                          const struct requirement_list *list,
                                                          int32_t place);
 /* Whether a question is open about any of its raters, or of its entries. */
 bool requirements_ask_coordinator(const struct application_state *state,
                                   const struct requirement_list *list, enum requirement_of of);
-/* The application has too few endorsed raters, and this rater is not among them. */
+/* Whether the application has too few endorsed raters, and this rater is not one of them. */
 bool requirements_miss_endorsement(const struct requirement_list *list, int32_t place);
 
 #endif

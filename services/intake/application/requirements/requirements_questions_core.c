@@ -1,4 +1,5 @@
-/* The raters and providers of a draft whose endorsement only the coordinator can confirm.  SPEC 2.9. */
+/* The raters and providers of a draft whose endorsement only the coordinator can confirm.
+ * See SPEC-evidence.md, "Who counts as endorsed". */
 #include "requirements_core.h"
 
 static enum requirement_doubt_id doubt_of(const struct requirement_list *list,
@@ -11,7 +12,7 @@ static enum requirement_doubt_id doubt_of(const struct requirement_list *list,
     return REQUIREMENT_DOUBT_NONE;
 }
 
-/* Both ends are included, in the order of requirements.def. */
+/* Whether a requirement from `first` through `last`, in the order of requirements.def, is unmet. */
 static bool lacks_any(const struct requirement_list *list, enum requirement_id first,
                       enum requirement_id last)
 {
@@ -39,8 +40,8 @@ static bool awaits_rater(const struct application_state *state, bool must_be_end
                     application_has_history(state, one->id)));
 }
 
-/* On an applicant's own pages, a second record of someone is worth a question even if nothing depends on it yet: they
- * may have rated already, under their other address. */
+/* If the applicant typed in the raters, a possible duplicate record is worth a question even when
+ * no requirement depends on it: that person may have rated already under another address. */
 enum requirement_question requirements_question_of_rater(const struct application_state *state,
                                                          const struct requirement_list *list,
                                                          int32_t place)
@@ -53,7 +54,7 @@ enum requirement_question requirements_question_of_rater(const struct applicatio
     if (rater->is_checked || !rater->asked || application_rating_is_set_aside(rater) ||
         (!counts && !application_rating_is_open(rater)))
         return QUESTION_NONE;
-    /* A portal or the staff may have asked one more rater for this very reason. */
+    /* Do not ask while another rater is awaited, who may have been named to fill this gap. */
     if (counts && is_needed && !lacks_any(list, REQUIREMENT_RATINGS, REQUIREMENT_RATER_ROLE) &&
         !awaits_rater(state, state->by_applicant))
         return QUESTION_OPEN;
@@ -63,7 +64,7 @@ enum requirement_question requirements_question_of_rater(const struct applicatio
                : QUESTION_NONE;
 }
 
-/* Until the provider's record has answered, it may still settle the matter. */
+/* No question is asked until the provider's record has answered, since that may settle it. */
 enum requirement_question requirements_question_of_entry(const struct application_state *state,
                                                          const struct requirement_list *list,
                                                          int32_t place)
@@ -80,7 +81,7 @@ enum requirement_question requirements_question_of_entry(const struct applicatio
             : lacks_any(list, REQUIREMENT_RSC, REQUIREMENT_RSC_MONTHS);
     bool is_unknown = why == REQUIREMENT_DOUBT_PROVIDER_UNKNOWN ||
                       (why == REQUIREMENT_DOUBT_INTERNSHIP && list->takes_internships);
-    /* What was confirmed for other days may hold for these too. */
+    /* A provider who is confirmed for other dates may be endorsed on these too. */
     bool is_unsure = is_unknown || why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED;
     if (why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED ||
         (is_unsure && is_needed && state->by_applicant))

@@ -1,4 +1,4 @@
-/* Reference ratings: how many count, in which roles, by whom; SPEC 4.2. */
+/* Reference ratings: how many count, in which roles, by whom.  See SPEC.md, "Ratings". */
 #include "requirements_rules.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
-/* Requirements for reinstatement after a lapse, and what a sanction means for any application.  SPEC 4.7, 4.8. */
+/* Requirements for reinstatement after a lapse, and what a sanction means for any application.
+ * See SPEC.md, "Reinstatement" and "Sanctions". */
 #include "requirements_rules.h"
 
 #include <string.h>
@@ -29,7 +30,8 @@ static bool is_not_needed(const struct application_state *state)
            !is_waived(state, REQUIREMENT_LAPSED);
 }
 
-/* The applicant held this endorsement before the judged day and no longer does, but did not give it up. */
+/* Whether the applicant held this endorsement before the judged day, and it ended without their
+ * giving it up. */
 static bool has_lapsed(const struct judging *judging)
 {
     const struct application_state *state = judging->state;
@@ -45,7 +47,7 @@ static bool has_lapsed(const struct judging *judging)
     return held && !holds && !is_not_needed(state);
 }
 
-/* A period that began after the registration is the application's own grant. */
+/* Periods that began after the registration are ignored: they are this application's own grant. */
 bool judging_is_before_lapse(const struct judging *judging, wf_date day)
 {
     const struct application_state *state = judging->state;
@@ -56,7 +58,7 @@ bool judging_is_before_lapse(const struct judging *judging, wf_date day)
     return is && state->registration.returning && !application_spared_later_checks(state);
 }
 
-/* Whether the entry is of this kind and recent enough.  An older one gets its doubt. */
+/* Whether the entry is of this kind and from the last 12 months.  Notes why an older one is not. */
 static bool takes_recent(struct judging *judging, int32_t place, enum application_entry_kind kind)
 {
     const struct application_entry *entry = &judging->state->entries[place];
@@ -128,7 +130,7 @@ bool requirements_is_return(const struct application_state *state)
     return held;
 }
 
-/* The sanction made all their endorsements here inactive, so any category brings them back. */
+/* Any category counts, because the sanction made all of the person's endorsements here inactive. */
 static bool was_endorsed_here(const struct application_state *state)
 {
     const struct application_registration *registration = &state->registration;

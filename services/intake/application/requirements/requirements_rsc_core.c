@@ -1,4 +1,5 @@
-/* Reflective supervision received: who gave it, in which window of time; SPEC 4.1. */
+/* Reflective supervision received: who gave it, in which window of time.
+ * See SPEC.md, "Reflective supervision received". */
 #include "requirements_rules.h"
 
 #include <string.h>
@@ -185,7 +186,8 @@ static enum requirement_doubt_id doubt_hours(const struct judging *judging, int3
         return REQUIREMENT_DOUBT_BEFORE_DEGREE;
     enum requirement_doubt_id why = doubt_provider(judging, entry, whose);
     int32_t months = judging_category(judging)->rsc_months_max;
-    /* No confirmation helps an entry that fits no window, so the search for one gives its reason. */
+    /* Confirming the provider cannot help an entry that is longer than any window.  Let it pass
+     * here, so that it gets the reason "outside-window". */
     bool is_too_long = months > 0 && entry->from < wf_date_add_months(entry->until, -months);
     return why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && is_too_long ? REQUIREMENT_DOUBT_NONE : why;
 }
@@ -341,7 +343,8 @@ static bool is_taken(const struct rsc_providers *providers, int16_t number)
     return slot > 0 && providers->list[slot - 1].taken;
 }
 
-/* Names the period that has all hours that count, and as late a part of this entry as it can. */
+/* Records that an entry lies outside the window.  It suggests a period that has all the hours that
+ * count, and as late a part of this entry as fits. */
 static void doubt_outside(struct judging *judging, const struct rsc_hours *hours, wf_date last,
                           wf_date end)
 {
@@ -357,7 +360,7 @@ static void doubt_outside(struct judging *judging, const struct rsc_hours *hours
         NULL);
 }
 
-/* Names the entries of the window that won, and why the others do not count. */
+/* Credits the entries of the best window, and records why the others do not count. */
 static void name_entries(struct judging *judging, const struct rsc_file *file,
                          const struct rsc_providers *providers, wf_date start, wf_date end,
                          struct rsc_window *window)
@@ -377,7 +380,8 @@ static void name_entries(struct judging *judging, const struct rsc_file *file,
     }
 }
 
-/* The day after the window.  December 15 through December 15 is whole months, and so is February 28 through February 29. */
+/* The day after the window.  Both ends count: 24 months from December 15, 2023 run through December
+ * 15, 2025, and from February 28, 2022 through February 29, 2024. */
 static wf_date end_of_window(const struct wf_category_policy *category, wf_date start)
 {
     if (category->rsc_months_max <= 0)

@@ -5,7 +5,7 @@
 #include "requirements_core.h"
 #include "wf_hours.h"
 
-/* One judging: the rules, the application, and the list that it fills. */
+/* The context of one judgement: the rules, the application, and the list of results. */
 struct judging {
     const struct requirement_case *rules;
     const struct application_state *state;

@@ -45,7 +45,7 @@ static const char *name_of(const struct application_state *state, enum requireme
     return "";
 }
 
-/* A replay compares these lines byte by byte, so they are data and are never reworded. */
+/* A replay compares these lines byte by byte, so never reword them. */
 static void add_exceptions(Endorse__V1__Judgement *judgement, const struct application_state *state)
 {
     const struct application_extension *extension = &state->extension;
@@ -192,7 +192,7 @@ void requirements_say_missing(const struct application_state *state,
     wf_judgement_free(judgement);
 }
 
-/* The coordinator has answered about the entry's provider, so no sentence may say that the hours wait. */
+/* Whether the coordinator has answered about the entry's provider, so the hours no longer wait. */
 static bool is_answered(const struct application_state *state,
                         const struct requirement_doubt *doubt)
 {
@@ -222,7 +222,7 @@ void requirements_say_doubt(const struct application_state *state,
         wf_say(out, wf_in(locale, TEXT_WOULD_DAYS), {"from", wf_day(locale, doubt->from)},
                {"until", wf_day(locale, doubt->until)});
     }
-    /* A claim that waits for the coordinator is of a category that counts. */
+    /* An unconfirmed claim already names an accepted category, so the categories are not listed. */
     if (!doubt->providers || doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED)
         return;
     wf_category_say_any(doubt->providers,
@@ -310,7 +310,7 @@ static json_t *exception_json(const struct application_exception *exception)
     return object;
 }
 
-/* Only the ID once the budget is spent, so that the outcome fits its message. */
+/* Once the byte budget is spent, this gives only the ID, so that the outcome fits its message. */
 static json_t *waiver_json(const struct application_exception *exception, size_t *budget)
 {
     enum { NAMES = 80 };

@@ -1,6 +1,7 @@
-/* requirements_words.h - judged requirements become a Judgement message.  The journal keeps it, and the JSON for portals
- * and operators and the lists in letters are made from it.  Sentences are in the language of the list's `locale`,
- * which a caller may change after judging.  SPEC 4.4. */
+/* requirements_words.h - judged requirements become a Judgement message.  The journal keeps it, and
+ * the JSON for portals and operators and the lists in letters are made from it.  Sentences are in
+ * the language of the list's `locale`, which a caller may change after judging.
+ * See SPEC.md, "Who is told". */
 #ifndef REQUIREMENTS_WORDS_H
 #define REQUIREMENTS_WORDS_H
 
@@ -11,7 +12,8 @@
 /* Bytes to spend on IDs.  An outcome must fit its message; `endorsectl show` names everything. */
 enum { REQUIREMENTS_TOLD_BYTES = 3000, REQUIREMENTS_ALL_BYTES = 1 << 20 };
 
-/* Rules and doubts are in the order of the list.  SPEC 4.5 lists decisions and results.  The caller frees it. */
+/* Rules and doubts are in the order of the list. lists decisions and results.  The caller frees it.
+ * See SPEC.md, "Judgements in the journal". */
 Endorse__V1__Judgement *requirements_judgement(const struct application_state *state,
                                                const struct requirement_list *list,
                                                const char *decision, const char *result);

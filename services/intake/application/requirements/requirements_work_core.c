@@ -1,4 +1,4 @@
-/* Education, and time spent in work of one kind or another; SPEC 4.6. */
+/* Education, and time spent in work of one kind or another.  See SPEC.md, "Work". */
 #include "requirements_rules.h"
 
 /* ---- education ---- */

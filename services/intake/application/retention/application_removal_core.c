@@ -1,5 +1,5 @@
-/* Deleting an ended application's ratings or contents, when their time is over or the applicant is erased.
- * SPEC 2.23. */
+/* Deleting an ended application's ratings or contents, when their time is over or the applicant is
+ * erased.  See SPEC.md, "Deleting ratings and contents". */
 #include "application_rules.h"
 
 #include "wf_id_numbered.h"
@@ -15,7 +15,7 @@ wf_date application_removal_day(const struct wf_association *association, wf_dat
     return months > 0 ? wf_date_add_months(ended_on, months) : WF_NO_DATE;
 }
 
-/* Who answered stays.  What they answered does not, so no rating is against the applicant anymore. */
+/* Keeps who answered, but forgets the answers, so no rating is against the applicant anymore. */
 static void remove_ratings(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -57,7 +57,7 @@ static void remove_contents(struct application_work *work)
     }
 }
 
-/* The application may have been reopened, or a correction begun, since its time was found to be over. */
+/* A removal is dropped if the application was reopened, or a correction began, after the search. */
 struct wf_verdict application_rule_removal(struct application_work *work)
 {
     const struct application_removal *removal = &work->event->is.removal;
@@ -72,8 +72,8 @@ struct wf_verdict application_rule_removal(struct application_work *work)
     return wf_applied();
 }
 
-/* Only an erasure ends an open application.  Its contents go in a step of their own, since this one still tells the
- * people on it. */
+/* For an open application.  An erasure withdraws it first; the contents are deleted in a later
+ * step, because this step needs them to tell the people involved. */
 struct wf_verdict application_rule_removal_early(struct application_work *work)
 {
     return work->event->is.removal.ended ? wf_ignored() : application_rule_withdrawal(work);

@@ -12,7 +12,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define LIMIT_WAIT (7 * WF_DAY) /* in which a mistyped limit can be set back */
+#define LIMIT_WAIT (7 * WF_DAY) /* time to correct a mistyped limit */
 
 enum { REMOVALS_AT_ONCE = 50, PAUSE_MS = 100 }; /* events are taken in between */
 
@@ -31,7 +31,7 @@ struct application_retention {
 struct search {
     const struct intake *intake;
     const struct wf_association *association;
-    wf_date day;  /* the first on which something may go */
+    wf_date day;  /* the first day on which anything may be deleted */
     bool is_held; /* that day is still to come */
     int affected;
 };
@@ -46,7 +46,7 @@ static wf_date today_at(const struct intake *intake, const struct wf_association
     return wf_policy_local_date(intake->policy.book, association, wf_worker_now(intake->worker));
 }
 
-/* Never 0, which stands for no search. */
+/* The sum of all associations' local dates, which changes at each one's midnight.  Never 0. */
 static int64_t sum_of_days(const struct intake *intake)
 {
     const struct wf_policy_book *book = intake->policy.book;
@@ -56,8 +56,9 @@ static int64_t sum_of_days(const struct intake *intake)
     return days;
 }
 
-/* The store has "<limits> <first day>" for each instance, since instances take new rules one by one.  A restore
- * counts as a change, or the backup that brings files back would lose them again at once. */
+/* The store has "<limits> <first day>" for each instance, since instances reload one by one.  A
+ * restore counts as a change, or applications that a backup brings back would be deleted at
+ * once. */
 int application_retention_first_day(const struct intake *intake,
                                     const struct wf_association *association, wf_date *day,
                                     struct wf_error *error)
@@ -126,7 +127,7 @@ static void note_held(GString *held, const struct search *search)
     g_autofree char *note =
         g_strdup_printf("%s: %d file%s on %s", search->association->id, search->affected,
                         search->affected == 1 ? "" : "s", day);
-    /* A long detail is cut off, so those that lose files come first. */
+    /* A long detail is cut off, so associations that will lose applications come first. */
     if (held->len)
         g_string_insert(held, search->affected ? 0 : -1, "; ");
     g_string_insert(held, search->affected ? 0 : -1, note);

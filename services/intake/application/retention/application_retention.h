@@ -1,6 +1,6 @@
-/* application_retention.h - finds the ended applications whose time is over, and carries out a removal.  SPEC 2.23.
- *
- * An application has no deadline for this, because the rules may be set or changed long after it ended. */
+/* application_retention.h - finds the ended applications whose retention period is over, and
+ * deletes their contents.  They store no deadline for this, because the rules may change long after
+ * they ended.  See SPEC.md, "Deleting ratings and contents". */
 #ifndef APPLICATION_RETENTION_H
 #define APPLICATION_RETENTION_H
 
@@ -13,7 +13,8 @@ struct intake;
 wf_time application_retention_turn(struct intake *intake, wf_time now);
 void application_retention_close(struct intake *intake);
 
-/* The first day, from today on, on which the association's limits may delete.  A change of them starts the wait. */
+/* The first day, from today on, on which the retention limits may delete anything.  Changing them
+ * starts a grace period of seven days. */
 int application_retention_first_day(const struct intake *intake,
                                     const struct wf_association *association, wf_date *day,
                                     struct wf_error *error) WF_MUST_CHECK;

@@ -1,4 +1,5 @@
-/* Steps of the review that arrive while the submission waits for a late fact wait with it.  SPEC 2.5. */
+/* Steps of the review that arrive while the submission waits for a late fact wait with it.
+ * See SPEC.md, "Submission". */
 #include "application_rules.h"
 
 #include <string.h>
@@ -22,7 +23,7 @@ static void forget(struct application_state *state, int32_t place)
     memset(&state->early[state->early_count], 0, sizeof state->early[0]);
 }
 
-/* Staff have the file in front of them, so they are answered at once. */
+/* Staff are answered at once on their page, so only a portal's events wait. */
 struct wf_verdict application_rule_review_early(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -69,7 +70,8 @@ struct wf_verdict application_rule_early_withdrawn(struct application_work *work
                : application_refuse(APPLICATION_REASON_NOT_SUBMITTED);
 }
 
-/* In order of arrival.  If the application has closed, their cells refuse them. */
+/* Applies the waiting events in order of arrival.  If the application has closed, each is
+ * refused. */
 static void apply_all(struct application_work *work)
 {
     struct application_state *after = work->after;

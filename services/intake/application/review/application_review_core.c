@@ -1,4 +1,4 @@
-/* The application review: reviewers and their decisions; SPEC 2.6. */
+/* The application review: reviewers and their decisions.  See SPEC-review.md, "Review". */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -53,7 +53,7 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
     if (place == after->reviewer_count)
         after->reviewer_count++;
     after->reviewers[place] = (struct application_reviewer){.decided_on = WF_NO_DATE};
-    if (application_by_staff(work)) { /* their invitation is their enrollment */
+    if (application_by_staff(work)) { /* their invitation counts as enrollment */
         after->reviewers[place].by_staff = true;
         after->reviewers[place].enrolled = REVIEWER_IS_ENROLLED;
         application_count_held_review(after);
@@ -85,7 +85,7 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
     application_link(work, ROLE_REVIEWER, place, true);
     if (after->state != APPLICATION_UNDER_REVIEW)
         return wf_applied();
-    /* Those who are left may agree, but one click must not send a decision. */
+    /* The remaining reviewers may agree, but removing one must not send out a decision. */
     int32_t mind = application_mind(work);
     if (was_unsettled && mind != DECIDES_NOTHING && mind != OF_TWO_MINDS &&
         (application_by_staff(work) || work->event->kind == APPLICATION_EVENT_DROPPED))
@@ -94,7 +94,7 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
     return wf_applied();
 }
 
-/* An advisor has lost that role, or a reviewer turns out to have a part in the application. */
+/* Removes an advisor who has lost that role, or a reviewer who has a part in the application. */
 struct wf_verdict application_rule_dropped(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -109,7 +109,7 @@ struct wf_verdict application_rule_dropped(struct application_work *work)
                : wf_ignored();
 }
 
-/* ---- review windows, SPEC 2.6 ---- */
+/* ---- review windows ---- */
 
 static int32_t first_reviewer(const struct application_state *state)
 {
@@ -209,7 +209,7 @@ struct application_tally application_count_decisions(const struct application_st
     return tally;
 }
 
-/* A reviewer who was outvoted wrote for another letter. */
+/* An outvoted reviewer's words are left out, since they were written for another decision. */
 int32_t application_words_told(const struct application_state *state,
                                const char *words[static APPLICATION_VOICES])
 {
@@ -262,7 +262,7 @@ void application_approve(struct application_work *work, wf_date on)
     struct application_state *after = work->after;
     const struct wf_association *association = application_association(work);
     if (application_is_held_up(work))
-        return; /* application_resume comes back here */
+        return; /* application_resume calls this again */
     if (on < after->sanction.ended_on)
         on = after->sanction.ended_on;
     if (!application_is_still_enough(work, on)) {
@@ -309,7 +309,8 @@ int32_t application_advice(const struct wf_edition *edition, const struct applic
     return tally->decided >= needed ? OF_TWO_MINDS : DECIDES_NOTHING;
 }
 
-/* Reviewers can read only the file that they are assigned to. */
+/* Reviewers cannot open the applicant's other applications, so the coordinator decides a transfer
+ * or a return if one of those has a rating against the applicant. */
 bool application_needs_coordinator(const struct application_state *state)
 {
     return state->is_stopped ||
@@ -352,7 +353,7 @@ void application_resolve(struct application_work *work)
     struct application_state *after = work->after;
     wf_date last = application_count_decisions(after).last;
     if (after->pending.kind)
-        return; /* its release or its undoing comes back here */
+        return; /* this runs again when the held act ends */
     switch (application_mind(work)) {
     case DECIDES_APPROVE:
         application_approve(work, last);

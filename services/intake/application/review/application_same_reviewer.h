@@ -1,4 +1,5 @@
-/* application_same_reviewer.h - finds a reviewer who is in an application already, under another ID.  SPEC 2.6. */
+/* application_same_reviewer.h - finds a reviewer who is in an application already, under another
+ * ID.  See SPEC-review.md, "Review". */
 #ifndef APPLICATION_SAME_REVIEWER_H
 #define APPLICATION_SAME_REVIEWER_H
 

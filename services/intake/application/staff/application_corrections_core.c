@@ -1,5 +1,6 @@
-/* Corrections undo a mistake as if it had never been reported (SPEC 2.12).  Extensions record what staff
- * decided beyond the rules (SPEC 2.13). */
+/* Corrections undo a mistake as if it had never been reported.  Extensions record what staff
+ * decided beyond the rules.  See SPEC-corrections.md, "Corrections"
+ * and "Exceptions and extensions". */
 #include "application_rules.h"
 #include "wf_bulk_key.h"
 
@@ -31,7 +32,8 @@ static int32_t find_fee(const struct application_state *state, const char *payme
     return -1;
 }
 
-/* An approval rests on it, even one whose application has closed since, as that can be reopened. */
+/* Whether an approval rests on the payment.  That holds after a closing too, which can be
+ * undone. */
 static bool is_settled(const struct application_state *state, const struct application_fee *fee)
 {
     if (state->state == APPLICATION_WITHDRAWN || state->state == APPLICATION_EXPIRED)
@@ -73,7 +75,8 @@ struct wf_verdict application_refuse_late(struct application_work *work)
                                                            : application_rule_refuse_ended(work);
 }
 
-/* A closed application hears nothing from the person's record, so the act must bring the findings. */
+/* Only staff can add this after the approval, and only once intake has looked up the applicant,
+ * whose record sends no news to a closed application. */
 bool application_may_come_late(const struct application_work *work)
 {
     return application_by_staff(work) && work->event->has_findings;
@@ -91,7 +94,7 @@ struct wf_verdict application_rule_fee_late(struct application_work *work)
     return verdict;
 }
 
-/* A payment keeps only the sum of its refunds, so they go together. */
+/* Undoes all refunds of a payment at once, since only their sum is stored. */
 static struct wf_verdict undo_refunds(struct application_work *work, struct application_fee *fee)
 {
     if (fee->refunded_minor == 0)
@@ -102,8 +105,8 @@ static struct wf_verdict undo_refunds(struct application_work *work, struct appl
     return wf_applied();
 }
 
-/* A refund is a new fact, not a mistake.  Portals report scholarships this way, so theirs leave the fee met; staff
- * have the waiver for that. */
+/* A portal's refund leaves the fee met, because portals report scholarships this way.  Staff's
+ * refund does not; they waive the fee instead. */
 struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 {
     const struct application_correction *refund = &work->event->is.correction;
@@ -164,7 +167,7 @@ static enum application_state_id state_left(const struct application_state *stat
     return state->round > 0 ? APPLICATION_UNDER_REVIEW : APPLICATION_REGISTERED;
 }
 
-/* The days on which it was closed do not count against the applicant. */
+/* Reopens the application in its former state.  Its deadlines move by the `days` it was closed. */
 static void restore(struct application_work *work, struct application_left left, wf_date days)
 {
     struct application_state *after = work->after;
@@ -172,7 +175,7 @@ static void restore(struct application_work *work, struct application_left left,
     if (left.due != 0)
         after->due =
             left.state == APPLICATION_SUBMITTED
-                ? left.due /* the review's window does not move */
+                ? left.due /* the review window does not move */
                 : application_end_of(
                       work, application_day(work->policy, work->after, left.due - 1) + days);
     application_put_off(&after->eligible_until, days);
@@ -194,12 +197,12 @@ static void reopen(struct application_work *work)
     left.state = state_left(after);
     memset(&after->left, 0, sizeof after->left);
     restore(work, left, days);
-    /* It is now the later of the two, and its submission was judged before that. */
+    /* Reopened beside another open application, it must pass "one at a time" at its approval. */
     after->recheck |= work->event->is_second && application_is_with_reviewers(after->state);
     application_come_back(work);
 }
 
-/* The death was recorded by mistake.  No letter had told of the end, so none tells of this. */
+/* Reopens the application after a death was undone.  Like the withdrawal, this sends no letter. */
 struct wf_verdict application_rule_lives(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -226,7 +229,7 @@ struct wf_verdict application_rule_reopening(struct application_work *work)
     return wf_applied();
 }
 
-/* ---- more time, SPEC 2.13 ---- */
+/* ---- extensions ---- */
 
 wf_date application_last_day(const struct intake_policy *policy,
                              const struct application_state *state)
@@ -254,7 +257,8 @@ static void move_last_day(struct application_work *work, wf_date from, wf_date t
     }
 }
 
-/* More time never ends before the day that a waiting letter has already earned.  SPEC 2.16. */
+/* An extension never ends before the day that a late letter has earned.  If a draft ends on June 30
+ * and its letter has waited ten days, an extension to July 5 ends on July 10. */
 static wf_date new_last_day(const struct application_work *work, wf_date last)
 {
     const struct application_state *state = work->after;
@@ -306,7 +310,7 @@ struct wf_verdict application_rule_extension_late(struct application_work *work)
     return wf_applied();
 }
 
-/* The applicant has heard of the later day, so they are told the earlier one. */
+/* The applicant was told the extended date, so a reminder tells them the restored one. */
 struct wf_verdict application_rule_extension_undone(struct application_work *work)
 {
     struct application_extension *extension = &work->after->extension;
@@ -324,7 +328,8 @@ struct wf_verdict application_rule_extension_undone(struct application_work *wor
 
 /* ---- decisions ---- */
 
-/* Any other approval can be taken back, and its letter then says that the endorsement stays. */
+/* Only a superseded return is refused.  Any other superseded approval can be taken back, and its
+ * letter then says that the endorsement stays. */
 bool application_is_superseded(const struct application_work *work)
 {
     return work->event->grant_is_superseded && work->after->registration.returning;
@@ -360,7 +365,7 @@ void application_undecide(struct application_work *work)
         after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
-    if (after->removed_fees.count > 0) /* perhaps while it was spared the later checks */
+    if (after->removed_fees.count > 0) /* a payment may have been withdrawn without a recheck */
         after->recheck |= !application_spared_later_checks(after);
     after->emerging = false;
     after->emerging_ends = 0;

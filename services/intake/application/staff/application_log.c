@@ -1,4 +1,5 @@
-/* The log of a file: the steps that staff's pages tell of (wf_steps.h).  SPEC 2.19. */
+/* The log of a file: the steps that staff's pages tell of (wf_steps.h).
+ * See SPEC-review.md, "Other acts of staff". */
 #include "application_staff.h"
 
 #include "application_judge.h"
@@ -77,7 +78,8 @@ static void put_letters(json_t *entry, const struct application_effects *effects
     json_decref(letters);
 }
 
-/* Only the step that sends a reviewer's words knows that they went out. */
+/* Logs the reviewers' words that this step sends to the applicant; the state does not record
+ * that. */
 static void put_words_told(json_t *entry, const struct application_news *news)
 {
     const struct application_state *after = news->after;
@@ -93,7 +95,7 @@ static void put_words_told(json_t *entry, const struct application_news *news)
         wf_append(json_object_get(entry, "told"), json_string(words[i]));
 }
 
-/* What the applicant typed stays theirs to read, whatever the records that it led to say. */
+/* Logs what the applicant typed, so that their pages show that and never a person's record. */
 static void put_typed(json_t *entry, const struct application_news *news,
                       const struct application_event *event)
 {
@@ -131,7 +133,8 @@ void application_log_plan(const struct application_news *news,
 {
     const struct application_state *before = news->before;
     json_t *entry = json_object();
-    /* The log outlasts the end, so it has no room for an advisor's comments. */
+    /* An advisor's comments are not logged, to save room: the log outlives the application's
+     * end. */
     bool gathers = event->kind == APPLICATION_EVENT_NUDGE && event->is.act.gathers;
     if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) && !gathers &&
         event->kind != APPLICATION_EVENT_ADVICE) {
@@ -169,7 +172,8 @@ void application_log_plan(const struct application_news *news,
     json_decref(entry);
 }
 
-/* Once members are used again, an entry that is not stored yet could be dropped in the place of an older one. */
+/* Skipped once the log has wrapped around, when folding could drop a new entry instead of an old
+ * one. */
 void application_log_fold(struct wf_plan *plan, struct wf_store *store, const char *id)
 {
     if (wf_plan_version(plan) < LOG_STEPS)

@@ -1,4 +1,5 @@
-/* A FileAct becomes an event, and staff's acts become news for portals and reviewers.  SPEC 2.19. */
+/* A FileAct becomes an event, and staff's acts become news for portals and reviewers.
+ * See SPEC-review.md, "Other acts of staff". */
 #include "application_staff.h"
 
 #include "application_codec.h"
@@ -246,7 +247,7 @@ void application_note_review(struct wf_plan *plan, const struct application_stat
                  &message.base);
 }
 
-/* Whoever was asked for a review hears when their turn ends without one. */
+/* Tells a reviewer whose turn has ended without their review. */
 static void note_review_over(const struct application_news *news,
                              const struct application_event *event, int32_t place)
 {
@@ -263,11 +264,11 @@ static void note_review_over(const struct application_news *news,
                  news->after->registration.association, &message.base);
 }
 
-/* Held acts, their undoing, and staff's own words stay inside. */
+/* Whether the portal is not told of this act: held acts, their Undo, and staff's own words. */
 static bool is_private(const struct application_news *news, const struct application_event *event)
 {
     enum application_event_id kind = event->kind;
-    if (kind == APPLICATION_EVENT_EXAM_MISSED) /* beside another part, it is a failure */
+    if (kind == APPLICATION_EVENT_EXAM_MISSED) /* would reveal a held failure */
         return news->after->exam.hold && news->after->exam.missed;
     if (kind == APPLICATION_EVENT_REVIEW)
         return strcmp(news->after->pending.reviewer, event->is.act.decision.reviewer) == 0;

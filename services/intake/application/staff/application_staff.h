@@ -1,4 +1,5 @@
-/* application_staff.h - the shell around staff's acts on an application, and the log that their pages read.  SPEC 2.19. */
+/* application_staff.h - the shell around staff's acts on an application, and the log that their
+ * pages read.  See SPEC-review.md, "Other acts of staff". */
 #ifndef APPLICATION_STAFF_H
 #define APPLICATION_STAFF_H
 
@@ -7,7 +8,7 @@
 
 /* In place of a coordinator's reason wherever a portal can read it.  Judgements contain it: never reword it. */
 #define APPLICATION_STAFF_REASON "Decided by the association's staff."
-/* What texts are sealed for, under the applicant's key (wf_people.h).  The courier opens the second. */
+/* The labels under which staff's texts are sealed (wf_people.h).  The courier opens the second. */
 #define APPLICATION_SEALED_WHY "file"
 #define APPLICATION_SEALED_WORDS "words"
 

@@ -1,4 +1,5 @@
-/* What only staff do to an application, apart from deciding it: reminders, and changes to its evidence.  SPEC 2.19. */
+/* What only staff do to an application, apart from deciding it: reminders, and changes to its
+ * evidence.  See SPEC-review.md, "Other acts of staff". */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -10,7 +11,7 @@ enum { REVIEW_REMINDER_DAYS = 3, REVIEW_REMINDER_HOUR = 9 };
 
 /* ---- evidence ---- */
 
-/* The plan keeps the words. */
+/* A note changes no state.  The plan stores its text. */
 struct wf_verdict application_rule_note(struct application_work *work)
 {
     (void)work;
@@ -38,7 +39,7 @@ struct wf_verdict application_rule_discount(struct application_work *work)
     bool makes_way = discounted && work->event->is.act.makes_way && rater->kept_by[0];
     if (rater->discounted == discounted && (rater->replaced || !makes_way))
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    /* One rater counts once, so the rating that took this one's place now gives way. */
+    /* A rater counts only once, so the paper rating that replaced this one is now discounted. */
     int32_t other = rater->replaced ? application_find_rater(work->after, rater->id) : -1;
     if (other >= 0) {
         if (!work->after->raters[other].kept_by[0])
@@ -71,7 +72,8 @@ struct wf_verdict application_rule_resend(struct application_work *work)
 
 /* ---- a coordinator's reminder, to whomever the file waits for ---- */
 
-/* Naming a rater can be the whole answer. */
+/* Whether the applicant has yet to answer a request or deferral.  Naming a rater counts as an
+ * answer. */
 static bool owes_answer(const struct application_state *state)
 {
     bool owes = state->added_at == 0 && (state->state == APPLICATION_MORE_INFORMATION ||
@@ -126,7 +128,8 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
                           requirements_met(&list);
     bool owes_draft = application_is_draft(state->state) && !is_up_to_raters && !is_up_to_staff;
     whom.applicant = !is_quiet && (owes_exam || owes_draft);
-    /* With no one else to remind, a spare rater stays: journals hold such reminders as accepted. */
+    /* Raters who are not needed are skipped, unless no one else is left.  Refusing that reminder
+     * would change the replay of journals that accepted it. */
     if (!needs.ratings && (whom.applicant || whom.reviewers))
         whom.raters = 0;
     return whom;
@@ -138,7 +141,7 @@ static void send_reminder(struct application_work *work)
     struct application_reminded whom = application_whom_to_remind(work->policy, after, work->now);
     after->nudge_at = 0;
     after->nudged_at = work->now;
-    if (whom.applicant) /* the file waits for them again */
+    if (whom.applicant) /* it is the applicant's turn again */
         after->added_at = after->unreached_at = 0;
     for (int32_t i = 0; i < after->rater_count; i++) {
         if (whom.raters >> i & 1)
@@ -179,11 +182,11 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
         return application_refuse(APPLICATION_REASON_NO_ONE_TO_REMIND);
     after->nudge_at = work->now + APPLICATION_HOLD;
     if (last != WF_NO_DATE && application_end_of(work, last) <= after->nudge_at)
-        send_reminder(work); /* it would come too late */
+        send_reminder(work); /* the deadline would pass during the hold */
     return wf_applied();
 }
 
-/* ---- an advisor's comments.  SPEC 2.27 ---- */
+/* ---- an advisor's comments ---- */
 
 struct wf_verdict application_rule_advice(struct application_work *work)
 {
@@ -221,7 +224,8 @@ static void send_advice(struct application_work *work)
         application_mail(work, APPLICATION_MAIL_ADVICE, WF_NO_DATE);
 }
 
-/* Advice comes too late for a draft that is gone, and an ended application has no room for its words. */
+/* Cancels the letter about an advisor's comments once the draft is submitted, and drops their text
+ * from the state when the application ends. */
 static void mind_advice(struct application_state *after)
 {
     if (!application_is_draft(after->state))
@@ -232,7 +236,7 @@ static void mind_advice(struct application_state *after)
 
 /* ---- timers ---- */
 
-/* A portal keeps the time of the reviewers that it assigns. */
+/* Only reviewers whom staff assigned get a due date.  A portal sets its own. */
 static void time_review(struct application_work *work, int32_t place)
 {
     struct application_reviewer *reviewer = &work->after->reviewers[place];
@@ -253,7 +257,7 @@ static void time_review(struct application_work *work, int32_t place)
 void application_set_staff_timers(struct application_work *work)
 {
     if (work->after->state != work->before->state)
-        work->after->nudge_at = 0; /* it was meant for the stage that has ended */
+        work->after->nudge_at = 0; /* the reminder was for the previous stage */
     mind_advice(work->after);
     for (int32_t i = 0; i < work->after->reviewer_count; i++)
         time_review(work, i);

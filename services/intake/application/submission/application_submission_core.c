@@ -1,4 +1,5 @@
-/* A submission is judged when it arrives and, while incomplete, again with each new fact.  SPEC 2.5. */
+/* A submission is judged when it arrives and, while incomplete, again with each new fact.
+ * See SPEC.md, "Submission". */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -50,7 +51,7 @@ static bool judge(const struct application_work *work, wf_date on, struct requir
     return judge_by(work, on, on, false, list);
 }
 
-/* Today, unless a fact has tomorrow's date (application_is_ahead): it was accepted, so it must show. */
+/* The day to judge: today, or tomorrow if an accepted fact has that date (application_is_ahead). */
 static wf_date day_of_all_facts(const struct application_work *work)
 {
     const struct application_state *state = work->after;
@@ -104,7 +105,8 @@ void application_doubt_submission(struct application_state *state)
                       (!application_spared_later_checks(state) && state->round > 0);
 }
 
-/* A transfer needs its endorsement until the approval, and a degree that came later needs its transcript. */
+/* Whether a result as of the submission still holds at the approval.  A transfer's endorsement and
+ * transcripts are judged only as of the approval. */
 static bool is_met_for_good(const struct requirement_result *result)
 {
     return result->met && result->id != REQUIREMENT_TRANSFER &&
@@ -122,7 +124,7 @@ static void drop_doubts(struct requirement_list *list, const struct requirement_
     list->doubt_count = kept;
 }
 
-/* The result of `other` in the same place; several can have one ID. */
+/* The result in `other` that matches the one at `place`.  Several results can have one ID. */
 static const struct requirement_result *counterpart(const struct requirement_list *list,
                                                     int32_t place,
                                                     const struct requirement_list *other)
@@ -138,7 +140,7 @@ static const struct requirement_result *counterpart(const struct requirement_lis
     return NULL;
 }
 
-/* What the list lacks is met after all if today's evidence meets it as of that day. */
+/* Marks an unmet requirement as met if today's evidence meets it as of the day `on`. */
 static void also_judge_on(const struct application_work *work, wf_date on,
                           struct requirement_list *list)
 {
@@ -160,7 +162,8 @@ static bool is_judged_by_decision(const struct application_work *work)
     return association && association->judged_by == WF_JUDGED_BY_DECISION;
 }
 
-/* A replacement that came later counts, and the time that the review took costs nothing. */
+/* Judges a submission again at its approval.  A requirement may be met as of either day, so a later
+ * payment counts, and so does a membership that ran out during the review. */
 static bool judge_again(const struct application_work *work, wf_date on, bool is_spared,
                         struct requirement_list *list)
 {
@@ -182,7 +185,7 @@ bool application_is_still_enough(struct application_work *work, wf_date on)
     return is_enough(work, &list);
 }
 
-/* A decision in the workspace comes with findings, so it is spared no check. */
+/* Applies every check, as a decision in the workspace would (application_spared_later_checks). */
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,
                                 struct requirement_list *list)
@@ -253,8 +256,8 @@ static void begin_round(struct application_work *work)
     application_forget_reviews(work->after);
 }
 
-/* Requested information goes straight back to the reviewers, and a contested return straight to the coordinator.
- * Other submissions wait for a window.  SPEC 2.6 */
+/* Requested information goes straight back to the reviewers, and a contested return straight to the
+ * coordinator.  Other submissions wait for a window.  See SPEC-review.md, "Review". */
 static void await_review(struct application_work *work, wf_date on)
 {
     struct application_state *after = work->after;
@@ -269,7 +272,7 @@ static void await_review(struct application_work *work, wf_date on)
         after->due = application_end_of(work, after->review_opens - 1);
 }
 
-/* Transfers and most reinstatements have been reviewed before, but no rating against someone passes unseen. */
+/* Transfers and most reinstatements need no review, unless a rating is against the applicant. */
 enum application_route application_route(const struct intake_policy *policy,
                                          const struct application_state *state, wf_date on)
 {
@@ -291,7 +294,8 @@ enum application_route application_route(const struct intake_policy *policy,
                : ROUTE_REGISTRY;
 }
 
-/* Notes whether someone must decide although the rules ask for no review; true if anyone must. */
+/* Notes whether the coordinator must decide although the rules ask for no review.  True if the
+ * application needs a review or such a decision. */
 static bool needs_decision(struct application_work *work)
 {
     enum application_route route =
@@ -334,7 +338,8 @@ static void accept(struct application_work *work, const struct requirement_list 
         return;
     }
     if (application_is_just_freed(work))
-        application_enter(work, APPLICATION_SUBMITTED); /* its resumption is held */
+        /* Waits for the sanction, or for the hold after it. */
+        application_enter(work, APPLICATION_SUBMITTED);
     application_approve(work, form.on);
 }
 
@@ -342,7 +347,7 @@ static void accept(struct application_work *work, const struct requirement_list 
 
 enum { ANSWERS_TAKE = 10 * WF_MINUTE };
 
-/* Someone's record has not answered yet, so a missing fact may still be on its way. */
+/* Whether someone's record has not answered yet, so that a missing fact may be on its way. */
 static bool is_somebody_silent(const struct application_state *state)
 {
     bool silent = !state->member_known;
@@ -373,7 +378,7 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
     bool waits = after->state == APPLICATION_SUBMITTED || after->state == APPLICATION_UNDER_REVIEW;
     if (after->partial && waits && verdict.step == WF_APPLIED &&
         judge(work, after->submitted_on, &list))
-        after->partial = !requirements_met(&list); /* the rest came late */
+        after->partial = !requirements_met(&list); /* what was missing may have come in */
     bool is_late = form->tell_by != 0 && work->now >= form->tell_by;
     if (!form->event[0] || (verdict.step != WF_APPLIED && !is_late) ||
         !judge(work, form->on, &list))
@@ -424,7 +429,7 @@ struct wf_verdict application_rule_submission(struct application_work *work)
         return application_refuse(APPLICATION_REASON_ASSOCIATION_UNKNOWN);
     if (application_by_hand(work))
         return submit_by_hand(work, on);
-    if (after->form.tell_by != 0) /* never answered yet */
+    if (after->form.tell_by != 0) /* the earlier submission has had no answer */
         tell_of_form(work, INTAKE_OUTCOME_EVENT_UNCHANGED, APPLICATION_REASON_REPLACED);
     memset(&after->form, 0, sizeof after->form);
     after->form.on = on;
