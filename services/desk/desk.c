@@ -7,7 +7,7 @@
 
 #include <sodium.h>
 
-enum { DESK_PLACES = 512 }; /* GATEWAY 1.3 */
+enum { DESK_PLACES = 512 }; /* the HTTP server's share of connections */
 
 const struct wf_setting desk_settings[] = {
     WF_SHARED_HTTP_ADDRESS,
@@ -39,8 +39,8 @@ int desk_create(struct wf_worker *worker, void **service, struct wf_error *error
         .worker = worker,
         .is_secure = g_str_has_prefix(wf_config_text(desk->config, "desk_url"), "https://")};
     randombytes_buf(desk->site.key,
-                    sizeof desk->site.key); /* nothing that outlives us is under it */
-    /* Fields, cookies, and the models of pages are JSON.  DESK 5.12. */
+                    sizeof desk->site.key); /* nothing that survives a restart uses this key */
+    /* Form fields, cookies, and page models are JSON, so jansson zeroes all that it frees. */
     json_set_alloc_funcs(malloc, page_wipe);
     desk->restored_ms = wf_config_number(desk->config, "restored_ms");
     *service = desk;
@@ -136,7 +136,8 @@ static void on_request(void *context, const struct wf_http_request *request)
     page->client = request->client;
     page->web.params = params;
     page->id = page->web.params.values[0];
-    /* A query is no part of a sheet.  Nothing is trimmed, since a draft is saved in the middle of typing. */
+    /* Ignores the URL's query, which is not part of a sheet.  Values are not trimmed, because a
+     * draft is saved in the middle of typing. */
     struct wf_http_request form = *request;
     form.query = "";
     bool is_read = page_read(page, &form, false);

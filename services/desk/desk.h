@@ -9,19 +9,19 @@
 
 enum { DESK_SECRET = 32, DESK_SECRET_TEXT = 44 /* base64url and the NUL */ };
 
-/* A visitor who has asked for sign-in links.  DESK 4.5. */
+/* A visitor who has asked for sign-in links.  See SPEC.md, "Sign-in". */
 enum { DESK_ASKERS = 4093 };
 struct desk_asker {
     uint64_t client;
-    wf_time paid_until; /* monotonic */
+    wf_time paid_until; /* monotonic; each request moves it 3 seconds ahead */
 };
 
 struct desk {
-    struct desk_service service; /* first: machines and handlers take this one */
+    struct desk_service service; /* must be first: machines and handlers get its address */
     struct page_site site;
     const struct wf_config *config;
     uint8_t link_key[32];
-    int64_t restored_ms; /* wf_restored.h */
+    int64_t restored_ms; /* when the store was last restored; see wf_restored.h */
     struct desk_asker askers[DESK_ASKERS];
 };
 
@@ -45,43 +45,42 @@ struct page {
     struct desk *desk;
     uint64_t client;
     const char *id;    /* in the path: a seat's code, a paper's handle, or a link's token */
-    const char *actor; /* of the next call */
-    const struct page_answer *sent; /* desk_once() */
+    const char *actor; /* who the next call is made for */
+    const struct page_answer *sent; /* the answer that desk_once() waits for */
 
-    /* Who asks; desk_visit() sets these. */
+    /* Who sent the request; desk_visit() sets these. */
     enum desk_visitor visitor; /* 0: not looked up */
     char reader[WF_ID_MAX + 1];
     char pass[WF_ID_MAX + 1]; /* of a redactor; else "" */
     uint8_t session_sha256[32];
     char csrf[DESK_SECRET_TEXT];
     struct reader_state state;
-    char new_session[WF_ID_MAX + 1 +
-                     DESK_SECRET_TEXT]; /* its cookie, while the sign-in is under way */
+    char new_session[WF_ID_MAX + 1 + DESK_SECRET_TEXT]; /* its cookie, during sign-in */
 
     bool is_wide, has_script, is_home, is_details; /* for the layout */
 };
 
-/* ---- desk_session.c: sessions.  DESK 4 ---- */
+/* ---- desk_session.c: sessions ---- */
 
-/* Reads the store in the first run only. */
+/* Identifies the visitor by their session cookie.  Only a page's first run reads the store. */
 enum desk_visitor desk_visit(struct page *page);
-/* Whether one of our pages made this form for this session.  DESK 4.4. */
+/* The CSRF check: whether one of the desk's pages made this form for this session. */
 bool desk_form_is_ours(struct page *page);
-/* The same before there is a session. */
+/* The CSRF check for a form that is posted before sign-in. */
 bool desk_first_form_is_ours(struct page *page);
 
-/* The name in a link or cookie is a reader's account, or a redactor's pass: "<account>~<proof>".  Only
- * the account is ever stored.  DESK 6.1. */
+/* The name in a link or cookie is a reader's account, or a redactor's pass: "<account>~<proof>".
+ * Only the account is ever stored.  See SPEC.md, "A redactor's check". */
 void desk_account_of(const char *name, char account[static WF_ID_MAX + 1]);
 
-/* A fresh session in page->new_session, and its digest for the owner. */
+/* Puts a new session cookie in page->new_session.  `sha256` gets the hash to be stored. */
 void desk_session_make(struct page *page, const char *reader, uint8_t sha256[static 32]);
 /* Sets the session's cookie; "" drops it. */
 void desk_session_set(struct page *page, const char *cookie);
 /* Whether the visitor brings a session from before the last restore. */
 bool desk_session_was_restored(struct page *page);
-/* Sets the cookie for a form that is shown before sign-in, and returns its token.  If it `keeps` that of
- * the request, a form in another tab stays good. */
+/* Sets the CSRF cookie for a form that is shown before sign-in, and returns its token.  With
+ * `keeps`, the request's cookie is reused, so that a form in another tab stays valid. */
 const char *desk_first_form_make(struct page *page, bool keeps);
 
 /* What is stored of a reader; an unknown one is a zeroed state.  -1: the store did not answer. */
@@ -91,26 +90,27 @@ int desk_reader_load(struct desk *desk, const char *reader, struct reader_state 
 /* ---- desk_answer.c ---- */
 extern const struct page_style desk_style;
 
-/* A call whose failure the page deals with: to one of the desk's own machines, or to intake, about one
- * of its papers or with a NULL handle to the program.  The second is only made, not sent. */
+/* desk_act sends an act to one of the desk's machines.  desk_call_intake only builds a call: to a
+ * paper in intake, or with a NULL handle to intake itself.  The page handles any failure. */
 const struct page_answer *desk_act(struct page *page, const struct wf_machine *machine,
                                    const char *id, struct page_call call);
 struct page_call desk_call_intake(struct page *page, enum wf_message message, const char *handle,
                                   const ProtobufCMessage *payload);
-/* An act changes what the page has read from the store, so what leads up to it must not run again.
- * `begin` either answers or sets page->sent.  Returns that once it has come, else NULL. */
+/* A page runs again when an answer arrives, but the code before an act must run only once, since
+ * the act changes what that code read.  `begin` is that code: it responds or sets page->sent.
+ * Returns the act's answer once it has arrived, else NULL. */
 const struct page_answer *desk_once(struct page *page, page_f *begin);
 
-/* A title names the kind of page, nothing else.  DESK 5.7. */
+/* A short page.  Its title names only the kind of page, never a paper. */
 struct desk_message {
     const char *title;                    /* NULL: the heading */
     const char *heading, *first, *second; /* up to two paragraphs */
-    bool shows_post;                      /* so that the reader can copy it */
+    bool shows_post;                      /* show what was posted, so that the reader can copy it */
 };
 void desk_show_message(struct page *page, unsigned status, struct desk_message message);
-/* The same 404 for every code that is not on the reader's list.  DESK 5.4. */
+/* The same 404 for every code that is not on the reader's list.  See SPEC.md, "Pages". */
 void desk_show_gone(struct page *page);
-/* 503; a post is kept to be sent again. */
+/* Responds with 503.  The page keeps a posted form, so that the reader can send it again. */
 void desk_show_again(struct page *page);
 /* 403 for a foreign form or an expired session; shows what was posted. */
 void desk_show_denied(struct page *page);
@@ -120,12 +120,12 @@ void desk_send_plain(struct page *page, unsigned status, const char *text);
 struct desk_seat {
     struct seat_state state;
     const struct wf_exam_form *form;
-    const Endorse__V1__PaperText *text;  /* NULL: it is paused */
+    const Endorse__V1__PaperText *text;  /* NULL while the seat is paused */
     const Endorse__V1__SeatSheet *sheet; /* NULL: none */
     struct wf_arena arena;
 };
-/* The seat in the page's path.  False: it is gone or cannot be read now, and the page says so.  Free it
- * in either case. */
+/* Loads the seat that the URL names.  Returns false, after sending an error page, if the seat is
+ * gone or cannot be read now.  Free `seat` in either case. */
 bool desk_seat_load(struct page *page, struct desk_seat *seat);
 void desk_seat_free(struct desk_seat *seat);
 /* How to show a seat: with what was posted, and what is wrong with it. */

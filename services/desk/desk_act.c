@@ -1,4 +1,4 @@
-/* What a reader does to a seat.  DESK 2, 5. */
+/* What a reader does to a seat.  See SPEC.md, "A seat" and "Pages". */
 #include "desk.h"
 
 #include "page_merge.h"
@@ -54,8 +54,8 @@ static uint32_t number_of(const char *text)
     return digits && digits <= 6 && !text[digits] ? (uint32_t)strtoul(text, NULL, 10) : 0;
 }
 
-/* The review page carries the current versions.  Without this check, a reader of an older text could
- * lock without seeing the new one.  DESK 5.6. */
+/* The review page carries the current versions.  Without this check, a reader of an older text
+ * could lock without seeing the new one. */
 static enum seat_reason why_no_review(struct page *page, const struct seat_state *seat)
 {
     if (seat->paused)
@@ -93,7 +93,8 @@ static void show_last(struct page *page, const char *title, const char *heading,
                       (struct desk_message){.title = title, .heading = heading, .first = text});
 }
 
-/* Once a reader knows the writer, the seat may close at any moment, so that gets no redirect either. */
+/* Responds to an act that was accepted.  Declining, stepping back, and knowing the writer get a
+ * final page instead of a redirect, because the seat is closed or may close at any moment. */
 static void show_taken(struct page *page)
 {
     enum deed deed = deed_of(page);
@@ -153,8 +154,8 @@ static bool is_word(const char *text)
            text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
 }
 
-/* These forms have no token of the kit's, so each press of a button gets a new dedupe key: the core
- * handles repeats, and an act that was refused may be valid later.  DESK 2.4. */
+/* These forms lack the page kit's idempotency token, so each press of a button gets a new key: the
+ * core handles repeats, and an act that was refused may be valid later. */
 static void act(struct page *page, const struct wf_exam_form *form, const struct desk_sheet *sheet)
 {
     struct desk_sheet_message message;
@@ -179,7 +180,8 @@ static void act(struct page *page, const struct wf_exam_form *form, const struct
 
 /* ---- sheets are checked before they are sent, so that every mistake is shown at once ---- */
 
-/* An autosaved page goes on showing what it sent, so it is told that it has seen that.  DESK 5.14. */
+/* Prepares the reply to an autosave.  The browser keeps showing the fields that it sent, so the
+ * reply makes those fields the base of its next merge. */
 static void prepare_reply(struct page *page, const struct desk_seat *seat)
 {
     struct desk_sheet sheet;
@@ -191,7 +193,8 @@ static void prepare_reply(struct page *page, const struct desk_seat *seat)
     page_stash(page, (void *)wf_buffer_string(&text), page_wipe);
 }
 
-/* Merges the post with the draft.  Nothing is locked that the reader has not seen.  DESK 5.14. */
+/* Merges the posted sheet with the stored draft, which another tab may have changed.  If the merge
+ * changes a sheet that is being locked, the reader must review it again. */
 static void merge(struct page *page, const struct desk_seat *seat, struct desk_findings *findings)
 {
     struct desk_sheet stored;
@@ -226,7 +229,7 @@ static void merge(struct page *page, const struct desk_seat *seat, struct desk_f
     }
 }
 
-/* Findings are shown only for an opened seat; in other states the core gives the refusal. */
+/* Mistakes in the sheet are shown only for an opened seat; otherwise the core refuses the act. */
 static void act_on_sheet(struct page *page, const struct desk_seat *seat)
 {
     struct desk_sheet sheet;
@@ -245,7 +248,7 @@ static void act_on_sheet(struct page *page, const struct desk_seat *seat)
                        &(struct desk_shown){.status = 422, .sheet = &sheet, .findings = &findings});
 }
 
-/* "I do not know the writer" is kept with the draft.  DESK 5.9. */
+/* Saves the reader's answer "I do not know the writer" in their draft. */
 static void act_as_stranger(struct page *page, const struct desk_seat *seat)
 {
     struct desk_sheet sheet;

@@ -1,4 +1,4 @@
-/* The desk's calls and short pages, and what the page kit asks of the desk (page_site.h). */
+/* The desk's calls to machines, its short pages, and its hooks for the page kit (page_site.h). */
 #include "desk.h"
 
 #include "desk_assets.h"
@@ -34,7 +34,8 @@ const struct page_answer *desk_once(struct page *page, page_f *begin)
 
 /* ---- what was posted, shown back ---- */
 
-/* Scores and notes are worth copying; comments take only a moment to choose again. */
+/* Which posted fields an error page shows for copying: scores and notes, but not the stock
+ * comments, which take only a moment to choose again. */
 static bool is_shown_back(const char *name)
 {
     return g_str_has_prefix(name, "score:") || g_str_has_prefix(name, "note:") ||
@@ -99,7 +100,7 @@ void desk_show_gone(struct page *page)
 
 void desk_show_denied(struct page *page)
 {
-    page->visitor = DESK_STRANGER; /* a foreign form gets nothing of the session */
+    page->visitor = DESK_STRANGER; /* show no session data to a forged form */
     desk_show_message(page, 403,
                       (struct desk_message){.heading = TEXT_DENIED_HEADING,
                                             .first = TEXT_DENIED,
@@ -109,7 +110,7 @@ void desk_show_denied(struct page *page)
 
 void desk_show_again(struct page *page)
 {
-    page->visitor = DESK_UNKNOWN; /* the page is the same wherever the trouble began */
+    page->visitor = DESK_UNKNOWN; /* so the page looks the same whichever step failed */
     http_field(&page->web.run.response, "Retry-After", "5");
     if (strcmp(page_field(page, "do"), "autosave") == 0)
         desk_send_plain(page, 503, "not saved: try again\n");
@@ -131,7 +132,7 @@ void desk_send_plain(struct page *page, unsigned status, const char *text)
 
 /* ---- the style ---- */
 
-/* The pages deal with the failures of their calls, so what is left is a fault of ours, or that the desk stops. */
+/* Pages handle their own failed calls, so this is reached only on a bug or at shutdown. */
 static void show_failure(struct page *page, enum page_failure failure)
 {
     if (failure == PAGE_UNAVAILABLE)

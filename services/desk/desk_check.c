@@ -1,4 +1,5 @@
-/* A redactor's pages.  Each asks intake with the redactor's pass, and forgets the answer.  DESK 6. */
+/* A redactor's pages.  Each asks intake with the redactor's pass, and forgets the answer.
+ * See SPEC.md, "A redactor's check". */
 #include "desk.h"
 #include "wf_check.h"
 #include "wf_locale.h"
@@ -18,7 +19,7 @@ static void fail(struct page *page, enum wf_reply reply)
         desk_show_again(page);
 }
 
-/* NULL: the answer has not come, or the page says why there is none. */
+/* Asks intake a question.  Returns NULL while the answer is pending, or after an error page. */
 static const void *ask(struct page *page, struct page_call call,
                        const ProtobufCMessageDescriptor *type)
 {
@@ -61,7 +62,8 @@ void serve_checks(struct page *page)
 
 /* ---- one paper ---- */
 
-/* A refusal means that the paper changed a moment ago: sent again, the form shows how. */
+/* Sends the redactor's finished check to intake.  A refusal means that the paper has just changed;
+ * posting the form again shows the change. */
 static void release(struct page *page, struct check_choice *choice)
 {
     Endorse__V1__CheckDone done = check_act(choice);
@@ -105,7 +107,7 @@ static void check(struct page *page)
     wf_buffer_wipe(&choice->mistake);
 }
 
-/* A reader's request never reaches intake. */
+/* Only a redactor's request is passed on to intake, never a reader's. */
 void serve_check(struct page *page)
 {
     if (desk_visit(page) == DESK_UNKNOWN)

@@ -1,4 +1,4 @@
-/* A reader's own details.  Intake has them, and the desk stores none.  DESK 5.13. */
+/* A reader's own details.  Intake has them, and the desk stores none.  See SPEC.md, "Pages". */
 #include "desk.h"
 
 #include "page_merge.h"
@@ -9,7 +9,7 @@ enum {
     PEOPLE_MOST = 48,
     WORKPLACES_MOST = 12,
     LIST_BYTES = 2000,
-    PAIRS_MOST = 8 /* that intake tries */
+    PAIRS_MOST = 8 /* name pairs that intake matches */
 };
 
 static struct page_call call_about_reader(struct page *page, enum wf_message message, json_t *data)
@@ -20,7 +20,8 @@ static struct page_call call_about_reader(struct page *page, enum wf_message mes
     return call;
 }
 
-/* A line that could never match a name is refused, or the reader would rely on it. */
+/* Checks a list of known people or workplaces.  A line that could never match a name is refused,
+ * because the reader would otherwise rely on it. */
 static const char *read_lines(struct page *page, const char *field, int most, bool are_names)
 {
     g_auto(GStrv) lines = g_strsplit_set(page_field(page, field), "\r\n", 0);

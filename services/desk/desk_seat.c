@@ -1,4 +1,4 @@
-/* Loads a seat and sends the page for its state.  DESK 5. */
+/* Loads a seat and sends the page for its state.  See SPEC.md, "Pages". */
 #include "desk.h"
 
 #include "page_merge.h"
@@ -153,7 +153,7 @@ static const char *title_of(const struct desk_shown *shown)
 void desk_seat_show(struct page *page, const struct desk_seat *seat, const struct desk_shown *shown)
 {
     const struct seat_state *state = &seat->state;
-    /* After a dispute, the page must not save itself before the reader has decided. */
+    /* After a merge conflict, the page must not autosave until the reader has resolved it. */
     struct desk_view view = {.code = page->id,
                              .csrf = page->csrf,
                              .form = seat->form,
@@ -176,8 +176,7 @@ void desk_seat_show(struct page *page, const struct desk_seat *seat, const struc
     page_show_status(page, shown->status, template_of(state, shown), title_of(shown), model);
 }
 
-/* Checks the reader's list before reading the seat, so a foreign code looks like an unknown one.
- * DESK 5.4. */
+/* Checks the reader's list before reading the seat, so a foreign code looks like an unknown one. */
 static void show_own(struct page *page, bool print)
 {
     struct desk_seat seat;

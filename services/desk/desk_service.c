@@ -1,4 +1,4 @@
-/* What the shell holds, and the tables of the two machines. */
+/* The desk's shared resources, and the tables of its two machines, `seat` and `reader`. */
 #include "desk_service.h"
 
 #include <stdlib.h>
@@ -55,7 +55,7 @@ const struct wf_machine seat_machine = {
     .state_size = sizeof(struct seat_state),
     .event_size = sizeof(struct seat_event),
     .effects_size = sizeof(struct seat_effects),
-    .discreet = true, /* anyone with two codes could compare them */
+    .discreet = true, /* the stories of two seats would show who locked first */
     .step = seat_step,
     .next_deadline = seat_next_deadline,
     .holds = seat_holds,
@@ -71,7 +71,7 @@ const struct wf_machine reader_machine = {
     .state_size = sizeof(struct reader_state),
     .event_size = sizeof(struct reader_event),
     .effects_size = sizeof(struct reader_effects),
-    .discreet = true, /* its lines change as seats do */
+    .discreet = true, /* a reader's story would show when their seats change */
     .step = reader_step,
     .next_deadline = reader_next_deadline,
     .holds = reader_holds,

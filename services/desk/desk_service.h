@@ -1,4 +1,5 @@
-/* desk_service.h - what the shell holds, and the tables of the two machines.  DESK. */
+/* desk_service.h - the desk's shared resources, and the tables of its two machines.
+ * See SPEC.md. */
 #ifndef DESK_SERVICE_H
 #define DESK_SERVICE_H
 
@@ -14,7 +15,7 @@
 
 #include "endorse/v1/exam.pb-c.h"
 
-/* First member of the whole service: machines and handlers take this one. */
+/* The first member of struct desk.  Machines and handlers get a pointer to it. */
 struct desk_service {
     struct wf_store *store; /* borrowed */
     struct wf_clock *clock; /* borrowed */
@@ -29,7 +30,7 @@ int desk_service_init(struct desk_service *service, const char *forms_folder,
 int desk_service_reload(struct desk_service *service, const char *forms_folder,
                         struct wf_error *error) WF_MUST_CHECK;
 void desk_service_fini(struct desk_service *service);
-/* wf_domain.perform: forgets keys of texts. */
+/* wf_domain.perform: deletes the keys of texts that a seat no longer needs. */
 void desk_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                   const void *job, size_t size);
 
@@ -37,7 +38,7 @@ extern const struct wf_machine seat_machine, reader_machine;
 extern const struct wf_handler desk_handlers[];
 extern const size_t desk_handler_count;
 
-/* ---- seat_seal.c: what is sealed, and with which key.  DESK 1.1 ---- */
+/* ---- seat_seal.c: what is sealed, and with which key.  See SPEC.md, "Storage" ---- */
 /* Appends the packed PaperText of a seat.  WF_BROKEN: key or text do not open. */
 int seat_open_text(struct desk_service *service, const char *code, uint32_t version,
                    struct wf_bytes sealed, struct wf_buffer *text,

@@ -1,4 +1,4 @@
-/* Sessions and form tokens.  DESK 4. */
+/* Sessions and form tokens.  See SPEC.md, "Sign-in". */
 #include "desk.h"
 
 #include "wf_restored.h"
@@ -92,7 +92,7 @@ int desk_reader_load(struct desk *desk, const char *reader, struct reader_state 
     memset(state, 0, sizeof *state);
     int result = wf_store_load(desk->service.store, &load, 1, error);
     if (!result) {
-        /* The runtime's own fields are not the machine's. */
+        /* Skips the fields that the runtime stores for itself. */
         struct wf_fields own = {0};
         for (size_t i = 0; i < load.fields.count; i++)
             if (load.fields.rows[i].name.length && load.fields.rows[i].name.data[0] != '_')

@@ -1,4 +1,5 @@
-/* Converts a reader's sheet between posted forms and messages.  DESK 2.4, 5. */
+/* Converts a reader's sheet between posted forms and messages.  See SPEC.md, "A seat" and
+ * "Pages". */
 #include "desk_view.h"
 
 #include "page_merge.h"

@@ -1,4 +1,4 @@
-/* Signing in by a link, signing out, and the reader's list.  DESK 4, 5.3. */
+/* Signing in by a link, signing out, and the reader's list.  See SPEC.md, "Sign-in" and "Pages". */
 #include "desk.h"
 
 #include "page_mail.h"
@@ -85,7 +85,7 @@ void serve_sign_in_post(struct page *page)
     }
 }
 
-/* ---- a new link: the same answer, whoever asks.  DESK 4.3 ---- */
+/* ---- a new link: the same answer, whoever asks ---- */
 
 /* Does not wait for the result: the answer must not reveal whether the reader is real. */
 static void ask_for_link(struct page *page, const char *reader)
@@ -126,16 +126,17 @@ void serve_link_post(struct page *page)
     }
     if (wf_restored_link_open(page->desk->restored_ms, page->desk->link_key, page->id, &link)) {
         ask_for_link(page, link.id);
-    } else if (page->desk->restored_ms) { /* it may be a real reader's, who would wait in vain */
+    } else if (page->desk->restored_ms) { /* a real reader would wait in vain for a new link */
         show_welcome(page, 200, "", TEXT_LINK_TOO_OLD);
         return;
     }
     show_link_sent(page, TEXT_NEW_LINK);
 }
 
-/* ---- a new link by email address.  DESK 4.5 ---- */
+/* ---- a new link by email address ---- */
 
-/* Each visitor gets 20 at once, then 20 a minute.  Two who share a row never pay for each other. */
+/* Rate limit: each visitor gets a burst of 20 lookups, then 20 a minute.  If two visitors hash to
+ * the same row, the row is reset, so that neither is charged for the other. */
 static bool may_look_up(struct desk *desk, uint64_t client)
 {
     struct desk_asker *asker = &desk->askers[client % DESK_ASKERS];

@@ -1,4 +1,4 @@
-/* The models of the pages: desk_view.def is all that they hold.  DESK 5. */
+/* The models of the pages: desk_view.def is all that they hold.  See SPEC.md, "Pages". */
 #include "desk_view.h"
 
 #include "wf_locale.h"
@@ -76,7 +76,8 @@ static int64_t count_words(const char *text)
     return count;
 }
 
-/* Assumed: everything is read twice, and each criterion takes ten minutes.  In half hours, rounded up. */
+/* Estimates the work, rounded up to half hours.  It assumes that everything is read twice, and that
+ * each criterion takes ten minutes. */
 static void add_length(json_t *model, const struct desk_view *view)
 {
     enum { WORDS_A_MINUTE = 150, CRITERION_MINUTES = 10 };
@@ -91,7 +92,7 @@ static void add_length(json_t *model, const struct desk_view *view)
     wf_put_text(model, "effort", wf_hundredths((minutes + 29) / 30 * 50, TEXT_HOUR, TEXT_HOURS));
 }
 
-/* *count runs on through all answers. */
+/* Numbers the paragraphs of one answer.  `count` continues from one answer to the next. */
 static json_t *numbered_paragraphs(const struct desk_view *view, const char *text, int32_t *count)
 {
     json_t *paragraphs = paragraphs_of(text);

@@ -1,5 +1,5 @@
 /* desk_view.h - what a page may know of a seat, and the models of the pages.  Pure but for memory.
- * DESK 5. */
+ * See SPEC.md, "Pages". */
 #ifndef DESK_VIEW_H
 #define DESK_VIEW_H
 
@@ -24,7 +24,7 @@ struct desk_sheet {
 };
 
 struct desk_finding {
-    const char *field; /* id of the field; "" for the whole */
+    const char *field; /* ID of the form field; "" for the sheet as a whole */
     const char *text;
 };
 enum { DESK_FINDINGS_MAX = 2 * WF_EXAM_CRITERIA_MAX + 4 };
@@ -39,7 +39,8 @@ struct desk_view {
     const char *csrf;
     const struct wf_exam_form *form;
     const struct seat_state *seat;
-    const Endorse__V1__PaperText *text; /* NULL: none; only counted until the seat is opened */
+    /* NULL: none; until it is opened, only its length is shown */
+    const Endorse__V1__PaperText *text;
     struct desk_sheet sheet;
     const char *seen; /* page_seen() of the stored sheet */
     bool unsaved;     /* the sheet is as it was posted */
@@ -52,11 +53,12 @@ struct desk_view {
 /* The model of every page of a seat; desk_view.def lists its fields. */
 json_t *desk_view_model(const struct desk_view *view);
 
-/* The reader's list.  DESK 5.3. */
+/* The reader's list. */
 json_t *desk_list_model(const struct reader_state *reader, const char *csrf);
 
 /* ---- what was posted ---- */
-/* A field that is not the form's is a finding; texts are borrowed from the post (the fields of page.h). */
+/* Fills a sheet from posted fields, whose strings it borrows.  A field that the exam form does not
+ * have is reported in `findings`. */
 void desk_sheet_from_post(const struct wf_exam_form *form, json_t *post, struct desk_sheet *sheet,
                           struct desk_findings *findings);
 void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1__SeatSheet *from,
@@ -69,7 +71,7 @@ void desk_sheet_keep(const Endorse__V1__SeatSheet *stored, struct desk_sheet *sh
 void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *sheet, bool draft,
                       struct desk_findings *findings);
 
-/* The message of a sheet: pointers into the sheet and into itself. */
+/* A sheet as a protobuf message.  It points into the desk_sheet and into itself. */
 struct desk_sheet_message {
     Endorse__V1__SeatSheet sheet;
     Endorse__V1__SheetScore scores[WF_EXAM_CRITERIA_MAX], *score_list[WF_EXAM_CRITERIA_MAX];

@@ -1,4 +1,4 @@
-/* Messages -> events of a reader, and what a decision sends.  DESK 3. */
+/* Messages -> events of a reader, and what a decision sends.  See SPEC.md, "A reader". */
 #include "desk_service.h"
 
 #include "wf_payload.h"

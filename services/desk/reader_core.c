@@ -1,4 +1,4 @@
-/* The machine `reader`.  DESK 3. */
+/* The machine `reader`.  See SPEC.md, "A reader". */
 #include "reader_core.h"
 
 #include "wf_grid.h"
@@ -14,7 +14,7 @@ struct turn {
 
 /* ---- the list ---- */
 
-/* Where the code is, or where it belongs. */
+/* The index of the code in the reader's sorted list, or the index at which to insert it. */
 static int32_t place_of(const struct reader_state *state, const char *code)
 {
     int32_t place = 0;
@@ -44,7 +44,8 @@ static struct wf_verdict take_away(struct reader_state *state, int32_t place)
     return wf_applied();
 }
 
-/* If the list is full, drops the locked paper that was due first.  False: every line is still open. */
+/* If the list is full, drops the locked seat that was due first.  Returns false if none is
+ * locked. */
 static bool make_room(struct reader_state *state)
 {
     int32_t oldest = -1;
@@ -154,7 +155,8 @@ static struct wf_verdict rule_sign_out(const struct turn *turn)
     return wf_ignored();
 }
 
-/* The reader's address has changed: links up to the event's count as used, and all sessions end.  DESK 4.3. */
+/* After a change of the reader's address, ends all sessions, and marks every link up to the event's
+ * number as used.  See SPEC.md, "Sign-in". */
 static struct wf_verdict rule_end_links(const struct turn *turn)
 {
     struct reader_state *state = turn->after;

@@ -1,5 +1,5 @@
-/* reader_core.h - the machine `reader`: a reader's own list, sign-in links, sessions.  DESK 3.
- * Pure (wf_step.h). */
+/* reader_core.h - the machine `reader`: a reader's own list, sign-in links, sessions.  Pure
+ * (wf_step.h).  See SPEC.md, "A reader". */
 #ifndef READER_CORE_H
 #define READER_CORE_H
 
@@ -18,7 +18,7 @@ enum {
 
 enum reader_state_name { READER_NEW, READER_KNOWN, READER_STATE_COUNT };
 
-/* A zeroed event is a tick. */
+/* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum reader_event_kind {
 #define WF_CELLS(event, ...) READER_EVENT_##event,
 #include "reader_cells.def"
@@ -50,7 +50,7 @@ struct reader_state {
     struct reader_seat seats[READER_SEATS_MAX];          /* by code, no gaps */
     struct reader_session sessions[READER_SESSIONS_MAX]; /* oldest first, no gaps */
     uint32_t link_highest;
-    uint64_t links_used; /* bit n: link_highest - n */
+    uint64_t links_used; /* bit n is set if link number link_highest - n was used */
     wf_time link_asked_at;
 };
 
@@ -71,10 +71,10 @@ struct wf_verdict reader_step(const void *policy, const void *before, const void
 wf_time reader_next_deadline(const void *policy, const void *state);
 bool reader_holds(const void *state, const char **broken);
 
-/* Could this link still begin a session?  DESK 4.3. */
+/* Could this link still begin a session?  See SPEC.md, "Sign-in". */
 bool reader_link_is_good(const struct reader_state *state, uint32_t link, uint32_t until_day,
                          wf_time now);
-/* The session of a digest that is still good, or NULL. */
+/* The unexpired session whose secret has this hash, or NULL. */
 const struct reader_session *reader_session_find(const struct reader_state *state,
                                                  const uint8_t sha256[static 32], wf_time now);
 /* The line of a code in the reader's list, or NULL. */

@@ -8,7 +8,8 @@
 
 #include <string.h>
 
-/* Only exam's seat with the same code may send: any other address could carry a handle.  DESK 1.2. */
+/* Only exam's seat with the same code may send: any other address could carry a handle.
+ * See SPEC.md, "Storage". */
 static int check_sender(const struct wf_event_meta *meta, struct wf_error *error)
 {
     if (strcmp(meta->from.kind, "seat") != 0 || strcmp(meta->from.id, meta->self.id) != 0)
@@ -31,8 +32,8 @@ static int check_prompts(const struct wf_exam_form *form, const Endorse__V1__Pap
     return 0;
 }
 
-/* Opens the text on arrival, so one that cannot be shown is parked before a reader gets it.  DESK
- * 2.9. */
+/* Opens the text on arrival, so one that cannot be shown is parked before a reader gets it.
+ * See SPEC.md, "A seat". */
 static int check_text(struct desk_service *service, const struct seat_event *event,
                       const struct wf_exam_form *form, struct wf_error *error)
 {

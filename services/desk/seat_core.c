@@ -1,4 +1,4 @@
-/* The machine `seat`.  DESK 2. */
+/* The machine `seat`.  See SPEC.md, "A seat". */
 #include "seat_core.h"
 
 #include "wf_grid.h"
@@ -91,7 +91,7 @@ static struct wf_verdict rule_extend(struct turn *turn)
     return wf_applied();
 }
 
-/* Ends the seat for its reader: drops the text, its key, and the line on the list. */
+/* Ends the seat for its reader: drops the text and its key, and takes the seat off their list. */
 static struct wf_verdict leave(struct turn *turn, enum seat_state_name state)
 {
     struct seat_state *seat = turn->after;
@@ -139,7 +139,8 @@ static struct wf_verdict rule_allow(struct turn *turn)
     return wf_applied();
 }
 
-/* The reader can ask again, since a request may be declined by mistake. */
+/* Records the answer to a request for a correction.  Unless the paper is being rescored, the reader
+ * can ask again, since a request may be declined by mistake. */
 static struct wf_verdict rule_answer(struct turn *turn)
 {
     memcpy(turn->after->answer, turn->event->reason, sizeof turn->after->answer);
@@ -287,7 +288,7 @@ static struct wf_verdict rule_question(struct turn *turn)
 
 static struct wf_verdict rule_known(struct turn *turn)
 {
-    /* A reader can come to know the writer later, but cannot take that back. */
+    /* A reader can change their answer only to "yes, I know the writer". */
     bool knows_now = turn->event->known == SEAT_KNOWN_YES && turn->after->known != SEAT_KNOWN_YES;
     if (turn->after->known && !knows_now)
         return turn->after->known == turn->event->known ? wf_ignored()

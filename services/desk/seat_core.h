@@ -1,5 +1,5 @@
-/* seat_core.h - the machine `seat`: one reader's work on one text, under a random code.  DESK 2.
- * Pure (wf_step.h). */
+/* seat_core.h - the machine `seat`: one reader's work on one text, under a random code.  Pure
+ * (wf_step.h).  See SPEC.md, "A seat". */
 #ifndef SEAT_CORE_H
 #define SEAT_CORE_H
 
@@ -22,7 +22,7 @@ enum seat_state_name {
     SEAT_STATE_COUNT
 };
 
-/* A zeroed event is a tick. */
+/* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum seat_event_kind {
 #define WF_CELLS(event, ...) SEAT_EVENT_##event,
 #include "seat_cells.def"
@@ -55,23 +55,23 @@ struct seat_state {
     struct seat_paper text;  /* sealed */
     uint8_t text_sha256[32]; /* of the packed PaperText, as exam and intake have it */
     wf_date respond_by, due;
-    bool moved;               /* since the offer */
+    bool moved;               /* the deadlines have moved since the offer */
     uint32_t sheet_version;   /* of the sheet that may be locked next, or that is locked */
     struct seat_paper sheet;  /* sealed */
     uint8_t sheet_sha256[32]; /* of the packed sheet; all zero until it is locked */
     wf_time offered_at, saved_at, locked_at; /* 0: not yet */
     enum seat_known known;
     bool correction_asked;
-    char answer[SEAT_WORD_MAX + 1]; /* why the sheet stays locked all the same */
-    wf_time wipe_at;                /* 0: nothing to wipe */
+    char answer[SEAT_WORD_MAX + 1]; /* why a request for a correction left it locked */
+    wf_time wipe_at;                /* when to delete the text's key again; 0: not needed */
 };
 
-/* What a reader entered, by the names of the form. */
+/* What a reader entered, with criteria and comments named as the exam form names them. */
 struct seat_sheet {
     int32_t score_count;
     struct seat_score {
         char criterion[SEAT_WORD_MAX + 1];
-        int32_t points; /* SEAT_NO_POINTS */
+        int32_t points; /* or SEAT_NO_POINTS */
     } scores[WF_EXAM_CRITERIA_MAX];
     int32_t comment_count;
     char comments[WF_EXAM_COMMENTS_MAX][SEAT_WORD_MAX + 1];
@@ -80,24 +80,24 @@ struct seat_sheet {
 struct seat_event {
     struct wf_event_meta meta;
     enum seat_event_kind kind;
-    char reader[WF_ID_MAX + 1]; /* offered, acts */
-    /* offered, text */
+    char reader[WF_ID_MAX + 1]; /* for an offer, and a reader's acts */
+    /* For an offer or a new text: */
     char form[WF_EXAM_ID_MAX + 1];
     char language[SEAT_LANGUAGE_MAX + 1];
-    uint32_t text_version; /* and submit */
+    uint32_t text_version; /* also for a submitted sheet */
     uint8_t text_sha256[32];
     struct seat_paper text;
-    wf_date respond_by, due; /* and extended */
-    /* allowed, save, submit */
+    wf_date respond_by, due; /* also for an extension */
+    /* For an allowed correction, and for saving or submitting a sheet: */
     uint32_t sheet_version;
     struct seat_paper sheet;
     uint8_t sheet_sha256[32];
     struct seat_sheet entered;
-    /* decline, recuse, answered */
+    /* For declining, stepping back, and the answer to a request for a correction: */
     char reason[SEAT_WORD_MAX + 1];
     char prompt[SEAT_WORD_MAX + 1];
     enum seat_known known;
-    uint8_t bytes[SEAT_TEXT_MAX]; /* of the text, or of the sheet: what goes into the index */
+    uint8_t bytes[SEAT_TEXT_MAX]; /* the sealed text or sheet, for the index */
 };
 
 enum seat_change { SEAT_KEEP = 0, SEAT_PUT, SEAT_DROP };
@@ -106,7 +106,7 @@ struct seat_effects {
     bool list;   /* the reader's list changes */
     bool report; /* the event is reported to exam */
     enum seat_change text, sheet;
-    uint32_t forget_below; /* keys of texts of a lower version are forgotten; 0: none */
+    uint32_t forget_below; /* delete the keys of text versions below this; 0: none */
 };
 
 struct seat_policy {
@@ -118,12 +118,12 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
 wf_time seat_next_deadline(const void *policy, const void *state);
 bool seat_holds(const void *state, const char **broken);
 
-/* 0, or why the sheet cannot be taken.  draft: scores may be missing.  DESK 2.4. */
+/* Returns why the sheet is refused, or 0.  A draft may lack scores. */
 enum seat_reason seat_check_sheet(const struct wf_exam_form *form, const struct seat_sheet *sheet,
                                   bool draft);
-/* May the reader see anything of it? */
+/* Whether the reader may see the seat at all. */
 bool seat_is_there(const struct seat_state *state);
-/* What the list shows; "" when it shows nothing.  DESK 2.1. */
+/* The state that the reader's list shows for the seat; "" if the seat is not listed. */
 const char *seat_listed_state(const struct seat_state *state);
 
 #endif

@@ -1,4 +1,4 @@
-/* Stored fields of a seat: one, "head". */
+/* Reads and writes a seat's stored state, which is the single field "head". */
 #include "desk_service.h"
 
 #include "record_words.h"

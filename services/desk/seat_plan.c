@@ -1,4 +1,5 @@
-/* Decisions of a seat -> messages to exam and to its reader, and index changes.  DESK 2.7. */
+/* Decisions of a seat -> messages to exam and to its reader, and index changes.
+ * See SPEC.md, "A seat". */
 #include "desk_service.h"
 
 #include <stdio.h>

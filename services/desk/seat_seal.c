@@ -1,4 +1,4 @@
-/* What is sealed, and with which key.  DESK 1.1. */
+/* What is sealed, and with which key.  See SPEC.md, "Storage". */
 #include "desk_service.h"
 
 #include "wf_log.h"
@@ -12,7 +12,8 @@ enum { KEY_SIZE = 32, SECRET_NAME = WF_ID_MAX + 24, VERSIONS_KEPT_MAX = 64 };
 
 /* ---- keys ---- */
 
-/* A stored key, opened with desk-key.  With an empty `fresh` an absent one is WF_NOT_FOUND. */
+/* Loads a stored key and unwraps it with desk-key.  If none is stored, `fresh` becomes the key; if
+ * `fresh` is empty too, the result is WF_NOT_FOUND. */
 static int open_key(struct desk_service *service, const char *code, const char *name,
                     const char *place, struct wf_bytes fresh, uint8_t key[static KEY_SIZE],
                     struct wf_error *error)
@@ -43,7 +44,8 @@ static int keep_text_key(struct desk_service *service, const char *code, uint32_
     if (!fresh.length || fresh.length > 128 || !version)
         return wf_fail(error, WF_INVALID, "sealedKey or textVersion is missing");
     text_key_name(code, version, name);
-    /* Offers and new texts are accepted work, which must drain even from a full store. */
+    /* Offers and new texts are work that was already accepted, so their keys are stored even when
+     * Redis is full. */
     int result =
         wf_store_accepted_secret(service->store, wf_partition(code), name, fresh, &stored, error);
     wf_buffer_fini(&stored);

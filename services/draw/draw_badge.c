@@ -42,7 +42,7 @@ static void draw_words(struct drawing *drawing)
     draw_text(drawing, "number", "Noto Sans 18px", row(500, 220, 28));
 }
 
-/* Cairo cannot put text into a PNG, so the picture is saved once more. */
+/* Adds the URL to the PNG's metadata.  Cairo cannot write that, so the picture is saved again. */
 static bool add_address(const GByteArray *picture, const char *url, GByteArray *file)
 {
     g_autoptr(GdkPixbufLoader) loader = gdk_pixbuf_loader_new_with_type("png", NULL);

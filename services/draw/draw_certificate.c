@@ -52,7 +52,7 @@ bool draw_certificate(struct drawing *drawing, GByteArray *file)
     struct box page = {0, 0, is_a4 ? 842 : 792, is_a4 ? 595 : 612};
     cairo_surface_t *surface =
         cairo_pdf_surface_create_for_stream(draw_append, file, page.width, page.height);
-    /* Later versions may compress the metadata, and with it the address. */
+    /* Later PDF versions may compress the metadata, but the URL in it must stay plain text. */
     cairo_pdf_surface_restrict_to_version(surface, CAIRO_PDF_VERSION_1_4);
     cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE,
                                    draw_member(drawing, "title"));

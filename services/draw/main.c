@@ -1,4 +1,4 @@
-/* endorse-draw: an order on standard input becomes a file on standard output.  SPEC.md. */
+/* endorse-draw: an order on standard input becomes a file on standard output.  See SPEC.md. */
 #include "draw.h"
 
 #include <stdio.h>

@@ -20,6 +20,6 @@ wf_library(
   wf_exam_service
   SOURCES ${shell}
   DEPENDS wf_exam_core wf_exam wf_record wf_mirror wf_runtime wf_wire wf_port PkgConfig::JANSSON PRIVATE wf_conf PkgConfig::SODIUM)
-# The second implementation of the result (SPEC 7); without its agreement nothing is released.
+# The second implementation of the result; without its agreement nothing is released.
 add_subdirectory(recheck)
 wf_program(endorse-exam LINKS wf_exam_service exam_recheck wf_program_main)

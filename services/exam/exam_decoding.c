@@ -46,7 +46,7 @@ void exam_take_text(struct wf_payload_reader *reader, uint32_t version, Protobuf
     memcpy(to->sealed, text.data, text.len);
 }
 
-/* The one field of each message that has such a key; NULL: none. */
+/* The field in which this message carries a text's key; NULL if it has none. */
 static ProtobufCBinaryData *key_of(enum wf_message message, ProtobufCMessage *payload)
 {
     Endorse__V1__SeatOrdered *ordered;

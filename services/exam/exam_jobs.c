@@ -70,7 +70,8 @@ void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed)
     wf_pack(&message.base, packed);
 }
 
-/* Every paper of a burst asks for a plan, and so does every stale plan.  One that was made since serves them all. */
+/* Whether the last plan already covers this job.  In a burst, every paper and every stale plan asks
+ * for a new plan, and one that was made after they asked serves them all. */
 static bool is_planned(const struct exam_service *service, const struct exam_job *job,
                        wf_date today)
 {

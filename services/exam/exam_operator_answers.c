@@ -1,5 +1,5 @@
-/* Answers to `endorsectl exam`.  They never link a reader to a paper and only a request for a correction
- * shows that a sheet is in.  SPEC 6.7. */
+/* Answers to `endorsectl exam`.  They never link a reader to a paper, and only a request for a
+ * correction reveals that a sheet is locked.  See SPEC.md, "What operations see". */
 #include "office_board.h"
 
 #include "pool_loads.h"
@@ -37,7 +37,7 @@ static int give(json_t *value, struct wf_buffer *reply, struct wf_error *error)
     return give_page(value, 0, reply, error);
 }
 
-/* What a paper waits for.  Every paper lacks readers for a moment, which is not worth telling. */
+/* Adds what a paper waits for, but not the short wait for readers that every paper has. */
 static void add_waits(json_t *row, const struct board_paper *paper)
 {
     struct wf_buffer words = {0};
@@ -60,7 +60,7 @@ static void take_paper(void *context, struct wf_bytes member, struct wf_bytes va
     memcpy(text, value.data, value.length);
     text[value.length] = '\0';
     if (sscanf(text, "%15s %15s %d %40s", word, since, &category, form) != 4)
-        return; /* void: it has no word */
+        return; /* a void paper has no status to list */
     wf_append(context, json_pack("{s:s% s:s s:s s:i s:s}", "handle", (const char *)member.data,
                                  member.length, "state", word, "since", since, "category", category,
                                  "form", form));

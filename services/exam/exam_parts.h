@@ -1,5 +1,5 @@
-/* exam_parts.h - what the machines of endorse-exam share: sizes, sheets, tokens, settings.  SPEC 6.
- * Pure. */
+/* exam_parts.h - what the machines of endorse-exam share: sizes, sheets, tokens, settings.  Pure.
+ * See SPEC.md, "Machines". */
 #ifndef EXAM_PARTS_H
 #define EXAM_PARTS_H
 
@@ -22,7 +22,7 @@ enum {
     EXAM_PLACES = 3,   /* the pair and the third */
     EXAM_LENT_MAX = 8, /* calibrations per paper: each bars a reader from its appeal */
     EXAM_CERTIFICATE_MAX = 480,
-    EXAM_NIGHT_HOUR = 2,    /* of the repair, UTC */
+    EXAM_NIGHT_HOUR = 2,    /* UTC hour of the nightly planning */
     EXAM_REMINDER_HOUR = 9, /* of reminders, UTC */
     EXAM_REMINDERS_MAX = 3,
     EXAM_LATE_APPEAL_DAYS = 7 /* for an appeal that intake accepted on the last day */
@@ -59,7 +59,7 @@ enum exam_scores_problem {
     EXAM_SCORES_MISSING,
     EXAM_SCORES_RANGE
 };
-/* SPEC 6.2: every criterion once, within the rubric. */
+/* Puts the scores in the pack's order, and checks that each criterion is scored once, in range. */
 enum exam_scores_problem exam_scores_take(const struct adjudicate_pack *pack,
                                           const struct exam_scores *scores,
                                           int32_t points[static ADJUDICATE_CRITERIA_MAX]);
@@ -71,18 +71,18 @@ struct exam_text {
     uint8_t sealed[EXAM_TEXT_MAX];
 };
 
-/* An email to a reader did not leave on time.  SPEC 6.10. */
+/* An email to a reader did not leave on time.  See seat/SPEC.md, "A late email". */
 struct exam_delay {
     char reader[EXAM_ID_MAX + 1];
-    wf_date due;  /* the day that it announces */
-    bool waiting; /* it has not left yet */
-    int32_t days; /* that the reader lost, once it has ended */
+    wf_date due;  /* the deadline that the email names */
+    bool waiting; /* the email is still unsent */
+    int32_t days; /* days that the reader lost; known once the delay ends */
 };
 
 /* Bits of the wire's OperatorRole. */
 enum { EXAM_COORDINATOR = 1 << 1, EXAM_CHIEF_READER = 1 << 5, EXAM_COMMITTEE = 1 << 6 };
 
-/* Who signed an act, as verified by the shell.  SPEC 6.6. */
+/* Who signed an act, as verified by the shell.  See SPEC.md, "Operators' acts". */
 struct exam_operator {
     char id[WF_ID_MAX + 1];
     uint32_t roles; /* bit per proto enum OperatorRole */
@@ -100,7 +100,8 @@ struct exam_policy {
 
 /* Midnight UTC at the end of the day that is `days` after `now`. */
 wf_time exam_end_of_day(wf_time now, int32_t days);
-/* SPEC 5.1: 12 characters of 60 random bits and one to check them. */
+/* Makes a seat's code: 12 characters from 60 random bits, and a check character.
+ * See SPEC.md, "Names". */
 void exam_code(const uint8_t random[static 8], char code[static EXAM_CODE + 1]);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the shell holds, and the tables of its machines. */
+/* Exam's shared resources, and the tables of its machines. */
 #include "exam_service.h"
 
 #include "office_board.h"

@@ -1,4 +1,4 @@
-/* exam_service.h - what the shell of endorse-exam holds, and its parts.  SPEC 6. */
+/* exam_service.h - what the parts of endorse-exam share outside the pure cores.  See SPEC.md. */
 #ifndef EXAM_SERVICE_H
 #define EXAM_SERVICE_H
 
@@ -31,7 +31,8 @@ struct exam_service {
         wf_date on;
         bool repair;
     } last_plan;
-    /* The second implementation (SPEC 7.5); NULL: there is none, and nothing is released. */
+    /* The second implementation; NULL: there is none, and nothing is released.
+     * See recheck/SPEC.md, "The interface". */
     char *(*recheck)(const char *json);
 };
 /* Reads the rule packs and makes the arena; worker, store and policy are set by the caller. */
@@ -61,11 +62,12 @@ int pool_decode(void *service, const ProtobufCMessage *payload, void *event,
                 struct wf_error *error);
 int operator_decode(void *service, const ProtobufCMessage *payload, void *event,
                     struct wf_error *error);
-/* wf_handler.seal of operators' acts: checks the signature and keeps whose it is (SPEC 6.6). */
+/* wf_handler.seal of operators' acts: checks the signature and keeps whose it is.
+ * See SPEC.md, "Operators' acts". */
 int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                   struct wf_buffer *kept, struct wf_error *error);
 
-/* ---- parts of messages (exam_decoding.c): by wf_payload.h, whose reader keeps the first thing that is wrong ---- */
+/* ---- exam_decoding.c: parts of messages.  The wf_payload_reader keeps the first error ---- */
 void exam_complain(struct wf_payload_reader *reader, const char *what);
 /* A required ID.  It must be valid, because it may become part of an address. */
 #define EXAM_NEED(reader, to, message, member)                                                     \
@@ -88,7 +90,8 @@ void exam_take_delay(struct wf_payload_reader *reader, const Endorse__V1__Notice
                      struct exam_delay *delay);
 void exam_send_delay(struct wf_plan *plan, enum wf_message type, const char *to,
                      const struct exam_delay *delay);
-/* wf_domain.aside: the keys of texts, which no journal keeps (SPEC 5.4). */
+/* wf_domain.aside: takes a text's key out of a message, so that it is never journaled.
+ * See SPEC.md, "The sealed text". */
 int exam_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
                    struct wf_buffer *aside, struct wf_error *error);
 
@@ -119,30 +122,34 @@ int operator_plan(void *service, const void *before, const void *event, struct w
 enum exam_job_kind { EXAM_JOB_PLAN = 1, EXAM_JOB_GATE, EXAM_JOB_SEED };
 struct exam_job {
     enum exam_job_kind kind;
-    bool repair;             /* plan */
-    bool is_due;             /* plan: a deadline asks, perhaps because the last plan was lost */
-    uint64_t changes;        /* plan: of the pool that asks */
-    uint8_t seed_sha256[32]; /* seed */
+    bool repair;      /* for a plan: whether it is the nightly one */
+    bool is_due;      /* for a plan: a deadline asks, perhaps because the last plan was lost */
+    uint64_t changes; /* for a plan: the pool's change count when it asked */
+    uint8_t seed_sha256[32]; /* for a seed */
 };
 void exam_perform(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                   const void *job, size_t size);
 /* Logs the current seed's hash at startup, in case a crash lost the job that announces it. */
 void exam_announce_seed(struct exam_service *service, struct wf_worker *worker);
-/* The choice for this state, packed as PoolPlanned rows; deterministic (SPEC 4, 6.3). */
+/* Chooses readers for the pool's empty places, as rows in `planned`.  It is deterministic.
+ * See pool/SPEC.md, "The pool". */
 void pool_choose(const struct pool *pool, wf_date today, bool repair, struct pool_event *planned);
 /* Appends the packed PoolPlanned. */
 void exam_pack_plan(struct pool_event *planned, struct wf_buffer *packed);
-/* Appends the raw events of a paper and its seats as JSON (SPEC 7.1).  WF_NOT_FOUND: no such paper. */
+/* Appends the raw events of a paper and its seats as JSON.  WF_NOT_FOUND: no such paper.
+ * See recheck/SPEC.md, "Input". */
 int exam_gate_input(struct exam_service *service, const char *handle, const struct paper *paper,
                     struct wf_buffer *json, struct wf_error *error) WF_MUST_CHECK;
-json_t *exam_gate_pack(const struct adjudicate_pack *pack); /* the member "pack" of that */
-/* Whether the second implementation's answer (SPEC 7.4) is the paper's result. */
+json_t *exam_gate_pack(const struct adjudicate_pack *pack); /* the "pack" of that JSON */
+/* Whether `answer`, from the second implementation, matches the paper's own result. */
 bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_buffer *why);
-/* SPEC 6.5, 7.5: true if the second implementation gives the same; *why says what differs. */
+/* Runs the release gate.  True if the second implementation agrees; else `why` says what
+ * differs. */
 bool exam_gate_agrees(struct exam_service *service, const char *handle, const struct paper *paper,
                       char why[static EXAM_CERTIFICATE_MAX + 1]);
 
-/* Statistics of released papers, one row per form; NULL if the store did not answer.  SPEC 6.7. */
+/* Statistics of released papers, one row per form; NULL if the store did not answer.
+ * See SPEC.md, "What operations see". */
 json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struct wf_error *error);
 /* exam_agreement.c */
 int exam_answer_agreement(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -152,7 +159,7 @@ int exam_answer_agreement(void *service, struct wf_worker *worker, const Protobu
 /* Name of the index that holds the sealed text of a paper and its wrapped key: members "text" and "key". */
 enum { EXAM_INDEX_MAX = WF_ID_MAX + 8 };
 void exam_text_index(const char *handle, char name[static EXAM_INDEX_MAX]);
-#define EXAM_KEY_MEMBER "key" /* of that index */
+#define EXAM_KEY_MEMBER "key" /* in that index */
 
 /* ---- paper_staff_reasons.c ---- */
 /* wf_domain.seal_text */
@@ -162,7 +169,8 @@ int exam_seal_reason(void *service, const struct wf_event_meta *meta,
 /* Appends the reasons of the pins and of the committee's decision, oldest first; none once the text is gone. */
 int exam_list_reasons(const struct exam_service *service, const char *handle, json_t *list,
                       struct wf_error *error) WF_MUST_CHECK;
-/* Adds what only a paper's committee gets: the "ticket", for which intake opens the text, and the proposal's "reason". */
+/* Adds what only a paper's committee may see: the "ticket", with which intake decrypts the text for
+ * them, and the "reason" of the current proposal. */
 int exam_open_to_committee(const struct exam_service *service, const char *handle,
                            const struct paper *paper, json_t *answer,
                            struct wf_error *error) WF_MUST_CHECK;

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* ---- the rule pack, frozen with the paper (SPEC 5.5, E5) ---- */
+/* ---- the rule pack, which is fixed when the paper arrives ---- */
 
 #define CRITERION(first, place)                                                                    \
     RECORD(first, TEXT, adjudicate_pack, criteria[place].name),                                    \
@@ -57,7 +57,7 @@ int exam_pack_read(struct wf_bytes bytes, struct adjudicate_pack *pack, struct w
     return 0;
 }
 
-/* A record in a field of its own; absent: the object stays as it is. */
+/* Reads the record in the named field.  If there is no such field, the object is unchanged. */
 static int read_field(const struct wf_fields *fields, const char *name, struct record_table table,
                       void *object, struct wf_error *error)
 {

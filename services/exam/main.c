@@ -1,4 +1,4 @@
-/* endorse-exam: SPEC.md.  Wiring only. */
+/* endorse-exam: wiring only.  See SPEC.md. */
 #include "exam_service.h"
 
 #include "recheck.h"

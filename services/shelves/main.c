@@ -1,7 +1,8 @@
 /* endorse-shelves: says which documents the store lists, and opens each with its key.  It runs beside intake, with
  * intake's options and credential, so that reading holds up no work, and so that it also serves a stopped installation.
  *
- * For each line "list SHELF" or "open SHELF", it prints one line with a JSON array.  services/admin/repair/SPEC.md. */
+ * For each line "list SHELF" or "open SHELF", it prints one line with a JSON array.
+ * See services/admin/repair/SPEC.md. */
 #include "documents.h"
 
 #include "intake_service.h"
@@ -36,7 +37,8 @@ static bool opens(struct wf_document_place place, const char *digits)
     return is_whole;
 }
 
-/* Adds nothing once an erasure has destroyed the key.  A key that is damaged opens nothing. */
+/* Adds a document's row, unless an erasure has destroyed its key.  A document whose key is damaged
+ * is listed, but cannot be opened. */
 static void add_row(struct reader *reader, const char *shelf, const struct document *document,
                     bool reads, json_t *rows)
 {

@@ -1,7 +1,7 @@
-/* assignment.h - who reads which exam (SPEC 4).
+/* assignment.h - who reads which exam.  See SPEC-files.md, "Assignment".
  *
- * A plan is filled exam by exam from a keyed sample, repaired to the least possible maximum load, and
- * improved by swapping pairs.  The same problem and seed give the same plan. */
+ * A plan is filled exam by exam from a keyed sample, repaired to the least possible maximum load,
+ * and improved by swapping pairs.  The same problem and seed give the same plan. */
 #ifndef ASSIGNMENT_H
 #define ASSIGNMENT_H
 
@@ -49,29 +49,29 @@ struct assignment_plan *assignment_new(const struct assignment_reviewer *reviewe
                                        const uint8_t seed[ASSIGNMENT_SEED]);
 void assignment_free(struct assignment_plan *plan);
 
-/* Gives a new exam its readers, moving unopened readings of other exams if necessary.  Returns how many
- * readers it still lacks.  Borrows `exam`.  SPEC 4.1. */
+/* Gives a new exam its readers, moving unopened readings of other exams if necessary.  Returns how
+ * many readers it still lacks.  Borrows `exam`. */
 uint32_t assignment_add(struct assignment_plan *plan, const struct assignment_exam *exam);
-/* An exam whose readers are known: `demand` places, ASSIGNMENT_NOBODY where one lacks.  Nothing is
- * placed or moved. */
+/* Adds an exam whose readers are already chosen, and moves nothing.  `readers` has `demand`
+ * entries, with ASSIGNMENT_NOBODY for an empty place. */
 void assignment_keep(struct assignment_plan *plan, const struct assignment_exam *exam,
                      const uint32_t *readers);
-/* Fills the empty places of a kept exam in the same way; returns how many stay empty. */
+/* Fills the empty places of an exam from assignment_keep; returns how many stay empty. */
 uint32_t assignment_complete(struct assignment_plan *plan, uint32_t exam);
-/* Marks a reading as opened, so that it is never moved.  SPEC 4.2. */
+/* Marks a reading as opened, so that it is never moved. */
 void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t place);
-/* When readers are short, takes them from exams that cannot be completed and completes others with them.
- * Call assignment_repair next, which hands out what is left.  SPEC 4.8. */
+/* When readers are short, takes them from exams that cannot be completed and completes others with
+ * them.  Call assignment_repair next, which hands out what is left. */
 void assignment_gather(struct assignment_plan *plan);
-/* Fills what it can, minimizes the highest utilization, then breaks up frequent pairs.  SPEC 4.2, 4.3. */
+/* Fills what it can, minimizes the highest utilization, then breaks up frequent pairs. */
 void assignment_repair(struct assignment_plan *plan);
-/* The readers of an exam: `demand` places, ASSIGNMENT_NOBODY where one lacks. */
+/* The readers of an exam: `demand` entries, with ASSIGNMENT_NOBODY for an empty place. */
 #define ASSIGNMENT_NOBODY UINT32_MAX
 const uint32_t *assignment_readers(const struct assignment_plan *plan, uint32_t exam);
 bool assignment_eligible(const struct assignment_plan *plan, const struct assignment_exam *exam,
                          uint32_t reviewer);
 
-/* The quality of a plan, recounted from its exams.  SPEC 4.4. */
+/* The quality of a plan, recounted from its exams. */
 struct assignment_quality {
     uint64_t readings, violations, unfilled;
     double max_utilisation, optimum; /* optimum: proved by assignment_repair, else 0 */
@@ -81,15 +81,15 @@ struct assignment_quality {
 };
 void assignment_quality(const struct assignment_plan *plan, struct assignment_quality *quality);
 
-/* Swaps readers to pair severe with lenient ones; call it after assignment_repair.  `severities` are
- * hundredths of a point, positive for lenient, within ASSIGNMENT_SEVERITY_MAX.  Returns the number of swaps.
- * SPEC 4.7. */
+/* Swaps readers to pair severe with lenient ones; call it after assignment_repair.  `severities`
+ * are hundredths of a point, positive for lenient, within ASSIGNMENT_SEVERITY_MAX.  Returns the
+ * number of swaps. */
 enum { ASSIGNMENT_SEVERITY_MAX = 100000 };
 uint64_t assignment_balance(struct assignment_plan *plan, const int32_t *severities);
 /* Mean of the absolute sum of two readers' severities, in points, over the pairs of all exams. */
 double assignment_lottery(const struct assignment_plan *plan, const int32_t *severities);
 
-/* Proof of a shortage: these exams need more readings than their eligible readers have room for.  SPEC 4.5. */
+/* Proof of a shortage: these exams need more readings than their eligible readers have room for. */
 struct assignment_certificate {
     uint32_t *exams, *reviewers; /* owned */
     uint32_t exam_count, reviewer_count;

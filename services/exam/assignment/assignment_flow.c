@@ -1,8 +1,8 @@
-/* Moving readings along alternating paths (SPEC 4.2).
+/* Moves readings along alternating paths.  See SPEC-files.md, "Assignment".
  *
- * A path leads from a reviewer to an exam they read and have not opened, and from an exam to a reviewer
- * who may read it and does not.  Every exam and reviewer is reached once: of a category only those not
- * yet reached are looked at, so that a whole search costs what it reaches and the conflicts it meets. */
+ * A path leads from a reviewer to an exam that they have but have not opened, and from an exam to
+ * another reviewer who may read it.  A search visits each exam and reviewer once, and each category
+ * lists its unvisited reviewers, so the cost is only what the search reaches plus its conflicts. */
 #include "assignment_inner.h"
 
 #include <string.h>
@@ -36,7 +36,7 @@ static void begin(struct assignment_plan *plan)
     search->queued = search->exam_count = 0;
 }
 
-/* True: this reviewer has room below the limit, and the search is over. */
+/* Visits a reviewer.  Returns true if they have room below the limit, which ends the search. */
 static bool reach_reviewer(struct assignment_plan *plan, uint32_t exam, uint32_t reviewer,
                            struct assignment_limit limit)
 {
@@ -46,7 +46,8 @@ static bool reach_reviewer(struct assignment_plan *plan, uint32_t exam, uint32_t
     return has_room(plan, reviewer, limit);
 }
 
-/* `signature`: of the exam's tokens.  For a reviewer who is qualified. */
+/* Whether the search can go on from the exam to this qualified reviewer.  `signature` is that of
+ * the exam's tokens. */
 static bool is_way(const struct assignment_plan *plan, uint32_t exam, uint32_t signature,
                    uint32_t reviewer)
 {
@@ -139,7 +140,7 @@ static uint32_t spread(struct assignment_plan *plan, struct assignment_limit lim
     return NONE;
 }
 
-/* Back along the path from its end: every exam on it changes one reader. */
+/* Walks the path back from its end, and gives each exam on it its new reader. */
 static void move_along(struct assignment_plan *plan, uint32_t end)
 {
     struct assignment_search *search = &plan->search;
@@ -183,7 +184,7 @@ static bool lacks(const struct assignment_plan *plan, uint32_t exam)
     return assignment_holds(plan, exam, NONE);
 }
 
-/* Competes for a reviewer that the search has reached? */
+/* Whether the exam could be read by a reviewer whom the search has reached. */
 static bool competes(const struct assignment_plan *plan, uint32_t exam)
 {
     const struct assignment_search *search = &plan->search;
@@ -193,8 +194,8 @@ static bool competes(const struct assignment_plan *plan, uint32_t exam)
     return false;
 }
 
-/* An exam that has no reader at all is at the end of no path; it belongs to the same shortage when it
- * wants the same reviewers. */
+/* No path leads to an exam without any reader.  Such an exam is still part of the same shortage if
+ * it competes for the same reviewers. */
 bool assignment_reach(struct assignment_plan *plan, uint32_t exam)
 {
     struct assignment_limit full = {0};
@@ -229,7 +230,7 @@ void assignment_find_roomy(struct assignment_plan *plan, struct assignment_limit
     }
 }
 
-/* When no one has room any more, there is nothing to search for. */
+/* Skips the search if no reviewer has room below the limit. */
 uint32_t assignment_relieve(struct assignment_plan *plan, uint32_t reviewer,
                             struct assignment_limit limit)
 {

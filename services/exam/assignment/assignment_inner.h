@@ -13,8 +13,9 @@ struct assignment_burden {
     uint32_t drawn;     /* the draw that last met the reviewer */
 };
 
-/* The first `left` items are reviewers who had room when assignment_level last checked.  The list only
- * shrinks: the limit keeps falling, and a relieved reviewer was at an earlier limit. */
+/* The first `left` items are reviewers who had room when assignment_level last checked.  The list
+ * only shrinks: the limit keeps falling, and a reviewer who gives up a reading stays at the
+ * limit. */
 struct assignment_roomy {
     uint32_t *items, left;
 };
@@ -34,12 +35,12 @@ struct assignment_place {
     bool opened;
 };
 
-/* How a search has come to an exam or a reviewer; stamps make clearing free. */
+/* How a search reached an exam or a reviewer.  Each search has a new stamp, so no trace is
+ * cleared. */
 struct assignment_trace {
     uint32_t stamp;
     uint32_t
-        from; /* to an exam: the place whose reader led there; to a reviewer: the exam that did.
-                      NONE: the search began here */
+        from; /* for an exam, the place that led to it; for a reviewer, the exam; NONE: the start */
 };
 
 struct assignment_search {
@@ -55,7 +56,7 @@ struct assignment_fullness {
     uint32_t reviewer;
 };
 
-/* Reviewers, the fullest first (assignment_workload.c), and where each stands. */
+/* A heap of reviewers with the fullest on top; `at` has each reviewer's position in it. */
 struct assignment_heap {
     struct assignment_fullness *items;
     uint32_t *at;
@@ -67,14 +68,14 @@ struct assignment_plan {
     uint32_t reviewer_count, exam_count, place_count, room;
     uint8_t seed[ASSIGNMENT_SEED];
     struct assignment_exam *exams;
-    uint32_t *first;  /* place of an exam; its others follow */
-    uint32_t *reader; /* of a place */
+    uint32_t *first;  /* by exam: its first place; its other places follow */
+    uint32_t *reader; /* by place */
     struct assignment_place *places;
     struct assignment_burden *burdens;
-    uint32_t *head; /* the first place of a reviewer */
+    uint32_t *head; /* by reviewer: the first place in their list */
     uint32_t draws;
     struct assignment_pool pools[ASSIGNMENT_CATEGORIES_MAX];
-    uint64_t *pairs; /* assignment_pairs.c */
+    uint64_t *pairs; /* hash table of pair counts (assignment_pairs.c) */
     size_t pair_slots, pair_used;
     struct assignment_search search;
     struct assignment_heap heap;
@@ -114,14 +115,15 @@ void assignment_swap(struct assignment_plan *plan, uint32_t a, uint32_t b);
 void assignment_sort_by_category(const struct assignment_plan *plan, uint32_t *order,
                                  uint32_t *begins);
 
-/* assignment_flow.c: from an exam that lacks a reader, or a reviewer with too much, to a reviewer with
- * room: whose utilization stays below load / capacity.  A limit of capacity 0 is the full capacity. */
+/* assignment_flow.c searches for a reviewer with room: one whose utilization would stay below load
+ * / capacity of this limit.  If the limit's capacity is 0, a reviewer's whole capacity counts. */
 struct assignment_limit {
     uint64_t load, capacity;
 };
-/* True: the readings were moved. */
+/* Finds one more reader for the exam by moving other readings.  Returns false if it cannot. */
 bool assignment_fill(struct assignment_plan *plan, uint32_t exam);
-/* Before assignment_relieve, whose limits never rise above this one. */
+/* Lists the reviewers with room.  Call it before assignment_relieve, whose limits must not be
+ * higher. */
 void assignment_find_roomy(struct assignment_plan *plan, struct assignment_limit limit);
 /* Returns the reviewer who gained a reading, or NONE if no path leads to room. */
 uint32_t assignment_relieve(struct assignment_plan *plan, uint32_t reviewer,

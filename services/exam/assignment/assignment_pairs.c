@@ -1,7 +1,9 @@
-/* Counts how often two reviewers read together, and swaps readers to make that rarer (SPEC 4.3).
+/* Counts how often two reviewers read together, and swaps readers to make that rarer.
+ * See SPEC-files.md, "Assignment".
  *
- * A slot of the hash table holds the pair in its high bits and the count in its low bits; 0 is free.  A pair
- * whose count drops to 0 keeps its slot until the table grows, which is cheap because swaps are few. */
+ * A slot of the hash table holds the pair in its high bits and the count in its low bits; 0 is
+ * free.  A pair whose count drops to 0 keeps its slot until the table grows, which is cheap because
+ * swaps are few. */
 #include "assignment_inner.h"
 
 #include <glib.h>
@@ -128,7 +130,7 @@ bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t place
     return true;
 }
 
-/* Loads stay; the larger of the two exams' pair counts must fall, or nothing is done. */
+/* Swaps one reader between two exams if that lowers the larger of their pair counts. */
 static bool try_swap(struct assignment_plan *plan, uint32_t exam, uint32_t other, uint32_t word)
 {
     uint32_t a = plan->first[exam] + word % plan->exams[exam].demand;

@@ -1,4 +1,4 @@
-/* One exam's readers from a keyed sample (SPEC 4.1). */
+/* One exam's readers from a keyed sample.  See SPEC-files.md, "Assignment". */
 #include "assignment_inner.h"
 
 #include <sodium.h>
@@ -162,7 +162,7 @@ static void choose(struct assignment_plan *plan, uint32_t exam, struct candidate
     }
 }
 
-/* a's utilization with one reading more is below b's. */
+/* Whether a would have a lower utilization than b, if each had one more reading. */
 static bool is_less(const struct assignment_burden *a, const struct assignment_burden *b)
 {
     return (uint64_t)(a->load + 1) * b->capacity < (uint64_t)(b->load + 1) * a->capacity;

@@ -227,7 +227,7 @@ static uint32_t enter(struct assignment_plan *plan, const struct assignment_exam
     uint32_t number = plan->exam_count++;
     plan->exams[number] = *exam;
     plan->first[number] = plan->place_count;
-    plan->proved_capacity = 0; /* a new exam voids the proof */
+    plan->proved_capacity = 0; /* a new exam invalidates the proved optimum */
     for (uint32_t i = 0; i < exam->demand; i++) {
         plan->reader[plan->place_count] = NONE;
         plan->places[plan->place_count++].exam = number;

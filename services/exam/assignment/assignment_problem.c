@@ -68,7 +68,7 @@ static int take_number(const struct where *where, const json_t *object, const ch
     return 0;
 }
 
-/* A word's number: the next free one when it is new. */
+/* Gives each distinct word a number; a new word gets the next free one. */
 static int number_of(json_t *words, const char *word, json_int_t most, uint32_t *number)
 {
     const json_t *value = json_object_get(words, word);
@@ -82,7 +82,7 @@ static int number_of(json_t *words, const char *word, json_int_t most, uint32_t 
     return 0;
 }
 
-/* The same for a conflict token.  Capitals, spaces and the encoding of accents must not hide a conflict. */
+/* Numbers a conflict token, normalized so that case, spaces, and Unicode forms hide no conflict. */
 static int number_of_token(json_t *tokens, const char *token, uint32_t *number)
 {
     char *normal = g_utf8_normalize(token, -1, G_NORMALIZE_ALL);

@@ -1,4 +1,4 @@
-/* Recounts the quality of a plan, and explains shortages.  SPEC 4.4, 4.5. */
+/* Recounts the quality of a plan, and explains shortages.  See SPEC-files.md, "Assignment". */
 #include "assignment_inner.h"
 
 #include <glib.h>
@@ -74,8 +74,8 @@ void assignment_quality(const struct assignment_plan *plan, struct assignment_qu
         quality->optimum = (double)plan->proved_load / (double)plan->proved_capacity;
 }
 
-/* What the search from one lacking exam reached: every reader that these exams could have is either
- * full (in the set) or reads the exam already (elsewhere). */
+/* Builds a certificate from what the search from an incomplete exam reached.  Each possible reader
+ * of these exams is either full (counted in `room`) or already has the exam (`elsewhere`). */
 static void take_reached(const struct assignment_plan *plan, uint8_t *seen,
                          struct assignment_certificate *certificate)
 {
@@ -87,8 +87,7 @@ static void take_reached(const struct assignment_plan *plan, uint8_t *seen,
         uint32_t reviewer = search->queue[i], place = plan->head[reviewer];
         certificate->reviewers[certificate->reviewer_count++] = reviewer;
         certificate->room += plan->reviewers[reviewer].capacity;
-        for (; place != NONE;
-             place = plan->places[place].next) /* opened: not to be moved, no room */
+        for (; place != NONE; place = plan->places[place].next) /* an opened reading cannot move */
             certificate->room -= search->exam[plan->places[place].exam].stamp != search->stamp;
     }
     for (uint32_t i = 0; i < search->exam_count; i++) {

@@ -1,4 +1,4 @@
-/* Pairs severe readers with lenient ones.  SPEC 4.7. */
+/* Pairs severe readers with lenient ones.  See SPEC-files.md, "Assignment". */
 #include "assignment_inner.h"
 
 #include <stdlib.h>
@@ -11,7 +11,8 @@ struct balance {
     uint32_t *order, begins[ASSIGNMENT_CATEGORIES_MAX + 1];
 };
 
-/* Absolute sums of the exam's pairs, as if `newcomer` were at `place`; NONE: as it is. */
+/* Adds up |severity + severity| over the exam's pairs of readers, as if `newcomer` held `place`.
+ * With NONE, the exam is taken as it is. */
 static uint64_t sums_of(const struct assignment_plan *plan, const int32_t *severities,
                         uint32_t exam, uint32_t place, uint32_t newcomer)
 {
@@ -40,7 +41,8 @@ static bool is_nearer(const struct balance *balance, uint32_t a, uint32_t b)
                sums_of(plan, balance->severities, other, NONE, NONE);
 }
 
-/* No pair of the two exams may come to meet more often than one of theirs does. */
+/* Swaps one reader between two exams if that balances severity and does not raise their highest
+ * pair count. */
 static bool try_swap(const struct balance *balance, uint32_t exam, uint32_t other, uint32_t word)
 {
     struct assignment_plan *plan = balance->plan;

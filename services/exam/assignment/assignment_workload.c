@@ -1,11 +1,11 @@
-/* Lowers the highest utilization (SPEC 4.2).
+/* Lowers the highest utilization.  See SPEC-files.md, "Assignment".
  *
- * Reviewers are kept in a heap with the fullest on top, ties in list order, so a move needs no scan of all
- * reviewers. */
+ * Reviewers are kept in a heap with the fullest on top, ties in list order, so a move needs no scan
+ * of all reviewers. */
 #include "assignment_inner.h"
 
-/* Utilizations of different fractions, loads and capacities up to ASSIGNMENT_EXAMS_MAX and
- * ASSIGNMENT_CAPACITY_MAX, are further apart than one in 2^40. */
+/* Within ASSIGNMENT_EXAMS_MAX and ASSIGNMENT_CAPACITY_MAX, two unequal utilizations differ by more
+ * than 2^-40, so a fixed-point key orders them exactly. */
 enum { KEY_BITS = 43 };
 _Static_assert(ASSIGNMENT_EXAMS_MAX < 1 << (63 - KEY_BITS), "a load fits above the key's fraction");
 _Static_assert(ASSIGNMENT_CAPACITY_MAX <= 1 << 20, "two capacities' product is below 2^40");

@@ -1,5 +1,6 @@
-/* What the chief reader and the committee see.  Intake has added to each question: "office" (absent for the network),
- * "own", the "seated" accounts, and the marks of all "members".  SPEC 6.13. */
+/* What the chief reader and the committee see.  To each question, intake has added the token of the
+ * asker's "office" (absent for the network), marks for their "own" papers, the "seated" committee
+ * accounts, and the marks of all "members".  See SPEC.md, "The chief reader's papers". */
 #include "office_board.h"
 
 #include "wf_slice.h"
@@ -7,7 +8,7 @@
 #include "wf_views.h"
 
 enum { ROWS_MOST = 50, NEWS_MOST = 251 };
-/* What else a list can be narrowed to, after the waits. */
+/* The filters of the list of papers: each enum paper_wait, and then these. */
 enum { KIND_LATE = PAPER_WAIT_COUNT, KIND_SHORT, KIND_MINE, KIND_VOTE, KIND_OPEN, KIND_COUNT };
 
 struct viewing {
@@ -37,7 +38,7 @@ static bool is_late(const struct viewing *viewing, const struct board_seat *seat
     return seat->is_live && !seat->is_resting && viewing->now >= seat->until;
 }
 
-/* A copy with the confirmations that still count; NULL unless a committee has the paper. */
+/* A copy of a paper that a committee has, with only the votes that still count; otherwise NULL. */
 static struct paper *as_it_stands(const struct board_paper *entry, const json_t *asked)
 {
     struct paper *paper = g_memdup2(entry->whole, sizeof *paper);
@@ -140,7 +141,8 @@ static bool is_read_by(const struct board_paper *paper, const char *reader)
     return is;
 }
 
-/* It changes whenever there is something new of this kind to tell about the paper. */
+/* A fingerprint that changes whenever there is something new of this kind to say about the
+ * paper. */
 static uint32_t news_of(const struct viewing *viewing, const struct board_paper *paper, int kind)
 {
     uint32_t news = g_str_hash(paper->handle) + paper->round;
@@ -155,7 +157,8 @@ static uint32_t news_of(const struct viewing *viewing, const struct board_paper 
     return news;
 }
 
-/* {kind, reader}: a slice in the order of the handles, which says nothing of arrival, and {count, news} of all kinds. */
+/* Answers {kind, reader} with a slice of papers, and {count, news} for each kind.  The papers are
+ * sorted by handle, so their order does not reveal when they arrived. */
 static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -192,8 +195,8 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
     return slice.answer;
 }
 
-/* {chiefs: [{office, own}]} -> {news}, which is 0 unless a paper waits for a chief reader and none of them sees it.
- * Its askers know the writers, so it says neither which paper, nor how many, nor why. */
+/* Answers {chiefs: [{office, own}]} with {news}, which is 0 unless a paper needs a chief reader and
+ * none can see it.  The askers know the writers, so they are not told which, how many, or why. */
 static json_t *view_unattended(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -212,7 +215,7 @@ static json_t *view_unattended(void *context, const json_t *asked, struct wf_err
     return json_pack("{s:i}", "news", (int)news);
 }
 
-/* {handle} */
+/* Answers {handle} with that paper, if the asker may see it. */
 static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -223,7 +226,7 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
     return NULL;
 }
 
-/* With the result that these points would give if the committee took them. */
+/* A sheet's points, with the result that they would give if the committee adopted them. */
 static json_t *sheet_json(const struct paper *paper, const int32_t *points)
 {
     g_autofree struct paper *tried = g_memdup2(paper, sizeof *paper);
@@ -254,7 +257,7 @@ static void add_sheets(json_t *answer, const struct paper *paper)
         wf_put(answer, "proposed", sheet_json(paper, paper->proposal.points));
 }
 
-/* {handle}: the same, with the sheets if the asker may decide the paper now. */
+/* Like view_one, and adds the sheets if the asker may decide the paper now. */
 static json_t *view_sheets(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;

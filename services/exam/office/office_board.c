@@ -2,7 +2,7 @@
 
 #include "wf_mirror.h"
 
-enum { OFFICE_TOKEN = 1 /* its place among a paper's tokens */, CORRECTION_DAYS = 3 };
+enum { OFFICE_TOKEN = 1 /* its index among a paper's tokens */, CORRECTION_DAYS = 3 };
 
 struct office_board {
     struct wf_mirror *paper_mirror, *seat_mirror;
@@ -38,7 +38,7 @@ static void free_entry(void *thing)
 static void take_paper(struct office_board *board, const char *handle, const struct paper *paper)
 {
     struct board_paper *entry = entry_of(board, handle);
-    /* The seats of earlier releases have no stamp, so they are found by their papers. */
+    /* Earlier releases did not stamp seats for the mirror, so a new paper has its seats loaded. */
     for (int32_t i = 0; entry->state == PAPER_UNKNOWN && i < paper->seat_count; i++)
         wf_mirror_doubt(board->seat_mirror, paper->seats[i].code);
     memcpy(entry->form, paper->form, sizeof entry->form);
@@ -178,7 +178,7 @@ void office_plan_paper(struct wf_plan *plan, const char *handle, const struct pa
 #include "paper_waits.def"
 #undef PAPER_WAIT
     };
-    /* An earlier release watched such a paper without noting since when. */
+    /* Ends the watch that an earlier release began without setting waits_since. */
     if (before->state == PAPER_UNASSIGNABLE && !before->waits_since[PAPER_WAITS_READER])
         wf_plan_watch(plan, WF_CONDITION_PAPER_UNASSIGNABLE, before->since, WF_NEVER);
     for (int i = 0; i < PAPER_WAIT_COUNT; i++)

@@ -1,5 +1,5 @@
-/* office_board.h - all papers and their seats in memory, for the chief reader, the committee, and `exam list`.
- * SPEC 6.13. */
+/* office_board.h - all papers and their seats in memory, for the chief reader, the committee, and
+ * `exam list`.  See SPEC.md, "The chief reader's papers". */
 #ifndef OFFICE_BOARD_H
 #define OFFICE_BOARD_H
 
@@ -27,16 +27,16 @@ struct board_paper {
     struct paper *whole; /* only while a committee has it */
 };
 
-/* Within a plan: keeps the board and the conditions up to date. */
+/* Adds to a commit what keeps the board and the conditions up to date. */
 void office_plan_paper(struct wf_plan *plan, const char *handle, const struct paper *before,
                        const struct paper *after);
 void office_plan_seat(struct wf_plan *plan, const char *code, const struct seat *before,
                       const struct seat *after);
 
-/* The papers by handle, until the next call.  NULL on failure. */
+/* The papers by handle, valid until the next call.  NULL on failure. */
 GTree *office_board(struct exam_service *service, struct wf_error *error);
 void office_board_close(struct exam_service *service);
-/* A bit for each enum paper_wait, also for a request that holds no result. */
+/* A bit for each enum paper_wait, including a request for a correction that delays no release. */
 unsigned office_waits(const struct board_paper *paper);
 extern const char *const office_wait_words[PAPER_WAIT_COUNT];
 

@@ -1,5 +1,5 @@
 /* operator_core.h - the machine `operator`: the public key and roles of someone who may sign acts.
- * SPEC 5.6, 6.6.  Pure (wf_step.h). */
+ * Pure (wf_step.h).  See SPEC.md, "Operators" and "Operators' acts". */
 #ifndef OPERATOR_CORE_H
 #define OPERATOR_CORE_H
 

@@ -1,4 +1,4 @@
-/* Who may sit on a paper's committee, and their votes.  SPEC 6.12. */
+/* Who may sit on a paper's committee, and their votes.  See office/SPEC.md, "The committee". */
 #include "paper_core.h"
 
 static bool is_marked(const char *word, const char *marks)
@@ -80,7 +80,7 @@ struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *even
         paper->vote_count = 0;
     }
     paper_drop_former_votes(paper, event->seated);
-    /* A second confirmation matters only if the quorum was lowered since the first. */
+    /* A member's repeated vote changes nothing, unless the quorum was lowered and is now met. */
     if (paper_has_vote(paper, event->by.id) || paper->vote_count == PAPER_MEMBERS_MAX)
         return (uint32_t)paper->vote_count < event->quorum ? wf_ignored() : wf_applied();
     memcpy(paper->votes[paper->vote_count++].id, event->by.id, sizeof event->by.id);

@@ -1,4 +1,4 @@
-/* The machine `paper`.  SPEC 6.1. */
+/* The machine `paper`.  See SPEC.md, "The paper". */
 #include "paper_core.h"
 
 #include "wf_grid.h"
@@ -146,7 +146,7 @@ static void paper_order(const struct paper_turn *turn, const char *code, enum pa
     memcpy(order->why, why, strlen(why) + 1);
 }
 
-/* The state of a round that has no result yet. */
+/* Sets the state of a paper whose round has no result yet, from the places that are filled. */
 static void enter_reading(struct paper *paper)
 {
     bool lacks = paper_lacks(paper);
@@ -206,7 +206,8 @@ static void accept_result(const struct paper_turn *turn)
     paper_resolve(turn);
 }
 
-/* Moves the round on.  Sheets are compared only when both are locked (E3). */
+/* Resolves the round, or asks for a third reader or a committee, if its sheets allow that.  Sheets
+ * are compared only when both are locked (invariant E3). */
 static void advance(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -256,7 +257,8 @@ static void set_aside(const struct paper_turn *turn, struct paper_seat *seat, co
     seat->counted = false;
 }
 
-/* The paper goes back to readers, so a "yes" that came while a committee had it takes effect. */
+/* Sets aside the sheets of readers who know the writer.  An answer that came while a committee had
+ * the paper takes effect here, when the paper goes back to readers. */
 static void set_knowing_aside(const struct paper_turn *turn)
 {
     for (int32_t place = 1; place <= EXAM_PLACES; place++) {
@@ -274,8 +276,9 @@ static void let_go(const struct paper_turn *turn, int32_t held, const struct pap
         set_aside(turn, seat, slot->why);
 }
 
-/* A reader who saw a paper go after listing a name would have found its writer.  So they finish, and only then does the
- * place open again. */
+/* Leaves out the locked sheet of a reader who has listed the writer as someone they know.  This
+ * waits until they lock: if the paper vanished as they listed a name, they would know its
+ * writer. */
 static void leave_out_if_avoided(const struct paper_turn *turn, struct paper_seat *seat)
 {
     if (!paper_leaves_out(seat))
@@ -286,7 +289,8 @@ static void leave_out_if_avoided(const struct paper_turn *turn, struct paper_sea
     turn->effects->needs = true;
 }
 
-/* The pool repeats this after each report, so only news gets an answer. */
+/* Notes that a seat's reader has listed the writer.  The pool repeats this after each report from
+ * the paper, so only a change leads to a new report. */
 static void note_avoiding(const struct paper_turn *turn, const struct paper_slot *slot)
 {
     int32_t held = paper_seat_at(turn->after, slot->place);
@@ -296,7 +300,8 @@ static void note_avoiding(const struct paper_turn *turn, const struct paper_slot
     leave_out_if_avoided(turn, &turn->after->seats[held]);
 }
 
-/* False: the choice is out of date, and the pool needs the paper's current state. */
+/* Applies the pool's choice for one place.  Returns false if the pool needs the paper's current
+ * state, as after an outdated choice. */
 static bool take_slot(const struct paper_turn *turn, const struct paper_slot *slot)
 {
     struct paper *paper = turn->after;
@@ -316,7 +321,7 @@ static bool take_slot(const struct paper_turn *turn, const struct paper_slot *sl
         return true;
     bool wanted = slot->place < 3 || (paper->third && !paper->third_lost);
     if (slot->place == 3)
-        wanted &= paper_is_reading(paper); /* the choice may have crossed the result */
+        wanted &= paper_is_reading(paper); /* the result may have come first */
     if (held >= 0 || !wanted || paper->paused || paper->seat_count == PAPER_SEATS_MAX ||
         paper_ever_held(paper, slot->reader))
         return false;
@@ -357,7 +362,7 @@ static struct wf_verdict rule_choose(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* ---- calibrations: kept apart from the seats behind the result.  SPEC 6.9 ---- */
+/* ---- calibrations: kept apart from the seats behind the result ---- */
 
 bool paper_calibrates(const struct paper *paper)
 {
@@ -438,7 +443,7 @@ static struct wf_verdict rule_open(const struct paper_turn *turn)
     if (!seat || seat->state != PAPER_SEAT_OFFERED)
         return wf_ignored();
     seat->state = PAPER_SEAT_OPENED;
-    turn->effects->needs = true; /* it is never moved from now on */
+    turn->effects->needs = true; /* the pool must not move an opened seat */
     return wf_applied();
 }
 
@@ -501,8 +506,9 @@ static struct wf_verdict rule_unseat(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* It is too late to set the sheet aside.  A committee confirms again without it, and a result that has left is in doubt
- * until the chief reader answers.  SPEC 6.11. */
+/* Notes whether a reader knows the writer, when it is too late to set their sheet aside.  After a
+ * "yes", a committee must vote again, and a released result is in doubt until the chief reader
+ * answers.  See office/SPEC.md, "Corrections". */
 static struct wf_verdict rule_note(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
@@ -523,7 +529,7 @@ static struct wf_verdict rule_note(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* A reader who knows the writer loses their sheet, and the place opens again.  SPEC 6.1. */
+/* A reader who knows the writer loses their sheet, and the place opens again. */
 static struct wf_verdict rule_know(const struct paper_turn *turn)
 {
     struct paper_seat *seat = sender_of(turn);
@@ -531,7 +537,7 @@ static struct wf_verdict rule_know(const struct paper_turn *turn)
         return wf_ignored();
     if (paper_is_in_recount(turn->after))
         return rule_note(turn);
-    /* The answer may have crossed the unlocking of the sheet. */
+    /* The sheet may have been unlocked for a correction while this answer was on its way. */
     bool has_sheet = seat->state == PAPER_SEAT_LOCKED ||
                      (seat->state == PAPER_SEAT_OPENED && seat->sheet.version);
     seat->known = turn->event->known;
@@ -554,7 +560,7 @@ static struct wf_verdict rule_pause(const struct paper_turn *turn)
     if (paper->paused || turn->event->text_version != paper->text_version)
         return wf_ignored();
     paper->paused = true;
-    turn->effects->questioned = !paper->forgotten; /* with no text to replace, it stays hidden */
+    turn->effects->questioned = !paper->forgotten;         /* a deleted text just stays hidden */
     turn->effects->needs = paper->state == PAPER_RELEASED; /* no new calibrations */
     for (int32_t i = 0; i < paper->seat_count; i++)
         if (paper->seats[i].state <= PAPER_SEAT_LOCKED)
@@ -563,9 +569,9 @@ static struct wf_verdict rule_pause(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* ---- corrections.  SPEC 6.11 ---- */
+/* ---- corrections ---- */
 
-/* True if the seat's result has left, which the seat is then told. */
+/* If the seat's result was already released or rescored, tells the seat so and returns true. */
 static bool order_if_late(const struct paper_turn *turn, const struct paper_seat *seat)
 {
     const struct paper *paper = turn->after;
@@ -587,7 +593,8 @@ static struct wf_verdict rule_ask(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* No reader has seen another's sheet, so whatever came of comparing them can be dropped. */
+/* Unlocks a sheet for a correction.  No reader has seen another's sheet, so the result of comparing
+ * the sheets can safely be dropped. */
 static struct wf_verdict rule_reopen(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -634,7 +641,7 @@ static struct wf_verdict rule_keep(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* ---- operators' acts.  SPEC 6.6 ---- */
+/* ---- operators' acts.  See exam/SPEC.md, "Operators' acts" ---- */
 
 static bool is_excluded(const struct paper *paper, const char *id)
 {
@@ -753,7 +760,7 @@ static struct wf_verdict rule_exclude(const struct paper_turn *turn)
         return wf_ignored();
     memcpy(paper->excluded[paper->excluded_count++].id, turn->event->operator_id,
            sizeof turn->event->operator_id);
-    paper->vote_count = 0; /* one of them may be barred now */
+    paper->vote_count = 0; /* a member who voted may be barred now */
     return wf_applied();
 }
 
@@ -791,7 +798,7 @@ static struct wf_verdict rule_pass_gate(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* The time for appeals is over: drop the text.  SPEC 5.4. */
+/* The time for appeals is over: drop the text.  See exam/SPEC.md, "The sealed text". */
 static struct wf_verdict rule_forget(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -799,7 +806,8 @@ static struct wf_verdict rule_forget(const struct paper_turn *turn)
         return wf_ignored();
     paper->forgotten = true;
     paper->paused = false;
-    /* Only a counted seat drops its text in time, and a committee's result counts none. */
+    /* Only a counted seat deletes its text after keep_text_days, so the other locked seats, such as
+     * those of a paper that a committee decided, are marked as counted now. */
     for (int32_t i = 0; i < paper->seat_count; i++)
         if (paper->seats[i].state == PAPER_SEAT_LOCKED && !paper->seats[i].counted)
             paper_order(turn, paper->seats[i].code, PAPER_ORDER_COUNT, "");
@@ -854,7 +862,7 @@ static struct wf_verdict rule_replace_text(const struct paper_turn *turn)
 static struct wf_verdict rule_keep_tokens(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
-    paper->vote_count = 0; /* one of them may be barred now */
+    paper->vote_count = 0; /* a member who voted may be barred now */
     paper->token_count = turn->event->token_count;
     memcpy(paper->tokens, turn->event->tokens, sizeof paper->tokens);
     turn->effects->needs = true;
@@ -881,7 +889,7 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
     for (int32_t i = 0; i < paper->seat_count; i++) {
         if (paper->seats[i].state > PAPER_SEAT_LOCKED)
             continue;
-        /* Those of earlier rounds too: the desk still has the key of the text for them. */
+        /* This includes seats of earlier rounds, for which the desk still has the text's key. */
         paper_order(turn, paper->seats[i].code, PAPER_ORDER_CLOSE, "void");
         paper->seats[i].state = PAPER_SEAT_GONE;
     }
@@ -891,7 +899,8 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
     return wf_applied();
 }
 
-/* A new round answers everyone who doubts this one, and the result stays in doubt until it ends. */
+/* A new round answers all open requests about this round.  The result stays in doubt until the new
+ * round ends. */
 static void answer_doubts(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
@@ -912,12 +921,13 @@ static struct wf_verdict begin_round(const struct paper_turn *turn)
     paper->third = paper->third_lost = paper->certified = paper->has_split = false;
     paper->recounted = false;
     paper->state = PAPER_ASSIGNING;
-    enter_reading(paper); /* it may have no seat left */
+    enter_reading(paper); /* all its seats may be used up */
     turn->effects->needs = true;
     return wf_applied();
 }
 
-/* A result that the gate could not confirm is dropped.  One that was released before still counts as the earlier. */
+/* The chief reader has a held paper read anew.  The result that the gate could not confirm is
+ * dropped, but a result that was released before still counts. */
 static struct wf_verdict rule_reread(const struct paper_turn *turn)
 {
     if (!turn->event->rescore)
@@ -958,7 +968,8 @@ static struct wf_verdict rule_appeal(const struct paper_turn *turn)
     return appeal(turn, turn->event->rescore);
 }
 
-/* Unlike an appeal, this drops the earlier result.  Only intake knows whether it has gone out, and then keeps it. */
+/* Rescores a released paper at a reader's request.  Unlike an appeal, this drops the earlier
+ * result.  Intake keeps that result if the examinee already has it. */
 static struct wf_verdict rule_rescore(const struct paper_turn *turn)
 {
     const struct paper_seat *seat = sender_of(turn);
@@ -969,7 +980,8 @@ static struct wf_verdict rule_rescore(const struct paper_turn *turn)
     return appeal(turn, true);
 }
 
-/* A reader has at most one seat of a paper (E2).  SPEC 6.10. */
+/* Passes a late email's delay on to the reader's seat; they have at most one.
+ * See seat/SPEC.md, "A late email". */
 static struct wf_verdict rule_pass_delay(const struct paper_turn *turn)
 {
     const struct paper *paper = turn->after;
@@ -1064,7 +1076,7 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     return verdict;
 }
 
-/* ---- invariants (SPEC 5.5) ---- */
+/* ---- invariants.  See exam/SPEC.md, "Invariants" ---- */
 
 static const char *broken_seat(const struct paper *paper, int32_t at)
 {
@@ -1087,7 +1099,7 @@ static const char *broken_seat(const struct paper *paper, int32_t at)
     return NULL;
 }
 
-/* A reader who calibrates on a paper holds no other seat of it.  SPEC 6.9. */
+/* A reader who calibrates on a paper holds no other seat of it. */
 static const char *broken_lent(const struct paper *paper)
 {
     for (int32_t i = 0; i < paper->lent_count; i++) {

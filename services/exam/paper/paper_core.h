@@ -1,5 +1,5 @@
-/* paper_core.h - the machine `paper`: one sealed paper from its handle to its result.  SPEC 6.1.
- * Pure (wf_step.h). */
+/* paper_core.h - the machine `paper`: one sealed paper from its handle to its result.  Pure
+ * (wf_step.h).  See SPEC.md, "The paper". */
 #ifndef PAPER_CORE_H
 #define PAPER_CORE_H
 
@@ -23,7 +23,7 @@ enum paper_state_id {
 };
 const char *paper_state_name(int state);
 
-/* A zeroed event is a tick. */
+/* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum paper_event_kind {
 #define WF_CELLS(event, ...) PAPER_EVENT_##event,
 #include "paper_cells.def"
@@ -42,7 +42,7 @@ enum paper_seat_state {
     PAPER_SEAT_OFFERED = 0, /* not opened */
     PAPER_SEAT_OPENED,
     PAPER_SEAT_LOCKED,
-    PAPER_SEAT_ASIDE, /* its sheet does not count */
+    PAPER_SEAT_ASIDE, /* set aside: its sheet does not count */
     PAPER_SEAT_GONE,
     PAPER_SEAT_STATES
 };
@@ -53,15 +53,15 @@ struct paper_seat {
     uint32_t round;
     enum paper_seat_state state;
     bool counted;   /* it takes part in the result of its round */
-    bool asking;    /* for a correction */
-    bool told_late; /* it asked after its result had left */
-    bool doubts;    /* and has no answer yet */
+    bool asking;    /* its reader waits for a decision on a correction */
+    bool told_late; /* its reader asked, or knew the writer, after the release */
+    bool doubts;    /* the chief reader has not answered that yet */
     bool avoids;    /* its reader has listed the writer among the people they know */
     int32_t known;  /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
 
-/* A calibration seat: not among the seats, so that no sheet of it can count. */
+/* A calibration seat.  It is kept apart from seats[], so that its sheet can never count. */
 struct paper_lent {
     char code[EXAM_CODE + 1];
     char reader[EXAM_ID_MAX + 1];
@@ -81,12 +81,13 @@ struct paper_operator {
 };
 struct paper_pin {
     char reader[EXAM_ID_MAX + 1];
-    char by[WF_ID_MAX + 1]; /* who said it first */
+    char by[WF_ID_MAX + 1]; /* the operator who pinned first */
     uint32_t roles;
     bool settled;
 };
 
-/* What a paper can wait for that no deadline ends.  SPEC 6.14. */
+/* What a paper can wait for without a deadline that ends the wait.
+ * See office/SPEC.md, "What a paper waits for". */
 enum paper_wait {
 #define PAPER_WAIT(symbol, ...) PAPER_WAITS_##symbol,
 #include "paper_waits.def"
@@ -95,7 +96,7 @@ enum paper_wait {
 };
 
 struct paper_proposal {
-    uint32_t number; /* of the last one, even if it has lapsed */
+    uint32_t number; /* of the latest proposal, even if it was dropped */
     bool stands;
     int32_t points[ADJUDICATE_CRITERIA_MAX];
     char reason[PAPER_REASON_MAX + 1];
@@ -111,28 +112,28 @@ struct paper {
     struct adjudicate_pack pack;
     wf_time sealed_at;
     uint32_t round, resolution;
-    uint64_t seen; /* the pool's last choice */
+    uint64_t seen; /* number of the pool's last choice that arrived */
     bool suspended, paused;
-    bool third;      /* wanted in this round */
-    bool third_lost; /* set aside, so a committee decides */
+    bool third;      /* this round needs a third reader */
+    bool third_lost; /* no third sheet can count, so a committee decides */
     bool certified;  /* the pool has said why no one can be found */
     char certificate[EXAM_CERTIFICATE_MAX + 1];
     enum paper_state_id told;     /* the state last reported to intake */
-    wf_time since;                /* of that status */
+    wf_time since;                /* when `told` last changed */
     wf_time released_at;          /* the latest release */
     bool forgotten;               /* the text was deleted */
     wf_time resolved_at, gate_at; /* gate_at: when the gate was last asked, 0: not yet */
     char gate_why[EXAM_CERTIFICATE_MAX + 1];
     bool rereading; /* a reader's request led to this round, which has released nothing yet */
-    bool recounted; /* this round's result was out before a clerical appeal */
+    bool recounted; /* a clerical appeal recomputes this round's released result */
     int32_t missed; /* offers that came back unopened since all places were last opened */
-    wf_time waits_since[PAPER_WAIT_COUNT]; /* 0: it does not, or an earlier release stored it */
+    wf_time waits_since[PAPER_WAIT_COUNT]; /* 0: no wait, or stored by an earlier release */
     struct paper_proposal proposal;
     int32_t vote_count; /* for the proposal */
     struct paper_operator votes[PAPER_MEMBERS_MAX];
     bool has_split;
     int32_t split[ADJUDICATE_CRITERIA_MAX];
-    struct paper_result result, earlier; /* of this round; released before it */
+    struct paper_result result, earlier; /* of this round; and the one released before */
     int32_t token_count;
     struct exam_token tokens[EXAM_TOKENS_MAX];
     int32_t seat_count;
@@ -154,39 +155,39 @@ struct paper_slot {
 struct paper_event {
     struct wf_event_meta meta;
     enum paper_event_kind kind;
-    struct exam_delay delay; /* delayed */
-    /* sealed; text */
+    struct exam_delay delay; /* for a late email */
+    /* For a new paper or a new text: */
     int32_t category, age_line;
     char form[EXAM_NAME_MAX + 1];
     char language[EXAM_LANGUAGE_MAX + 1];
     struct adjudicate_pack pack;
-    int32_t token_count; /* and tokens */
+    int32_t token_count; /* also for new tokens */
     struct exam_token tokens[EXAM_TOKENS_MAX];
     bool held;
-    bool rescore; /* appealed, called */
-    /* chosen */
+    bool rescore; /* for an appeal, or the chief reader's call */
+    /* For the pool's choice of readers: */
     uint64_t choice;
     uint32_t round;
     int32_t slot_count;
     struct paper_slot slots[EXAM_PLACES];
     char lacking[EXAM_CERTIFICATE_MAX + 1];
-    /* told by the seat meta.from */
+    /* For a report from the seat meta.from: */
     char why[EXAM_WHY_MAX + 1];
     int32_t known;
-    uint32_t text_version; /* questioned */
+    uint32_t text_version; /* of a text that identifies someone */
     char prompt[EXAM_NAME_MAX + 1];
     struct exam_sheet sheet;
-    struct exam_scores scores; /* and split */
-    /* operators */
+    struct exam_scores scores; /* also for a committee's result */
+    /* For operators' acts: */
     struct exam_operator by;
     int32_t member_count;
     struct paper_operator members[PAPER_MEMBERS_MAX];
-    char reader[EXAM_ID_MAX + 1];    /* pinned, lent */
-    char operator_id[WF_ID_MAX + 1]; /* excluded */
-    /* voted */
+    char reader[EXAM_ID_MAX + 1];    /* for a pin or a calibration */
+    char operator_id[WF_ID_MAX + 1]; /* for an exclusion */
+    /* For a committee member's vote: */
     uint32_t proposal, quorum;
     char reason[PAPER_REASON_MAX + 1], marks[PAPER_MARKS_MAX + 1], seated[PAPER_MARKS_MAX + 1];
-    /* gated */
+    /* For the release gate's answer: */
     uint32_t resolution;
     bool agrees;
     char gate_why[EXAM_CERTIFICATE_MAX + 1];
@@ -220,7 +221,7 @@ struct paper_effects {
     bool waiting;    /* the status for intake changed */
     bool released;   /* ExamResolved */
     bool questioned; /* PaperQuestioned */
-    bool gate;       /* the gate is asked */
+    bool gate;       /* start the release gate's job */
     bool put_text, drop_text;
     char delayed[EXAM_CODE + 1]; /* the seat that is told of the delay; empty: none */
 };
@@ -231,15 +232,17 @@ wf_time paper_next_deadline(const void *policy, const void *state);
 bool paper_holds(const void *state, const char **broken);
 /* The status reported to intake, from the state and `suspended`. */
 const char *paper_word(const struct paper *paper);
-/* Its sheet holds no place and counts nowhere, but for its reader the seat goes on.  SPEC 6.1. */
+/* Whether the seat's sheet is silently left out, because its reader has listed the writer as
+ * someone they know.  The place opens again, but the reader sees no change. */
 bool paper_leaves_out(const struct paper_seat *seat);
 /* This round's seat at a place, unless it is gone, set aside, or left out; -1: none. */
 int32_t paper_seat_at(const struct paper *paper, int32_t place);
 /* Whether the reader ever held a seat of it, including a calibration. */
 bool paper_ever_held(const struct paper *paper, const char *reader);
-/* Whether its result can be used to measure other readers.  SPEC 6.9. */
+/* Whether the paper's result can be used to calibrate other readers.
+ * See pool/SPEC.md, "Calibration". */
 bool paper_calibrates(const struct paper *paper);
-/* Its result in hundredths, on the scale of one sheet. */
+/* The score that a calibration is compared with: the result in hundredths, scaled to one sheet. */
 int64_t paper_key(const struct paper *paper);
 /* The highest possible result, in points. */
 int32_t paper_most(const struct adjudicate_pack *pack);
@@ -248,26 +251,29 @@ bool paper_lacks(const struct paper *paper);
 
 /* Whether its round has neither a result nor a committee. */
 bool paper_is_reading(const struct paper *paper);
-/* A recount rests on the sheets of record, so the pool has no places in it. */
+/* Whether a clerical appeal is recomputing the result.  The pool then chooses no readers. */
 bool paper_is_in_recount(const struct paper *paper);
-/* Whether a committee may decide in place of a reader who cannot be found.  SPEC 6.12. */
+/* Whether a committee may decide in place of a reader who cannot be found.
+ * See office/SPEC.md, "The committee". */
 bool paper_may_call(const struct paper *paper);
 
 /* ---- paper_waits_core.c ---- */
-/* Whether a request for a correction holds it.  SPEC 6.11. */
+/* Whether an unanswered request for a correction holds the paper up.
+ * See office/SPEC.md, "Corrections". */
 bool paper_is_asked(const struct paper *paper);
-/* Whether such a request can still change a result that intake has. */
+/* Whether a reader's request can still change a result that intake already has. */
 bool paper_is_doubted(const struct paper *paper);
 /* A bit for each enum paper_wait. */
 unsigned paper_waits(const struct paper *paper);
 void paper_note_waits(const struct paper *before, struct paper *after, wf_time now);
 
-/* ---- paper_committee_core.c.  Marks are words with spaces between them.  SPEC 6.12 ---- */
+/* paper_committee_core.c.  A member's marks are their conflict tokens and random names, as words
+ * separated by spaces. */
 bool paper_token_is_marked(const struct exam_token *token, const char *marks);
-/* Whether someone with these marks may neither see nor decide it. */
+/* Whether a committee member with these marks may neither see nor decide the paper. */
 bool paper_bars(const struct paper *paper, const char *marks);
 bool paper_has_vote(const struct paper *paper, const char *member);
-/* Drops the confirmations of everyone who is not among the seated members; "": these are not known. */
+/* Drops the votes of accounts that are not in `seated`, the current members.  "" drops none. */
 void paper_drop_former_votes(struct paper *paper, const char *seated);
 /* Takes a proposal or a confirmation. */
 struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *event);
@@ -275,11 +281,13 @@ enum paper_reason paper_take_points(const struct paper *paper, const struct exam
                                     int32_t points[static ADJUDICATE_CRITERIA_MAX]);
 
 /* ---- paper_result_core.c ---- */
-/* Adjudicates this round's locked sheets and marks the seats that count.  SPEC 1, 6.1. */
+/* Adjudicates this round's locked sheets and marks the seats that count.
+ * See exam/SPEC.md, "Rule packs". */
 void paper_compare(struct paper *paper, struct adjudicate_result *result);
-/* Makes the committee's scores the result.  SPEC 7.3 (9). */
+/* Makes the committee's scores the result.  See recheck/SPEC.md, "The result of a round". */
 void paper_split(struct paper *paper);
-/* Keeps the earlier result if an appeal would lower it and the pack forbids that.  SPEC 7.4. */
+/* Keeps the earlier result if an appeal would lower it and the pack forbids that.
+ * See recheck/SPEC.md, "The result of the paper, and the output". */
 void paper_settle(struct paper *paper);
 
 #endif

@@ -15,8 +15,9 @@ struct outgoing {
     struct wf_plan *plan;
 };
 
-/* ---- the text: an index, so that the state stays small.  Members: "text", a packed SeatTextReplaced
- * without key; "key", which is in no journal and goes with the commit that makes the paper void ---- */
+/* The text is stored in an index, so that the state stays small.  The member "text" is a packed
+ * SeatTextReplaced without its key; "key" is never journaled, and is deleted when the paper is
+ * void. */
 
 void exam_text_index(const char *handle, char name[static EXAM_INDEX_MAX])
 {
@@ -67,7 +68,8 @@ static void take_member(void *context, struct wf_bytes member, struct wf_bytes v
     wf_buffer_append(to, value.data, value.length);
 }
 
-/* In the service's arena, which the caller clears; its key is in `stored`, which the caller frees. */
+/* Loads the paper's sealed text into the service's arena, which the caller clears.  Its key is in
+ * `stored`, which the caller frees. */
 static Endorse__V1__SeatTextReplaced *stored_text(const struct outgoing *out, struct stored *stored,
                                                   struct wf_error *error)
 {
@@ -189,7 +191,7 @@ struct needs_rows {
     char *held[PAPER_SEATS_MAX + EXAM_LENT_MAX], *pinned[PAPER_PINS_MAX];
 };
 
-/* Who may read it: the same for work and for a calibration. */
+/* Fills in what decides who may read the paper, for real work and for a calibration alike. */
 static void describe(const struct paper *paper, struct needs_rows *rows,
                      Endorse__V1__PaperNeeds *message)
 {
@@ -358,7 +360,7 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     if (out.effects->needs)
         tell_pool(&out);
     tell_intake(&out);
-    /* A doubt follows the result, so that intake never sends the old one in between.  SPEC 6.11. */
+    /* This comes after the result, so that intake never releases the old result in between. */
     if (paper_is_doubted(before) != paper_is_doubted(after))
         tell_waiting(&out, paper_is_doubted(after) ? "doubted" : "settled");
     if (out.effects->waiting || out.after->state == PAPER_VOID)

@@ -1,5 +1,5 @@
-/* The release gate: the raw events as SPEC 7.1 has them, and the comparison with the second
- * implementation.  SPEC 6.5. */
+/* The release gate: collects the raw events for the second implementation, and compares its result
+ * with the paper's.  See SPEC.md, "The release gate". */
 #include "exam_service.h"
 
 #include "wf_journal.h"
@@ -130,7 +130,7 @@ static json_t *appealed_json(bool rescore, bool by_office)
                      "by_office", by_office);
 }
 
-/* NULL: nothing that the result depends on. */
+/* An event as the second implementation reads it; NULL if the result does not depend on it. */
 static json_t *event_json(enum wf_message message, const ProtobufCMessage *payload)
 {
     static const char *const plain_types[WF_MESSAGE_COUNT] = {
@@ -258,7 +258,7 @@ static const char *path_of(const struct paper *paper)
     return paper->result.path == ADJUDICATE_PATH_THIRD ? "third" : "pair";
 }
 
-/* The paper's own result, in the format of SPEC 7.4. */
+/* The paper's own result, in the second implementation's output format. */
 static json_t *own_result(const struct paper *paper)
 {
     json_t *counted = json_array(), *criteria = json_array();

@@ -1,4 +1,4 @@
-/* The result of a round and of a paper.  SPEC 1, 6.1, 7.4. */
+/* The result of a round and of a paper.  See exam/SPEC.md, "Rule packs". */
 #include "paper_core.h"
 
 enum { PLACES = 100 };

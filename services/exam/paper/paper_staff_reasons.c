@@ -1,5 +1,6 @@
-/* Exam staff's reasons about a paper.  Their key is made from the wrapped key of the paper's text, which is in no
- * journal, so they go when that text does.  SPEC 5.4. */
+/* Seals the reasons that exam staff give about a paper.  Their key is derived from the text's
+ * wrapped key, which no journal holds, so they become unreadable when the text is deleted.
+ * See exam/SPEC.md, "The sealed text". */
 #include "exam_service.h"
 
 #include "wf_member.h"
@@ -15,7 +16,7 @@ struct reasons {
     const char *handle;
     bool has_key;
     uint8_t key[32];
-    json_t *list, *ticketed; /* the second may be NULL */
+    json_t *list, *ticketed; /* `ticketed` may be NULL */
 };
 
 static void take_key(void *context, struct wf_bytes member, struct wf_bytes value)

@@ -1,9 +1,10 @@
-/* What a paper waits for.  Today, `exam list`, and the conditions all go by this.  SPEC 6.14. */
+/* What a paper waits for, as the Today page, `exam list`, and the conditions show it.
+ * See office/SPEC.md, "What a paper waits for". */
 #include "paper_core.h"
 
 enum { MISSED_TOLD = 2 };
 
-/* Also a seat that is left out, whose reader must get the same answers as any other. */
+/* This includes a seat that is silently left out, whose reader must be treated like any other. */
 static bool is_current(const struct paper *paper, const struct paper_seat *seat)
 {
     return seat->round == paper->round && seat->state <= PAPER_SEAT_LOCKED;

@@ -1,5 +1,5 @@
-/* Chooses readers by running the assignment library (SPEC 4) on the pool.  The core checks every row
- * again.  SPEC 6.3. */
+/* Chooses readers by running the assignment library on the pool.  The core checks every row again.
+ * See SPEC-files.md, "Assignment", and SPEC.md, "The pool". */
 #include "assignment.h"
 #include "exam_service.h"
 
@@ -19,12 +19,11 @@ struct problem {
     uint32_t *lists; /* storage for the eligible lists */
     size_t listed;
     int32_t *live;     /* reader -> places held now */
-    int32_t *recalled; /* paper -> how many of those whom it passed over may be asked again */
+    int32_t *recalled; /* paper -> how many of its passed[] readers may be asked again */
     /* Exam -> the readers that it got among those who answer.  While it is NULL, silent readers are left out. */
     uint32_t (*answering)[EXAM_PLACES];
-    bool whole; /* include all papers, not only those that lack a reader */
-    int32_t
-        *papers; /* exam -> place in pool->papers; those behind exam_count are closed readings */
+    bool whole;      /* include all papers, not only those that lack a reader */
+    int32_t *papers; /* exam -> index in pool->papers; finished readings come after exam_count */
     uint32_t exam_count, closed_count;
     struct assignment_plan *plan;
 };
@@ -101,7 +100,7 @@ static int32_t closed_of(const struct problem *problem, int32_t reader)
     return closed < 0 ? 0 : closed > CLOSED_MOST ? CLOSED_MOST : closed;
 }
 
-/* It takes room, but cannot be moved. */
+/* Adds a reader's finished readings as opened dummy exams, which use capacity and cannot move. */
 static void add_closed(struct problem *problem, int32_t reader)
 {
     int32_t closed = closed_of(problem, reader);
@@ -156,7 +155,7 @@ static void end(struct problem *problem)
                                 .answering = problem->answering};
 }
 
-/* False: a paper still lacks a reader. */
+/* Fills the empty places.  Returns false if a paper still lacks a reader. */
 static bool complete(const struct problem *problem)
 {
     bool whole = true;
@@ -184,7 +183,8 @@ static int32_t empty_places(const struct problem *problem, uint32_t exam)
     return empty;
 }
 
-/* Silent readers have the lowest load, so they come in only for the places that the others leave empty. */
+/* Adds the readers who recently let an offer expire.  Their low load would put them first, so they
+ * get only the places that the others leave empty. */
 static void admit_silent(struct problem *problem)
 {
     bool has_silent = false, has_empty = false;
@@ -201,7 +201,8 @@ static void admit_silent(struct problem *problem)
     solve_whole(problem);
 }
 
-/* For each place that no one else can take, admits the next who let an offer pass.  False: there is no such reader. */
+/* For each place that is still empty, admits the next reader whom the paper had passed over.
+ * Returns false if there is none. */
 static bool recall(const struct problem *problem)
 {
     bool any = false;
@@ -341,7 +342,8 @@ static void take_lacks(const struct problem *problem, struct pool_event *planned
             if (exam >= problem->exam_count || planned->lack_count == POOL_LACKS_MAX)
                 continue;
             const struct pool_paper *paper = &problem->pool->papers[problem->papers[exam]];
-            /* A plan has room for only so many, and those that were told must not crowd out the rest. */
+            /* A plan holds only POOL_LACKS_MAX shortages, so papers that know of theirs are
+             * skipped. */
             bool is_told = paper->lacking && problem->pool->rules.version >= POOL_RULES_FREEING;
             if (is_told || empty_places(problem, exam) == 0)
                 continue;
@@ -363,12 +365,12 @@ void pool_choose(const struct pool *pool, wf_date today, bool repair, struct poo
     planned->made_on = today;
     planned->repaired = repair;
     pose(&problem);
-    if (!complete(&problem) && !repair) /* the first rules can move other papers' readers */
+    if (!complete(&problem) && !repair) /* version 0 of the rules can move other papers' readers */
         solve_whole(&problem);
     admit_silent(&problem);
     while (recall(&problem))
         solve_whole(&problem);
-    if (repair && !problem.answering) /* It would even the loads out toward the silent readers. */
+    if (repair && !problem.answering) /* a repair would shift work to the silent readers */
         assignment_repair(problem.plan);
     take_rows(&problem, planned);
     take_lacks(&problem, planned);

@@ -1,4 +1,4 @@
-/* The machine `pool`.  SPEC 6.3, 6.9. */
+/* The machine `pool`.  See SPEC.md, "The pool" and "Calibration". */
 #include "pool_core.h"
 
 #include "wf_grid.h"
@@ -152,7 +152,8 @@ static void each_author(struct pool *pool, const struct pool_paper *paper, int32
             change(pool, who, &paper->tokens[i]);
 }
 
-/* Puts the reader at the end of the paper's line.  If that is full, its first counts as never asked. */
+/* Puts the reader last among those whom the paper asks only as a last resort.  If that list is
+ * full, its first reader is dropped from it. */
 static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on)
 {
     int32_t at = pool_passed_at(paper, reader);
@@ -166,7 +167,8 @@ static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on
     paper->passed[last] = (struct pool_passed){reader, again_on};
 }
 
-/* The place is about to lose its reader.  One who never opened it can be asked again, once their time to answer is over. */
+/* Called before a place loses its reader.  A reader who never opened the paper can be asked again,
+ * once their time to answer is over. */
 static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
                         const struct pool_slot *slot)
 {
@@ -178,7 +180,8 @@ static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
     if (turn->today <= last_day)
         return;
     pool->readers[slot->reader].missed++;
-    /* The mark runs out, since a reader who gets no offer could never open one. */
+    /* The silence expires, because a reader who gets no offers could never end it by opening
+     * one. */
     if (pool->rules.version >= POOL_RULES_SILENT_LAST)
         pool->readers[slot->reader].silent_until = turn->today + POOL_SILENT_DAYS;
 }
@@ -192,7 +195,8 @@ static void pool_note_held(struct pool_paper *paper, int32_t reader)
         paper->held[paper->held_count++].reader = reader;
 }
 
-/* Charges a seat, work or calibration, to the reader's capacity and remembers the writer (E2). */
+/* Charges a seat, work or calibration, to the reader's capacity and remembers the writer (invariant
+ * E2). */
 static void pool_note_seat(const struct pool_turn *turn, struct pool_paper *paper, int32_t who)
 {
     struct pool_reader *reader = &turn->pool->readers[who];
@@ -211,7 +215,7 @@ static void give(const struct pool_turn *turn, int32_t at, int32_t place, int32_
     turn->effects->chosen[at] = turn->effects->changed[at][place] = true;
 }
 
-/* A seat given on that day ended unopened. */
+/* Returns the capacity of a seat that was given on the day `on` and ended unopened. */
 static void pool_give_room_back(struct pool_reader *reader, wf_date on)
 {
     for (int32_t i = 0; i < reader->given_count; i++) {
@@ -223,7 +227,7 @@ static void pool_give_room_back(struct pool_reader *reader, wf_date on)
     }
 }
 
-/* A seat that ended unopened gives its room back. */
+/* Takes a place from its reader.  If it was unopened, the reader gets the capacity back. */
 static void pool_take(struct pool *pool, struct pool_slot *slot)
 {
     if (!slot->opened)
@@ -232,10 +236,10 @@ static void pool_take(struct pool *pool, struct pool_slot *slot)
     slot->opened = false;
 }
 
-/* ---- calibration: released papers measure readers.  SPEC 6.9 ---- */
+/* ---- calibration: released papers measure readers ---- */
 
 enum {
-    FIRST_SEATS = 5,    /* one of them is a calibration */
+    FIRST_SEATS = 5,    /* one of a reader's first five seats is a calibration */
     APPEAL_READERS = 3, /* keep a pair and a third for an appeal */
     OUT_OF_LAST = 2,
     GOOD_AGAIN = 2
@@ -531,7 +535,7 @@ static struct wf_verdict rule_take_told(const struct pool_turn *turn)
         return wf_applied();
     }
     if (event->told != POOL_TOLD_GONE) {
-        reader->lent.opened = true; /* the room is used */
+        reader->lent.opened = true; /* a judged seat keeps using capacity */
         judge(turn, reader, event->told == POOL_TOLD_WITHIN);
     }
     forget_lent(reader);
@@ -573,7 +577,7 @@ static void release_moved(const struct pool_turn *turn)
     }
 }
 
-/* How many were placed, and where. */
+/* Gives the plan's valid rows to their readers.  Lists them in `placed`, and returns how many. */
 static int32_t place_rows(const struct pool_turn *turn,
                           struct pool_placed placed[static POOL_ROWS_MAX])
 {
@@ -665,7 +669,8 @@ static void vacate(const struct pool_turn *turn, int32_t at)
     }
 }
 
-/* The places stay as they are until the paper answers, because only it knows whether a sheet is locked (E3). */
+/* Tells the paper that a reader has left.  Their place stays as it is until the paper answers,
+ * because only the paper knows whether their sheet is locked. */
 static void tell_left(const struct pool_turn *turn, int32_t at, int32_t reader)
 {
     for (int32_t place = 0; place < EXAM_PLACES; place++) {
@@ -698,8 +703,8 @@ static bool is_named(const struct pool *pool, int32_t reader)
     return false;
 }
 
-/* Finds a place for a new reader.  Only one who left without ever having a seat is replaced, because
- * the pool must remember whose papers a reader saw (E2). */
+/* Finds a place for a new reader.  Only one who left without ever having a seat is replaced,
+ * because the pool must remember whose papers a reader saw (invariant E2). */
 static int32_t free_reader(struct pool *pool)
 {
     int32_t place = pool->reader_count;
@@ -715,8 +720,8 @@ static int32_t free_reader(struct pool *pool)
     return place;
 }
 
-/* A paper that came as soon as a name is taken off the list would be that person's.  So the name goes on counting for
- * the papers that are here. */
+/* When a reader removes a name from the people they know, it still bars them from the papers
+ * already in the pool.  Otherwise a paper that arrived right away would reveal its writer. */
 static void keep_avoiding(struct pool *pool, int32_t who, const struct pool_card *next)
 {
     for (int32_t i = 0; i < pool->paper_count; i++) {
@@ -736,7 +741,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
         return wf_refused(POOL_BECAUSE_CARD_TOO_LARGE);
     if (at == POOL_NOBODY)
         at = free_reader(pool);
-    if (at == POOL_NOBODY) /* only this card waits for a place */
+    if (at == POOL_NOBODY) /* the pool is full: only this card is retried later */
         return wf_later(60000);
     memcpy(pool->readers[at].id, event->reader, sizeof event->reader);
     keep_avoiding(pool, at, &event->card);
@@ -778,7 +783,8 @@ static const struct pool_wish *wish_of(const struct pool_event *event, int32_t p
     return NULL;
 }
 
-/* The paper's view wins, except for a choice it has not seen yet; it will answer that one later. */
+/* Updates one place from the paper's report.  The report wins, unless the pool has made a choice
+ * that the paper has not seen yet; the paper will answer that choice later. */
 static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
 {
     struct pool_slot *slot = &turn->pool->papers[at].slots[place];
@@ -859,8 +865,8 @@ static void describe_paper(const struct pool_turn *turn, struct pool_paper *pape
                POOL_PINNED_MAX);
 }
 
-/* Only the paper knows who has seen its text, and it goes on naming those.  Everyone else is free again, for it and for
- * its writer.  If a choice crossed this report, the next one puts that right. */
+/* Frees readers who never saw the text to read this paper and its writer again.  The paper's report
+ * lists those who did.  If a choice was on its way meanwhile, the next report corrects this. */
 static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper)
 {
     struct pool *pool = turn->pool;
@@ -872,7 +878,7 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
             each_author(pool, paper, who, add_author);
         } else if (!pool_holds_place(paper, who) &&
                    pool->readers[who].lent.paper != paper - pool->papers + 1) {
-            if (paper->calibrates) /* it is not lent to them again */
+            if (paper->calibrates) /* do not offer them this calibration again */
                 pass_over(paper, who, turn->today);
             each_author(pool, paper, who, drop_author);
             paper->held[i] = paper->held[--paper->held_count];
@@ -939,7 +945,7 @@ static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
 
 /* ---- notices ---- */
 
-/* The pool knows no seats, so it tells each paper that the reader has.  SPEC 6.10. */
+/* The pool knows no seats, so it reports a late email to each paper that the reader has. */
 static struct wf_verdict tell_delay(const struct pool_turn *turn, int32_t reader,
                                     const struct exam_delay *delay)
 {
@@ -963,12 +969,12 @@ static struct wf_verdict rule_pass_delay(const struct pool_turn *turn)
     struct pool_reader *reader = &turn->pool->readers[at];
     if (reader->noticed_due == delay->due) {
         reader->noticed_waiting = delay->waiting;
-        reader->noticed_due += delay->days; /* the day that the email named in the end */
+        reader->noticed_due += delay->days; /* the extended deadline */
     }
     return tell_delay(turn, at, delay);
 }
 
-/* A seat that shares an email also shares its delay. */
+/* A seat that is announced by an email already sent also gets that email's delay. */
 static struct wf_verdict share_notice(const struct pool_turn *turn, int32_t at)
 {
     const struct pool_reader *reader = &turn->pool->readers[at];
@@ -1004,7 +1010,8 @@ static wf_time next_night(wf_time after)
     return night > after ? night : night + WF_DAY;
 }
 
-/* Time away and capacity windows end without an event. */
+/* Whether a paper lacks readers.  Time alone can free one, since absences and capacity windows end
+ * without an event. */
 static bool waits_for_time(const struct pool *pool)
 {
     for (int32_t i = 0; i < pool->paper_count && !pool->planning; i++)

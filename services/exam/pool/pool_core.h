@@ -1,5 +1,6 @@
-/* pool_core.h - the machine `pool`: who may read, who has capacity, and who reads what.  SPEC 6.3.
- * Pure (wf_step.h).  A job (pool_choose_readers.c) chooses the readers, and the core checks each row. */
+/* pool_core.h - the machine `pool`: who may read, who has capacity, and who reads what.  Pure
+ * (wf_step.h).  A job (pool_choose_readers.c) chooses the readers, and the core checks each row.
+ * See SPEC.md, "The pool". */
 #ifndef POOL_CORE_H
 #define POOL_CORE_H
 
@@ -8,7 +9,7 @@
 enum {
     POOL_READERS_MAX = 2048,
     POOL_PAPERS_MAX = 2048,       /* at a time: those that want readers, and the shelf */
-    POOL_QUALIFICATIONS_MAX = 16, /* these three: same limits as the doors */
+    POOL_QUALIFICATIONS_MAX = 16, /* this and the next two: intake's limits */
     POOL_LANGUAGES_MAX = 8,
     POOL_SPANS_MAX = 16,
     POOL_AUTHORS_MAX = 256 * 1024, /* readings of all readers: centuries of work */
@@ -20,9 +21,9 @@ enum {
     POOL_PASSED_MAX = 32,
     POOL_ROWS_MAX = 400, /* of one plan */
     POOL_LACKS_MAX = 64,
-    POOL_SEEDS_MAX = 8, /* kept after they were replaced */
+    POOL_SEEDS_MAX = 8, /* past seeds that are kept */
     POOL_SEED = 32,
-    POOL_SILENT_DAYS = 30, /* part of the rules, so another number needs another version */
+    POOL_SILENT_DAYS = 30, /* changing it needs a new version of the rules */
     POOL_CALIBRATIONS = 5,
     POOL_SHELF_MAX = 64,     /* papers that calibrate */
     POOL_SHELF_FORM_MAX = 8, /* of one category, form and language */
@@ -31,8 +32,8 @@ enum {
 #define POOL_NOBODY (-1)
 #define POOL_NEVER_AGAIN INT32_MAX
 
-/* Each plan names the rules that made it, and the pool goes by them from then on.  Journals replay only as long as
- * every version stays as it is.  SPEC 6.8. */
+/* Each plan names the rules that made it, and the pool goes by them from then on.  Journals replay
+ * only as long as every version stays as it is.  See SPEC.md, "The auditor's replay". */
 enum {
     POOL_RULES_FIRST,
     POOL_RULES_FREEING,
@@ -43,7 +44,7 @@ struct pool_rules {
     int32_t version, respond_days, due_days;
 };
 
-/* A zeroed event is a tick. */
+/* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum pool_event_kind {
 #define WF_CELLS(event, ...) POOL_EVENT_##event,
 #include "pool_cells.def"
@@ -87,7 +88,7 @@ struct pool_card {
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
     int32_t avoid_count;
-    struct pool_token avoids[POOL_AVOIDS_MAX]; /* they bar new seats, and end none */
+    struct pool_token avoids[POOL_AVOIDS_MAX]; /* writers they know; no open seat ends */
     int32_t qualification_count;
     struct pool_qualification qualifications[POOL_QUALIFICATIONS_MAX];
     int32_t language_count;
@@ -110,13 +111,13 @@ struct pool_reader {
     int32_t author_at, author_count; /* in the pool's authors[] */
     int32_t given_count;             /* days within the window, the oldest first */
     struct pool_given given[POOL_DAYS_MAX];
-    int32_t seats;  /* ever */
-    int32_t missed; /* offers in a row that outlasted the time to answer, and ended unopened */
+    int32_t seats;        /* seats ever given */
+    int32_t missed;       /* offers in a row that expired unopened */
     wf_date silent_until; /* before this day, they come after the readers who answer */
     struct pool_lent lent;
-    bool owed;            /* one was due and could not be given yet */
-    int32_t calibrations; /* judged, ever */
-    int32_t within;       /* of them */
+    bool owed;            /* a calibration was due and could not be given yet */
+    int32_t calibrations; /* how many were ever judged */
+    int32_t within;       /* how many of those were within the tolerance */
     int32_t outside;      /* the last five as bits; 1: outside the tolerance */
     int32_t good_in_a_row;
     bool recalibrating;
@@ -127,19 +128,19 @@ struct pool_reader {
 
 struct pool_slot {
     bool wanted;
-    int32_t reader; /* in readers[]; POOL_NOBODY */
+    int32_t reader; /* index in readers[], or POOL_NOBODY */
     bool opened;
-    uint64_t choice; /* that gave it */
+    uint64_t choice; /* number of the choice that gave this place */
     wf_date on;
 };
 struct pool_held {
     int32_t reader;
 };
 
-/* A reader who comes after all others for a paper. */
+/* A reader who is offered this paper only if no one else can take it. */
 struct pool_passed {
     int32_t reader;
-    wf_date again_on; /* and not before this day; or POOL_NEVER_AGAIN */
+    wf_date again_on; /* the first day to ask again, or POOL_NEVER_AGAIN */
 };
 
 struct pool_paper {
@@ -148,7 +149,7 @@ struct pool_paper {
     int32_t category;
     char form[EXAM_NAME_MAX + 1];
     char language[EXAM_LANGUAGE_MAX + 1];
-    uint64_t choice; /* the last one */
+    uint64_t choice; /* number of the latest choice of readers */
     bool lacking;    /* no reader can be found; the paper was told */
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
@@ -160,7 +161,7 @@ struct pool_paper {
     int32_t passed_count; /* the earliest first */
     struct pool_passed passed[POOL_PASSED_MAX];
     bool calibrates; /* released and on the shelf */
-    bool resting;    /* no one gets it now */
+    bool resting;    /* not given as a calibration for now */
     int32_t lent;    /* calibration seats, ever */
 };
 
@@ -173,18 +174,19 @@ struct pool_seed {
 struct pool {
     uint64_t changes; /* a plan is valid only for this count */
     bool dirty;       /* something changed since the last repair */
-    bool planning;    /* a job is out */
+    bool planning;    /* a planning job is running */
     wf_time planning_since;
     bool repairing; /* the nightly repair */
     wf_time repaired_at;
     struct pool_rules rules; /* of the last plan */
-    int32_t seed_count;      /* the last one is in use, those before are shown */
+    int32_t seed_count;      /* the last seed is in use; earlier ones are public */
     struct pool_seed seeds[POOL_SEEDS_MAX];
     int32_t reader_count;
     struct pool_reader readers[POOL_READERS_MAX];
     int32_t paper_count; /* places in use or once used */
     struct pool_paper papers[POOL_PAPERS_MAX];
-    /* TOKEN_AUTHOR of the papers whose seats a reader held (E2): those of the first reader, of the second, ... */
+    /* The TOKEN_AUTHOR of each paper whose seat a reader has held, grouped by reader (invariant
+     * E2). */
     int32_t author_count;
     struct pool_token authors[POOL_AUTHORS_MAX];
 };
@@ -212,11 +214,11 @@ enum pool_told { POOL_TOLD_OPENED = 1, POOL_TOLD_GONE, POOL_TOLD_WITHIN, POOL_TO
 struct pool_event {
     struct wf_event_meta meta;
     enum pool_event_kind kind;
-    struct exam_delay delay;      /* delayed */
-    char reader[EXAM_ID_MAX + 1]; /* card, notice, calibration */
+    struct exam_delay delay;      /* for a late email */
+    char reader[EXAM_ID_MAX + 1]; /* for a card, a notice, or a calibration */
     bool too_large, has_left;
     struct pool_card card;
-    /* needs; the paper is meta.from */
+    /* For PaperNeeds, from the paper meta.from: */
     uint32_t round;
     uint64_t seen;
     int32_t category;
@@ -230,13 +232,13 @@ struct pool_event {
     struct pool_name held[POOL_HELD_MAX], pinned[POOL_PINNED_MAX];
     bool calibrates, resting;
     int32_t lent;
-    /* notice */
+    /* For a notice to a reader: */
     int32_t notice;
     wf_date due, scores_due;
-    /* calibration */
+    /* For a calibration's report: */
     char handle[EXAM_ID_MAX + 1];
     enum pool_told told;
-    /* planned */
+    /* For a plan: */
     uint64_t plan;
     wf_date made_on; /* WF_NO_DATE: the day it was committed */
     bool repaired;
@@ -254,7 +256,7 @@ enum pool_why {
     POOL_WHY_CONFLICT,
     POOL_WHY_UNQUALIFIED,
     POOL_WHY_MOVED,
-    POOL_WHY_LEFT, /* for this and the next, the paper decides whether the place is lost */
+    POOL_WHY_LEFT, /* for this and AVOIDS, the paper decides whether the place is lost */
     POOL_WHY_AVOIDS
 };
 
@@ -268,7 +270,7 @@ struct pool_lending {
 struct pool_effects {
     bool plan, repair;            /* start the job */
     bool notice;                  /* to the event's reader */
-    bool chosen[POOL_PAPERS_MAX]; /* the paper is told */
+    bool chosen[POOL_PAPERS_MAX]; /* by paper: it is told of a new choice */
     bool changed[POOL_PAPERS_MAX][EXAM_PLACES];
     uint8_t why[POOL_PAPERS_MAX][EXAM_PLACES];
     int16_t lack[POOL_PAPERS_MAX]; /* 1 + place in the event's lacks[]; 0: none */
@@ -288,34 +290,35 @@ void pool_copy(const struct pool *from, struct pool *to);
 /* Whether the plan was made for another state or another day; eligibility changes at midnight. */
 bool pool_is_stale(const struct pool *pool, const struct pool_event *planned, wf_date today);
 
-/* ---- pool_rules_core.c: the rules, also for the job (SPEC 6.3) ---- */
+/* ---- pool_rules_core.c: the rules, also for the job ---- */
 struct pool_token pool_token_of(const struct exam_token *token);
 bool pool_tokens_common(const struct pool_token *a, int32_t a_count, const struct pool_token *b,
                         int32_t b_count);
 /* Checks every rule except capacity. */
 bool pool_may_read(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                    wf_date today);
-/* The same, but also true for a reader who is recalibrating. */
+/* Like pool_may_read, but also true for a reader who is recalibrating. */
 bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                         wf_date today);
-/* They have lately let an offer end, and have opened none since. */
+/* Whether the reader recently let an offer expire, and has opened no paper since. */
 bool pool_is_silent(const struct pool_reader *reader, wf_date today);
 bool pool_may_move(const struct pool *pool, const struct pool_slot *slot);
 /* POOL_WHY_NONE: the reader can keep their place. */
 enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                            wf_date given_on, wf_date today);
-/* Held a seat of it, or of another attempt of its writer (E2). */
+/* Whether the reader has held a seat of this paper, or of another by the same writer (invariant
+ * E2). */
 bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_room(const struct pool_reader *reader, wf_date today);
 int32_t pool_load(const struct pool_reader *reader, wf_date today); /* seats within the window */
 bool pool_is_open(const struct pool_paper *paper);                  /* a place needs a reader */
 bool pool_holds_place(const struct pool_paper *paper, int32_t reader);
 bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
-/* They have declared, now or since the paper came, that they know its writer. */
+/* Whether the reader lists the writer as someone they know, or did since the paper arrived. */
 bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_passed_at(const struct pool_paper *paper, int32_t reader); /* in passed[], or -1 */
 struct pool_rules pool_newest_rules(const struct exam_policy *policy);
-/* The same as the next, whatever the language. */
+/* Like pool_is_qualified, but ignores the paper's language. */
 bool pool_may_score(const struct pool_reader *reader, const struct pool_paper *paper,
                     wf_date today);
 bool pool_is_qualified(const struct pool *pool, const struct pool_reader *reader,

@@ -9,7 +9,8 @@
 
 enum { SILENT_MOST = 100 /* as many as intake names in one answer */ };
 
-/* A calibration counts like any other paper, or a chief reader who reads could tell theirs apart. */
+/* A calibration counts like any other paper.  Otherwise a chief reader who also scores papers could
+ * tell which of their own is a calibration. */
 static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
 {
     const struct pool_reader *reader = &pool->readers[who];
@@ -42,7 +43,7 @@ static void add_shortage(json_t *answer, const struct pool *pool, const json_t *
     wf_put_flag(answer, "hasOnlyOne", speakers == 1);
 }
 
-/* A reader who is paused or has left needs no call. */
+/* The readers who let offers expire, except those who are paused or have left. */
 static json_t *silent_readers(const struct pool *pool, wf_date today)
 {
     json_t *silent = json_object();

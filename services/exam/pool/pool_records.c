@@ -56,7 +56,7 @@ static const struct record_member reader_rows[] = {
     RECORD(27, INT, pool_reader, missed),
     RECORD(28, INT, pool_reader, silent_until),
 };
-enum { TOKENS = 30, AUTHORS, AVOIDS }; /* numbers of members that are as long as their lists */
+enum { TOKENS = 30, AUTHORS, AVOIDS }; /* field numbers of the lists that vary in length */
 
 #define FOUR(row, first) row(first), row(first + 1), row(first + 2), row(first + 3)
 #define SIXTEEN(row, first)                                                                        \
@@ -104,7 +104,7 @@ static void add_run(struct rows *rows, uint32_t number, size_t offset, int32_t t
                                    .size = (size_t)tokens * sizeof(struct pool_token)};
 }
 
-/* The members of its lists. */
+/* The record table for a reader's lists, with one row for each item. */
 static struct record_table lists_of_reader(const struct pool *pool, int32_t at, struct rows *rows)
 {
     const struct pool_reader *reader = &pool->readers[at];

@@ -28,7 +28,7 @@ struct pool_replay {
     wf_time last;
     GArray *periods, *faults, *seats;
     uint64_t ahead;
-    GHashTable *gifts; /* "handle round place reader" of every plan */
+    GHashTable *gifts; /* "handle round place reader" of each place that a plan gave */
 };
 
 #define WF_X(symbol, its_name, its_sentence) {its_name, its_sentence},
@@ -300,7 +300,7 @@ void pool_replay_finish(struct pool_replay *replay)
         if (g_hash_table_contains(
                 replay->gifts, gift_of(seat->handle, seat->round, seat->place, seat->reader, text)))
             continue;
-        if (seat->at >= replay->last) { /* the lines of the pool may have been copied before it */
+        if (seat->at >= replay->last) { /* its plan may not be in the copy yet */
             replay->ahead++;
             continue;
         }
@@ -437,7 +437,7 @@ static void take_pool_line(struct pool_replay *replay, struct wf_bytes bytes,
     check_chain(replay, bytes, line);
     if (line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR ||
         line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT)
-        return; /* No machine steps.  Auditors follow the pool from its first line, and trust no checkpoint. */
+        return; /* The replay starts at the pool's first line, and trusts no checkpoint. */
     if (decode(replay, line))
         take_event(replay, replay->event, line->reason);
     else

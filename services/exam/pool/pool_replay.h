@@ -1,5 +1,6 @@
 /* pool_replay.h - the auditor's replay: steps each line of the pool's journal and recomputes each
- * plan from the state and seed before it.  Needs no running program and no secret.  SPEC 6.8. */
+ * plan from the state and seed before it.  Needs no running program and no secret.
+ * See SPEC.md, "The auditor's replay". */
 #ifndef POOL_REPLAY_H
 #define POOL_REPLAY_H
 
@@ -29,9 +30,9 @@ const char *pool_replay_sentence(enum pool_replay_kind kind);
 
 struct pool_replay_fault {
     enum pool_replay_kind kind;
-    uint64_t line; /* of the pool's, from 1; 0: of the seat's own journal */
+    uint64_t line; /* in the pool's journal, from 1; 0: in the seat's own journal */
     wf_time at;
-    /* From READER on: */
+    /* For POOL_REPLAY_READER and the kinds after it: */
     char handle[EXAM_ID_MAX + 1];
     int32_t place;               /* 0: about the paper */
     char said[EXAM_ID_MAX + 1];  /* reader in the journal; empty: no one */
@@ -43,12 +44,12 @@ struct pool_replay_fault {
 struct pool_replay_period {
     bool is_seeded;
     uint8_t seed[POOL_SEED], sha256[POOL_SEED];
-    wf_time since, until; /* until: WF_NEVER while in use; then keep the seed hidden */
+    wf_time since, until; /* until is WF_NEVER while the seed is in use and secret */
     uint64_t plans, nights;
-    uint64_t readings; /* rows: readers given */
+    uint64_t readings; /* places that its plans gave */
     uint64_t lacks;
     uint64_t stale;  /* plans that were dropped as out of date */
-    uint64_t unlike; /* plans that do not repeat */
+    uint64_t unlike; /* plans that came out differently in the replay */
 };
 
 struct pool_replay_report {
@@ -68,7 +69,7 @@ void pool_replay_close(struct pool_replay **replay);
 /* Takes the next stored line of an exam journal.  The pool's lines must come in order, seats' lines
  * can come at any point, and others are skipped. */
 void pool_replay_line(struct pool_replay *replay, struct wf_bytes line);
-/* The same for an event that was decoded; `reason` "": it was applied, else the code of its refusal. */
+/* Like pool_replay_line, for a decoded event.  `reason` is the code of its refusal, or "". */
 void pool_replay_event(struct pool_replay *replay, const struct pool_event *event, wf_time now,
                        const char *reason);
 /* Compares the seats with the plans.  Call it once, after the last line and before the report. */

@@ -1,4 +1,4 @@
-/* Who may read what, and who has room.  SPEC 6.3. */
+/* Who may read what, and who has room.  See SPEC.md, "The pool". */
 #include "pool_core.h"
 
 struct pool_token pool_token_of(const struct exam_token *token)
@@ -23,7 +23,7 @@ struct pool_rules pool_newest_rules(const struct exam_policy *policy)
     return (struct pool_rules){POOL_RULES_NEWEST, policy->respond_days, policy->due_days};
 }
 
-/* A letter of a tag's language in lower case, or 0 behind it. */
+/* One letter of a language tag's first part in lowercase, or 0 at the end of that part. */
 static int language_letter(char letter)
 {
     if (letter == '-' || letter == '_')
@@ -72,8 +72,9 @@ static bool is_there(const struct pool_reader *reader, wf_date today)
     return true;
 }
 
-/* They must be there for the offer, for both of its deadlines, and for half of the time.  A weekend away in between is
- * no reason to wait.  The first rules name no days, and so look only at today. */
+/* A reader must not be away on the day of the offer, on either deadline, or for more than half of
+ * the time, so a weekend away is fine.  Version 0 of the rules has no days, and checks only
+ * today. */
 static bool is_available(const struct pool_rules *rules, const struct pool_reader *reader,
                          wf_date today)
 {
@@ -139,7 +140,8 @@ bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper,
            !pool_avoids(pool, paper, reader) && !was_just_asked(paper, reader, today);
 }
 
-/* A reader has hundreds of writers, a paper one token of its own. */
+/* Whether the reader has had a paper by this writer.  A reader has hundreds of writers, but a paper
+ * has only one author token. */
 static bool has_read(const struct pool *pool, const struct pool_reader *who,
                      const struct pool_paper *paper)
 {
@@ -162,7 +164,8 @@ bool pool_is_silent(const struct pool_reader *reader, wf_date today)
     return reader->missed > 0 && today < reader->silent_until;
 }
 
-/* An offer is emailed at once, and its reader may be accepting it at this moment.  So only the first rules move one. */
+/* Whether a plan may move this place to another reader.  Only version 0 of the rules does so,
+ * because an offer is emailed at once and its reader may be accepting it at this moment. */
 bool pool_may_move(const struct pool *pool, const struct pool_slot *slot)
 {
     return !slot->opened &&

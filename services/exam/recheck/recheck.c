@@ -1,4 +1,4 @@
-/* From text to text: SPEC 7.5. */
+/* The entry point: JSON in, JSON out.  See SPEC.md, "The interface". */
 #include "recheck.h"
 
 #include "recheck_inner.h"

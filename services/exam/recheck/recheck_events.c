@@ -1,4 +1,5 @@
-/* The events of the paper and of its seats, and which sheets count: SPEC 7.1, 7.2. */
+/* The events of the paper and of its seats, and which sheets count.  See SPEC.md, "Input" and
+ * "Which sheets count". */
 #include "recheck_inner.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
-/* recheck_inner.h - what the parser hands to the rules.  SPEC 7.1, 7.2. */
+/* recheck_inner.h - what the parser hands to the rules.  See SPEC.md, "Input" and
+ * "Which sheets count". */
 #ifndef RECHECK_INNER_H
 #define RECHECK_INNER_H
 
@@ -46,9 +47,9 @@ struct recheck_seat {
 struct recheck_round {
     bool has_split, is_appealed;
     bool is_reread, is_dropped;
-    json_int_t appealed_at; /* the last time */
+    json_int_t appealed_at; /* time of the latest appeal */
     struct recheck_points split, proposed;
-    const char *voters[RECHECK_VOTERS]; /* for what is proposed; borrowed from the input */
+    const char *voters[RECHECK_VOTERS]; /* of the current proposal; borrowed from the input */
     size_t voter_count;
     const struct recheck_seat *in[RECHECK_PLACES]; /* NULL: no sheet counts there */
 };
@@ -62,7 +63,8 @@ struct recheck_exam {
     char why[256]; /* empty while everything is sound */
 };
 
-/* What a round gives (SPEC 7.3), and what stands after it (SPEC 7.4). */
+/* The result of one round, or of the paper after all rounds.  See SPEC.md, "The result of a round"
+ * and "The result of the paper, and the output". */
 struct recheck_result {
     const char *path;
     bool exists, passed, kept;
@@ -75,15 +77,15 @@ struct recheck_result {
 /* Records the first reason why the input is unsound.  Always returns false. */
 bool recheck_unsound(struct recheck_exam *exam, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Reads the rule pack; on failure, sets exam->why.  SPEC 7.1. */
+/* Reads the rule pack; on failure, sets exam->why. */
 bool recheck_read(const json_t *json, struct recheck_exam *exam);
 bool recheck_read_pack(const json_t *json, struct recheck_exam *exam);
 /* Points for every criterion of the pack, in its range, and for nothing else. */
 bool recheck_read_points(const json_t *json, struct recheck_exam *exam,
                          struct recheck_points *points);
-/* SPEC 7.2: puts the sheets that count into their rounds. */
+/* Puts the sheets that count into their rounds. */
 bool recheck_settle(struct recheck_exam *exam);
-/* Computes the result of the last round and of the paper.  SPEC 7.3, 7.4. */
+/* Computes the result of the last round and of the paper. */
 struct recheck_result recheck_rules(const struct recheck_exam *exam);
 
 #endif

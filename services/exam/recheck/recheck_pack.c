@@ -1,4 +1,4 @@
-/* The rule pack, as SPEC 7.1 lists its members. */
+/* Reads the rule pack.  See SPEC.md, "Input". */
 #include "recheck_inner.h"
 
 #include <stdio.h>
@@ -25,7 +25,7 @@ static bool take_flag(const json_t *json, const char *name, struct recheck_exam 
     return true;
 }
 
-/* One of that statuss, which are separated by blanks. */
+/* Reads a member that must be one of `words`, which are separated by spaces. */
 static bool take_word(const json_t *json, const char *name, const char *words,
                       struct recheck_exam *exam, char word[static RECHECK_NAME])
 {

@@ -1,5 +1,6 @@
-/* SPEC 7.3 and 7.4, step by step.  An amount is a total, or the points of one criterion, of the sheets
- * a, b and c. */
+/* Computes the result, in the SPEC's numbered steps.  An "amount" is a total, or the points of one
+ * criterion, of the sheets a, b, and c.  See SPEC.md, "The result of a round" and
+ * "The result of the paper, and the output". */
 #include "recheck_inner.h"
 
 #include <stdlib.h>
@@ -31,7 +32,7 @@ static bool passes(const struct recheck_pack *pack, const struct recheck_points 
     return 100 * total(pack, points) >= pack->pass_percent * pack->total_most;
 }
 
-/* x has every core criterion at the level, y misses it by one point in all. */
+/* Whether x has every core criterion at the cusp level, and y is one point short in all. */
 static bool is_one_short(const struct recheck_pack *pack, const struct recheck_points *x,
                          const struct recheck_points *y)
 {

@@ -41,7 +41,8 @@ bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudica
     return passes;
 }
 
-/* SPEC 1.3: one sheet has every core criterion at the level, the other is one point short on one. */
+/* Whether one sheet has every core criterion at the cusp level, and the other is one point short on
+ * exactly one of them. */
 static bool core_split(const struct adjudicate_pack *pack, const int32_t *full,
                        const int32_t *short_one)
 {
@@ -98,7 +99,8 @@ static int64_t combine_two(const struct adjudicate_pack *pack, int32_t a, int32_
     return share(a + b, 2);
 }
 
-/* The weight of one reading in the result: a sum has room for two. */
+/* The factor for a result from three sheets: 2 if a pair's sheets are summed, so the scales
+ * match. */
 static int64_t scale_of(const struct adjudicate_pack *pack)
 {
     return pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1;

@@ -1,7 +1,8 @@
-/* adjudicate_core.h - from two or three score sheets to a result, by a rule pack (SPEC 1).
+/* adjudicate_core.h - from two or three score sheets to a result, by a rule pack.
+ * See SPEC.md, "Rule packs".
  *
- * Pure.  Scores are whole points of the rubric; results are hundredths of a point, rounded once, half
- * up.  A rule pack is checked by rule_pack_file.h before it comes here. */
+ * Pure.  Scores are whole points of the rubric; results are hundredths of a point, rounded once,
+ * half up.  A rule pack is checked by rule_pack_file.h before it comes here. */
 #ifndef ADJUDICATE_CORE_H
 #define ADJUDICATE_CORE_H
 
@@ -10,20 +11,20 @@
 
 enum { ADJUDICATE_CRITERIA_MAX = 6, ADJUDICATE_NAME = 48, ADJUDICATE_POINTS_MAX = 1000 };
 
-/* SPEC 1.2: how two sheets within tolerance become one score. */
+/* How two sheets within the tolerance become one score. */
 #define ADJUDICATE_WITHIN(X)                                                                       \
     X(ADJUDICATE_WITHIN_MEAN, "mean")                                                              \
     X(ADJUDICATE_WITHIN_SUM, "sum")                                                                \
     X(ADJUDICATE_WITHIN_HIGHER, "higher")                                                          \
     X(ADJUDICATE_WITHIN_FIRST, "first")
 
-/* SPEC 1.3: when a pair inside the tolerance is split by the pass mark. */
+/* Whether two sheets within the tolerance still need a third when they straddle the pass mark. */
 #define ADJUDICATE_CUSP(X)                                                                         \
     X(ADJUDICATE_CUSP_OFF, "off")                                                                  \
     X(ADJUDICATE_CUSP_SIDES, "sides")                                                              \
     X(ADJUDICATE_CUSP_CORE, "core")
 
-/* SPEC 1.4: what a third sheet does. */
+/* How a third sheet is combined with the first two. */
 #define ADJUDICATE_COMBINE(X)                                                                      \
     X(ADJUDICATE_COMBINE_NONE, "none")                                                             \
     X(ADJUDICATE_COMBINE_MEDIAN, "median")                                                         \
@@ -31,12 +32,12 @@ enum { ADJUDICATE_CRITERIA_MAX = 6, ADJUDICATE_NAME = 48, ADJUDICATE_POINTS_MAX 
     X(ADJUDICATE_COMBINE_MEAN3, "mean3")                                                           \
     X(ADJUDICATE_COMBINE_NEAREST_PAIR, "nearest_pair")
 
-/* SPEC 1.4: what to do when a score file lacks a required third sheet. */
+/* What to do when a score file lacks a required third sheet. */
 #define ADJUDICATE_ABSENT(X)                                                                       \
     X(ADJUDICATE_ABSENT_WAIT, "wait")                                                              \
     X(ADJUDICATE_ABSENT_PAIR, "pair")
 
-/* SPEC 1.4: what to do with a third sheet that no rule required. */
+/* What to do with a third sheet that no rule required. */
 #define ADJUDICATE_UNASKED(X)                                                                      \
     X(ADJUDICATE_UNASKED_COUNTS, "counts")                                                         \
     X(ADJUDICATE_UNASKED_IGNORED, "ignored")
@@ -107,21 +108,21 @@ struct adjudicate_result {
     unsigned triggers;
     bool third_read; /* a whole third sheet was there */
     bool decided;
-    int64_t score; /* hundredths; of the scale that `within` makes */
+    int64_t score; /* hundredths; on a doubled scale if `within` is "sum" */
     bool detailed; /* the deciding sheets have every criterion */
     int64_t criteria[ADJUDICATE_CRITERIA_MAX];
     bool passed; /* valid only with a pass mark */
 };
 
-/* The sum of each criterion times its weight.  SPEC 1.1. */
+/* The sum of each criterion times its weight. */
 int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *criteria);
-/* Whether one sheet reaches the pass mark and every floor.  SPEC 1.5. */
+/* Whether one sheet reaches the pass mark and every floor. */
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet);
 /* Combines the sheets, or says that a third reader or a committee is needed.  sheets: reader 1,
- * reader 2, and the third, complete or not.  SPEC 1.2 to 1.5. */
+ * reader 2, and the third, complete or not. */
 void adjudicate(const struct adjudicate_pack *pack, const struct adjudicate_sheet sheets[3],
                 struct adjudicate_result *result);
-/* SPEC 1.6: the score after an appeal. */
+/* The score that stands after an appeal: the pack may forbid lowering it. */
 int64_t adjudicate_appeal(const struct adjudicate_pack *pack, int64_t before, int64_t after);
 
 #endif

@@ -1,4 +1,5 @@
-/* rule_pack_apply.h - a rule pack over a file of recorded readings (SPEC 2.2). */
+/* rule_pack_apply.h - a rule pack over a file of recorded readings.
+ * See SPEC-files.md, "Score files". */
 #ifndef RULE_PACK_APPLY_H
 #define RULE_PACK_APPLY_H
 
@@ -14,9 +15,9 @@ struct rules_counts {
     size_t pairs_compared, pairs_matched; /* those that two sheets within tolerance decided */
 };
 
-/* The rows of the pack's set, one result each; `results` has file->count entries, of which
- * counts->rows are filled, `places` the places in file->rows.  WF_INVALID: a score outside the rubric.
- * A total that contradicts its traits is added to the file's warnings. */
+/* Adjudicates each row of the pack's set.  `results` and `places` need file->count entries;
+ * counts->rows are filled, and `places` gets each one's index in file->rows.  WF_INVALID: a score
+ * is outside the rubric.  A total that contradicts its traits is added to the file's warnings. */
 int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
                 struct adjudicate_result *results, size_t *places, struct rules_counts *counts,
                 struct wf_error *error) WF_MUST_CHECK;

@@ -1,4 +1,5 @@
-/* rule_pack_file.h - a rule pack of deploy/exam/rules, read with libconfuse and checked (SPEC 1). */
+/* rule_pack_file.h - a rule pack of deploy/exam/rules, read with libconfuse and checked.
+ * See SPEC.md, "Rule packs". */
 #ifndef RULE_PACK_FILE_H
 #define RULE_PACK_FILE_H
 

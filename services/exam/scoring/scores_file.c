@@ -207,7 +207,7 @@ static bool is_summary(const struct reading *reading)
             return false;
         sums += reading->sums[i] > 0;
     }
-    return sums >= 2 && reading->file->count >= 5; /* fewer rows add up by chance */
+    return sums >= 2 && reading->file->count >= 5; /* with fewer rows, a sum can match by chance */
 }
 
 static int read_points(struct reading *reading, size_t column, int32_t *points)

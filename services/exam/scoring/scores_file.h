@@ -1,8 +1,8 @@
-/* scores_file.h - files of readers' scores, row by row (SPEC 2).
+/* scores_file.h - files of readers' scores, row by row.  See SPEC-files.md, "Score files".
  *
- * Two shapes: recorded readings (essay_id, essay_set, rater<1-3>_domain<1-2>, rater<1-3>_trait<1-6>,
- * domain<1-2>_score) and fully crossed tables (a name, then rater_1 to rater_N).  Every error names
- * the file and the line. */
+ * Two shapes: recorded readings (essay_id, essay_set, rater<1-3>_domain<1-2>,
+ * rater<1-3>_trait<1-6>, domain<1-2>_score) and fully crossed tables (a name, then rater_1 to
+ * rater_N).  Every error names the file and the line. */
 #ifndef SCORES_FILE_H
 #define SCORES_FILE_H
 

@@ -1,4 +1,4 @@
-/* The machine `seat`.  SPEC 6.2. */
+/* The machine `seat`.  See SPEC.md, "The seat". */
 #include "seat_core.h"
 
 #include "wf_grid.h"
@@ -56,7 +56,7 @@ static bool is_unseen(const struct seat *seat)
     return seat->state == SEAT_OFFERED || seat->state == SEAT_ACCEPTED;
 }
 
-/* ---- time (SPEC 6.2) ---- */
+/* ---- time ---- */
 
 wf_time seat_until(const struct seat *seat)
 {
@@ -92,7 +92,8 @@ static wf_time end_of(const struct exam_policy *policy, const struct seat *seat)
                                        : seat->due_until + policy->grace_days * WF_DAY;
 }
 
-/* Counts from locking.  Counting from the paper's release would reveal which seats are calibrations. */
+/* When the desk's copy of the text is deleted.  This counts from locking, because counting from the
+ * paper's release would reveal which seats are calibrations. */
 static wf_time end_of_keeping(const struct exam_policy *policy, const struct seat *seat)
 {
     bool kept = !seat->locked_at || seat->forgotten || !policy->keep_text_days;
@@ -138,7 +139,8 @@ static void notify(const struct turn *turn, int32_t notice)
     turn->effects->notice = notice;
 }
 
-/* A reader who has work to do, or waits for an answer, hears when their seat ends without their doing. */
+/* Emails the reader that their seat was closed, if they were working on it, awaited an answer, or
+ * had an offer that is no longer needed. */
 static void notify_of_end(const struct turn *turn)
 {
     const struct seat *seat = turn->after;
@@ -220,8 +222,8 @@ static struct wf_verdict rule_open(const struct turn *turn)
     return enter(turn, SEAT_OPENED);
 }
 
-/* Closes the seat at the desk.  The paper's order may have crossed an opening, so only the seat knows whether the text
- * was seen. */
+/* Closes the seat at the desk.  The reader may have opened the text while the paper's order was on
+ * its way, so only the seat knows whether the text was seen. */
 static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
 {
     if (is_unseen(turn->after))
@@ -232,8 +234,8 @@ static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
     return enter(turn, state);
 }
 
-/* A calibration is good if its total is within the pack's tolerance of the released result.  SPEC
- * 6.9. */
+/* A calibration is good if its total is within the pack's tolerance of the released result.
+ * See pool/SPEC.md, "Calibration". */
 static struct wf_verdict judge(const struct turn *turn)
 {
     const struct seat *seat = turn->after;
@@ -292,7 +294,8 @@ static struct wf_verdict rule_question(const struct turn *turn)
     return wf_applied();
 }
 
-/* A calibration does by itself what the paper of another seat would order. */
+/* Records whether the reader knows the writer.  A calibration then judges itself or sets itself
+ * aside; for any other seat, the paper decides. */
 static struct wf_verdict rule_know(const struct turn *turn)
 {
     struct seat *seat = turn->after;
@@ -317,7 +320,7 @@ static struct wf_verdict rule_pause(const struct turn *turn)
     return wf_applied();
 }
 
-/* A reader who has locked can still read the text. */
+/* Pauses a locked seat too, because its reader can still read the text. */
 static struct wf_verdict rule_hide(const struct turn *turn)
 {
     if (turn->after->forgotten)
@@ -338,7 +341,7 @@ static struct wf_verdict rule_resume(const struct turn *turn)
         seat->due_until += longer;
         seat->paused_at = 0;
     }
-    /* A reader who has locked needs it too: a report pauses their desk, and a correction may follow. */
+    /* A locked seat needs the new text too: a report paused it, and a correction may follow. */
     if (seat->forgotten)
         return wf_ignored();
     seat->text_version = turn->event->text.version;
@@ -346,8 +349,10 @@ static struct wf_verdict rule_resume(const struct turn *turn)
     return wf_applied();
 }
 
-/* Deadlines wait for a late email, then move to the days that it names.  Counting from the notice
- * gives the same days only once if two emails were late together.  SPEC 6.10. */
+/* Deadlines stop while an email is late, and are then extended: if an offer of March 1 leaves on
+ * March 3, a deadline of March 6 becomes March 8.  Counting from the deadline at the time of the
+ * notice gives those days only once if two emails were late together.
+ * See SPEC.md, "A late email". */
 static struct wf_verdict rule_delay(const struct turn *turn)
 {
     const struct exam_delay *delay = &turn->event->delay;
@@ -383,7 +388,8 @@ static struct wf_verdict rule_close(const struct turn *turn)
     return end(turn, SEAT_CLOSED);
 }
 
-/* A reader who has listed the writer hears nothing, and their seat ends as a counted one does.  SPEC 6.1. */
+/* A reader who has listed the writer as someone they know must not notice that their sheet is left
+ * out, so their seat ends as a counted one does. */
 static struct wf_verdict rule_set_aside(const struct turn *turn)
 {
     if (strcmp(turn->event->why, "avoids") != 0)
@@ -397,7 +403,7 @@ static struct wf_verdict rule_count(const struct turn *turn)
     return enter(turn, SEAT_COUNTED);
 }
 
-/* ---- corrections.  SPEC 6.11 ---- */
+/* ---- corrections.  See office/SPEC.md, "Corrections" ---- */
 
 static struct wf_verdict rule_ask(const struct turn *turn)
 {
@@ -416,7 +422,7 @@ static struct wf_verdict rule_correct(const struct turn *turn)
     seat->state = SEAT_OPENED;
     seat->due_until = exam_end_of_day(turn->now, turn->policy->respond_days);
     seat->notice = (struct seat_notice){0};
-    if (seat->paused_at) /* they have lost no time so far */
+    if (seat->paused_at) /* only the pause from now on extends the new deadline */
         seat->paused_at = turn->now;
     seat->reminders = 0;
     seat->points_passed = 1u << 1; /* this email stands for the first reminder */
@@ -427,7 +433,8 @@ static struct wf_verdict rule_correct(const struct turn *turn)
     return wf_applied();
 }
 
-/* Intake checks that a paper is the chief reader's, so the seat checks that it is of that paper. */
+/* Why the signer may not act on this seat.  Intake has checked that the named paper is the chief
+ * reader's, so the seat checks only that it belongs to that paper. */
 static uint16_t why_not_theirs(const struct turn *turn)
 {
     const struct seat_event *event = turn->event;
@@ -458,7 +465,8 @@ static struct wf_verdict rule_allow(const struct turn *turn)
     return enter(turn, SEAT_CORRECTING);
 }
 
-/* The sheet stays locked.  A reader who only said that they know the writer must not learn what came of it. */
+/* Answers a request without unlocking the sheet.  The reader is told only if they asked for a
+ * correction; one who only said that they know the writer must not learn the outcome. */
 static struct wf_verdict answer(const struct turn *turn, enum seat_told told, const char *word)
 {
     tell(turn, told, word);
@@ -491,7 +499,8 @@ static struct wf_verdict rule_rescore(const struct turn *turn)
 static struct wf_verdict rule_late(const struct turn *turn)
 {
     if (strcmp(turn->event->why, "knows-the-writer") == 0 && !turn->after->asked_at) {
-        /* An answer, or the seat's end, may have crossed this order, so the paper hears what holds now. */
+        /* The seat may have been answered or closed meanwhile, so the paper gets its current
+         * state. */
         turn->after->asked_at = turn->after->forgotten ? 0 : turn->now;
         tell(turn, turn->after->forgotten ? SEAT_TOLD_IT_KEPT : SEAT_TOLD_IT_ASKED, "");
     }
@@ -507,7 +516,7 @@ static struct wf_verdict rule_rescored(const struct turn *turn)
     return answer(turn, SEAT_TOLD_NOTHING, "rescored");
 }
 
-/* ---- a late reader.  SPEC 6.13 ---- */
+/* ---- a late reader.  See office/SPEC.md, "The chief reader's papers" ---- */
 
 static struct wf_verdict rule_remind(const struct turn *turn)
 {

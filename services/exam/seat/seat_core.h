@@ -1,5 +1,5 @@
-/* seat_core.h - the machine `seat`: one reader's place at one paper, under a random code.  SPEC 6.2.
- * Pure (wf_step.h). */
+/* seat_core.h - the machine `seat`: one reader's place at one paper, under a random code.  Pure
+ * (wf_step.h).  See SPEC.md, "The seat". */
 #ifndef SEAT_CORE_H
 #define SEAT_CORE_H
 
@@ -13,7 +13,7 @@ enum seat_state_id {
 };
 const char *seat_state_name(int state);
 
-/* A zeroed event is a tick. */
+/* Kind 0 is TICK, so a zeroed event means that a deadline has passed. */
 enum seat_event_kind {
 #define WF_CELLS(event, ...) SEAT_EVENT_##event,
 #include "seat_cells.def"
@@ -46,15 +46,14 @@ struct seat {
     uint32_t points_passed;           /* bit per reminder point, sent or not */
     wf_time paused_at;                /* 0: not paused */
     struct seat_notice {
-        wf_date due;       /* the day that it announced; 0: none */
-        wf_time due_until; /* the seat's, at that time */
+        wf_date due;       /* the deadline that the email named; 0: none */
+        wf_time due_until; /* the seat's due_until when the email was sent */
         bool waiting;      /* its email is late, so no deadline fires */
-    } notice;              /* the latest */
+    } notice;              /* the latest email to the reader */
     wf_time reminded_at;   /* by the chief reader */
     bool correction_wanted;
-    wf_time
-        asked_at;  /* for it, or by knowing the writer; 0 if an earlier release took the request */
-    bool released; /* the paper has said that its result is out */
+    wf_time asked_at; /* when they asked or said they know the writer; 0 in older releases */
+    bool released;    /* the paper has said that its result is out */
     bool is_left_out; /* no sheet of it counts, which its reader must not notice */
     int32_t known;    /* proto enum WriterKnown */
     struct exam_sheet sheet;
@@ -63,8 +62,8 @@ struct seat {
 struct seat_event {
     struct wf_event_meta meta;
     enum seat_event_kind kind;
-    struct exam_delay delay; /* delayed */
-    /* wanted */
+    struct exam_delay delay; /* for a late email */
+    /* For a new seat: */
     char handle[EXAM_ID_MAX + 1];
     char reader[EXAM_ID_MAX + 1];
     char form[EXAM_NAME_MAX + 1];
@@ -73,15 +72,15 @@ struct seat_event {
     bool calibration;
     int64_t key_hundredths;
     struct adjudicate_pack pack;
-    /* submitted */
+    /* For a submitted sheet: */
     struct exam_scores scores;
     struct exam_sheet sheet; /* its points are not filled yet */
-    /* declined, recused, close, aside */
+    /* For declining, stepping back, closing, and setting aside: */
     char why[EXAM_WHY_MAX + 1];
-    char prompt[EXAM_NAME_MAX + 1]; /* questioned */
+    char prompt[EXAM_NAME_MAX + 1]; /* whose answer identifies someone */
     int32_t known;
-    struct exam_operator by; /* approved, and a direction */
-    struct exam_text text;   /* wanted, resume */
+    struct exam_operator by; /* for an act of the chief reader or an operator */
+    struct exam_text text;   /* for a new seat or a new text */
 };
 
 /* What is told to the paper; in the order of the wire's SeatToldKind. */
@@ -105,7 +104,7 @@ enum seat_desk {
     SEAT_DESK_PAUSED,
     SEAT_DESK_CLOSED,
     SEAT_DESK_CORRECTION,
-    SEAT_DESK_ANSWER /* it is in `why` */
+    SEAT_DESK_ANSWER /* the answer is in `why` */
 };
 /* What the pool hears of a calibration. */
 enum seat_calibration {
@@ -129,7 +128,8 @@ wf_time seat_next_deadline(const void *policy, const void *state);
 bool seat_holds(const void *state, const char **broken);
 /* Offered, accepted, or opened. */
 bool seat_is_live(const struct seat *seat);
-/* Its reader has asked for a correction, or knows the writer of a released paper, and no one has answered.  SPEC 6.11. */
+/* Its reader has asked for a correction, or knows the writer of a released paper, and no one has
+ * answered.  See office/SPEC.md, "Corrections". */
 bool seat_is_asking(const struct seat *seat);
 /* Its sheet can no longer be unlocked. */
 bool seat_is_final(const struct seat *seat);

@@ -1,4 +1,5 @@
-/* Agreement for the registrar's report, from whole groups of papers.  services/staff/exam_report/SPEC.md. */
+/* Readers' agreement for the registrar's report, counted only over whole groups of papers.
+ * See services/staff/exam_report/SPEC.md. */
 #include "exam_service.h"
 
 #include "exam_stored_fields.h"
@@ -8,8 +9,8 @@
 #include <glib.h>
 #include <stdlib.h>
 
-/* An appeal or a withdrawal leaves the sheets of the first round as they are.  A committee's result counts none of them,
- * so this takes the last that was locked in the place. */
+/* The last sheet that was locked in this place in the first round, which no appeal or withdrawal
+ * changes.  `counted` is no help, because a committee's result counts no sheet. */
 static const struct exam_sheet *first_sheet(const struct paper *paper, int32_t place)
 {
     for (int32_t i = paper->seat_count; i-- > 0;) {
@@ -38,8 +39,8 @@ static void count_paper(json_t *criteria, const struct paper *paper)
     }
 }
 
-/* "All" or "none" would be true of each paper, so they look the same as "all but one" and "one".  A paper that
- * was decided without two sheets may have gone either way. */
+/* Adds a group's count as a range.  A count of all or none would reveal each paper, so it looks the
+ * same as all but one, or one.  `unknown` papers had no two sheets, and could count either way. */
 static void add_range(json_t *range, int64_t count, int64_t unknown)
 {
     enum { ALL = STAFF_REPORT_GROUP };
@@ -89,7 +90,8 @@ static int add_group(const struct exam_service *service, const json_t *handles, 
     return fails ? -1 : 0;
 }
 
-/* Intake's numbers go back with {papers, rubrics: {pack: {forms, criteria: {id: {papers, same, near}}}}}. */
+/* Returns intake's numbers, plus {papers, rubrics: {pack: {forms, criteria: {id: {papers, same,
+ * near}}}}}. */
 int exam_answer_agreement(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)

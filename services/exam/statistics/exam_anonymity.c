@@ -1,4 +1,4 @@
-/* Counts how many writers of a cohort each reader may read.  SPEC 3.7. */
+/* Counts how many writers of a cohort each reader may read.  See SPEC-files.md, "Statistics". */
 #include "exam_anonymity.h"
 
 #include "wf_error.h"
@@ -9,9 +9,9 @@
 struct exam_anonymity {
     const struct pool *pool;
     wf_date today;
-    struct pool_paper like; /* what a qualification looks at */
+    struct pool_paper like; /* only the fields that a qualification checks */
     struct stats_writer *writers;
-    bool *excluded; /* writers by readers */
+    bool *excluded; /* a matrix: a row per writer, a column per reader */
     size_t count, room, readers;
 };
 

@@ -1,5 +1,6 @@
 /* Agreement, severity, blindness, and anonymity.  Only released papers count, so no figure reveals
- * that one sheet has come in.  SPEC 3, 6.7. */
+ * that one sheet has come in.  See SPEC-files.md, "Statistics", and
+ * SPEC.md, "What operations see". */
 #include "exam_service.h"
 
 #include "exam_anonymity.h"
@@ -39,7 +40,7 @@ struct gathering {
     struct paper *paper;
     struct pool *pool;
     struct exam_anonymity *anonymity;
-    struct stats_gauge *gauges; /* one a form */
+    struct stats_gauge *gauges; /* one per form */
     char (*readers)[EXAM_ID_MAX + 1];
     uint32_t reader_count;
     struct wf_error error;

@@ -1,4 +1,4 @@
-/* The blindness index and the anonymity gauge.  SPEC 3.6, 3.7. */
+/* The blindness index and the anonymity gauge.  See SPEC-files.md, "Statistics". */
 #include "stats_blind.h"
 
 #include <math.h>
@@ -28,7 +28,8 @@ static uint32_t count_readable(const struct stats_writer *writers, size_t count,
     return readable;
 }
 
-/* Only a reader who may read someone of the cohort can guess at one of them. */
+/* Finds the fewest writers that any reader must guess among.  Readers who may read no one in the
+ * cohort are skipped. */
 static void gauge_cohort(const struct stats_writer *writers, size_t count, const bool *excluded,
                          size_t readers, const struct stats_writer *like,
                          struct stats_gauge *result)

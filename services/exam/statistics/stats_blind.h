@@ -1,4 +1,5 @@
-/* stats_blind.h - whether blind reading was blind, and whether it can be (SPEC 3.6, 3.7). */
+/* stats_blind.h - whether readers recognized writers, and how easily they could.
+ * See SPEC-files.md, "Statistics". */
 #ifndef STATS_BLIND_H
 #define STATS_BLIND_H
 
@@ -17,19 +18,17 @@ void stats_blindness(size_t no, size_t suspect, size_t yes, struct stats_blindne
 
 enum { STATS_ANONYMOUS = 5 }; /* the fewest possible writers that keep a paper anonymous */
 
-/* One writer of a cohort: those whom a reader cannot tell apart by category, form, language and
- * sitting. */
+/* A writer.  Their cohort is the writers with the same category, form, and language. */
 struct stats_writer {
     uint32_t cohort; /* 0, 1, 2, ... */
     uint32_t pool;   /* the cohorts that may be read together, 0, 1, 2, ... */
 };
 struct stats_gauge {
-    uint32_t
-        alone; /* the least k of a cohort over all readers: writers whom that reader may read */
+    uint32_t alone;  /* the fewest writers of the cohort that any one reader may read */
     uint32_t pooled; /* the same over the cohort's pool */
 };
-/* `excluded`: writers by readers, row by row.  `result` has an entry a cohort.  With no readers k is the
- * size of the cohort. */
+/* `excluded` has a row per writer and a column per reader.  `result` has one entry per cohort.
+ * With no readers, k is the size of the cohort. */
 void stats_gauge(const struct stats_writer *writers, size_t count, const bool *excluded,
                  size_t readers, uint32_t cohorts, struct stats_gauge *result);
 

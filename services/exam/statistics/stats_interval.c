@@ -1,4 +1,5 @@
-/* Confidence intervals of 95 %, and the two quantiles they need.  SPEC 3.2, 3.6. */
+/* Confidence intervals of 95 %, and the two quantiles they need.
+ * See SPEC-files.md, "Statistics". */
 #include "stats_blind.h"
 #include "stats_pairs.h"
 

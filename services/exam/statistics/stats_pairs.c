@@ -111,8 +111,8 @@ void stats_agreement(const int32_t *first, const int32_t *second, size_t n,
     }
 }
 
-/* Sums of squares of a table: of its rows' means, its columns' means, and of all its cells.  Everything is
- * counted from the first cell, so that a table without differences gives 0 and not what rounding makes of it. */
+/* Sums of squares of a table: of its rows' means, its columns' means, and all its cells.  The first
+ * cell is subtracted from each, so that a table of equal cells gives exactly 0. */
 static void sum_squares(const double *table, size_t n, size_t k, double *rows, double *columns,
                         double *total)
 {

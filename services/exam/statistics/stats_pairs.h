@@ -1,4 +1,5 @@
-/* stats_pairs.h - how well two readers agree, and how severe each reader is (SPEC 3). */
+/* stats_pairs.h - how well two readers agree, and how severe each reader is.
+ * See SPEC-files.md, "Statistics". */
 #ifndef STATS_PAIRS_H
 #define STATS_PAIRS_H
 
@@ -20,7 +21,7 @@ struct stats_interval {
 /* A coefficient that the data do not define is NaN. */
 struct stats_agreement {
     size_t n, exact, adjacent;
-    int32_t least, most; /* seen */
+    int32_t least, most; /* lowest and highest score seen */
     double mean_first, mean_second;
     double kappa_linear, kappa_quadratic;
     double icc_1_1, icc_1_2;
@@ -28,11 +29,11 @@ struct stats_agreement {
     double smd;
 };
 
-/* How well two lists of scores agree.  Points are 0 to STATS_POINTS_MAX.  SPEC 3.1, 3.2. */
+/* How well two lists of scores agree.  Points are 0 to STATS_POINTS_MAX. */
 void stats_agreement(const int32_t *first, const int32_t *second, size_t n,
                      struct stats_agreement *result);
 
-/* SPEC 3.3: the six intraclass correlations of a table of n subjects by k readers, row by row. */
+/* The six intraclass correlations of Shrout and Fleiss. */
 struct stats_icc {
     double one_single, two_single, three_single;
     double one_mean, two_mean, three_mean;
@@ -40,13 +41,13 @@ struct stats_icc {
 };
 /* The quantile of the F distribution with these degrees of freedom. */
 double stats_f_quantile(double share, double first, double second);
-/* Of the one-way coefficients, from the mean squares between n subjects and within their k readings
- * (Shrout and Fleiss 1979: limits of the variance ratio). */
+/* Confidence intervals of the one-way coefficients, from the mean squares between n subjects and
+ * within their k readings (Shrout and Fleiss 1979: limits of the variance ratio). */
 void stats_icc_intervals(double between, double within, size_t n, size_t k,
                          struct stats_interval *single, struct stats_interval *mean);
 void stats_icc(const double *table, size_t n, size_t k, struct stats_icc *result);
 
-/* SPEC 3.4: one observation of a reader on an exam. */
+/* The score that one reader gave one exam. */
 struct stats_observation {
     uint32_t exam, reader;
     double score;
@@ -54,7 +55,7 @@ struct stats_observation {
 struct stats_severity {
     size_t n;
     double raw;         /* mean residual: positive is lenient */
-    double shrunk;      /* raw n / (n + 10) */
+    double shrunk;      /* raw * n / (n + 10) */
     double least, most; /* 95 % interval of the shrunk value */
 };
 /* The additive fit score = exam + reader, readers' effects summing to 0 over the readings.  `result`
@@ -62,7 +63,7 @@ struct stats_severity {
 void stats_severity(const struct stats_observation *observations, size_t count, uint32_t exams,
                     uint32_t readers, struct stats_severity *result);
 
-/* SPEC 3.5: what share of exams passes, over the pairs of readers that could have been drawn. */
+/* How much the pass rate depends on which pair of readers is drawn. */
 struct stats_lottery {
     size_t pairs;
     double least, most, deviation; /* of the pass rate; standard deviation over the pairs */

@@ -1,4 +1,5 @@
-/* Severity of readers, and what the draw of a pair decides (SPEC 3.4, 3.5). */
+/* Readers' severity, and how much passing depends on the pair of readers.
+ * See SPEC-files.md, "Statistics". */
 #include "stats_pairs.h"
 
 #include "wf_error.h"

@@ -1,21 +1,23 @@
-/* office.h - what the exam office's accounts may send, and their signatures.  SPEC.md. */
+/* office.h - what the exam office's accounts may send, and their signatures.  See SPEC.md. */
 #ifndef OFFICE_H
 #define OFFICE_H
 
 #include "own_case.h"
 
-/* office_gate.c: holds a request of the workspace against office_rights.def. */
+/* office_gate.c: checks a request from the workspace against office_rights.def. */
 int office_admit(const struct own *own, const struct wf_staff_request *request,
                  struct wf_error *error) WF_MUST_CHECK;
 /* office_relay.c: checks a request that exam answers, and fills `request->passed`. */
 int office_pass_on(const struct own *own, struct wf_staff_request *request,
                    struct wf_error *error) WF_MUST_CHECK;
 
-/* office_marks.c.  Marks are the keyed tokens and random names by which exam can tell that a paper is an office's, a
- * member's own, or closed to them.  Exam SPEC 6.12.  This sets "office", "own", and "members". */
+/* office_marks.c.  Marks are the conflict tokens and random names by which exam can tell that a
+ * paper belongs to an office, was written by a member, or is barred to them.  This sets "office",
+ * "own", and "members" in the question.  See services/exam/office/SPEC.md, "The committee". */
 int office_mark_question(const struct own *own, json_t *asked,
                          struct wf_error *error) WF_MUST_CHECK;
-/* For an asker who knows the writers.  This sets "office", and "chiefs": the "office" and "own" of each chief reader. */
+/* For an asker who knows the writers, such as a registrar: sets "office", and "chiefs", which has
+ * the "office" and "own" marks of each chief reader. */
 void office_mark_chiefs(const struct own *own, json_t *asked);
 /* office_text.c: answers PAPER_TEXT_READ. */
 intake_answer_f office_text_answer;

@@ -33,7 +33,8 @@ static bool records_exam(const struct wf_staff_request *request)
            act->kind == ENDORSE__V1__FILE_ACT_KIND__FILE_EXAM;
 }
 
-/* Owners answer a question for the place and the role that it names, so those must be the asker's. */
+/* The roles that a request acts with.  A question is answered for the scope, account, and role that
+ * it names, so it gets no role unless all three are the asker's own. */
 static uint32_t roles_used(const struct own *own, const struct wf_staff_request *request,
                            uint32_t held)
 {

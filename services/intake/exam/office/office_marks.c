@@ -1,4 +1,5 @@
-/* What exam is told of an office and of its committee's members.  Exam SPEC 6.12. */
+/* What exam is told of an office and of its committee's members.
+ * See services/exam/office/SPEC.md, "The committee". */
 #include "office.h"
 
 #include "exam_floor.h"
@@ -58,7 +59,7 @@ static void put_office(json_t *asked, const struct own *own)
     put_tokens(asked, "office", &office);
 }
 
-/* The persons of the operators who have one, by the operators' IDs. */
+/* Maps operators' IDs to their person IDs, for the operators who have one. */
 static int list_operators(const struct intake *intake, json_t *persons, struct wf_error *error)
 {
     g_auto(GStrv) ids = operator_ids(intake, error);
@@ -72,7 +73,7 @@ static int list_operators(const struct intake *intake, json_t *persons, struct w
     return ids ? 0 : -1;
 }
 
-/* Their names at the desk, and the people whom they have said there that they know. */
+/* Adds a member's random names as a reader, and the people whom they listed at the desk. */
 static int mark_as_reader(const struct own *member, GString *marks, struct conflict_set *conflicts,
                           struct wf_error *error)
 {

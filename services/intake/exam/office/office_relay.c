@@ -1,4 +1,5 @@
-/* Exam knows no association and no person, so intake narrows each question and vouches for each act. */
+/* Relays requests to exam.  Exam knows no association or person, so intake limits each question to
+ * the asker's papers, and signs each act. */
 #include "office.h"
 
 #include "paper_gather.h"
@@ -11,7 +12,7 @@
 
 #include "office_texts.def"
 
-/* The committee's present members for the papers of a place: its own and the network's. */
+/* Sets "seated": the current committee members of this association and of the network. */
 static void put_seated(const struct own *own, const char *place, json_t *asked)
 {
     g_autoptr(GList) all = g_hash_table_get_values(own->members);
@@ -28,7 +29,7 @@ static void put_seated(const struct own *own, const char *place, json_t *asked)
     wf_put_text(asked, "seated", seated->str);
 }
 
-/* One's own paper is refused like an unknown one, since another answer would say who wrote it. */
+/* The asker's own paper is refused like an unknown one; another answer would reveal its writer. */
 static int check_paper(const struct own *own, const char *handle, json_t *asked,
                        struct wf_error *error)
 {

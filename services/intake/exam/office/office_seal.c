@@ -58,7 +58,8 @@ void office_plan_card(const struct intake *intake, struct wf_plan *plan, const c
         roles[card.n_roles++] = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_CHIEF_READER;
     if (held & STAFF_COMMITTEE)
         roles[card.n_roles++] = ENDORSE__V1__OPERATOR_ROLE__OPERATOR_COMMITTEE;
-    /* A card cannot be taken back for a while only.  It stays, and intake signs no more. */
+    /* A revocation is permanent, so the card stays when the roles end; intake just stops
+     * signing. */
     if (!card.n_roles)
         return;
     derive_keys(intake, id, &keys);

@@ -1,5 +1,6 @@
-/* The redacted text and the rubric, for the committee.  Exam decides who may read a paper, and gives them the text's
- * wrapped key as a ticket.  Exam SPEC 6.12. */
+/* The redacted text and the rubric, for the committee.  Exam decides who may read a paper, and
+ * gives them the text's wrapped key as a ticket.
+ * See services/exam/office/SPEC.md, "The committee". */
 #include "office.h"
 
 #include "exam_floor.h"
@@ -28,7 +29,7 @@ static json_t *criterion_json(const struct wf_exam_criterion *criterion)
                      "guidance", criterion->guidance, "levels", levels);
 }
 
-/* {form} */
+/* Answers {form} with that exam form. */
 static json_t *view_form(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -49,7 +50,7 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
     return json_pack("{s:o s:o}", "prompts", prompts, "criteria", criteria);
 }
 
-/* NULL unless the ticket is of this text. */
+/* Decrypts the redacted text.  Returns NULL unless the ticket holds this text's key. */
 static Endorse__V1__PaperText *open_text(const struct intake *intake, const struct paper_text *text,
                                          const char *ticket)
 {
@@ -68,7 +69,7 @@ static Endorse__V1__PaperText *open_text(const struct intake *intake, const stru
     return opened;
 }
 
-/* {handle, ticket}: the answers by their prompts. */
+/* Answers {handle, ticket} with the redacted answers, by prompt. */
 static json_t *view_text(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;

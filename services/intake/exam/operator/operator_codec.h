@@ -1,4 +1,5 @@
-/* operator_codec.h - the operator's stored fields, events, messages and the list.  SPEC 14. */
+/* operator_codec.h - the operator's stored fields, events, messages and the list.
+ * See SPEC.md, "Operators". */
 #ifndef OPERATOR_CODEC_H
 #define OPERATOR_CODEC_H
 

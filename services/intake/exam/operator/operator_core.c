@@ -1,4 +1,4 @@
-/* Operators.  SPEC 14. */
+/* The machine `operator`: adds and revokes exam operators.  See SPEC.md, "Operators". */
 #include "operator_core.h"
 
 #include "wf_grid.h"

@@ -1,4 +1,4 @@
-/* operator_core.h - who may act on exams: keys and roles; pure.  SPEC 14. */
+/* operator_core.h - who may act on exams: keys and roles; pure.  See SPEC.md, "Operators". */
 #ifndef OPERATOR_CORE_H
 #define OPERATOR_CORE_H
 
@@ -29,20 +29,20 @@ struct operator_state {
     enum operator_state_id state;
     int32_t roles; /* one bit for each of the protocol's OperatorRole */
     uint8_t key[OPERATOR_KEY];
-    char person[WF_ID_MAX + 1]; /* "": no person of the portals */
+    char person[WF_ID_MAX + 1]; /* their person ID; "": none */
     wf_time vouched_at;         /* when they were added as that person, or last confirmed */
-    uint32_t confirmations;     /* of a new address */
+    uint32_t confirmations;     /* how often a new address was confirmed */
 };
 struct operator_event {
     struct wf_event_meta meta;
     enum operator_event_id kind;
-    struct paper_signer signer; /* id "": the first operator of all */
+    struct paper_signer signer; /* its id is "" when the very first operator is added */
     int32_t roles;
     uint8_t key[OPERATOR_KEY];
     char person[WF_ID_MAX + 1];
 };
 struct operator_effects {
-    bool tell; /* exam, and the list */
+    bool tell; /* update exam's card and the list of operators */
 };
 
 struct wf_verdict operator_step(const void *policy, const void *before, const void *event,
@@ -50,7 +50,8 @@ struct wf_verdict operator_step(const void *policy, const void *before, const vo
 bool operator_holds(const void *state, const char **broken);
 /* Whether their roles let them check papers. */
 bool operator_redacts(const struct operator_state *state);
-/* Whether they are a redactor who can be sent a sign-in link.  SPEC 14.2. */
+/* Whether they are a redactor who can be sent a sign-in link.
+ * See SPEC.md, "Redactors at the desk". */
 bool operator_checks_at_desk(const struct operator_state *state);
 const char *operator_state_name(int state);
 extern const struct wf_reason operator_reasons[OPERATOR_REASON_COUNT];

@@ -39,7 +39,8 @@ void operator_pass(const struct intake *intake, const char *account, uint32_t co
 {
     char tag[TAG_TEXT];
     g_autofree char *claim = g_strdup_printf("%s~%d", account, until);
-    /* The links that went to earlier addresses must not come back to life with a confirmation. */
+    /* The tag covers the count of confirmations, so links sent to earlier addresses stay
+     * invalid. */
     g_autofree char *purpose = g_strdup_printf("pass-%u", confirmations);
     make_tag(intake, confirmations ? purpose : "pass", claim, tag);
     (void)g_snprintf(pass, WF_ID_MAX + 1, "%s~%.32s", claim, tag);
@@ -56,8 +57,8 @@ static bool is_pass_of(const struct intake *intake, const char *pass, const char
            wf_time_to_utc_date(wf_worker_now(intake->worker)) - PASS_SPARE_DAYS <= until;
 }
 
-/* A portal or a coordinator can change a person's address, or merge the record into another.  The links then
- * go to someone for whom no operator has vouched. */
+/* A portal or a coordinator can change a person's address, or join their record into another.  A
+ * redactor then has no access until an operator confirms where the links go. */
 static enum operator_access access_of(const struct operator_redactor *redactor,
                                       const struct person_state *person)
 {

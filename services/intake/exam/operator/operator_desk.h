@@ -1,4 +1,5 @@
-/* operator_desk.h - redactors at the exam desk: their accounts, passes, and emails.  SPEC 14.2. */
+/* operator_desk.h - redactors at the exam desk: their accounts, passes, and emails.
+ * See SPEC.md, "Redactors at the desk". */
 #ifndef OPERATOR_DESK_H
 #define OPERATOR_DESK_H
 
@@ -24,7 +25,7 @@ struct operator_redactor {
     struct operator_state state;
     struct paper_signer signer;
     enum operator_access access;
-    char record[WF_ID_MAX + 1]; /* in which their person continues; "": they have only a key */
+    char record[WF_ID_MAX + 1]; /* their person's ID after any joins; "": they have only a key */
 };
 int operator_load_redactor(const struct intake *intake, const char *id,
                            struct operator_redactor *redactor,
@@ -32,7 +33,7 @@ int operator_load_redactor(const struct intake *intake, const char *id,
 
 struct operator_redactors {
     bool has[OPERATOR_NO_REDACTOR + 1]; /* whether some operator has that access */
-    bool has_any; /* by role alone, which no change to a person's record gives away */
+    bool has_any; /* whether any is a redactor; this reveals no change to a person's record */
 };
 int operator_find_redactors(const struct intake *intake, struct operator_redactors *found,
                             struct wf_error *error) WF_MUST_CHECK;
@@ -42,8 +43,8 @@ int operator_check_pass(const struct intake *intake, const char *pass, struct pa
                         struct wf_error *error) WF_MUST_CHECK;
 /* wf_handler.seal of CheckDone: names the operator of the pass, or the registrar's account. */
 intake_seal_f operator_seal_check;
-/* Has every redactor told that a paper waits.  Nothing retries this: the condition paper-unchecked
- * stands behind it. */
+/* Emails every redactor that a paper waits.  This is not retried; if it fails, the condition
+ * paper-unchecked still reports the paper later. */
 int operator_call_redactors(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -1,4 +1,4 @@
-/* What a decision about an operator sends, and the list of operators.  SPEC 14. */
+/* What a decision about an operator sends, and the list of operators.  See SPEC.md, "Operators". */
 
 #include "operator_codec.h"
 #include "operator_desk.h"

@@ -86,7 +86,8 @@ static bool is_canary(const char *id)
     return strcmp(id, PAPER_CANARY_REDACTOR) == 0;
 }
 
-/* No one vouches for the canary's redactor, so its seal is good for nothing else.  SPEC 14.3. */
+/* The canary's redactor is added without a signature, so it may sign only for redaction.
+ * See SPEC.md, "The canary's redactor". */
 static bool may_sign(const char *id, const ProtobufCMessage *act)
 {
     return !is_canary(id) || act->descriptor == &endorse__v1__redaction_view__descriptor ||
@@ -133,7 +134,8 @@ char **operator_ids(const struct intake *intake, struct wf_error *error)
     return g_strv_builder_end(ids);
 }
 
-/* The canary's redactor is always taken as a first operator, and never counts as one. */
+/* Whether the operator may be added without a signature: the first one, or the canary's redactor,
+ * which never counts as the first. */
 static int is_first(const struct intake *intake, const char *self,
                     const Endorse__V1__OperatorPut *put, bool *first, struct wf_error *error)
 {

@@ -1,4 +1,5 @@
-/* operator_seal.h - checking operators' seals where an act is taken in.  SPEC 14. */
+/* operator_seal.h - checking operators' seals where an act is taken in.
+ * See SPEC.md, "Operators". */
 #ifndef OPERATOR_SEAL_H
 #define OPERATOR_SEAL_H
 
@@ -10,7 +11,7 @@
 /* wf_handler.seal for operators' acts: verifies the seal and fills in `checked`.  Fails with WF_DENIED
  * if the seal is missing, invalid, or not from an active operator. */
 intake_seal_f operator_seal_act;
-/* The same for a question. */
+/* Verifies the seal of a question, as operator_seal_act does for an act. */
 int operator_check(const struct intake *intake, const char *type, const struct wf_address *self,
                    const ProtobufCMessage *act, const Endorse__V1__OperatorSeal *seal,
                    struct paper_signer *signer, struct wf_error *error);
@@ -25,7 +26,7 @@ int operator_load(const struct intake *intake, const char *id, struct operator_s
                   struct paper_signer *signer, struct wf_error *error) WF_MUST_CHECK;
 
 struct person_state;
-/* Reads the record in which a person continues, and leaves its ID in `id`. */
+/* Reads a person's record, following any joins, and leaves the final record's ID in `id`. */
 int operator_load_record(const struct intake *intake, char id[static WF_ID_MAX + 1],
                          struct person_state *state, struct wf_error *error) WF_MUST_CHECK;
 

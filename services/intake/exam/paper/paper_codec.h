@@ -1,5 +1,5 @@
-/* paper_codec.h - the paper's stored fields and events.  SPEC 11.  Stored: "head", one field for each
- * collection item, and the sealed "answers" and "text". */
+/* paper_codec.h - the paper's stored fields and events.  Stored: "head", one field for each
+ * collection item, and the sealed "answers" and "text".  See SPEC.md, "Paper". */
 #ifndef PAPER_CODEC_H
 #define PAPER_CODEC_H
 
@@ -15,7 +15,7 @@ int paper_read(const struct wf_fields *fields, void *state, struct wf_error *err
 void paper_write(const void *state, struct wf_fields *fields);
 intake_decode_f paper_decode;
 
-/* Room for the rows of a message, which borrow from the state.  Both functions return its `list`. */
+/* Storage for a message's rows, which borrow from the state.  Both functions return its `list`. */
 struct paper_token_rows {
     Endorse__V1__ConflictToken rows[PAPER_TOKENS], *list[PAPER_TOKENS];
 };

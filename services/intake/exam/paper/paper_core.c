@@ -1,4 +1,4 @@
-/* The essays of one attempt.  SPEC 11. */
+/* The machine `paper`: the essays of one exam attempt.  See SPEC.md, "Paper". */
 #include "paper_core.h"
 
 #include "wf_grid.h"
@@ -143,7 +143,7 @@ static struct wf_verdict rule_touched(struct work *work)
         return rule_ended(work);
     if (work->event->is.touched.answer && after->awaited > 0)
         after->awaited--;
-    /* While links are unanswered, a change is picked up with the last answer. */
+    /* If some linked records have not answered yet, their last answer starts the job instead. */
     if (after->awaited == 0)
         gather(work);
     return wf_applied();
@@ -189,8 +189,8 @@ bool paper_hit_lasts(const struct paper_hit *hit)
            (redact_is_proposal(hit->rule) && hit->judgement == HIT_GOES);
 }
 
-/* Takes the new hits, keeping a redactor's decisions and additions.  Returns true if any need a
- * decision.  A proposal alone does not call back a text that readers have as it is. */
+/* Takes the new hits, keeping a redactor's decisions and additions.  Returns true if any needs a
+ * decision.  A new proposal alone does not take an unchanged text back from its readers. */
 static bool merge_hits(struct paper_state *after, const struct paper_event *event)
 {
     const struct paper_state *before = after;
@@ -292,7 +292,7 @@ static bool is_excluded(const struct paper_state *state, const char *operator_id
     return ANY(excluded, excluded, state, strcmp(excluded->id, operator_id) == 0);
 }
 
-/* A portal can send the canary's form for anyone, so the IDs count too. */
+/* A portal can send the canary's form for a real person, so the IDs are checked too. */
 bool paper_is_canary(const struct paper_state *state)
 {
     static const char prefix[] = "canary-";
@@ -458,7 +458,7 @@ static struct wf_verdict rule_forgotten(struct work *work)
     return wf_applied();
 }
 
-/* ---- an integrity question, SPEC 11.2 ---- */
+/* ---- a hold while a concern about integrity is checked ---- */
 
 static struct wf_verdict rule_hold_ordered(struct work *work)
 {
@@ -473,7 +473,7 @@ static struct wf_verdict rule_hold_ordered(struct work *work)
     return wf_applied();
 }
 
-/* ---- unblinding, SPEC 11.3 ---- */
+/* ---- unblinding.  See SPEC.md, "Unblinding" ---- */
 
 static struct wf_verdict rule_unblind_requested(struct work *work)
 {
@@ -490,7 +490,7 @@ static void exclude(struct work *work, const char *operator_id)
     struct paper_state *after = work->after;
     if (is_excluded(after, operator_id))
         return;
-    if (after->excluded_count == PAPER_OPERATORS) { /* exam still excludes the oldest */
+    if (after->excluded_count == PAPER_OPERATORS) { /* the oldest is dropped here; exam keeps it */
         memmove(&after->excluded[0], &after->excluded[1],
                 (PAPER_OPERATORS - 1) * sizeof after->excluded[0]);
         after->excluded_count--;

@@ -1,7 +1,6 @@
-/* paper_core.h - the essays of one attempt, from receipt to release; pure.  SPEC 11.
+/* paper_core.h - the essays of one attempt, from receipt to release; pure.  See SPEC.md, "Paper".
  *
- * Texts are sealed bytes here.  Add any new member of the state to the tables in
- * paper_codec.c. */
+ * Texts are sealed bytes here.  Add any new member of the state to the tables in paper_codec.c. */
 #ifndef PAPER_CORE_H
 #define PAPER_CORE_H
 
@@ -16,14 +15,14 @@ enum {
     PAPER_TOKENS = 96,
     PAPER_TOKEN = 16,
     PAPER_HITS = 400,
-    PAPER_PROPOSALS = 200, /* are added up to this many hits; the rest is room for a redactor */
+    PAPER_PROPOSALS = 200, /* proposals stop at this many hits, to leave room for a redactor */
     PAPER_PROMPTS = 6,
     PAPER_OPERATORS = 8,
     PAPER_OPERATOR = 48,
     PAPER_EFFECTS = 2 * PAPER_PEOPLE + PAPER_OPERATORS + 8
 };
 #define PAPER_JOB_PATIENCE WF_MINUTE
-#define PAPER_CANARY_REDACTOR "canary-redactor" /* SPEC 14.3 */
+#define PAPER_CANARY_REDACTOR "canary-redactor" /* See operator/SPEC.md, "The canary's redactor". */
 #define PAPER_UNBLIND_LIFE WF_HOUR
 
 enum paper_state_id {
@@ -59,19 +58,19 @@ struct paper_token {
 };
 enum paper_judgement { HIT_OPEN, HIT_GOES, HIT_STAYS };
 struct paper_hit {
-    int32_t prompt; /* its place */
+    int32_t prompt; /* index of the prompt on the form */
     uint32_t begin, end;
     uint8_t kind, rule; /* of redact_core.h */
     bool certain;
-    uint8_t judgement; /* of an uncertain one; enum paper_judgement */
+    uint8_t judgement; /* enum paper_judgement, for an uncertain hit */
     bool blank;        /* removed without a placeholder */
 };
-struct paper_named_hit { /* of an event, which does not know the form */
+struct paper_named_hit { /* a hit in an event, which names its prompt */
     char prompt[EXAM_CODE + 1];
     struct paper_hit hit;
 };
 struct paper_text {
-    uint32_t version; /* 0: none is out */
+    uint32_t version; /* 0: no text has gone to exam */
     uint8_t sha256[32];
     struct paper_blob sealed;
 };
@@ -84,7 +83,7 @@ struct paper_operator {
 };
 struct paper_unblinding {
     char requester[PAPER_OPERATOR + 1];
-    int32_t requester_roles; /* one bit for each */
+    int32_t requester_roles; /* one bit per role */
     wf_time requested;
     char approver[PAPER_OPERATOR + 1];
     wf_time approved;
@@ -100,14 +99,14 @@ struct paper_state {
     char form[EXAM_FORM + 1];
     char language[36];
     char rule_pack[EXAM_FORM + 1];
-    uint32_t awaited;               /* links not answered yet */
+    uint32_t awaited;               /* linked records that have not answered yet */
     uint32_t gathering;             /* number of the last job */
-    uint32_t gathered;              /* of the last result */
-    char questioned[EXAM_CODE + 1]; /* prompt */
+    uint32_t gathered;              /* number of the job whose result arrived last */
+    char questioned[EXAM_CODE + 1]; /* the prompt whose answer a reader reported */
     bool pulled;                    /* exam needs the text again, even unchanged */
-    enum wf_redaction_check check;  /* fixed once a text is out */
+    enum wf_redaction_check check;  /* fixed once a text has gone to exam */
     bool unread;                    /* a person must read it, even if nothing was found */
-    bool read;                      /* and one has */
+    bool read;                      /* a person has read it */
     char waiting[EXAM_CODE + 1];    /* exam's state name */
     uint32_t resolution;
     bool passed;
@@ -129,7 +128,7 @@ struct paper_state {
 /* The operator behind a verified seal. */
 struct paper_signer {
     char id[PAPER_OPERATOR + 1];
-    int32_t roles; /* one bit for each */
+    int32_t roles; /* one bit per role */
     bool reads;
 };
 
@@ -167,7 +166,7 @@ struct paper_event {
         } gathered;
         struct {
             uint32_t version;
-            uint32_t gathering; /* whose hits the redactor saw; 0: not told */
+            uint32_t gathering; /* the job whose hits the redactor saw; 0: not given */
             int32_t span_count;
             struct paper_named_hit spans[PAPER_HITS];
         } checked;
@@ -182,8 +181,8 @@ struct paper_event {
 enum paper_effect_id {
     PAPER_EFFECT_NONE,
     PAPER_LINK,   /* index of the person; -1: the writer */
-    PAPER_UNLINK, /* the same */
-    PAPER_GATHER, /* a job */
+    PAPER_UNLINK, /* index as for PAPER_LINK */
+    PAPER_GATHER, /* starts the redaction job */
     PAPER_SEAL,
     PAPER_REPLACE_TEXT,
     PAPER_CHANGE_TOKENS,
@@ -192,7 +191,7 @@ enum paper_effect_id {
     PAPER_SEND_APPEAL, /* index: kind */
     PAPER_SEND_HOLD,   /* index: 1 held, 0 no longer */
     PAPER_SEND_VOID,
-    PAPER_FORGET_KEY, /* a job */
+    PAPER_FORGET_KEY, /* starts the job that destroys the key */
     PAPER_EXCLUDE,    /* index of the operator */
     PAPER_QUEUE,      /* it waits for a redactor */
     PAPER_UNQUEUE
@@ -214,14 +213,15 @@ bool paper_holds(const void *state, const char **broken);
 const char *paper_state_name(int state);
 extern const struct wf_reason paper_reasons[PAPER_REASON_COUNT];
 
-/* When a person checks the papers of this association, by its policy.  SPEC 10.6. */
+/* When a person checks the papers of this association, by its policy.
+ * See redact/SPEC.md, "When a person checks". */
 enum wf_redaction_check paper_check_policy(const struct wf_policy_book *book, const char *code,
                                            wf_time now);
 /* Whether a passage stays removed even when a later job does not find it. */
 bool paper_hit_lasts(const struct paper_hit *hit);
 bool paper_is_canary(const struct paper_state *state);
 
-/* Whether an operator may see the writer now.  SPEC 11.3. */
+/* Whether an operator may see the writer now.  See SPEC.md, "Unblinding". */
 bool paper_is_unblinded_for(const struct paper_state *state, const char *operator_id, wf_time now);
 /* Returns why this signer may not redact the paper, or NONE. */
 enum paper_reason_id paper_may_redact(const struct paper_state *state,

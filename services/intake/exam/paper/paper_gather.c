@@ -118,7 +118,7 @@ static int gather_person(struct gathering *gathering, const char *id, bool write
 
 static void learn_name(struct gathering *gathering, enum redact_kind kind, const char *name)
 {
-    /* What the dictionary cannot hold, only a person can find. */
+    /* If the dictionary is full, the paper needs a person's check, as if it had no profile. */
     if (!redact_learn(&gathering->dictionary, kind, name, kind == REDACT_PERSON))
         gathering->without_profile = true;
     if (kind == REDACT_PERSON)
@@ -149,7 +149,8 @@ static void learn_identifiers(struct gathering *gathering, const json_t *identif
     }
 }
 
-/* It comes last, so that a long portfolio crowds out no one who knows the application. */
+/* Learns the names in the application's entries.  This comes last, so that the tokens of many
+ * entries cannot crowd out those of the people who worked on the application. */
 static int gather_portfolio(struct gathering *gathering, struct wf_error *error)
 {
     json_auto_t *identifiers =
@@ -158,7 +159,7 @@ static int gather_portfolio(struct gathering *gathering, struct wf_error *error)
     return identifiers ? 0 : -1;
 }
 
-/* ---- whoever could read a portfolio of the writer.  SPEC 12.1 ---- */
+/* ---- staff who could read one of the writer's applications ---- */
 
 static int gather_reader(struct gathering *gathering, const char *id, struct wf_error *error)
 {
@@ -229,7 +230,8 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     const struct paper_state *state = gathering->state;
     gathering->tokens.key = gathering->intake->exam->conflict_key;
     conflict_of_staff(&gathering->tokens, STAFF_OPS);
-    /* Exam knows a paper's office by the second token (exam SPEC 6.13). */
+    /* Exam knows a paper's office by the second token.
+     * See services/exam/office/SPEC.md, "The chief reader's papers". */
     conflict_of_staff(&gathering->tokens, state->association);
     if (gather_person(gathering, state->person, true, error) < 0)
         return -1;

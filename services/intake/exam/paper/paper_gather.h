@@ -1,5 +1,5 @@
-/* paper_gather.h - the job that turns sealed answers and records into the redacted text and conflict
- * tokens for exam.  SPEC 10, 11.2. */
+/* paper_gather.h - the job that turns sealed answers and records into the redacted text and
+ * conflict tokens for exam.  See redact/SPEC.md, "Redaction", and SPEC.md, "States". */
 #ifndef PAPER_GATHER_H
 #define PAPER_GATHER_H
 

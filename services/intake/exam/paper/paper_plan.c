@@ -1,4 +1,4 @@
-/* What a decision about a paper sends, and its story.  SPEC 11. */
+/* What a decision about a paper sends, and its story.  See SPEC.md, "Paper". */
 #include "outcome_plan.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
@@ -43,7 +43,8 @@ static void link_person(struct planning *planning, int32_t index, bool ended)
 
 /* ---- exam ---- */
 
-/* The key of the new text is passed through and never stored in the paper (SPEC 11.1). */
+/* The key of the new text is passed through and never stored in the paper.
+ * See SPEC.md, "Sealing". */
 static ProtobufCBinaryData gathered_key(const struct planning *planning)
 {
     struct wf_bytes key = wf_plan_aside(planning->plan);

@@ -13,7 +13,7 @@ enum { OF_ONE_PARTITION = 500, ALIAS_BYTES = 10 };
 
 /* ---- what waits ---- */
 
-/* A paper is large, so it is loaded once for each wait. */
+/* A cache of the waiting papers.  A paper is large, so it is loaded only once while it waits. */
 struct paper_queue {
     GHashTable *rows; /* by handle */
 };
@@ -58,7 +58,8 @@ static int oldest_first(const void *one, const void *other)
     return strcmp(a->alias, b->alias);
 }
 
-/* A damaged paper must not hide the others.  It stays in the index, so paper-unchecked comes to tell of it. */
+/* A damaged paper is skipped, so that it does not hide the others.  It stays in the index, so the
+ * condition paper-unchecked reports it in time. */
 GPtrArray *paper_queue_read(struct intake *intake, struct wf_error *error)
 {
     g_autoptr(GHashTable) rows = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
@@ -106,7 +107,8 @@ bool paper_has_registrar(GHashTable *members, const char *association)
     return g_hash_table_find(members, is_registrar, (char *)association) != NULL;
 }
 
-/* A redactor whose new address waits still counts, or a portal could end the checks by changing it. */
+/* A redactor whose new address is unconfirmed still counts.  Otherwise a portal could turn off the
+ * checks by changing that address. */
 static bool is_staffed(GHashTable *members, const struct operator_redactors *redactors,
                        const char *association)
 {
@@ -114,7 +116,8 @@ static bool is_staffed(GHashTable *members, const struct operator_redactors *red
            paper_has_registrar(members, association);
 }
 
-/* Someone who settles a paper's doubts has read it, so a first registrar does not get it twice. */
+/* Whether the text has gone to exam, or someone has decided on one of its passages.  Such a paper
+ * does not need another check when the association gets its first registrar. */
 static bool is_settled(const struct paper_state *paper)
 {
     bool is = paper->text.version > 0;
@@ -135,7 +138,7 @@ int paper_check_now(struct intake *intake, const struct paper_state *paper,
     GHashTable *members = account_members(intake, error);
     if (!members || operator_find_redactors(intake, &redactors, error))
         return -1;
-    /* A paper that already waits for a person goes on waiting when the last one leaves. */
+    /* A paper that already waits for a check keeps waiting if the last checker leaves. */
     *check = paper->check == WF_CHECK_ALWAYS || is_staffed(members, &redactors, paper->association)
                  ? WF_CHECK_ALWAYS
                  : WF_CHECK_DOUBTS;

@@ -1,4 +1,5 @@
-/* paper_queue.h - the papers that wait for a check, and who there is to check them.  SPEC 10.6. */
+/* paper_queue.h - the papers that wait for a check, and who there is to check them.
+ * See redact/SPEC.md, "When a person checks". */
 #ifndef PAPER_QUEUE_H
 #define PAPER_QUEUE_H
 
@@ -7,7 +8,7 @@
 
 #include <glib.h>
 
-/* Sorted sets, by the time since when.  Their names are stored. */
+/* Sorted sets, scored by when each member was added.  Never change their stored names. */
 #define PAPER_INDEX_WAITING "redaction"   /* handles */
 #define PAPER_INDEX_HELD "paper-held"     /* "<association>/<handle>" */
 #define PAPER_INDEX_EXAMINING "examining" /* the associations that have had a paper */
@@ -24,14 +25,14 @@ struct paper_queued {
     bool is_questioned, is_canary;
 };
 
-/* A new array, oldest first, of all instances' papers but the canary's.  Its rows live until the next call.  NULL on
- * failure. */
+/* Returns a new array of all instances' waiting papers except the canary's, oldest first.  Its rows
+ * are valid until the next call.  NULL on failure. */
 GPtrArray *paper_queue_read(struct intake *intake, struct wf_error *error);
 void paper_queue_close(struct intake *intake);
 
 /* Whether one of these accounts (account_members) is a registrar for the association. */
 bool paper_has_registrar(GHashTable *members, const char *association);
-/* When a person checks this paper.  Never WF_CHECK_STAFFED. */
+/* Which rule decides now whether a person checks this paper.  Never WF_CHECK_STAFFED. */
 int paper_check_now(struct intake *intake, const struct paper_state *paper,
                     enum wf_redaction_check *check, struct wf_error *error) WF_MUST_CHECK;
 /* Brings the conditions desk-no-redactor and only-doubts-checked up to date. */

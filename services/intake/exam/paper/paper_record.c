@@ -35,7 +35,8 @@ static int add_opened(const struct intake *intake, const char *sealed, GPtrArray
     return result;
 }
 
-/* Those of every association: each of them identifies the person, and no one is shown them. */
+/* Adds the phones and postal addresses that staff of any association entered.  Each could identify
+ * the person, and they are used only for matching, never shown. */
 static int add_contacts(const struct intake *intake, const struct wf_load *load,
                         struct paper_record *record, struct wf_error *error)
 {

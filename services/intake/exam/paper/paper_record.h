@@ -1,4 +1,5 @@
-/* paper_record.h - one person's sealed record, opened for as long as a job needs it.  SPEC 10.1. */
+/* paper_record.h - one person's sealed record, opened for as long as a job needs it.
+ * See redact/SPEC.md, "Words". */
 #ifndef PAPER_RECORD_H
 #define PAPER_RECORD_H
 
@@ -20,7 +21,7 @@ struct paper_record {
 
 int paper_record_open(const struct intake *intake, const char *person_id,
                       struct paper_record *record, struct wf_error *error) WF_MUST_CHECK;
-/* Wipes what was open. */
+/* Wipes the decrypted record. */
 void paper_record_close(struct paper_record *record);
 
 #endif

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- learning, SPEC 10.1 ---- */
+/* ---- learning.  See redact/SPEC.md, "Words" ---- */
 
 static void learn_names(struct redact_dictionary *dictionary, enum redact_kind kind,
                         const struct paper_record *record)
@@ -29,7 +29,8 @@ void redact_learn_companion(struct redact_dictionary *dictionary, const struct p
     learn_names(dictionary, REDACT_PERSON, person);
 }
 
-/* Street and town, as the commas part them.  A state's code or "Apt 4" would take common words along. */
+/* Learns each comma-separated part of an address, such as street and town.  Short parts such as a
+ * state's code or "Apt 4" are skipped, because they would match common words. */
 static void learn_address(struct redact_dictionary *dictionary, const char *address)
 {
     enum { LETTERS_LEAST = 4 };
@@ -108,7 +109,7 @@ static void remove_whole(struct redact_result *result, const struct answer *answ
     (void)add_hit(result, &whole);
 }
 
-/* What is proposed waits here until all answers are searched, so that it never crowds out a match. */
+/* Proposals are kept here until all answers are searched, so that they never crowd out a match. */
 struct proposals {
     int32_t count;
     struct paper_hit hits[PAPER_PROPOSALS];
@@ -143,7 +144,7 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
     g_autofree struct redact_allowed *allowed = g_new0(struct redact_allowed, 1);
     allow_names(allowed, &form->prompts[answer->prompt]);
     uint32_t found = redact(dictionary, allowed, &text, spans);
-    for (int32_t i = 0; i < form->prompt_count; i++) /* an answer may speak of another vignette */
+    for (int32_t i = 0; i < form->prompt_count; i++) /* an answer may cite any vignette */
         allow_names(allowed, &form->prompts[i]);
     uint32_t count = redact_propose(allowed, &text, spans, found);
     /* Each later answer needs one row, so that it can be removed whole. */
@@ -184,7 +185,8 @@ static void find_all(const struct redact_dictionary *dictionary, const struct wf
             result->hit_count >= PAPER_PROPOSALS || !add_hit(result, &proposals.hits[i]);
 }
 
-/* The rules change between releases.  What readers were not given, or a redactor removed, must not come back by that. */
+/* Keeps removing the passages that a redactor removed or that readers never saw, even if a later
+ * release's rules no longer find them. */
 static void keep_removed(const struct paper_state *state, struct redact_result *result)
 {
     for (const struct paper_hit *old = state->hits; old < state->hits + state->hit_count; old++) {
@@ -201,7 +203,7 @@ static void keep_removed(const struct paper_state *state, struct redact_result *
     }
 }
 
-/* ---- writing it without them ---- */
+/* ---- writing the redacted text ---- */
 
 static int by_place(const void *one, const void *other)
 {

@@ -1,4 +1,4 @@
-/* paper_redact.h - redacts all answers of a paper.  SPEC 10. */
+/* paper_redact.h - redacts all answers of a paper.  See redact/SPEC.md, "Redaction". */
 #ifndef PAPER_REDACT_H
 #define PAPER_REDACT_H
 
@@ -8,8 +8,8 @@
 #include "wf_lists.h"
 
 struct redact_result {
-    bool unattended;       /* set by the caller: no one will check, so every doubt is removed */
-    const char *terms;     /* the same: the association's own, or NULL */
+    bool unattended;       /* set by the caller: no one will check, so uncertain passages go too */
+    const char *terms;     /* set by the caller: the association's own terms, or NULL */
     bool crowded;          /* there was no room for every proposal */
     struct wf_buffer text; /* packed PaperText */
     int32_t hit_count;

@@ -22,7 +22,7 @@ static bool may_check(const struct own *own, const char *association, const char
 
 struct viewing {
     struct own own;
-    GPtrArray *theirs, *others; /* of this place: what the asker may check, and the rest */
+    GPtrArray *theirs, *others; /* in this scope: what the asker may check, and the rest */
 };
 
 static json_t *tally_of(const GPtrArray *papers)
@@ -33,7 +33,7 @@ static json_t *tally_of(const GPtrArray *papers)
                   : json_null();
 }
 
-/* The first time in an index whose members begin with an association that this place serves. */
+/* Finds the earliest time in an index, among the members of associations in this scope. */
 struct earliest {
     const char *place;
     wf_time since;
@@ -48,7 +48,8 @@ static void take_earliest(void *context, struct wf_bytes member, int64_t score)
         first->since = score;
 }
 
-/* A coordinator hears of papers once they are late, and at once if no one has the role to check them. */
+/* Whether to tell the asker of papers that they cannot check: a registrar at once; a coordinator
+ * when the oldest is late, or at once if no one has the role to check it. */
 static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *error)
 {
     const struct own *own = &viewing->own;
@@ -63,7 +64,8 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
     return result;
 }
 
-/* {hasPapers, theirs, others: {count, since} or null, heldSince}.  Whoever placed a hold knows its handle, so no name goes with it. */
+/* Answers {hasPapers, theirs, others: {count, since} or null, heldSince}.  A hold comes without the
+ * writer's name, because whoever placed it knows the paper's handle. */
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -108,7 +110,8 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     return slice.answer;
 }
 
-/* {alias} -> its row, its form, and the address for the page's own requests; {} if it does not wait for the asker. */
+/* Answers {alias} with the paper's row, its form, and the address for the page's own requests; or
+ * with {} if the paper does not wait for this asker. */
 static json_t *view_paper(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;

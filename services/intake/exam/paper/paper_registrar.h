@@ -1,4 +1,5 @@
-/* paper_registrar.h - what the workspace asks about papers that wait for a check.  SPEC 11.4. */
+/* paper_registrar.h - what the workspace asks about papers that wait for a check.
+ * See SPEC.md, "The registrar's check, and who is told". */
 #ifndef PAPER_REGISTRAR_H
 #define PAPER_REGISTRAR_H
 

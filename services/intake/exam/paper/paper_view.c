@@ -152,7 +152,7 @@ int paper_view_unblinded(void *service, struct wf_worker *worker, const Protobuf
     return 0;
 }
 
-/* ---- at the desk, SPEC 14.2 ---- */
+/* ---- at the desk.  See operator/SPEC.md, "Redactors at the desk" ---- */
 
 /* 1 if the paper waits for this redactor, 0 if not, and -1 if the store fails. */
 static int waits_for(const struct intake *intake, const char *handle,

@@ -1,4 +1,5 @@
-/* paper_view.h - operators' read-only queries about papers.  SPEC 10, 11.3. */
+/* paper_view.h - operators' read-only queries about papers.  See redact/SPEC.md, "Redaction", and
+ * SPEC.md, "Unblinding". */
 #ifndef PAPER_VIEW_H
 #define PAPER_VIEW_H
 
@@ -14,7 +15,8 @@ int paper_show_answers(const struct intake *intake, const char *handle,
 intake_answer_f paper_list_redactions;
 /* Shows a redactor the original answers and the passages found. */
 intake_answer_f paper_view_redaction;
-/* The same two for a redactor at the desk: the oldest papers of all instances, and one that waits. */
+/* The list and the view for a redactor at the desk.  The list has the oldest papers of all
+ * instances, and the view shows only a paper that waits. */
 intake_answer_f paper_list_checks, paper_view_check;
 /* Shows the writer to the two operators who unblinded the paper, for one hour. */
 intake_answer_f paper_view_unblinded;

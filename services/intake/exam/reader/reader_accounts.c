@@ -1,4 +1,4 @@
-/* Finds who signs in at the desk with an email address.  SPEC 12. */
+/* Finds who signs in at the desk with an email address.  See SPEC.md, "Reader". */
 #include "reader_codec.h"
 #include "reader_roll.h"
 #include "wf_arena.h"
@@ -9,7 +9,8 @@
 #include <glib.h>
 #include <string.h>
 
-/* Anyone can type an address, and must not use up the links that the day's offers need. */
+/* Anyone can type a reader's address, so such requests get only half of the day's links.  The rest
+ * are kept for offers. */
 enum { LINKS_BY_ADDRESS = READER_LINKS_A_DAY / 2, OF_ONE_PARTITION = 500 };
 
 static void take_account(void *context, struct wf_bytes account, int64_t score)

@@ -1,4 +1,4 @@
-/* reader_codec.h - the reader's stored fields, events, messages and job.  SPEC 12. */
+/* reader_codec.h - the reader's stored fields, events, messages and job.  See SPEC.md, "Reader". */
 #ifndef READER_CODEC_H
 #define READER_CODEC_H
 
@@ -17,7 +17,7 @@ intake_decode_f reader_decode;
 #define READER_INDEX "desk-accounts"
 intake_answer_f reader_find_accounts;
 
-/* The members of that or another sorted index, for g_strfreev(); NULL if the store fails. */
+/* The members of a sorted index, for g_strfreev(); NULL if the store fails. */
 char **reader_index(const struct intake *intake, const char *name, struct wf_error *error);
 /* Reads a stored reader into a zeroed state. */
 int reader_load(const struct intake *intake, const char *account, struct reader_state *state,
@@ -25,7 +25,7 @@ int reader_load(const struct intake *intake, const char *account, struct reader_
 
 /* The job: makes the reader's conflict tokens from their record and submits them as an act. */
 struct reader_job {
-    bool rechecks; /* only looks whether the stored tokens are out of date */
+    bool rechecks; /* only check whether the stored tokens are out of date */
     uint32_t gathering;
     char person[WF_ID_MAX + 1];
 };

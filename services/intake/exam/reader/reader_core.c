@@ -1,4 +1,4 @@
-/* Exam readers.  SPEC 12. */
+/* The machine `reader`: an exam reader's enrollment, tokens, and emails.  See SPEC.md, "Reader". */
 #include "reader_core.h"
 
 #include "wf_grid.h"
@@ -52,7 +52,7 @@ static struct wf_verdict rule_nothing(struct work *work)
     return wf_ignored();
 }
 
-/* Links are numbered upward.  Using one invalidates all older ones. */
+/* Emails the reader a notice with the next numbered sign-in link, up to the daily limit. */
 static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, wf_date due,
                               wf_date scores_due)
 {
@@ -76,7 +76,7 @@ static struct wf_verdict mail(struct work *work, enum reader_notice_id notice, w
 static void invite(struct work *work)
 {
     work->after->invited_at = work->now;
-    work->after->links_today = 0; /* this address has had none */
+    work->after->links_today = 0; /* the new address has had no links yet */
     (void)mail(work, READER_NOTICE_INVITED, WF_NO_DATE, WF_NO_DATE);
 }
 
@@ -101,7 +101,8 @@ static void copy_parts(struct reader_enrolment *to, const struct reader_enrolmen
     }
 }
 
-/* An enrollment without a window ends the reader of a joined record, and nothing of that stays. */
+/* The enrollment after this event.  Parts that the reader or a chief reader set are kept, unless
+ * window_days is 0, which ends the reader of a record that was joined into another. */
 static struct reader_enrolment enrolment_after(const struct work *work)
 {
     const struct reader_enrolment *put = &work->event->is.put.enrolment;
@@ -140,7 +141,8 @@ static struct wf_verdict rule_unknown(struct work *work)
     return wf_refused(READER_BECAUSE_UNKNOWN);
 }
 
-/* Only a part that differs is taken out of the portal's hands. */
+/* Applies terms that the reader or a chief reader set.  A portal can no longer change the parts
+ * that differ, but keeps the others. */
 static struct wf_verdict set_terms(struct work *work, uint32_t first_part)
 {
     struct reader_state *after = work->after;
@@ -172,7 +174,7 @@ static struct wf_verdict rule_details(struct work *work)
     return set_terms(work, READER_PART_LANGUAGES);
 }
 
-/* Half of the day's links stay for offers. */
+/* Emails the reader a request for their details.  Half of the day's links are kept for offers. */
 static struct wf_verdict ask_for_details(struct work *work)
 {
     struct reader_state *after = work->after;
@@ -218,7 +220,8 @@ static struct wf_verdict rule_bounced(struct work *work)
     return wf_applied();
 }
 
-/* A chief reader chose an invited reader's new address, and must not read there whom the reader knows. */
+/* Ends the links to the old address.  An invited reader's lists are cleared too: a chief reader
+ * chose the new address, and could otherwise read there whom the reader knows. */
 static void readdress(struct work *work)
 {
     struct reader_state *after = work->after;
@@ -258,7 +261,8 @@ static struct wf_verdict rule_gathered(struct work *work)
         push(work, READER_END_LINKS);
     }
     after->is_registrar = work->event->is.gathered.is_registrar;
-    /* What a chief reader has only typed must take no paper away, or typing would find its writer. */
+    /* An invited reader has no tokens until they answer.  Otherwise a chief reader could type a
+     * name, see which paper is taken away, and so learn its writer. */
     if (!after->invited_at || after->erased) {
         after->token_count = work->event->is.gathered.token_count;
         memcpy(after->tokens, work->event->is.gathered.tokens, sizeof after->tokens);
@@ -280,14 +284,15 @@ static struct wf_verdict rule_link_wanted(struct work *work)
     return mail(work, READER_NOTICE_LINK, WF_NO_DATE, WF_NO_DATE);
 }
 
-/* Also for an erased reader, whose seats would otherwise wait forever. */
+/* Passes an email's delay on to exam, even for an erased reader, whose seats would wait forever. */
 static struct wf_verdict rule_delayed(struct work *work)
 {
     push(work, READER_SEND_DELAY);
     return wf_applied();
 }
 
-/* The papers of one sitting share an email. */
+/* Emails a redactor that papers wait, at most once in READER_CALL_PAUSE, so that the papers of one
+ * sitting share an email. */
 static struct wf_verdict call(struct work *work)
 {
     struct reader_state *after = work->after;

@@ -1,4 +1,5 @@
-/* reader_core.h - an exam reader under a random name: what exam may know, and the mails; pure.  SPEC 12.
+/* reader_core.h - an exam reader under a random name: what exam may know, and the mails; pure.
+ * See SPEC.md, "Reader".
  *
  * When a struct of the state changes: add the member to the table of reader_codec.c. */
 #ifndef READER_CORE_H
@@ -14,7 +15,7 @@ enum {
     READER_LANGUAGES = 8,
     READER_SPANS = 16,
     READER_AVOIDS = 64,
-    READER_LINK_DAYS = 7, /* assumed */
+    READER_LINK_DAYS = 7, /* assumed: no association specifies it */
     READER_LINKS_A_DAY = 20
 };
 #define READER_CALL_PAUSE (6 * WF_HOUR) /* between two emails that call a redactor */
@@ -92,7 +93,7 @@ struct reader_enrolment {
 #define COUNT_OF_spans span_count
 #define COUNT_OF_qualifications qualification_count
 
-/* Sealed lines, which only the reader enters and reads.  SPEC 12.5. */
+/* Sealed lines, which only the reader enters and reads.  See SPEC.md, "People they know". */
 struct reader_knows {
     char people[WF_SEALED_MAX(2000) + 1], workplaces[WF_SEALED_MAX(2000) + 1];
 };
@@ -107,22 +108,21 @@ struct reader_state {
     uint32_t confirmations; /* of a redactor's address; each ends the passes before it */
     bool redacts;           /* the account of a redactor: exam never hears of it */
     wf_time called_at;
-    bool call_waits; /* another paper came since */
+    bool call_waits; /* another paper has arrived since called_at */
     uint32_t link;   /* number of the last link */
     wf_date links_on;
     int32_t links_today;
     int32_t token_count;
     struct reader_enrolment enrolment;
     struct paper_token tokens[PAPER_TOKENS];
-    char office[STAFF_PLACE_MAX +
-                1];      /* whose chief reader invited them; "": a portal enrolled them */
-    wf_time invited_at;  /* no one has answered from their address since; 0: someone has */
-    wf_time answered_at; /* they last saved their details; 0: never */
+    char office[STAFF_PLACE_MAX + 1]; /* the inviting office; "": enrolled by a portal */
+    wf_time invited_at;               /* when an unanswered invitation was sent; else 0 */
+    wf_time answered_at;              /* when they last saved their details; 0: never */
     bool is_paused, has_ended, is_double, has_bounced;
-    bool is_registrar;    /* now or formerly, so their desk is closed.  SPEC 12.1 */
-    uint32_t former_link; /* the last that went to a former address */
-    uint32_t own_parts;   /* set here, so no longer by a portal */
-    uint32_t revision;    /* counts the changes of those */
+    bool is_registrar;    /* now or formerly, so they cannot use the desk */
+    uint32_t former_link; /* the last link that went to a former address */
+    uint32_t own_parts;   /* READER_PART_ bits that a portal can no longer change */
+    uint32_t revision;    /* counts the changes to those parts */
     struct reader_knows knows;
     int32_t avoid_count;
     struct paper_token avoids[READER_AVOIDS];

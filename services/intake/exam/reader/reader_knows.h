@@ -1,4 +1,5 @@
-/* reader_knows.h - whom a reader knows and where they work: sealed, opened, and as tokens.  SPEC 12.5. */
+/* reader_knows.h - whom a reader knows and where they work: sealed, opened, and as tokens.
+ * See SPEC.md, "People they know". */
 #ifndef READER_KNOWS_H
 #define READER_KNOWS_H
 
@@ -10,7 +11,7 @@
 
 /* wf_handler.seal of ReaderDetailsSet. */
 intake_seal_f reader_knows_seal;
-/* Sets "knownPeople" and "workplaces", unless they are empty. */
+/* Decrypts the lists into "knownPeople" and "workplaces"; an empty list is left out. */
 int reader_knows_open(const struct intake *intake, const struct reader_knows *knows, json_t *object,
                       struct wf_error *error) WF_MUST_CHECK;
 int reader_knows_tokens(const struct intake *intake, const struct reader_knows *knows,

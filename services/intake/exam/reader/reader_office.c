@@ -14,7 +14,7 @@
 
 #include "reader_texts.def"
 
-enum { ROWS_MOST = 25 /* of up to 3.5 KB */, ANSWER_DAYS = 7 };
+enum { ROWS_MOST = 25 /* a row takes up to 3.5 KB */, ANSWER_DAYS = 7 };
 
 struct viewing {
     struct intake *intake;
@@ -29,7 +29,7 @@ static int open_viewing(struct viewing *viewing, struct intake *intake, const ch
     return viewing->roll ? person_check_refresh(intake, error) : -1;
 }
 
-/* The reader of a record that was joined into another has no window. */
+/* window_days is 0 for the reader of a record that was joined into another. */
 static bool is_reader(const struct reader_state *state)
 {
     return state->enrolment.window_days && !state->erased;
@@ -49,7 +49,7 @@ static bool is_theirs(const struct viewing *viewing, const struct reader_entry *
            (serves.count == 1 || person_associations_have(&entry->belongs_to, viewing->place));
 }
 
-/* By their random name, or by their person. */
+/* Finds one of this chief reader's readers, by random name or by person ID. */
 static const struct reader_entry *find_theirs(const struct viewing *viewing, const char *id)
 {
     for (guint i = 0; id && i < viewing->roll->len; i++) {
@@ -112,7 +112,7 @@ static int by_name(const void *left, const void *right)
     return order ? order : strcmp(one->id, other->id);
 }
 
-/* {find, status} -> a slice, with its {total}. */
+/* Answers {find, status} with a slice of readers, and their {total}. */
 static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -183,7 +183,7 @@ static json_t *view_names(void *context, const json_t *asked, struct wf_error *e
     return json_pack("{s:o}", "names", names);
 }
 
-/* Those that have an essay. */
+/* The categories whose exam has an essay. */
 static json_t *view_categories(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -233,7 +233,8 @@ int reader_details_answer(void *service, struct wf_worker *worker, const Protobu
 
 /* ---- acts ---- */
 
-/* A new name would take away the papers of whoever has it, and so show which they are. */
+/* Why an invitation or its correction is refused, or NULL.  The name is fixed once the reader has
+ * answered: a new name would take away the papers of anyone with that name, and so reveal them. */
 static const char *why_not_invited(const struct viewing *viewing, const struct reader_entry *reader,
                                    const Endorse__V1__ReaderInvited *invited)
 {

@@ -21,7 +21,7 @@
 #include <glib.h>
 #include <string.h>
 
-/* It has accounts, not persons: the gateway can read intake's indexes. */
+/* This index lists accounts and no person IDs, because the gateway can read intake's indexes. */
 static const char waiting_index[] = "desk-unconfirmed";
 static const wf_time look_every = 10 * WF_SECOND;
 
@@ -30,13 +30,13 @@ static const char *const access_names[] = {[OPERATOR_CHECKS] = "ok",
                                            [OPERATOR_ERASED] = "erased",
                                            [OPERATOR_READS] = "reads"};
 
-/* The record in which a person continues. */
+/* A person's current record, after following any joins. */
 struct record {
     char id[WF_ID_MAX + 1];
     struct person_state state;
 };
 
-/* For g_free(); NULL: see the error. */
+/* Free the result with g_free().  Returns NULL on failure. */
 static struct record *load_record(const struct intake *intake, const char *person,
                                   struct wf_error *error)
 {
@@ -55,7 +55,7 @@ int reader_is_unconfirmed(const struct intake *intake, const char *person, bool 
     return record ? 0 : -1;
 }
 
-/* An enrollment that has ended needs no one's attention. */
+/* Whether a reader's address needs confirming; it does not if their enrollment has ended. */
 static bool waits(const struct reader_state *reader)
 {
     return reader->is_unconfirmed && reader->enrolment.active;
@@ -98,7 +98,7 @@ static int add_waiting_readers(const struct intake *intake, json_t *rows, struct
     return accounts ? 0 : -1;
 }
 
-/* Those of one record, or with NULL all. */
+/* Adds the redactors of one person's record, or all redactors if `record` is NULL. */
 static int add_redactors(const struct intake *intake, const char *record, json_t *rows,
                          struct wf_error *error)
 {
@@ -131,7 +131,7 @@ json_t *reader_terms_json(const struct reader_enrolment *terms)
                      qualifications, "readsLanguages", languages, "unavailable", away);
 }
 
-/* Never the random name, which would join the person with their readings. */
+/* The row never has the reader's random name, which would link the person to their readings. */
 static int add_reader(const struct intake *intake, const struct record *record, json_t *rows,
                       struct wf_error *error)
 {
@@ -172,7 +172,8 @@ static bool has_access(const json_t *row, enum operator_access access)
     return strcmp(wf_text_in(row, "access"), access_names[access]) == 0;
 }
 
-/* A record does not know that it is a redactor's, so it cannot tell the account that no more links are to be sent. */
+/* Stops the sign-in links of erased redactors.  A person's record does not know that it belongs to
+ * a redactor, so the erasure cannot tell the desk account itself. */
 static int close_erased(const struct intake *intake, const json_t *rows, struct wf_error *error)
 {
     FOR_EACH_IN (row, rows) {
@@ -200,21 +201,20 @@ static int look(struct intake *intake, json_t *rows, struct wf_error *error)
         address_waits |= has_access(json_array_get(rows, i), OPERATOR_UNCONFIRMED);
     if (wf_store_end_walk(wf_worker_store(intake->worker), failed ? -1 : 0, error))
         return -1;
-    if (!intake->holds_door) /* another instance keeps them */
+    if (!intake->holds_door) /* another instance keeps these conditions */
         return 0;
     wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
     return close_erased(intake, rows, error) ? -1 : paper_queue_look(intake, error);
 }
 
-/* A look that fails changes nothing; a lost store and a damaged record have conditions of their own. */
+/* A failed check changes no condition: a lost store and a damaged record raise their own. */
 wf_time reader_people_turn(struct intake *intake, wf_time now)
 {
     if (now < intake->exam->desk_look_at)
         return intake->exam->desk_look_at;
     json_auto_t *rows = json_array();
     intake->exam->desk_look_at = now + look_every;
-    if (!wf_worker_is_busy(
-            intake->worker)) /* no page waits for the first reading, and erased names go */
+    if (!wf_worker_is_busy(intake->worker)) /* preload the roll, and drop erased names */
         (void)reader_roll(intake, &(struct wf_error){0});
     uint64_t mark = wf_current_mark(intake->worker);
     bool is_current = mark == intake->exam->desk_look_mark &&
@@ -225,7 +225,7 @@ wf_time reader_people_turn(struct intake *intake, wf_time now)
     return intake->exam->desk_look_at;
 }
 
-/* Whoever confirms an address must see it. */
+/* Adds each row's email address, which an operator must see in order to confirm it. */
 static int add_addresses(const struct intake *intake, json_t *rows, struct wf_error *error)
 {
     FOR_EACH_IN (row, rows) {

@@ -1,4 +1,5 @@
-/* reader_people.h - who works at the exam desk and who cannot sign in, for the terminal alone.  SPEC 12.3. */
+/* reader_people.h - who works at the exam desk and who cannot sign in, for endorsectl only.
+ * See SPEC.md, "Who cannot sign in". */
 #ifndef READER_PEOPLE_H
 #define READER_PEOPLE_H
 
@@ -9,7 +10,7 @@ struct json_t *reader_terms_json(const struct reader_enrolment *terms);
 /* Whether a reader's links go to another address than the one on record. */
 int reader_is_unconfirmed(const struct intake *intake, const char *person, bool *is_unconfirmed,
                           struct wf_error *error) WF_MUST_CHECK;
-/* Keeps the index of the readers whose address waits. */
+/* Updates the index of the readers whose address is unconfirmed. */
 void reader_people_plan(struct wf_plan *plan, const char *account,
                         const struct reader_state *before, const struct reader_state *after);
 /* Keeps the conditions desk-address-waits and desk-no-redactor.  Returns the monotonic time of its next turn. */

@@ -1,4 +1,4 @@
-/* Turns a reader's effects into messages, and runs the token job.  SPEC 12. */
+/* Turns a reader's effects into messages, and runs the token job.  See SPEC.md, "Reader". */
 #include "conflict_tokens.h"
 #include "exam_floor.h"
 #include "operator_desk.h"
@@ -145,7 +145,7 @@ static void end_links(struct wf_plan *plan, const char *reader, const struct rea
     wf_plan_send(plan, WF_MESSAGE_READER_LINKS_ENDED, reader, &message.base);
 }
 
-/* Without its person: the gateway can read intake's indexes. */
+/* Indexes the account without its person ID, because the gateway can read intake's indexes. */
 static void list_account(struct wf_plan *plan, const char *account)
 {
     struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
@@ -179,13 +179,13 @@ static int reader_plan(void *service, const void *before, const void *event,
             break;
         case READER_SEND_CARD:
             send_card(plan, told->meta.self.id, reader);
-            job.rechecks = true; /* their double can read now */
+            job.rechecks = true; /* an erased reader's double may now get papers */
             if (reader->erased)
                 wf_plan_perform(plan, &job, sizeof job);
             break;
         case READER_MAIL:
             send_mail(plan, service, told->meta.self.id, reader, list);
-            job.rechecks = true; /* the news of a role can be lost in a crash */
+            job.rechecks = true; /* a crash can lose the notice of a new role */
             if (!reader->redacts)
                 wf_plan_perform(plan, &job, sizeof job);
             break;

@@ -40,7 +40,7 @@ static int read_entry(const struct intake *intake, const struct wf_load *load,
     explicit_bzero(&entry->card, sizeof entry->card);
     if (reader_read(&load->fields, &entry->state, error))
         return -1;
-    if (entry->state.state != READER_KNOWN) /* their record was faster */
+    if (entry->state.state != READER_KNOWN) /* their person's record was committed first */
         return 0;
     memcpy(entry->card.id, entry->state.person, sizeof entry->card.id);
     struct person_state *person = g_new0(struct person_state, 1);
@@ -144,8 +144,8 @@ bool reader_has_address(const struct reader_entry *entry, const char *email)
                         g_ascii_strcasecmp(entry->card.sign_in, email) == 0);
 }
 
-/* Whoever could read first goes on, since the pool knows what they have seen.  Two readers of portals are left to
- * those, which can join them. */
+/* Of two entries with the same address, the one that could read first keeps getting papers, since
+ * the pool knows what it has seen.  Two that portals enrolled are left for the portals to join. */
 bool reader_is_double(const struct intake *intake, const struct reader_entry *reader)
 {
     const GPtrArray *roll = intake->exam->readers->entries;

@@ -1,4 +1,5 @@
-/* reader_roll.h - everyone who works at the desk, in memory and by name.  SPEC 12.4. */
+/* reader_roll.h - everyone who works at the desk, in memory and by name.
+ * See SPEC.md, "The chief reader's readers". */
 #ifndef READER_ROLL_H
 #define READER_ROLL_H
 
@@ -9,7 +10,7 @@
 struct reader_entry {
     char id[WF_ID_MAX + 1]; /* the random name */
     struct wf_person_card
-        card; /* a redactor's can be out of date, since their record does not know the account */
+        card; /* can be out of date for a redactor, whose record does not know the account */
     char *sort_key;
     char enroller[WF_ID_MAX + 1];
     struct person_associations belongs_to;
@@ -18,16 +19,17 @@ struct reader_entry {
 
 /* All entries as they are committed, in no order.  NULL on failure. */
 const GPtrArray *reader_roll(struct intake *intake, struct wf_error *error);
-/* The same for one; WF_NOT_FOUND if there is none. */
+/* The entry with this random name; NULL and WF_NOT_FOUND if there is none. */
 const struct reader_entry *reader_roll_find(struct intake *intake, const char *id,
                                             struct wf_error *error);
 void reader_roll_touch(struct wf_plan *plan, const char *id);
-/* Earlier releases left no stamps, and the first no index either, so others say which readers exist. */
+/* Tells the roll that a reader exists.  Earlier releases did not stamp or index their readers, so
+ * the roll cannot find those by itself. */
 void reader_roll_meet(struct intake *intake, const char *id);
 void reader_roll_close(struct intake *intake);
 
 bool reader_has_address(const struct reader_entry *entry, const char *email);
-/* Whether they work at the desk under another name already, by the roll as it was last read. */
+/* Whether the reader already works at the desk under another random name, by the cached roll. */
 bool reader_is_double(const struct intake *intake, const struct reader_entry *reader);
 bool reader_is_account_of(const struct account_member *member, const struct wf_person_card *person);
 /* The random names under which a staff account reads, for g_strfreev().  NULL on failure. */

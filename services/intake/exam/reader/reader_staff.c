@@ -38,7 +38,8 @@ bool reader_address_is_registrars(GHashTable *team, const char *email)
     return false;
 }
 
-/* An invited reader gets papers only once they have answered.  Of anyone else, even a refusal must not say whether they had any. */
+/* Why a reader cannot become a registrar, or NULL.  An unanswered invitation brought no papers, and
+ * only needs to be ended.  Other readers get one refusal, whether or not they had papers. */
 static const char *why_no_registrar(const struct reader_state *reader)
 {
     if (!reader->invited_at || reader->answered_at)
@@ -72,8 +73,8 @@ static void add_place(struct conflict_set *set, const char *place)
     conflict_of_staff(set, strcmp(place, STAFF_NETWORK) == 0 ? STAFF_OPS : place);
 }
 
-/* No one forgets a portfolio when their role ends.  Applications know a reviewer or an advisor by the account's ID, or
- * by one that is tied to it. */
+/* Adds the conflicts of a staff account.  Former roles count too, since people remember what they
+ * read.  Applications name a reviewer or advisor by the account's ID, or by one tied to it. */
 static void add_account(struct reader_bars *bars, const struct account_member *member)
 {
     uint32_t naming = STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR |
@@ -97,7 +98,8 @@ static void add_account(struct reader_bars *bars, const struct account_member *m
     }
 }
 
-/* A chief reader sees which papers wait.  Those that passed them by would be by people whom they know. */
+/* A chief reader gets no papers of their own office.  They see which papers wait, and could tell
+ * that those never offered to them are by people they know. */
 static void add_offices(struct conflict_set *set, const struct account_state *account)
 {
     FOR_EACH (grant, grants, account) {
@@ -191,7 +193,7 @@ static int recheck_one(struct intake *intake, GHashTable *team, struct reader_en
         return 0;
     if (find_bars(intake, team, reader, &bars, error) < 0)
         return -1;
-    /* A job that is under way may have seen the old roles. */
+    /* A running job may have read the old roles, so it is restarted too. */
     if (state->due != 0 || bars.is_double != state->is_double ||
         bars.is_registrar != state->is_registrar ||
         memcmp(bars.conflicts.tokens, state->tokens, sizeof state->tokens) != 0 ||
@@ -200,7 +202,7 @@ static int recheck_one(struct intake *intake, GHashTable *team, struct reader_en
     return 0;
 }
 
-/* One that cannot be read does not stop the others. */
+/* A reader who cannot be loaded does not stop the check of the others. */
 void reader_recheck(struct intake *intake, const char *reader)
 {
     struct wf_error error = {0};

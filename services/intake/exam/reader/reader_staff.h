@@ -1,4 +1,5 @@
-/* reader_staff.h - keeps staff from reading the papers that their role rules out.  SPEC 12.1. */
+/* reader_staff.h - keeps staff from reading the papers that their role rules out.
+ * See SPEC.md, "Staff as readers". */
 #ifndef READER_STAFF_H
 #define READER_STAFF_H
 
@@ -7,9 +8,9 @@
 /* What keeps a reader from papers. */
 struct reader_bars {
     struct conflict_set conflicts; /* of their staff roles and their record */
-    struct conflict_set avoids;    /* these take no paper away.  SPEC 12.5 */
+    struct conflict_set avoids;    /* people they know; these end no seat. */
     bool is_double, is_registrar;
-    bool is_for_committee; /* a registrar's role is then a conflict, since no desk can close */
+    bool is_for_committee; /* then a registrar's role counts as a conflict too */
 };
 int reader_find_bars(struct intake *intake, const char *reader, struct reader_bars *bars,
                      struct wf_error *error) WF_MUST_CHECK;
@@ -27,7 +28,8 @@ int reader_admit_registrar(struct intake *intake, const char *account, const cha
 /* Tells an account that its person has changed, or was erased.  Nothing retries this. */
 void reader_touch(const struct intake *intake, const char *reader, char *person, bool erased);
 
-/* A job: has this reader (NULL: every reader) and any doubles gather again if their tokens are out of date.  Failures are logged. */
+/* A job: recomputes the tokens of this reader (NULL: every reader) and of any doubles, if they are
+ * out of date.  Failures are logged. */
 void reader_recheck(struct intake *intake, const char *reader);
 
 #endif

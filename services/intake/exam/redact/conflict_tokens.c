@@ -119,7 +119,7 @@ static void add_phone(struct conflict_set *set, const char *phone)
     }
     digits[count] = '\0';
     if (count < 7)
-        return; /* an extension is no phone */
+        return; /* too short for a phone number, such as an extension */
     add_exact(set, PHONE, digits + (count > PHONE_DIGITS ? count - PHONE_DIGITS : 0));
 }
 
@@ -156,7 +156,7 @@ static void as_supervisor(struct conflict_set *set, const char *name)
     add_normal(set, PERSON, "supervised-by\n", name);
 }
 
-/* A reader seldom knows a name as the application has it. */
+/* Adds pairs of a name's words, since a reader seldom knows a name exactly as it is on record. */
 static void as_acquaintance(struct conflict_set *set, const char *name)
 {
     g_auto(GStrv) pairs = wf_name_pairs(name);
@@ -235,7 +235,8 @@ void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int3
 {
     g_auto(GStrv) names = g_strsplit(lines, "\n", 0);
     bool has_more = true;
-    /* Every name gets a token before any gets a second.  Its last is the name as written, which older papers have alone. */
+    /* Every name gets one token before any gets a second.  A name's last token is the whole name as
+     * written, which is the only one that older papers have. */
     for (guint rank = 0; has_more; rank++) {
         has_more = false;
         for (char **name = names; *name && set->count < most; name++) {

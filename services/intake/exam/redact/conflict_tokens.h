@@ -1,4 +1,5 @@
-/* conflict_tokens.h - what a paper and a reader must not have in common, as keyed tokens.  SPEC 13. */
+/* conflict_tokens.h - what a paper and a reader must not have in common, as keyed tokens.
+ * See SPEC.md, "Conflict tokens". */
 #ifndef CONFLICT_TOKENS_H
 #define CONFLICT_TOKENS_H
 
@@ -16,14 +17,15 @@ void conflict_of_writer(struct conflict_set *set, const struct paper_record *wri
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
 void conflict_of_id(struct conflict_set *set, const char *id);       /* of a person or an account */
 void conflict_of_email(struct conflict_set *set, const char *email); /* without its domain */
-/* The writer's, as an entry of their application names them. */
+/* A supervisor or an employer of the writer, as an entry of their application names it. */
 void conflict_of_supervisor(struct conflict_set *set, const char *name);
 void conflict_of_employer(struct conflict_set *set, const char *name);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
-/* People whom a reader knows, one on each line, until the set has `most` tokens.
- * That matches their own papers, and not those that they only had a part in. */
+/* Adds the people whom a reader knows, one per line, until the set has `most` tokens.  These match
+ * the papers that those people wrote, and not those on which they were a rater or supervisor. */
 void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t most);
-/* What the staff of an association, or of STAFF_OPS, share with the papers they must not read. */
+/* Adds the token that the staff of an association, or of STAFF_OPS, share with each paper that they
+ * must not read. */
 void conflict_of_staff(struct conflict_set *set, const char *place);
 
 #endif

@@ -1,4 +1,4 @@
-/* Numbers, handles, and addresses of sites.  SPEC 10.5. */
+/* Numbers, handles, and addresses of sites.  See SPEC.md, "Proposals". */
 #include "redact_reading.h"
 
 enum { DIGITS_ALONE = 5, DIGITS_ANNOUNCED = 3, ANNOUNCED_WITHIN = 4, CODE_PARTS = 12 };

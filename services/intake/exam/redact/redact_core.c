@@ -1,4 +1,4 @@
-/* What could give a writer away.  SPEC 10. */
+/* Finds the dictionary's names in an answer.  See SPEC.md, "Redaction". */
 #include "redact_reading.h"
 
 #include <string.h>
@@ -102,7 +102,7 @@ bool redact_is_allowed(const struct redact_allowed *allowed, const struct redact
 /* ---- one entry at one place ---- */
 
 struct hit {
-    uint32_t tokens; /* how many it takes; 0: none */
+    uint32_t tokens; /* how many tokens match; 0: no match */
     uint8_t kind, rule;
     bool certain;
 };
@@ -163,7 +163,8 @@ static struct hit doubt(struct hit hit, enum redact_rule rule)
     return (struct hit){hit.tokens, hit.kind, (uint8_t)rule, false};
 }
 
-/* Writers call themselves "I", so their own name is seldom the subject of a sentence: "Hope grows slowly." */
+/* Whether a name at the start of a sentence is used as an ordinary word.  Writers call themselves
+ * "I", so their own name is seldom the subject: "Hope grows slowly." */
 static bool opens_as_word(const struct reading *in, uint32_t at, bool is_writer)
 {
     if (!reading_goes_on(in, at + 1) || reading_at(in, at + 1)->capital ||
@@ -177,7 +178,8 @@ static bool opens_as_word(const struct reading *in, uint32_t at, bool is_writer)
            (reading_is(in, at + 1, "is|was") && reading_is(in, at + 2, "what|something"));
 }
 
-/* A name that is an ordinary word too.  Where it is used as one, a gap would spell it. */
+/* Judges a name that is also an ordinary word.  Removing it where it is a word would give it away:
+ * "[NAME] I ask?" reveals the name May. */
 static struct hit judge_word(const struct search *search, struct hit hit)
 {
     const struct reading in = {.text = search->text};
@@ -209,8 +211,9 @@ static struct hit judge_word(const struct search *search, struct hit hit)
     return doubt(hit, is_word ? REDACT_BY_AS_WORD : REDACT_BY_ALSO_WORD);
 }
 
-/* The "Mary" of "Mary Ainsworth" is not the writer's supervisor, and many people work for "Head Start".  Only a
- * person's name that is a whole term is a doubt. */
+/* Drops a match inside a term of the field: the "Mary" of "Mary Ainsworth" is not the writer's
+ * supervisor, and many work for "Head Start".  A person's name that is a whole term is
+ * uncertain. */
 static struct hit judge_term(const struct search *search, struct hit hit)
 {
     for (uint32_t i = 0; i < hit.tokens; i++) {
@@ -282,7 +285,7 @@ static struct hit match_near(const struct search *search, const struct redact_en
         if (is_word || !may_be_near(&here->word, &entry->words[w]) ||
             redact_is_allowed(search->allowed, &here->word))
             return (struct hit){0};
-        hit.tokens = entry->count; /* a slip somewhere; without one it is whole */
+        hit.tokens = entry->count; /* only a typo makes this a near match */
     }
     return hit;
 }
@@ -359,7 +362,8 @@ static struct hit match_cut_name(const struct search *search, const struct redac
                         REDACT_BY_SHORT, false};
 }
 
-/* A short form may be anyone's, so it is never certain, and it is left alone where it is the vignette's or a word. */
+/* A nickname or short form may be anyone's, so it is never certain.  It is left alone if it is a
+ * name from the vignette, or is used as an ordinary word. */
 static struct hit match_short_form(const struct search *search, const struct redact_entry *entry)
 {
     struct hit hit = match_whole(search, entry);
@@ -389,7 +393,7 @@ static struct hit match_beginning(const struct search *search, const struct reda
     return (struct hit){0};
 }
 
-/* "At lakeside": in lowercase, nothing else shows that the first word stands for the whole. */
+/* Matches the lowercase first word of a longer name after a word such as "at": "at lakeside". */
 static struct hit match_first_word(const struct search *search, const struct redact_entry *entry)
 {
     const struct reading in = {.text = search->text};
@@ -419,7 +423,7 @@ static uint32_t read_digits(const struct search *search, uint32_t digits[static 
     }
 }
 
-/* The same number with or without its codes for country and region. */
+/* Whether the digits are this phone number, with or without its country and area codes. */
 static bool ends_alike(const struct redact_word *phone, const uint32_t *digits, uint32_t count)
 {
     uint32_t shorter = phone->length < count ? phone->length : count;

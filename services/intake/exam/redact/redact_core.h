@@ -1,4 +1,5 @@
-/* redact_core.h - finds in an answer what could give its writer away; pure.  SPEC 10.
+/* redact_core.h - finds in an answer what could give its writer away; pure.
+ * See SPEC.md, "Redaction".
  *
  * The shell (redact_fold.c) has cut text and dictionary into words of folded letters, so that here
  * only letters are compared. */
@@ -15,7 +16,7 @@ enum {
     REDACT_ENTRIES = 600,
     REDACT_SHORT_FORMS = 128,
     REDACT_ALLOWED = 256,
-    REDACT_NEAR_LEAST = 5, /* letters from which one slip is looked for */
+    REDACT_NEAR_LEAST = 5, /* shortest word in which a typo is looked for */
     REDACT_PHONE_LEAST = 7,
     REDACT_DIGITS_LEAST = 10
 };
@@ -43,22 +44,22 @@ enum redact_gap {
     REDACT_GAP_NONE,
     REDACT_GAP_TIGHT /* hyphen, apostrophe, full stop */,
     REDACT_GAP_SPACE,
-    REDACT_GAP_HARD /* other signs, or a new paragraph */
+    REDACT_GAP_HARD /* other punctuation, or a new paragraph */
 };
 enum redact_class {
     REDACT_LETTERS,
     REDACT_DIGITS,
-    REDACT_ADDRESS /* mail */,
+    REDACT_ADDRESS /* an email address */,
     REDACT_URL,
     REDACT_TOO_LONG
 };
-/* What holds for a word wherever the answer has it. */
+/* What is known of a word, the same wherever it appears in the answer. */
 struct redact_knowledge {
     bool ordinary;                 /* a word of the answer's language */
-    bool foreign;                  /* only of the other language */
-    bool proper;                   /* a speller has it as a name */
+    bool foreign;                  /* a word only in the other language */
+    bool proper;                   /* a spell checker lists it as a name */
     bool derived, slip;            /* unknown, but made from an ordinary word, or a typo of one */
-    bool seen_lower, seen_capital; /* the answer has it so, inside a sentence */
+    bool seen_lower, seen_capital; /* anywhere; and inside a sentence */
     uint32_t first_place;
 };
 struct redact_token {
@@ -76,7 +77,7 @@ struct redact_token {
     /* From redact_look_up(): */
     struct redact_knowledge is;
     uint64_t lists;      /* one bit for each of redact_words.def */
-    uint32_t term_words; /* of the longest term of the field that it is part of */
+    uint32_t term_words; /* length of the longest term of the field that contains it */
     bool is_careless;    /* its sentence begins without a capital */
 };
 struct redact_text {
@@ -95,7 +96,7 @@ struct redact_entry {
 struct redact_dictionary {
     int32_t count;
     struct redact_entry entries[REDACT_ENTRIES];
-    /* These are only guessed from the names, so they must not take the room of one. */
+    /* Short forms are only guesses, so they have their own array and never crowd out a name. */
     int32_t short_count;
     struct redact_entry short_forms[REDACT_SHORT_FORMS];
 };
@@ -115,8 +116,8 @@ struct redact_span {
 uint32_t redact(const struct redact_dictionary *dictionary, const struct redact_allowed *allowed,
                 const struct redact_text *text, struct redact_span *spans);
 
-/* Adds uncertain spans behind the `found` ones of redact(): what looks like a name, or singles someone
- * out.  None overlaps another.  Returns how many spans there are now. */
+/* Appends uncertain spans after the `found` ones from redact(): what looks like a name, or singles
+ * someone out.  No spans overlap.  Returns the new number of spans. */
 uint32_t redact_propose(const struct redact_allowed *allowed, const struct redact_text *text,
                         struct redact_span *spans, uint32_t found);
 bool redact_is_proposal(uint8_t rule);

@@ -42,7 +42,7 @@ static bool add_plain(struct redact_word *word, gunichar c)
     return add_letter(word, c);
 }
 
-/* False: longer than any word we compare. */
+/* Folds a word's case and accents.  Returns false if it is too long to be compared. */
 static bool fold(const char *text, size_t length, struct redact_word *word)
 {
     char *apart = g_utf8_normalize(text, (gssize)length, G_NORMALIZE_ALL);

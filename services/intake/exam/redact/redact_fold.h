@@ -1,4 +1,5 @@
-/* redact_fold.h - texts -> words of folded letters, by GLib's Unicode tables.  SPEC 10.1. */
+/* redact_fold.h - texts -> words of folded letters, by GLib's Unicode tables.
+ * See SPEC.md, "Words". */
 #ifndef REDACT_FOLD_H
 #define REDACT_FOLD_H
 
@@ -18,16 +19,16 @@ void redact_tokens_fini(struct redact_tokens *tokens);
 /* Adds what is known of each word of an answer.  `terms` are an association's own, between commas, or NULL. */
 void redact_look_up(struct wf_bytes text, const char *terms, struct redact_tokens *cut);
 void redact_mark_terms(const char *more, struct redact_tokens *answer);
-/* WF_CONFIG names the package that is missing. */
+/* Checks that the spelling dictionaries are installed; WF_CONFIG names a missing package. */
 int redact_find_spellers(struct wf_error *error) WF_MUST_CHECK;
 
 /* Adds a whole name, and with `parts` each of its parts.  Returns false if the dictionary is full and
  * some were left out. */
 bool redact_learn(struct redact_dictionary *dictionary, enum redact_kind kind, const char *name,
                   bool parts);
-/* A phone number: its digits. */
+/* Adds the digits of a phone number to the dictionary. */
 bool redact_learn_phone(struct redact_dictionary *dictionary, const char *phone);
-/* Names of the vignette: word by word. */
+/* Adds each word of the vignette's names to the words that are not redacted. */
 void redact_allow(struct redact_allowed *allowed, const char *names);
 
 /* Normalizes a name for conflict tokens, so that different spellings match.  Words are separated by

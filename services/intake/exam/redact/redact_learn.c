@@ -1,4 +1,4 @@
-/* Names -> entries of the dictionary.  SPEC 10.1. */
+/* Names -> entries of the dictionary.  See SPEC.md, "Words". */
 #include "redact_fold.h"
 
 #include "wf_names.h"

@@ -1,4 +1,4 @@
-/* Passages that may identify someone, whatever the records hold.  SPEC 10.5. */
+/* Passages that may identify someone, whatever the records hold.  See SPEC.md, "Proposals". */
 #include "redact_reading.h"
 
 enum { PHRASE_WORDS = 16 };
@@ -9,7 +9,8 @@ static const char *const phrases[] = {
 #undef REDACT_PHRASE
 };
 
-/* What the writer only supposes, or says of the vignette's people or the field's authors, is no biography. */
+/* Whether a phrase is about the writer: not merely supposed, and not about the vignette's people or
+ * the field's authors. */
 static bool is_about_writer(const struct reading *in, uint32_t at, uint32_t end)
 {
     for (uint32_t i = reading_goes_on(in, at) ? at - 1 : at; i < end; i++) {
@@ -21,7 +22,8 @@ static bool is_about_writer(const struct reading *in, uint32_t at, uint32_t end)
     return true;
 }
 
-/* It ends with its clause, or where the writer turns to the vignette or begins another thought. */
+/* A phrase ends with its clause, or where the writer turns to the vignette or to another
+ * thought. */
 static uint32_t end_of_phrase(const struct reading *in, struct passage phrase)
 {
     uint32_t end = phrase.to;
@@ -52,7 +54,8 @@ static struct passage find_passage(const struct reading *in, uint32_t at)
     return passage.to || reading_is_found(in, at) ? passage : redact_find_name(in, at);
 }
 
-/* One span for each part that the dictionary has not found, unless that is mere grammar.  Returns how many. */
+/* Adds a span for each part of the passage that the dictionary has not found, unless the part has
+ * only function words.  Returns how many. */
 static uint32_t put_passage(const struct reading *in, struct passage passage,
                             struct redact_span *spans)
 {

@@ -1,4 +1,5 @@
-/* redact_reading.h - what the parts of the redactor ask of a text's words; pure.  SPEC 10.5. */
+/* redact_reading.h - questions about a text's words, shared by the redaction rules; pure.
+ * See SPEC.md, "Proposals". */
 #ifndef REDACT_READING_H
 #define REDACT_READING_H
 
@@ -26,21 +27,23 @@ struct passage {
     uint8_t kind, rule;
 };
 
-/* A place outside the text, such as the one before 0, has an empty word that is on no list. */
+/* The word at this index.  Outside the text, as at 0 - 1, it is an empty word that is on no
+ * list. */
 const struct redact_token *reading_at(const struct reading *in, uint32_t place);
 #define IS(in, place, list) ((reading_at(in, place)->lists >> LIST_##list & 1) != 0)
-/* One step of a pattern (redact_phrases.def), such as "of|for". */
+/* Whether the word matches one step of a pattern (redact_phrases.def), such as "of|for". */
 bool reading_is(const struct reading *in, uint32_t place, const char *step);
 /* Matches a whole pattern from this place on. */
 struct passage reading_match(const struct reading *in, uint32_t place, const char *pattern);
 
-bool reading_opens(const struct reading *in, uint32_t place);   /* a sentence */
-bool reading_goes_on(const struct reading *in, uint32_t place); /* the clause of the word before */
+bool reading_opens(const struct reading *in, uint32_t place);   /* starts a sentence */
+bool reading_goes_on(const struct reading *in, uint32_t place); /* continues a clause */
 bool reading_is_found(const struct reading *in, uint32_t place);
 /* Whether the words before it announce a person: "my supervisor", "Dr.", "call me". */
 bool reading_is_introduced(const struct reading *in, uint32_t place);
 
-/* What begins at this place.  A passage whose `from` is its `to` is harmless up to there. */
+/* Each finds a name or a code that begins at this word.  If the passage's `from` equals its `to`,
+ * the words up to there are harmless. */
 struct passage redact_find_name(const struct reading *in, uint32_t at);
 struct passage redact_find_code(const struct reading *in, uint32_t at);
 

@@ -1,4 +1,4 @@
-/* What Debian's spellers and our lists know of each word of an answer.  SPEC 10.1. */
+/* What Debian's spellers and our lists know of each word of an answer.  See SPEC.md, "Words". */
 #include "redact_fold.h"
 #include "redact_reading.h"
 
@@ -8,7 +8,8 @@
 #include <unistd.h>
 
 enum { ENGLISH, SPANISH, LANGUAGES };
-/* Guessing at an unknown word takes hundreds of lookups, and an answer may be nothing but such words. */
+/* Limits the guessing: an unknown word takes hundreds of lookups, and an answer may be full of
+ * them. */
 enum { GUESSED_WORDS = 60, STEM_LETTERS = 4 };
 
 static const struct {
@@ -27,7 +28,7 @@ int redact_find_spellers(struct wf_error *error)
     return 0;
 }
 
-/* They are loaded for the first essay, and stay. */
+/* A spell checker is loaded for the first essay, and is never freed. */
 static Hunhandle *speller(int language)
 {
     static Hunhandle *spellers[LANGUAGES];
@@ -61,7 +62,7 @@ static GHashTable *list_entries(void)
     return entries;
 }
 
-/* The lists that have the word, or its beginning with a star. */
+/* A bit for each list that has the word, or a prefix of it followed by a star. */
 static uint64_t lists_of(const char *word)
 {
     g_autoptr(GString) entry = g_string_new(word);
@@ -79,7 +80,7 @@ static bool is_spelled(int language, const char *word)
     return Hunspell_spell(speller(language), word);
 }
 
-/* Any word may be capitalized, so only its stem shows that the speller has it as a name. */
+/* A spell checker accepts any word with a capital, so only the stem shows that it lists a name. */
 static bool is_listed_name(int language, const char *word)
 {
     g_autofree char *name = g_strdup(word);
@@ -121,7 +122,7 @@ static bool is_stem(int language, const char *word, size_t length)
             (language == ENGLISH && is_with_change(language, stem, length, 0, "e")));
 }
 
-/* "zapatitos".  Short stems are left out, because "Lupita" and "Rosita" are names. */
+/* A Spanish diminutive, such as "zapatitos".  Short stems do not count: "Lupita" is a name. */
 static bool is_diminutive(const char *word)
 {
     const char *ending = g_strrstr(word, "it");
@@ -158,7 +159,8 @@ static bool is_derived(int language, const char *word)
     return language == SPANISH && is_diminutive(word);
 }
 
-/* A letter too many or too few, two swapped, or one for another that sounds like it. */
+/* Whether this is a typo of a word: a letter added or missing, two swapped, or one that sounds
+ * alike. */
 static bool is_slip(int language, const char *word)
 {
     static const char *const alike[] = {"aeiouy", "csz", "bv", "gj"};
@@ -210,7 +212,7 @@ static void look_up_word(struct lookup *lookup, struct redact_token *token)
     is->slip = !is->derived && !is->foreign && is_slip(own, word);
 }
 
-/* The answer decides, since a paper's language tag is the same for all of its answers. */
+/* Guesses each answer's language from its words, since a paper has one tag for all its answers. */
 static int language_of(const struct reading *in)
 {
     int lead = 0;

@@ -1,4 +1,4 @@
-/* Finds the field's own terms in an answer.  SPEC 10.7. */
+/* Finds the field's own terms in an answer.  See SPEC.md, "The field's terms". */
 #include "redact_fold.h"
 
 #include <glib.h>

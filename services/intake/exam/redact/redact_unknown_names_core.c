@@ -1,11 +1,12 @@
-/* Names that no record holds: by their capitals, by their spelling, or by the words around them.  SPEC 10.5. */
+/* Names that no record holds: by their capitals, by their spelling, or by the words around them.
+ * See SPEC.md, "Proposals". */
 #include "redact_reading.h"
 
 enum { NAME_WORDS = 12, HEADING_WORDS = 12, SLIP_LETTERS = 7, UNKNOWN_LETTERS = 4 };
 
 /* ---- one word ---- */
 
-/* Also in the plural, or with a typo. */
+/* Whether the word is a name from the vignette, also in the plural or with a typo. */
 static bool is_of_vignette(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
@@ -25,7 +26,7 @@ static bool is_head(const struct reading *in, uint32_t place)
     return IS(in, place, OF_PLACE) || IS(in, place, OF_ORGANIZATION);
 }
 
-/* "Will" and "May" are grammar too, but no one capitalizes them inside a sentence. */
+/* Whether this is a function word.  "Will" and "May" are not, if capitalized inside a sentence. */
 static bool is_grammar(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
@@ -49,7 +50,7 @@ static bool tells_nothing(const struct reading *in, uint32_t place)
            reading_match(in, place - 1, "in|since|by|until|last april|may|june|august").to;
 }
 
-/* Here any word may have a capital. */
+/* Whether the word stands where any word may be capitalized, as at the start of a sentence. */
 static bool is_first(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
@@ -88,7 +89,8 @@ static bool is_spoken_to(const struct reading *in, uint32_t place)
            reading_match(in, place - 2, "talked|spoke|hable|pregunte|me to|with|con|a|and").to;
 }
 
-/* What the writer would use or offer is a method or a book, and not where they have been. */
+/* Whether the writer recommends the thing named here ("I would use ...").  It is then a method or a
+ * book, and not a place where they have been. */
 static bool is_advice(const struct reading *in, uint32_t at)
 {
     if (IS(in, at - 1, BEFORE_NAME) || IS(in, at - 1, MY) || reading_is(in, at - 2, "at"))
@@ -135,7 +137,7 @@ static bool abbreviates_vignette(const struct reading *in, const struct redact_w
     return false;
 }
 
-/* Returns the place behind them, or 0. */
+/* Returns the index after the initials that begin here, or 0 if there are none. */
 static uint32_t end_of_initials(const struct reading *in, uint32_t at)
 {
     const struct redact_token *first = reading_at(in, at);
@@ -165,7 +167,7 @@ static uint32_t end_of_initials(const struct reading *in, uint32_t at)
                : 0;
 }
 
-/* "home visitor (HV)": the words are judged, and their letters add nothing. */
+/* Whether the answer spells out this abbreviation in harmless words: "home visitor (HV)". */
 static bool is_explained(const struct reading *in, uint32_t place)
 {
     const struct redact_word *letters = &reading_at(in, place)->word;
@@ -271,7 +273,7 @@ static bool is_cited(const struct reading *in, uint32_t at, uint32_t end)
              reading_match(in, end, "et|and|y al|colleagues|colaboradores").to));
 }
 
-/* It is no word, so its capital needs no other sign. */
+/* Whether a capitalized word is no ordinary word, and so counts as a name without any other cue. */
 static bool is_strange(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
@@ -284,7 +286,7 @@ static bool is_strange(const struct reading *in, uint32_t place)
            !(token->is.derived || (token->is.slip && token->word.length >= SLIP_LETTERS));
 }
 
-/* The writer tells of what is or was, and not of what they would do. */
+/* Whether the sentence tells of the writer's real life, and not of what they would do. */
 static bool is_in_account(const struct reading *in, uint32_t at)
 {
     uint32_t place = at;
@@ -300,7 +302,8 @@ static bool is_in_account(const struct reading *in, uint32_t at)
     return has_self;
 }
 
-/* Inside a sentence, writers also capitalize ideas and titles, so ordinary words need the place of a name. */
+/* Writers also capitalize ideas and titles, so an ordinary word counts as a name only where one is
+ * expected, as after "at". */
 static bool stands_as_name(const struct reading *in, uint32_t place, uint32_t at, uint32_t end)
 {
     const struct redact_token *token = reading_at(in, place);
@@ -327,7 +330,7 @@ static bool follows_title(const struct reading *in, uint32_t place)
              !reading_is(in, place - 1, "doctor|sister")));
 }
 
-/* An ordinary word of the run from `at` to `end`. */
+/* Whether an ordinary word in the capitalized run from `at` to `end` is used as a name. */
 static bool is_used_as_name(const struct reading *in, uint32_t place, uint32_t at, uint32_t end)
 {
     const struct redact_token *token = reading_at(in, place);

@@ -1,4 +1,4 @@
-/* The exam's forms, and a way to tell whether a file has the very essays that are on record. */
+/* The exam's forms, and fingerprints ("marks") that show whether a file has the stored essays. */
 #include "report.h"
 
 #include "paper_gather.h"
@@ -20,8 +20,9 @@ struct viewing {
     const Endorse__V1__StaffQuestion *question;
 };
 
-/* "forms": rows of {name, title, categories, prompts: [title], criteria: {id: title}}.  {withTexts} adds
- * `texts`, the vignette and question of each prompt, of which only one form's fit an answer. */
+/* Answers "forms" with rows of {name, title, categories, prompts: [title], criteria: {id: title}}.
+ * {withTexts} adds `texts`, each prompt's vignette and question; a reply has room for one
+ * form's. */
 static json_t *view_forms(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct wf_exam_book *book = ((const struct viewing *)context)->intake->forms;
@@ -48,7 +49,7 @@ static json_t *view_forms(void *context, const json_t *asked, struct wf_error *e
     return slice.answer;
 }
 
-/* Each answer gets a mark only if `marks` has the list for them. */
+/* Adds the fingerprint of all the essays, and one for each answer if `marks` has "answerMarks". */
 static void add_marks(const Endorse__V1__EssaySubmitted *essay, json_t *marks)
 {
     char mark[WF_EXAM_MARK + 1];
@@ -83,7 +84,7 @@ static int mark_of(const struct intake *intake, const char *handle, json_t *mark
 struct finding {
     wf_date on;
     json_t *handles; /* by application */
-    json_t *earlier; /* likewise, of the last essays before that day */
+    json_t *earlier; /* by application: the last essays before that day */
 };
 
 static void note_handle(void *context, const char *id, const struct read_brief *brief)
@@ -102,7 +103,8 @@ static void note_handle(void *context, const char *id, const struct read_brief *
     wf_put_text(finding->handles, id, handle);
 }
 
-/* "marks" {on, applications, isBrief}: {application: {essaysMark, answerMarks, earlierMarks}} for the first 50 */
+/* Answers "marks" {on, applications, isBrief} with {application: {essaysMark, answerMarks,
+ * earlierMarks}}, for the first 50 applications. */
 static json_t *view_marks(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
