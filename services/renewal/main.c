@@ -1,4 +1,4 @@
-/* endorse-renewal: SPEC.md.  Wiring only. */
+/* The entry point of endorse-renewal: its settings, questions, and callbacks. See SPEC.md. */
 #include "standing_roster.h"
 
 #include "wf_config.h"

@@ -43,7 +43,7 @@ static void refuse(struct wf_payload_reader *reader, const char *what)
     reader->bad = true;
 }
 
-/* A missing date becomes 0. */
+/* Reads a date field. A missing date becomes 0. */
 static void read_day(struct wf_payload_reader *reader, wf_date *to, const char *from,
                      const char *member)
 {
@@ -68,7 +68,7 @@ static void read_kind(struct wf_payload_reader *reader, int category, int age_li
     event->age_line = age_line;
 }
 
-/* The standing's id is the association and the person: SPEC 1. */
+/* Splits the standing's ID, <association>~<person>, into the event's two members. */
 static void read_self(struct wf_payload_reader *reader, struct standing_event *event)
 {
     const char *id = event->meta.self.id;
@@ -103,7 +103,7 @@ static void check_association(struct wf_payload_reader *reader, const ProtobufCM
         check_self(reader, event, G_STRUCT_MEMBER(const char *, fact, field->offset), NULL);
 }
 
-/* Staff can call an archived category a mistake, and undo that by adding it again. */
+/* With isMistake, archiving removes a category as never held, and adding it is the Undo. */
 static void read_change(bool is_mistake, struct standing_event *event)
 {
     event->is_checked = wf_is_staff(event->fact_portal);
@@ -161,7 +161,7 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
         return;
     }
     read_sender(reader, from, event);
-    /* Another standing sends a fact only to pass on an application's. */
+    /* When another standing sends a fact, it is forwarding one from an application. */
     event->is_of_application = strcmp(event->meta.from.kind, "application") == 0 ||
                                strcmp(event->meta.from.kind, standing_machine.kind) == 0;
     event->corrects_date = from->corrects_date;
@@ -238,7 +238,7 @@ static void read_handed(struct standing *handed, struct wf_payload_reader *reade
     wf_fields_fini(&fields);
 }
 
-/* The courier's report that a letter is delayed, was sent, or failed.  SPEC 3.1. */
+/* The courier's report that a letter is delayed, was sent, or failed. */
 static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailReported *from,
                       struct standing_event *event)
 {

@@ -38,9 +38,10 @@ bool standing_is_future(const struct standing_work *work)
     return work->event->on > work->today + 1; /* a portal east of us may be a day ahead */
 }
 
-/* ---- erasure (SPEC 2.8) ---- */
+/* ---- erasure ---- */
 
-/* Keeps only IDs and the categories, each marked as erased.  The figures must still count joined records as one. */
+/* Erases the standing, except for its IDs and its categories, which are marked as erased.
+ * `joined_to` stays so that the board's figures still count two joined records as one person. */
 static struct wf_verdict standing_erase(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -63,9 +64,10 @@ static struct wf_verdict standing_erase(struct standing_work *work)
     return wf_applied();
 }
 
-/* ---- the inactive registry (SPEC 5.1) ---- */
+/* ---- the inactive registry ---- */
 
-/* Someone who is still endorsed is not listed: that could only be a lapse, and would set them apart. */
+/* Someone who still has an active endorsement is not listed as inactive. Their inactive one could
+ * only be a lapse, so the listing would reveal the reason. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation)
 {
     return standing->cycle.due == 0 && standing->joined_to[0] == '\0' &&
@@ -77,8 +79,8 @@ bool standing_is_unindexed(const struct standing *standing)
     return !standing->is_indexed && standing_out_since(standing) != 0;
 }
 
-/* Completes a renewal or a return that lacks nothing.  One that is about to open is left to its opening, and a lapse
- * stays once no late day is left. */
+/* Completes a renewal or a return that lacks nothing, and returns true if it did. A renewal that is
+ * about to open is left to the tick that opens it. A lapse stays once the late period is over. */
 static bool completes(struct standing_work *work)
 {
     const struct standing *after = work->after;
@@ -94,7 +96,8 @@ static bool completes(struct standing_work *work)
     return is_changed;
 }
 
-/* Any applied event brings the registry up to date.  Where it is so already, this one catches up with the rules. */
+/* Any applied event updates the registry, so this one applies if the registry is stale. Otherwise
+ * it completes whatever the current rules no longer hold up. */
 static struct wf_verdict standing_index(struct standing_work *work)
 {
     return standing_is_unindexed(work->after) || completes(work) ? wf_applied() : wf_ignored();
@@ -178,7 +181,8 @@ static void edition_note(struct standing_work *work, const struct standing *befo
     memcpy(work->effects->edition, edition->name, sizeof edition->name);
 }
 
-/* A deadline that was long past already has been missed in an outage, whatever event comes first after that. */
+/* Sets `is_behind` if this event moved the next deadline into the past. A deadline that was already
+ * long past before the event was missed in an outage, and does not set it. */
 static void note_behind(struct standing_work *work)
 {
     wf_time long_past = work->now - STANDING_OUTAGE_HOURS * WF_HOUR;
@@ -187,7 +191,7 @@ static void note_behind(struct standing_work *work)
         (work->before->is_behind || standing_next_deadline(work->policy, work->before) > long_past);
 }
 
-/* Why no cell gets the event; NONE if one does. */
+/* Checks that apply before any rule runs. Returns why the event is refused, or NONE. */
 static enum standing_reason early_refusal(const struct standing_work *work,
                                           struct standing_event *event)
 {
@@ -218,7 +222,8 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
     return verdict;
 }
 
-/* The portal hears of the refusal as of any other, and the coordinator gets a note, since money has arrived. */
+/* Turns the refusal of a portal's payment into a note for the coordinator, since money did arrive.
+ * The portal still gets its refusal. Returns true if it stored a note. */
 static bool notes_refused_fee(struct standing_work *work, struct wf_verdict verdict)
 {
     const struct standing_event *event = work->event;
@@ -272,7 +277,8 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (next.phase != was->phase || next.phase_since == 0 ||
         (next.phase == STANDING_CURRENT && next.cycle.due != was->cycle.due))
         next.phase_since = work.today;
-    /* After a transfer, the other association writes to them, whether or not an import here is released. */
+    /* An unreleased import mutes letters, except for a transfer: the other association will write
+     * to the person in any case. */
     if (standing_is_unreleased(&next) && what->kind != STANDING_ON_TRANSFERRED)
         done.mail_count = 0;
     standing_mind_receipts(&work);

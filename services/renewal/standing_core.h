@@ -1,6 +1,5 @@
-/* standing_core.h - the endorsements of one person at one association, and their deadlines.
- * Pure.  SPEC 1 to 3.  A missing date is 0, so a zeroed state is empty; no endorsement dates
- * from 1970. */
+/* standing_core.h - the endorsements of one person at one association, and their deadlines. Pure. A
+ * missing date is 0, so a zeroed state is empty; no endorsement dates from 1970. */
 #ifndef STANDING_CORE_H
 #define STANDING_CORE_H
 
@@ -14,7 +13,7 @@
 
 enum {
     STANDING_DESIGNATIONS_MAX = 16, /* 8 categories on 2 age lines */
-    STANDING_PAYMENTS_MAX = 32,     /* older ones go into the opening line, as do charges */
+    STANDING_PAYMENTS_MAX = 32,     /* older ones are summed into the opening line */
     STANDING_CHARGES_MAX = 24,
     STANDING_CHECK_MAX = WF_SEALED_MAX(24), /* bytes of a check's number */
     STANDING_ACTIVITIES_MAX = 128,
@@ -22,16 +21,15 @@ enum {
     STANDING_SANCTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
     STANDING_WHY_MAX = WF_SEALED_MAX(200), /* bytes of an exception's reason */
-    STANDING_FAIR_DAYS = 30,    /* minimum days left when a deadline is reset; SPEC 2.15 */
+    STANDING_FAIR_DAYS = 30,               /* minimum days left when a deadline is reset */
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
     STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */
-    STANDING_OUTAGE_HOURS =
-        1, /* a last day whose end is noticed this late was missed in an outage */
-    STANDING_OUTAGE_DAYS = 7, /* minimum days left after an outage of ours; SPEC 3.2 */
-    STANDING_REMIND_DAYS = 7, /* between two reminders */
-    STANDING_QUIET_DAYS = 4,  /* from any other letter that asks, to a scheduled reminder */
-    STANDING_UNDO_DAYS = 30,  /* time to withdraw an import */
-    STANDING_LEAVE_DAYS = 30, /* from the reminder to the end of a leave */
+    STANDING_OUTAGE_HOURS = 1,  /* a final deadline this overdue means an outage */
+    STANDING_OUTAGE_DAYS = 7,   /* minimum days left after an outage of Endorse */
+    STANDING_REMIND_DAYS = 7,   /* between two reminders */
+    STANDING_QUIET_DAYS = 4,    /* no scheduled reminder this soon after a request */
+    STANDING_UNDO_DAYS = 30,    /* time to withdraw an import */
+    STANDING_LEAVE_DAYS = 30,   /* from the reminder to the end of a leave */
     STANDING_EDITION_MAX = 31,
     STANDING_VERSION_MAX = 32, /* of the Code of Ethics */
     STANDING_TYPE_MAX = 64     /* a name of messages.def */
@@ -65,7 +63,7 @@ enum standing_doubt {
     STANDING_DOUBT_COUNT
 };
 
-/* Of one designation; the numbers of the protocol's StandingStatus. */
+/* The status of one designation, with the numbers of the protocol's StandingStatus. */
 enum standing_status {
     STANDING_IS_NOTHING = 0,
     STANDING_IS_ACTIVE = 1,
@@ -77,7 +75,7 @@ enum standing_status {
     STANDING_IS_ERASED = 7
 };
 
-/* The state of a renewal's audit.  SPEC 2.12. */
+/* The state of a renewal's audit. */
 enum standing_audit {
     STANDING_AUDIT_NONE = 0,
     STANDING_AUDIT_NEXT,  /* the next renewal is audited, whatever the draw */
@@ -95,7 +93,7 @@ enum standing_change {
     STANDING_CHANGE_AUDIT_RESULT
 };
 
-/* Why staff ended a designation; the numbers of the protocol's EndingCause.  SPEC 2.21. */
+/* Why staff ended a designation; the numbers of the protocol's EndingCause. */
 enum standing_ending {
     STANDING_ENDED_BY_NOTHING,
     STANDING_ENDED_BY_DEATH,
@@ -104,7 +102,7 @@ enum standing_ending {
     STANDING_ENDED_BY_MOVE
 };
 
-/* What was withdrawn from a renewal that was complete; stored.  SPEC 2.15. */
+/* What was withdrawn from a renewal that was complete; stored. */
 enum standing_loss {
     STANDING_LOST_HOURS,
     STANDING_LOST_PAYMENT,
@@ -116,10 +114,10 @@ enum standing_loss {
     STANDING_LOST_AUDIT
 };
 
-/* Of an activity; the numbers of the protocol's TrainingTopic. */
+/* The topic of an entry of hours, with the numbers of the protocol's TrainingTopic. */
 enum standing_topic { STANDING_TOPIC_IMH = 1, STANDING_TOPIC_DEI, STANDING_TOPIC_GIVING_RSC };
 
-/* Of a payment; the numbers of the protocol's FeeKind. */
+/* What a payment is for, with the numbers of the protocol's FeeKind. */
 enum standing_fee {
     STANDING_FEE_RENEWAL = 3,
     STANDING_FEE_LATE = 4,
@@ -132,12 +130,12 @@ struct standing_term {
     wf_date hours_from; /* hours count from this day on */
     wf_date renewal_on; /* the day of its renewal form; 0: none */
     bool gives_rsc;     /* as that form says */
-    wf_date brought;    /* the due date that it had in the standing it came from; 0: none */
-    wf_date first_on;   /* the day of the first form that this one repeats; 0: none */
-    wf_date back_until; /* the end of the time that an undo gave back for it; 0: none */
+    wf_date brought;    /* its due date at the standing it came from; 0: none */
+    wf_date first_on;   /* date of the first form, if it was resent; else 0 */
+    wf_date back_until; /* last day of the time that an Undo gave back; 0: none */
 };
 
-/* What staff can correct of a designation.  SPEC 2.22. */
+/* What staff can correct of a designation. */
 struct standing_granted {
     int32_t category, age_line;
     wf_date endorsed_on, applied_on;
@@ -146,9 +144,9 @@ struct standing_granted {
 
 struct standing_move {
     char association[sizeof((struct wf_association *)0)->id]; /* ARCHIVED: to; else from */
-    wf_date on;                                               /* it was recorded */
+    wf_date on;                 /* the day the transfer was recorded */
     int32_t category, age_line; /* as it arrived, before any correction */
-    enum standing_status found; /* of the association's own, which is kept in `replaced` */
+    enum standing_status found; /* status of the local one, kept in `replaced` */
 };
 
 struct standing_designation {
@@ -157,72 +155,72 @@ struct standing_designation {
     wf_date since;
     wf_date applied_on;  /* the application was submitted */
     wf_date endorsed_on; /* and approved */
-    bool began_earlier;  /* those are the dates of a return, and the first ones are not on record */
+    bool began_earlier;  /* both dates are a return's; the originals are unknown */
     struct standing_term term;
     struct standing_term last;              /* the previous term, for corrections; due 0: none */
     char application[WF_ID_MAX + 1];        /* the application or import it came from */
     char edition[STANDING_EDITION_MAX + 1]; /* of the policy that granted it */
     bool overdue;         /* LAPSED by a missed renewal, which facts dated in time can complete */
-    wf_date active_since; /* `since` before it became inactive; SPEC 2.15 */
+    wf_date active_since; /* `since` before it became inactive */
     /* The dates of a leave, retirement, or sanction, or 0.  They stay until the next one, so that a
  * mistake can be undone. */
     wf_date leave_on, leave_until, retired_on, sanctioned_on;
     wf_date lapsed_since;   /* a lapse that one of those replaced by its earlier date; 0: none */
-    wf_date renewed_before; /* the due date of that season that its import showed as met; 0: none */
+    wf_date renewed_before; /* a due date that was met just before the import; 0: none */
     wf_date imported_on;    /* 0: it was earned here */
     enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
-    /* what a sanction or a death on record made of it at once */
+    /* The status that a sanction or a death on record forced on it at the import. */
     enum standing_status imported_into;
-    uint32_t imported_beside; /* a mark of the facts that were there before its import; 0: none */
+    uint32_t imported_beside; /* mark_of_facts() at its import; 0: none */
     bool unreleased;          /* imported, and not checked yet */
     bool is_due_given;        /* the first due date came from a record, not from the rules */
     enum standing_status status_over; /* what a grant replaced */
     wf_date since_over;
-    struct standing_term left, left_last; /* what a transfer took away, in case it comes back */
+    struct standing_term left, left_last; /* `term` and `last` before a transfer */
     struct standing_granted granted;      /* before any correction; category 0: there was none */
-    /* its last renewal took hours through this day of extra time; 0: none */
+    /* The last renewal counted hours through this day, which lies in an extension; 0: none. */
     wf_date last_hours_until;
     bool is_last_redated; /* its last renewal was judged by a corrected date */
-    /* that renewal ended this lapse, when no late day was left; 0: it did not */
+    /* The first day of a lapse that the last renewal ended after the late period; 0: none. */
     wf_date last_lapsed_on;
-    wf_date last_done_on;    /* that renewal became complete; 0: not known */
+    wf_date last_done_on;    /* the day the last renewal was completed; 0: not known */
     wf_date due_at_result;   /* its due date when an audit last got a result; 0: it was not held */
     int32_t lost_while_out;  /* bits by enum standing_loss: withdrawn while it was inactive */
-    wf_date lost_on;         /* the last such withdrawal after a transfer; 0: none, or not known */
+    wf_date lost_on;         /* day of the last such loss after a transfer; 0: none */
     wf_date joined_form_due; /* only an ended record sent its form for this due date; 0: none */
-    wf_date time_brought;    /* extra time from a transfer, until its cycle begins here; 0: none */
-    struct standing_move moved; /* its last transfer, unless that undid another.  SPEC 2.14 */
+    wf_date time_brought;    /* extension from a transfer, not yet applied; 0: none */
+    struct standing_move moved; /* its last transfer, unless that undid another */
     struct standing_move came;  /* while it is away: the transfer that had brought it here */
-    struct { /* of one that ended, or without `by`, that was taken out alone.  SPEC 2.13, 2.21 */
+    struct {                    /* how it ended; without `by`, it was archived or removed alone */
         enum standing_ending by;
         int32_t number; /* counts the endings in the order of their records */
         wf_date recorded_on;
-        enum standing_status status; /* these four: as it found them */
+        enum standing_status status; /* these four: the values before the ending */
         wf_date since, return_on;
         bool was_overdue;
     } ended;
-    struct {         /* the last time that a complete renewal opened again.  SPEC 2.15 */
+    struct {         /* the last time that a complete renewal opened again */
         wf_date due; /* of that renewal; 0: none did */
         wf_date on;
         enum standing_loss lost;
-        bool is_told;              /* the letter that corrects the confirmation is written */
-        bool precedes_failure;     /* it stood when the audit failed.  SPEC 2.12 */
-        struct standing_term next; /* the term that had begun, until it goes on; due 0: none */
+        bool is_told;              /* the person was told that it reopened */
+        bool precedes_failure;     /* it was complete when the audit failed */
+        struct standing_term next; /* the following term, on hold; due 0: none */
     } reopened;
-    struct standing_approval { /* of an application, when this was held already.  SPEC 2.3 */
+    struct standing_approval { /* a second approval, granted while this was active */
         wf_date on;            /* 0: there is none */
         wf_date applied_on;
         char application[WF_ID_MAX + 1];
     } also;
-    struct standing_released {  /* the time that the release of its import gave.  SPEC 2.17 */
+    struct standing_released {  /* the extension that the release of its import gave */
         wf_date due, until;     /* the cycle, and its new last day; 0: an Undo takes none back */
-        wf_date extended_until; /* these four: as the release found the cycle */
+        wf_date extended_until; /* these four: the cycle before the release */
         bool extended_late, could_undo;
         int32_t given;
     } released;
 };
 
-/* Money that arrived.  docs/account.md. */
+/* Money that arrived. See docs/account.md. */
 struct standing_payment {
     char id[WF_ID_MAX + 1];
     char check[STANDING_CHECK_MAX + 1]; /* its number, sealed; or "" */
@@ -232,16 +230,16 @@ struct standing_payment {
     wf_date heard_on;                     /* it was entered; 0: not kept */
     wf_date returned_on;                  /* by the bank; 0: it was not */
     int64_t refunded_minor;               /* in all */
-    int64_t lost_minor;                   /* the part of that which no renewal can count any more */
+    int64_t lost_minor;                   /* refunded money that no renewal may count */
     wf_date refunded_on, refund_heard_on; /* of the last refund; 0: none, or not kept */
     int64_t gift_minor;                   /* what the coordinator has kept of it */
-    wf_date decided_on;                   /* the day of that, or of `is_freed` */
-    wf_date after_due;      /* it is spared from paying the renewals due through this day */
-    wf_date counts_on;      /* only standing_convert_money() reads it */
+    wf_date decided_on;                   /* the day of the gift, or of setting `is_freed` */
+    wf_date after_due;                    /* it pays no renewal due on or before this day */
+    wf_date counts_on;                    /* only standing_convert_money() reads it */
     bool is_by_staff;       /* false: a portal sent it, or an earlier release stored it */
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
-    bool is_untold;         /* its receipt, or the notice of its return, has yet to be written */
+    bool is_untold;         /* the receipt or returned-check notice is still unsent */
     struct wf_former former;
 };
 
@@ -260,11 +258,11 @@ struct standing_charge {
     wf_date due;                     /* of a renewal; else 0 */
     wf_date opens;                   /* the day it is charged on */
     wf_date in_time_until, last_day; /* money dated through these days completes it */
-    wf_date ready_on;                /* the date of its last other fact; 0: one is missing */
+    wf_date ready_on;                /* date of the last fact besides money; 0: one is missing */
     wf_date done_on;                 /* the day of entry on which it became complete */
     wf_date lost_on;                 /* when it last lost money while it was paid; 0: never */
     wf_date waived_on;               /* 0: it is not waived */
-    bool is_late;                    /* by its form */
+    bool is_late;                    /* the form is dated after `in_time_until` */
     bool is_unpriced;                /* `fee_minor` is what an earlier release took for it */
 };
 
@@ -276,7 +274,7 @@ struct standing_fee_note {
     int64_t amount_minor;
 };
 
-/* An entry of hours, stored once for all designations.  SPEC 2.11. */
+/* An entry of hours, stored once for all designations. */
 struct standing_activity {
     char id[WF_ID_MAX + 1];
     int32_t topic; /* 0: RSC alone */
@@ -287,7 +285,7 @@ struct standing_activity {
     struct wf_former former;
 };
 
-/* An exception to the rules, granted by the association.  SPEC 2.16. */
+/* An exception to the rules, granted by the association. */
 struct standing_exception {
     char id[WF_ID_MAX + 1];
     char requirement[WF_ID_MAX + 1]; /* the code of the waived requirement */
@@ -302,23 +300,23 @@ struct standing_exception {
         awaited; /* `entry` is an ended record's ID, and those hours are not here yet */
 };
 
-/* How far someone who is inactive has come with their return. */
+/* The progress that an inactive person has made toward a return (reinstatement). */
 struct standing_way_back {
     wf_date lifted_on, no_sanction_on, return_on;
 };
 
-/* One reported sanction, with what it takes to undo it alone.  SPEC 2.10, 2.15. */
+/* One reported sanction, with what it takes to undo it alone. */
 struct standing_sanction {
     wf_date on;        /* 0: not kept */
     wf_date lifted_on; /* 0: in force */
     wf_date heard_on;  /* it was entered; 0: not kept */
     int32_t lift;      /* numbers the lifts in the order of their reports; 0: not kept */
     int32_t spared;    /* bits by index of the designations that an earlier sanction accounts for */
-    struct standing_way_back found; /* as this one found it */
+    struct standing_way_back found; /* progress of a return before this sanction */
     bool dates_arrivals; /* false: a grant or a join under it keeps the designation's own date */
 };
 
-/* A signature on a version of the Code of Ethics that we do not know.  SPEC 2.20. */
+/* A signature on a version of the Code of Ethics that we do not know. */
 enum standing_doubted_state { /* stored */
                               STANDING_DOUBTED_NONE,
                               STANDING_DOUBTED_WAITS,
@@ -333,29 +331,30 @@ struct standing_doubted {
 
 /* The facts of one cycle: the current one or the previous one. */
 struct standing_cycle {
-    wf_date due;            /* 0: no cycle, and the signatures below are for a return */
-    wf_date ethics_on;      /* the code was signed */
-    wf_date no_sanction_on; /* attested */
-    wf_date extended_until; /* more time was given; 0: none */
-    bool extended_late;     /* extended after the due date, so the late fee stays */
-    wf_date on_time_until;  /* extended_late: an earlier extension was on time through this day */
+    wf_date due;                   /* 0: no cycle, and the signatures below are for a return */
+    wf_date ethics_on;             /* the code was signed */
+    wf_date no_sanction_on;        /* attested */
+    wf_date extended_until;        /* last day of an extension; 0: none */
+    bool extended_late;            /* extended after the due date, so the late fee stays */
+    wf_date on_time_until;         /* if extended_late: the last day that was on time */
     wf_date paid_from, paid_until; /* only standing_convert_money() reads them */
-    wf_date member_from; /* a membership that it lacked began only on this day; 0: not known */
-    int32_t reminders;   /* sent or skipped */
-    int32_t given;       /* days added to its deadlines for delayed letters; SPEC 3.1 */
-    int32_t late_given;  /* those that more time replaced, which still move the late period */
-    struct {             /* what the last extension replaced */
+    wf_date member_from;           /* start of a membership bought late; 0: not known */
+    int32_t reminders;             /* sent or skipped */
+    int32_t given;                 /* days added for delayed letters and outages */
+    int32_t late_given;            /* days added to the late period only */
+    struct {                       /* what the last extension replaced */
         bool is_possible, extended_late;
         wf_date extended_until;
         int32_t given;
         wf_date on_time_until; /* 0: the cycle's own stays */
-        wf_time watched_at;    /* the last check for an outage; 0: none is made.  SPEC 3.2 */
+        wf_time watched_at;    /* the last check for an outage; 0: none is made */
     } undo;
     struct standing_doubted doubted;
-    bool had_check_time; /* a wait for the check of a provider has brought more time.  SPEC 2.23 */
+    bool had_check_time; /* a provider check has already extended this cycle */
 };
 
-/* What ended with the last active designation, kept so that an undo can bring it back.  SPEC 2.15. */
+/* The audit and cycle facts that were dropped when the last active designation ended. They are kept
+ * so that an Undo can restore them. */
 struct standing_aside {
     wf_date due; /* of the cycle that was running; 0: nothing is kept */
     enum standing_audit audit;
@@ -363,19 +362,20 @@ struct standing_aside {
     struct standing_cycle last; /* without `due`: the cycle that a corrected due date replaced */
 };
 
-/* What a grant, or the end of a lapse, ended for someone with nothing active, kept for its Undo.  SPEC 2.15. */
+/* The state of an inactive person just before a grant or the end of a lapse made them active. It is
+ * kept so that an Undo can restore it. */
 struct standing_before_grant {
     bool is_kept;
-    wf_date out_since; /* tells this time of being inactive from a later one */
+    wf_date out_since; /* identifies this period of inactivity */
     wf_date ethics_on;
     enum standing_audit audit;
     struct standing_way_back way_back;
 };
 
-/* What the last return by request ended, kept in case it is taken back.  SPEC 2.15. */
+/* The state just before the last return by request, kept so that an Undo can restore it. */
 struct standing_before_return {
-    bool is_kept;     /* the request has been tried, so SPEC 2.10 and 2.15 apply in full */
-    wf_date on, due;  /* it was complete, and the due date that it gave */
+    bool is_kept;     /* the request was tried under the current rules */
+    wf_date on, due;  /* the return's date, and the due date that it set */
     wf_date last_due; /* of the cycle before */
     wf_date ethics_on, lifted_on, no_sanction_on;
     enum standing_audit audit;
@@ -384,7 +384,7 @@ struct standing_before_return {
     int32_t given;      /* the days that it gave back to the renewal after a leave */
 };
 
-/* The deadlines that pause while the letter announcing them is unsent.  SPEC 3.1. */
+/* The deadlines that pause while the letter announcing them is unsent. */
 enum standing_end {
     STANDING_END_RENEWAL,
     STANDING_END_AUDIT,
@@ -421,7 +421,7 @@ struct standing {
     wf_date audited_due;    /* of the last renewal that was audited; 0: none, or not known */
     bool is_audit_short;    /* that audit opened because the hours entered fall short */
     bool recounts;          /* the hours of an attested renewal changed; look again at asks_at */
-    bool is_indexed;        /* the registry knows which designations are inactive; SPEC 5.1 */
+    bool is_indexed;        /* the registry knows which designations are inactive */
     wf_time asks_at;        /* when to send the letter about missing items; 0: none */
     wf_time reminds_at;     /* when a coordinator's reminder leaves; 0: none is held */
     wf_time bounced_at;     /* when the last letter left, if it came back; or else 0 */
@@ -430,13 +430,12 @@ struct standing {
     /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date asked_on;
     wf_date died_on;
-    wf_date withdrawn_until;  /* extra time that was undone, until a letter says so; 0: none */
+    wf_date withdrawn_until;  /* end of an undone extension, until a letter says so */
     struct standing_ordered { /* of an audit that staff started, until it is over */
         bool is_so;
-        bool was_owed,
-            was_short; /* an audit was due anyway, and why; the first also of one for short hours */
+        bool was_owed, was_short; /* an audit was due anyway; for short hours */
     } ordered;
-    struct {        /* the last result of an audit, with what it found.  SPEC 2.12 */
+    struct {        /* the last audit result, and the state before it */
         wf_date on; /* it was entered; 0: there is none to undo */
         bool is_satisfied, was_short;
         enum standing_audit audit;
@@ -447,11 +446,11 @@ struct standing {
     bool gives_all_days; /* false: the days in `given` end before the next due date */
     bool is_behind;      /* an event, not an outage, has put the next deadline in the past */
     bool has_ledger;     /* false: its money is stored as before format 5 */
-    /* the late period of a due date through this day is not cut short */
+    /* Due dates through this day keep the longer late period that earlier releases promised. */
     wf_date long_grace_through;
-    struct { /* the days of entry, which tell a slip; 0: it was undone, or is not kept */
+    struct { /* when staff entered each act, to recognize a slip; 0: undone or not kept */
         wf_date leave, retirement, due_date;
-        wf_date revival; /* more time or a corrected due date ended a lapse */
+        wf_date revival; /* an extension or a correction ended a lapse */
     } entered;
     struct standing_fee_note fee_note;
     struct standing_aside aside;
@@ -469,9 +468,9 @@ struct standing {
     struct standing_payment payments[STANDING_PAYMENTS_MAX];    /* by day */
     struct standing_charge charges[STANDING_CHARGES_MAX];       /* oldest first */
     struct standing_designation designations[STANDING_DESIGNATIONS_MAX];
-    /* as their grants found them */
+    /* The designations as they were before a grant replaced them, for its Undo. */
     struct standing_designation replaced[STANDING_DESIGNATIONS_MAX];
-    struct standing_designation returned[STANDING_DESIGNATIONS_MAX]; /* as that return found them */
+    struct standing_designation returned[STANDING_DESIGNATIONS_MAX]; /* before the last return */
     struct standing_activity activities[STANDING_ACTIVITIES_MAX];    /* by first day, then id */
     struct standing_exception exceptions[STANDING_EXCEPTIONS_MAX];
     struct wf_removed removed_payments, removed_exceptions;
@@ -523,11 +522,11 @@ struct standing_event {
     bool is_checked; /* staff entered it.  ETHICS: any version counts; ARCHIVED: it can be undone */
     bool is_return;  /* GRANTED: a reinstatement, even if no earlier endorsement is on record */
     bool needs_statement;       /* GRANTED: if one is owed, it stops an asked grant */
-    wf_date extended_until;     /* GRANTED: the time that the other standing had given */
+    wf_date extended_until;     /* GRANTED: the other standing's extension */
     wf_date moved_on;           /* GRANTED: the date of the transfer */
     wf_date since;              /* GRANTED: a transfer's first day without a break */
     wf_date due_before;         /* GRANTED: what was due before the transfer that it undoes */
-    bool began_earlier;         /* GRANTED: as the designation that a transfer took */
+    bool began_earlier;         /* GRANTED: copied from the transferred designation */
     bool is_transfer;           /* GRANTED: by the standing at another association */
     uint32_t asked;             /* GRANTED: not 0 if the application waits for an answer */
     int32_t letter;             /* MAIL: enum standing_template */
@@ -569,7 +568,7 @@ struct standing_event {
 
 _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and copied at each step");
 
-/* Whether it is a grant by an application, and not by a transfer.  An ended record passes on both.  SPEC 2.3. */
+/* Whether the event is a grant by an application, and not by a transfer. */
 static inline bool standing_is_approval(const struct standing_event *event)
 {
     return event->kind == STANDING_ON_GRANTED && !event->is_transfer && event->since == 0 &&
@@ -583,8 +582,8 @@ enum standing_template {
     STANDING_MAIL_COUNT
 };
 
-/* A letter to send.  The figures behind `missing` come from the judgement (standing_judgement.h). */
-/* Without padding, because it is copied whole and effects are compared byte by byte. */
+/* A letter to send. The figures behind `missing` come from the judgement (standing_judgement.h). */
+/* The struct has no padding, because it is copied whole and effects are compared byte by byte. */
 struct standing_mail {
     enum standing_template template;
     uint16_t designations; /* bits by index */
@@ -598,25 +597,25 @@ struct standing_mail {
     wf_date cycle_due;      /* identifies the cycle */
     wf_date listed_until;   /* the last day on the registry */
     wf_date member_through; /* membership must last through this day */
-    /* What an earlier letter said.  EXTENDED: the first day of the lapse that is over.  Otherwise the last day of
-     * extra time that was undone.  0: nothing. */
+    /* What this letter corrects, or 0. EXTENDED: the first day of the lapse that is now over. Other
+     * letters: the last day of an extension that was undone. */
     wf_date corrects;
-    int32_t payment; /* RECEIPT, BOUNCED: its place */
+    int32_t payment; /* RECEIPT, BOUNCED: its index in `payments` */
 };
 
 struct standing_effects {
     uint16_t reports; /* bits by index of designations: status, due or application changed */
     int32_t mail_count;
     struct standing_mail mails[STANDING_MAILS_MAX + 1]; /* the last one is never sent */
-    wf_date outage_until; /* the new last day that an outage gave; 0: none.  SPEC 3.2 */
+    wf_date outage_until; /* the new last day that an outage gave; 0: none */
     uint16_t told;        /* why a stored fact has no effect yet; reported to the portal */
     bool told_unchanged;  /* report that reason as "unchanged", not as a refusal */
-    uint16_t moves; /* bits by index of designations that go to another standing; SPEC 2.14, 2.18 */
-    uint16_t corrected; /* the bit of the designation that staff corrected */
-    bool audit_changed; /* the portals are told; SPEC 4 */
-    bool hands_on;      /* everything goes to the person's other record; SPEC 2.18 */
+    uint16_t moves;       /* bits by index of designations that go to another standing */
+    uint16_t corrected;   /* the bit of the designation that staff corrected */
+    bool audit_changed;   /* the portals are told */
+    bool hands_on;        /* everything goes to the person's other record */
     char recall[STANDING_END_COUNT][WF_ID_MAX + 1]; /* letters to withdraw */
-    char edition[STANDING_EDITION_MAX + 1];         /* that decided; "" if none did */
+    char edition[STANDING_EDITION_MAX + 1];         /* the edition that decided, or "" */
 };
 
 #define COUNT_OF_mails mail_count
@@ -633,14 +632,15 @@ wf_time standing_next_deadline(const void *policy, const void *state);
 bool standing_holds(const void *state, const char **broken);
 /* The name under which a state is stored. */
 const char *standing_phase_name(int phase);
-/* Its file in deploy/mail. */
+/* The name of a letter's template in deploy/mail. */
 const char *standing_template_name(enum standing_template letter);
 /* The due date that follows another, by the rules in force on the day after it. */
 wf_date standing_due_after(const struct wf_association *association, wf_date due);
-/* Whether what an import says of a due date counts for the renewal rate.  SPEC 4.4. */
+/* Whether a due date is recent enough, at its import, to count for the renewal rate: it is in the
+ * year of the import or later, or its late period had not ended. */
 bool standing_is_of_season(const struct wf_association *association, wf_date due,
                            wf_date imported_on);
-/* The due date that a designation takes along to another association; 0: none.  SPEC 2.14. */
+/* The due date that a designation takes along to another association; 0: none. */
 wf_date standing_due_taken_along(const struct wf_association *association,
                                  const struct standing_designation *one);
 /* The dates of the cycle that ends on `due`, and what is missing on a day, as a letter would state them.  The association
@@ -648,7 +648,7 @@ wf_date standing_due_taken_along(const struct wf_association *association,
 struct standing_mail standing_needs_by(const struct standing_policy *policy,
                                        const struct standing *standing, wf_date due, wf_date today);
 
-/* What a return needs on a day, whether or not it was requested yet.  SPEC 2.10. */
+/* What a return needs on a day, whether or not it was requested yet. */
 struct standing_return {
     const struct wf_edition *edition;
     bool is_by_application;            /* a request alone is not enough */
@@ -656,7 +656,7 @@ struct standing_return {
     int32_t training_needed, training; /* hundredths of hours in the last twelve months */
     int64_t fee_missing_minor;
 };
-/* The association must have a policy. */
+/* What a return would need today. The association must have a policy. */
 struct standing_return standing_return_needs(const struct standing_policy *policy,
                                              const struct standing *standing, wf_date today);
 /* The first day whose hours count for a return. */
@@ -667,14 +667,15 @@ int64_t standing_return_paid(const struct standing *standing);
 bool standing_owes_statement(const struct standing_policy *policy, const struct standing *standing,
                              wf_date today);
 
-/* The day of a return by request that can still be taken back; 0: there is none.  SPEC 2.15. */
+/* The day of a return by request that can still be taken back; 0: there is none. */
 wf_date standing_returned_on(const struct standing *standing);
 
-/* The edition in force on a due date, unless it has no such deadline and the renewal is the last one that an
- * earlier edition set.  SPEC 2.9. */
+/* The edition that judges the renewal due on `due`: the one in force that day or, if that edition
+ * has no such deadline, the earlier one that set it. See docs/renewing.md,
+ * "What a renewal needs". */
 const struct wf_edition *standing_edition(const struct wf_association *association, wf_date due);
 
-/* The hours that one designation needs for its cycle, and the hours it has.  SPEC 2.11. */
+/* The hours that one designation needs for its cycle, and the hours it has. */
 struct standing_hours {
     struct wf_renewal_hours needed; /* zero where nothing is owed */
     wf_date first, last;            /* the days whose hours count */
@@ -688,13 +689,13 @@ struct standing_hours {
     int32_t counted[STANDING_ACTIVITIES_MAX]; /* hundredths of each that count */
     bool is_entered; /* an entry ends within the period, whether or not it counts */
 };
-/* Once there is a form, only hours up to its date count.  `gives_rsc` is what the form says, or
- * would say. */
+/* Counts the hours of a designation's term. Once there is a form, only hours up to its date count.
+ * `gives_rsc`: the form says, or would say, that the person provides supervision. */
 struct standing_hours standing_hours_of(const struct standing_policy *policy,
                                         const struct standing *standing, int32_t designation,
                                         bool gives_rsc);
-/* Whether a form says, or would say, that the person provides reflective supervision: an Endorsed Reflective Supervisor
- * does, whatever is checked.  `form` is NULL before there is one.  SPEC 2.11. */
+/* Whether a form says, or would say, that the person provides reflective supervision: an Endorsed
+ * Reflective Supervisor does, whatever is checked. `form` is NULL before there is one. */
 bool standing_gives_rsc(const struct standing *standing, const struct standing_event *form);
 /* The exception that waives a requirement, by its code, for the cycle that ends on a day; NULL: none. */
 const struct standing_exception *standing_waiver(const struct standing *standing, wf_date due,
@@ -703,7 +704,7 @@ bool standing_has_same_figures(const struct standing_activity *a,
                                const struct standing_activity *b);
 /* The ID of the hours that an exception counts in full; "": none that is here. */
 const char *standing_excepted_entry(const struct standing_exception *exception);
-/* The facts of the cycle that ends on a day: the running one, the one before, or empty ones. */
+/* The facts of the cycle that ends on `due`. They are empty if that cycle is no longer kept. */
 const struct standing_cycle *standing_cycle_of(const struct standing *standing, wf_date due);
 /* How far the renewal form of a designation has come. */
 enum standing_form { STANDING_FORM_NONE, STANDING_FORM_SHORT, STANDING_FORM_RECEIVED };
@@ -716,40 +717,41 @@ uint16_t standing_missing(const struct standing_policy *policy, const struct sta
                           int32_t designation, wf_date today, int64_t *fee_missing_minor);
 /* Whether a signature of an unknown version waits in the cycle that ends on a day; 0: for a return. */
 bool standing_signature_waits(const struct standing *standing, wf_date due);
-/* Whether the next deadline waits, because nothing is missing but a decision on that signature or on a provider. */
+/* Whether the next deadline is paused, because the renewal lacks only the coordinator's decision on
+ * an unknown version of the Code of Ethics or on an unknown provider. */
 bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing);
-/* Whether its renewal was complete, and is open again.  SPEC 2.15. */
+/* Whether the designation's renewal was complete, and is open again. */
 bool standing_is_reopened(const struct standing_designation *one);
-/* Whether the inactive registry lists a designation.  SPEC 5.1. */
+/* Whether the inactive registry lists a designation. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
-/* Whether the person died, or nothing is left of what they held since staff recorded an ending.  SPEC 2.21. */
+/* Whether the person died, or nothing is left of what they held since staff recorded an ending. */
 bool standing_has_ended(const struct standing *standing);
-/* Whether it was removed as a mistake, or archived by staff, and that can be undone.  SPEC 2.13. */
+/* Whether staff removed the designation as a mistake or archived it, and can undo that. */
 bool standing_is_taken_out(const struct standing_designation *one);
-/* Whether it can be removed as a mistake. */
+/* Whether the designation can be removed as a mistake. */
 bool standing_is_removable(const struct standing_designation *one);
 /* A designation of the ending that was recorded last; NULL: none has ended. */
 const struct standing_designation *standing_last_ended(const struct standing *standing);
-/* Whether it came by a transfer so lately that sending it back says that this was a mistake.  SPEC 2.14. */
+/* Whether the designation's last transfer is recent enough to be undone (STANDING_UNDO_DAYS). */
 bool standing_has_just_moved(const struct standing_designation *one, wf_date today);
-/* Whether it lapsed because its leave ended, and nothing has happened since. */
+/* Whether the designation lapsed because its leave ended, and nothing has happened since. */
 bool standing_leave_ran_out(const struct standing *standing,
                             const struct standing_designation *one);
-/* Whether a transfer took it to another association. */
+/* Whether a transfer took the designation to another association. */
 bool standing_has_moved(const struct standing_designation *one);
-/* Whether that transfer undid the one by which it came. */
+/* Whether the designation left by the Undo of the transfer that had brought it here. */
 bool standing_was_sent_back(const struct standing_designation *one);
-/* Whether the event is a transfer that undoes the one by which it came. */
+/* Whether the event is a transfer that undoes the one by which the designation came here. */
 bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
                         wf_date today);
-/* Whether the event is the grant by which that Undo arrives where the designation came from. */
+/* Whether the event is the grant that brings the designation back when its transfer is undone. */
 bool standing_undoes_move(const struct standing_event *event,
                           const struct standing_designation *one, wf_date today);
-/* Whether a failed audit stands in the way of its renewal, also of a late one.  SPEC 2.12. */
+/* Whether a failed audit blocks the designation's renewal, even a late one. */
 bool standing_audit_blocks(const struct standing *standing, const struct standing_designation *one);
-/* Whether it was stored as inactive, and the registry does not know that yet. */
+/* Whether the person is inactive, and the registry's index does not show that yet. */
 bool standing_is_unindexed(const struct standing *standing);
-/* What the renewal that is due next is exempt from as a first one (WF_NEED_...). */
+/* The WF_NEED_... bits that the next renewal is exempt from, if it is the designation's first. */
 unsigned standing_first_free(const struct standing_designation *one,
                              const struct wf_edition *edition);
 

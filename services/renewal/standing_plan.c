@@ -1,4 +1,4 @@
-/* Decisions -> messages to intake and courier, and the indexes.  SPEC 4 to 6. */
+/* Decisions -> messages to intake and courier, and the indexes. See docs/reports.md. */
 #include "standing_roster.h"
 #include "standing_rules.h"
 
@@ -6,9 +6,11 @@
 
 #include <stdlib.h>
 
-/* ---- reports to intake (SPEC 4) ---- */
+/* ---- reports to intake ---- */
 
-/* While no date has moved, this is 0 and intake goes by the policy, since no report follows a change of that. */
+/* The last day on the registry, for a report. It is 0 unless a deadline has moved, and intake then
+ * computes it from the policy. A fixed date would go stale, since no report follows a policy
+ * change. */
 static wf_date listed_until(const struct standing_case *at, int32_t index)
 {
     const struct standing_designation *one = &at->standing->designations[index];
@@ -20,7 +22,7 @@ static wf_date listed_until(const struct standing_case *at, int32_t index)
     return standing_later(standing_listed_until(VIEW_OF(at), one->term.due), held_until);
 }
 
-/* `mistaken` is the designation as it was before this step corrected it, or NULL. */
+/* Reports one designation to intake. `mistaken` is its state before a correction, or NULL. */
 static void report(const struct standing_case *at, const struct standing_event *event,
                    int32_t index, const struct standing_designation *mistaken, struct wf_plan *plan)
 {
@@ -52,7 +54,7 @@ static void report(const struct standing_case *at, const struct standing_event *
         corrects.age_line = (Endorse__V1__AgeLine)mistaken->age_line;
         message.corrects = &corrects;
     }
-    /* Both standings say so, since either report may reach the person's record first. */
+    /* Both standings report the transfer, since either report may reach intake first. */
     Endorse__V1__TransferMade transfer = ENDORSE__V1__TRANSFER_MADE__INIT;
     if (event->mover[0] != '\0' && event->target[0] != '\0') {
         bool leaves = event->kind == STANDING_ON_TRANSFERRED;
@@ -64,7 +66,8 @@ static void report(const struct standing_case *at, const struct standing_event *
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
 }
 
-/* Many rules move a last day, so the days are compared here, where none can be forgotten. */
+/* Whether this step changed a designation's last day. Many rules move that day, so comparing it
+ * here is safer than having each of them request a report. */
 static bool has_moved(const struct standing_case *at, const struct standing *before, int32_t index)
 {
     struct standing_case earlier = {at->policy, at->association, before, at->today};
@@ -130,7 +133,7 @@ static void tell_reason(const struct standing_case *at, const struct standing_ev
     free(refusal.not_counted);
 }
 
-/* Takes ownership of the JSON.  NULL sends nothing. */
+/* Sends intake a note about a renewal, and frees the JSON. NULL sends nothing. */
 static void note(const struct standing *standing, const char *about, char *data_json,
                  struct wf_plan *plan)
 {
@@ -162,7 +165,7 @@ static void tell_forms(const struct standing_case *at, const struct standing *be
     }
 }
 
-/* Also when a correction or an extension opens a renewal again. */
+/* Reports that a renewal opened, also when a correction or an extension reopens it. */
 static void tell_opening(const struct standing_case *at, const struct standing *before,
                          struct wf_plan *plan)
 {
@@ -177,8 +180,7 @@ static void tell_opening(const struct standing_case *at, const struct standing *
     }
 }
 
-/* Grants each moved designation to the other standing, with its original dates.  SPEC 2.14,
- * 2.18. */
+/* Grants each moved designation to the other standing, with its original dates. */
 static void move_away(const struct standing_case *at, const struct standing *before,
                       const struct standing_event *event, uint16_t moves, struct wf_plan *plan)
 {
@@ -195,7 +197,7 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         if ((moves >> i & 1) == 0)
             continue;
         wf_date due = is_joined ? one->term.due : standing_due_taken_along(at->association, was);
-        /* The standing that it returns to has kept its due date, which only a renewal here replaces. */
+        /* The first association still has its due date. Only a renewal made here replaces it. */
         if (is_undo && (stays || was->last.renewal_on == 0))
             due = 0;
         Endorse__V1__EndorsementGranted message = ENDORSE__V1__ENDORSEMENT_GRANTED__INIT;
@@ -217,7 +219,8 @@ static void move_away(const struct standing_case *at, const struct standing *bef
             extended =
                 standing_held_until(before, i) > one->left.due ? standing_held_until(before, i) : 0;
         }
-        /* A record that was joined passes on what a transfer brought.  One of the two days tells that from an approval. */
+        /* A joined record forwards what a transfer brought. The receiver tells that from an
+         * approval by `transferred_on` or `active_since_on`, so one of them must be set. */
         bool is_its_event = IS_SAME_KIND(one, event);
         if (is_joined && event->since == 0 && !(is_its_event && standing_is_approval(event)))
             moved = at->today;
@@ -241,7 +244,7 @@ static void move_away(const struct standing_case *at, const struct standing *bef
     }
 }
 
-/* Hours stay behind, because the person's record sends those.  SPEC 2.18. */
+/* Sends this standing to the record that continues, except the hours, which intake sends. */
 static void hand_on(const struct standing *all, const struct standing *after, bool same_payments,
                     struct wf_plan *plan)
 {

@@ -16,13 +16,14 @@ struct standing_work {
     struct standing *after;
     struct standing_effects *effects;
     bool is_scheduled; /* the step's letter is one of the policy's reminders */
-    bool is_slip;      /* the step is an Undo that gives no time; see standing_note_slip() */
+    bool is_slip;      /* the step undoes a slip, so it moves no deadline */
 };
 
 /* Decides what an event, or a part of one, does. */
 typedef struct wf_verdict standing_rule_f(struct standing_work *work);
 
-/* For asking the rules about a state outside a step.  It has no event, and nothing may change `after`. */
+/* Wraps a state so that rules can be queried outside a step. There is no event, and the caller must
+ * not change `after`. */
 static inline struct standing_work standing_view(const struct standing_policy *policy,
                                                  const struct standing *standing, wf_date today)
 {
@@ -33,7 +34,7 @@ static inline struct standing_work standing_view(const struct standing_policy *p
                                   .after = (struct standing *)standing};
 }
 
-/* The same as an argument, for a struct standing_case. */
+/* Like standing_view(), but makes a pointer from a struct standing_case. */
 #define VIEW_OF(at)                                                                                \
     (&(struct standing_work){.policy = (at)->policy,                                               \
                              .association = (at)->association,                                     \
@@ -45,7 +46,7 @@ static inline wf_time standing_midnight(const struct standing_work *work, wf_dat
     return wf_policy_midnight(work->policy->book, work->association, day);
 }
 
-/* An application that was approved before a join still writes to the record that ended.  SPEC 2.18. */
+/* Whether to forward a grant's withdrawal: applications from before a join still write here. */
 static inline bool standing_passes_on(const struct standing *standing,
                                       const struct standing_event *event)
 {
@@ -58,29 +59,30 @@ static inline wf_date standing_later(wf_date a, wf_date b)
     return a > b ? a : b;
 }
 
-/* Whether it is active, and due on that day. */
+/* Whether the designation is active, and due on `due`. */
 static inline bool standing_is_due(const struct standing_designation *one, wf_date due)
 {
     return one->status == STANDING_IS_ACTIVE && one->term.due == due;
 }
 
-/* Whether staff take back what was entered today.  That moves no deadline, and forgives no fee.  SPEC 2.15. */
+/* Whether staff are undoing an act that was entered today (a slip). Such an Undo moves no deadline,
+ * and forgives no fee. See docs/undo.md, "Slips". */
 static inline bool standing_is_slip(const struct standing_work *work, wf_date entered_on)
 {
     return work->event->is_by_staff && work->event->kind != STANDING_ON_FEE_RETURNED &&
            entered_on == work->today;
 }
 
-/* The codes of exceptions that waive money: the fee of what is open, and what is owed for a complete return or for
- * anything complete. */
+/* The codes of the exceptions that waive money: the fee of an open renewal or return, the debt of a
+ * complete return, and any debt. */
 #define STANDING_FEE_CODE "renewal-fee"
 #define STANDING_RETURN_FEE "reinstatement-fee"
 #define STANDING_DEBT_CODE "debt"
 
-/* For a set of statuses. */
+/* The bit of one status in a set of statuses. */
 #define STANDING_BIT(status) (1u << STANDING_IS_##status)
 
-/* These are checked on the day of a renewal.  One that was complete stays so, whatever becomes of them. */
+/* Needs that are checked only when a renewal is completed. Later changes leave it complete. */
 #define STANDING_NEEDS_OF_THE_DAY ((unsigned)(WF_NEED_MEMBERSHIP | WF_NEED_AUDIT))
 
 /* Letters go out in the morning, not at midnight. */
@@ -88,43 +90,44 @@ static inline bool standing_is_slip(const struct standing_work *work, wf_date en
 
 /* ---- standing_core.c ---- */
 struct wf_verdict standing_refuse(enum standing_reason reason);
-/* The designation of a kind; NULL: none. */
+/* The designation with this category and age line, or NULL. */
 struct standing_designation *standing_find(const struct standing *standing, int32_t category,
                                            int32_t age_line);
-/* The same for the kind that a designation or an event has. */
+/* The designation with the category and age line of `other`, a designation or an event. */
 #define STANDING_LIKE(standing, other) standing_find(standing, (other)->category, (other)->age_line)
 void standing_report(struct standing_work *work, const struct standing_designation *designation);
 /* Reports the designations that can still be renewed in the cycle ending on `due`. */
 void standing_report_open(struct standing_work *work, wf_date due);
-/* Among the active designations; 0 if none is active. */
+/* The earliest due date of the active designations; 0 if none is active. */
 wf_date standing_earliest_due(const struct standing *standing);
-/* Leaves of a designation only its place in the list, as if it had never been held. */
+/* Clears a designation as if it had never been held. Its slot in the list stays. */
 void standing_vacate(struct standing_work *work, struct standing_designation *one);
 /* Whether the event is dated later than tomorrow. */
 bool standing_is_future(const struct standing_work *work);
 
 /* ---- cycle/standing_cycle_core.c ---- */
-/* Switches to the cycle with the earliest due date among the active designations.  SPEC 1. */
+/* Switches to the cycle with the earliest due date among the active designations. */
 void standing_cycle_settle(struct standing_work *work);
 /* From CURRENT to OPEN; skips the reminders that would have come before. */
 void standing_cycle_open(struct standing_work *work);
 /* Renews every designation that meets its requirements. */
 void standing_cycle_try(struct standing_work *work);
-/* Completes a renewal that only a wrong date of endorsement had opened again; `was` has that date. */
+/* Completes a renewal again if only a wrong date of endorsement had reopened it. `was` is the
+ * designation with the wrong date. */
 void standing_renew_again(struct standing_work *work, struct standing_designation *one,
                           const struct standing_designation *was);
 /* Completes the renewal or the return if it can.  Called after each fact. */
 void standing_try(struct standing_work *work);
-/* No event announces that a new rule or a new release asks for less.  So the renewal is tried before each letter
- * and each deadline.  True: that ended its cycle. */
+/* Tries the renewal, and returns true if that ended the cycle. Called before each letter and each
+ * deadline, because no event announces that a new rule or release asks for less. */
 bool standing_renews_now(struct standing_work *work);
 
 /* ---- cycle/standing_deadline_core.c ---- */
-/* Makes a designation lapsed by its missed renewal, which facts dated in time can still complete. */
+/* Lapses a designation for a missed renewal. Facts that are dated in time can still complete it. */
 void standing_miss(struct standing_work *work, struct standing_designation *one, wf_date since);
-/* Makes it active again, with its old start. */
+/* Takes a lapse back: the designation is active again, with its old start date. */
 void standing_unmiss(struct standing_work *work, struct standing_designation *one);
-/* The same by an act of staff, whose Undo brings back the way back that the person was on. */
+/* Like standing_unmiss(), but saves the progress of a return, so that an Undo can restore it. */
 void standing_revive(struct standing_work *work, struct standing_designation *one);
 standing_rule_f standing_cycle_time;
 
@@ -133,9 +136,9 @@ standing_rule_f standing_cycle_time;
 const struct wf_edition *standing_cycle_edition(const struct standing_work *work);
 /* The first day of the renewal due on a day; 0: any day. */
 wf_date standing_opens(const struct standing_work *work, wf_date due);
-/* The last day on time that staff or the rules chose for a cycle, without the days that it was given. */
+/* The last day on time, with any extension, but without the days added for delays and outages. */
 wf_date standing_chosen_due(const struct standing_cycle *cycle, wf_date due);
-/* That due date, with the more time and the days that its cycle was given. */
+/* The due date or the end of its extension, plus the days added for delays and outages. */
 wf_date standing_moved_due(const struct standing_cycle *cycle, wf_date due);
 /* The last day to renew without being late: the due date, or its extension. */
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
@@ -143,13 +146,14 @@ wf_date standing_in_time_until(const struct standing_work *work, wf_date due);
 wf_date standing_listed_until(const struct standing_work *work, wf_date due);
 /* The last day whose facts count for the renewal, with the late fee where there is one. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due);
-/* The first day from a due date on that the policy names as the end of late periods. */
+/* The policy's calendar day that ends late periods, on or after `due`, however far away. */
 wf_date standing_calendar_grace_end(const struct wf_edition *edition, wf_date due);
 /* The last late day by the policy.  After an import, the next due date can come before it. */
 wf_date standing_grace_end(const struct standing_work *work, wf_date due);
-/* Whether what is sent now is late.  It never is where every day that still counts is on time. */
+/* Whether a renewal sent today is late. Never true if there is no late period. */
 bool standing_is_late(const struct standing_work *work, wf_date due);
-/* The day that the letter after an undo names: the last on time, or for a late renewal the last on the registry. */
+/* The deadline to name in a letter: the last day on time or, during the grace period, the last day
+ * on the registry. */
 wf_date standing_renew_by(const struct standing_work *work);
 /* The next due date.  Skips any that passed during an extension or the late period, so it is never before a day
  * that standing_last_day() allows. */
@@ -159,7 +163,7 @@ void standing_turn(struct standing *standing, wf_date due);
 /* Moves due dates that came from a policy file that has since been corrected.  True if any
  * moved. */
 bool standing_mind_days(struct standing_work *work);
-/* A term that follows no renewal here. */
+/* A new term with this due date, for a designation that has not been renewed here. */
 struct standing_term standing_first_term(const struct standing_work *work, wf_date due);
 /* The first day whose hours count in a designation's first cycle. */
 wf_date standing_hours_begin(const struct standing_work *work, wf_date due);
@@ -170,29 +174,31 @@ standing_rule_f standing_extend, standing_withdraw_extension;
 wf_date standing_overdue_due(const struct standing *standing);
 
 /* ---- cycle/standing_lost_time_core.c ---- */
-/* Resets a deadline lost through someone else's mistake.  The person gets the days that were
- * left on `from`, and at least STANDING_FAIR_DAYS.  SPEC 2.15. */
+/* Extends the renewal after a mistake that cost the person time. They get the days that were left
+ * on `from`, and at least STANDING_FAIR_DAYS. See docs/undo.md, "Lost time". */
 void standing_give_time(struct standing_work *work, wf_date from);
-/* Takes over the extra time that another standing gave for the running cycle.  False if it adds no day.  SPEC 2.14. */
+/* Adopts another standing's extension for the running cycle. False if it adds no day. */
 bool standing_take_time(struct standing_work *work, wf_date until);
 /* Like standing_give_time, for a renewal that was late already.  It stays late. */
 void standing_give_late_time(struct standing_work *work, wf_date from);
-/* One of the two, by whether the running renewal was late on `from`. */
+/* Calls standing_give_late_time() if the renewal was late on `from`, else standing_give_time(). */
 void standing_give_time_as_of(struct standing_work *work, wf_date from);
-/* Moves the running deadline after an outage.  An Undo of more time then leaves STANDING_OUTAGE_DAYS.  SPEC 3.2. */
+/* Moves the running deadline by `days` after an outage. If an extension is undone later, at least
+ * STANDING_OUTAGE_DAYS from today remain. See docs/delays.md, "Outages of Endorse itself". */
 void standing_give_outage_days(struct standing_work *work, int32_t days);
-/* Makes a day on time, with the more time and after its Undo. */
+/* Makes a renewal count as on time through `until`, even if its extension is undone later. */
 void standing_keep_on_time(struct standing_work *work, wf_date until);
-/* Before a new last day is set: the days given back are part of that day, and stay with the late period. */
+/* Call before setting a new last day. That day includes the days added for delays, so from now on
+ * they lengthen only the late period. */
 void standing_replace_given(struct standing_work *work);
-/* Called by an Undo, with the day on which its act was entered. */
+/* Sets `is_slip`. An Undo calls it with the day on which the undone act was entered. */
 void standing_note_slip(struct standing_work *work, wf_date entered_on);
-/* The days that were left, and but for a slip at least STANDING_FAIR_DAYS. */
+/* Returns `left`, raised to STANDING_FAIR_DAYS unless the step undoes a slip. */
 int32_t standing_fair_days(const struct standing_work *work, int32_t left);
-/* Moves the end of a leave that a mistake cut short on a day. */
+/* Extends a leave that is nearly over, because a mistake interrupted it on `from`. */
 void standing_give_leave_time(const struct standing_work *work, struct standing_designation *one,
                               wf_date from);
-/* Enters the state that the dates of the running renewal give today. */
+/* Enters GRACE or OPEN if today's date calls for it, without moving any deadline. */
 void standing_go_by_dates(struct standing_work *work);
 /* For someone who was inactive by mistake: gives time back, and opens the renewal if its window has begun. */
 void standing_resume_cycle(struct standing_work *work, wf_date from);
@@ -200,19 +206,20 @@ void standing_resume_cycle(struct standing_work *work, wf_date from);
 /* ---- cycle/standing_reopen_core.c ---- */
 /* Reopens a renewal that depended on something just withdrawn. */
 void standing_judge_last(struct standing_work *work, enum standing_loss lost);
-/* Called after each step: does the same for what was withdrawn while a designation was inactive, once it is back. */
+/* Called after each step. If a designation is active again, reopens its last renewal when that
+ * depended on something withdrawn while it was inactive. */
 void standing_judge_absence(struct standing_work *work);
 /* Whether the last renewal of an inactive designation lacks something that was withdrawn meanwhile. */
 bool standing_has_lost_while_out(const struct standing_policy *policy,
                                  const struct standing *standing, int32_t place, wf_date today);
-/* Whether the last renewal lacks something by the dates of `one` that the dates of `was` spared it. */
+/* Whether the last renewal is complete with the dates of `was`, but not with those of `one`. */
 bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
                          const struct standing_designation *one,
                          const struct standing_designation *was);
 /* Whether the last renewal would be complete if it were judged today. */
 bool standing_last_is_complete(const struct standing_work *work,
                                const struct standing_designation *one);
-/* Gives a renewal that has just reopened its time. */
+/* Drops the charge of a renewal that has just reopened, and gives the person time for it. */
 void standing_ask_again(struct standing_work *work, bool is_late);
 /* Puts a designation back into its last term, and notes why. */
 void standing_step_back(const struct standing_work *work, struct standing_designation *one,
@@ -224,35 +231,36 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
 
 /* ---- endorsement/standing_correction_core.c ---- */
 standing_rule_f standing_correct;
-/* The due date is no longer one that an Undo takes back. */
+/* Makes a corrected due date final, so that an Undo of the correction leaves it. */
 void standing_settle_due(struct standing_designation *one);
 /* Makes an event about a grant name the designation as it was corrected since. */
 void standing_follow_correction(const struct standing *standing, struct standing_event *event);
 
 /* ---- endorsement/standing_grant_core.c ---- */
 standing_rule_f standing_grant;
-/* Makes a place hold only the endorsement that a grant or an import brings, without a term yet. */
+/* Resets a slot to the active endorsement that a grant or an import brings, without a term yet. */
 void standing_begin(struct standing_designation *one, const struct standing_event *event,
                     wf_date since);
 
 /* ---- endorsement/standing_grant_undo_core.c ---- */
-/* Keeps what a grant is about to replace. */
+/* Saves what a grant is about to replace, for its Undo. */
 void standing_mind_grant(struct standing_work *work, const struct standing_designation *one);
-/* The same for the way back of someone with nothing active. */
+/* Saves an inactive person's progress toward a return, for an Undo. */
 void standing_keep_way_back(struct standing *standing);
 void standing_keep_replaced(struct standing *standing, const struct standing_designation *one);
-/* What is kept for a designation, or NULL. */
+/* The saved copy of a designation from before its last grant, or NULL. */
 const struct standing_designation *standing_replaced(const struct standing *standing,
                                                      const struct standing_designation *one);
-/* Removes that and returns it.  Its status is NOTHING if there was none. */
+/* Removes and returns that saved copy. Its status is NOTHING if there was none. */
 struct standing_designation standing_take_replaced(struct standing *standing,
                                                    const struct standing_designation *one);
-/* With nothing active, the person is where the grant found them.  If a sanction came since, its undo leads there. */
+/* If an Undo leaves nothing active, restores the progress toward a return that the grant had ended.
+ * If a sanction (`later`) came since, that progress is restored by the sanction's Undo. */
 void standing_go_back(struct standing_work *work, struct standing_sanction *later);
 /* Whether the grant is a transfer that brings back what this standing sent away. */
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one);
-/* The grant was never needed, so the designation has its earlier start and origin again. */
+/* Restores the start date and origin from before a grant that turned out to be unnecessary. */
 void standing_supersede_grant(struct standing_work *work, struct standing_designation *one);
 standing_rule_f standing_withdraw_grant;
 
@@ -263,7 +271,7 @@ bool standing_is_unreleased(const struct standing *standing);
 
 /* ---- endorsement/standing_transfer_core.c ---- */
 standing_rule_f standing_move_away;
-/* If `one` has just come by a transfer, the Undo of that will leave `own` in its place. */
+/* If `one` has just come by a transfer, saves `own` to take its place when that is undone. */
 void standing_keep_own(struct standing_work *work, struct standing_designation *one,
                        const struct standing_designation *own);
 /* After a join, a transfer that brought one of the two records can still be undone. */
@@ -272,7 +280,7 @@ void standing_join_transfers(struct standing_work *work);
 /* ---- fees/standing_charge_core.c ---- */
 /* The stored charges and those that are open today, with what the payments make of them. */
 struct standing_account standing_account(const struct standing_work *work);
-/* The last line of the renewal due on a day, or with 0 of a return; NULL: there is none. */
+/* The account's last line for the renewal due on `due` (0: for a return), or NULL. */
 struct standing_line *standing_line_of(struct standing_account *account, wf_date due);
 /* The fee of a designation's term, whether or not that has opened.  `is_ready`: nothing else is missing. */
 struct standing_line standing_fee_line(const struct standing_work *work,
@@ -284,47 +292,48 @@ int64_t standing_late_fee(const struct standing_work *work, wf_date due);
 /* Gives a charge the waivers of the fee that were granted for a due date. */
 void standing_apply_waivers(const struct standing *standing, wf_date due,
                             struct standing_charge *charge);
-/* Called before each step, so that a price that was only assumed is fixed. */
+/* Called before each step. Works out the real fee of charges converted from earlier releases. */
 void standing_price_stored(struct standing_work *work);
-/* The last stored charge for that due date, or with 0 of a return; NULL: there is none. */
+/* The last stored charge for the renewal due on `due` (0: for a return), or NULL. */
 struct standing_charge *standing_find_charge(const struct standing *standing, wf_date due);
 struct standing_charge *standing_opening_line(struct standing *standing);
 void standing_keep_charge(struct standing_work *work, const struct standing_charge *charge);
 /* Stores the charge of a term that is about to be renewed. */
 void standing_charge_renewal(struct standing_work *work, const struct standing_designation *one);
-/* That renewal has opened again, so its charge stays only for the designations that still have it. */
+/* Drops the charge of a reopened renewal, or lowers it to the fee of those that stay renewed. */
 void standing_uncharge(struct standing_work *work, wf_date due);
 
 /* ---- fees/standing_payment_core.c ---- */
 standing_rule_f standing_pay;
 /* The day on which the last endorsement ended or became inactive, other than by a lapse; 0: none did, or one is active. */
 wf_date standing_left_on(const struct standing *standing);
-/* Whether the event is a payment that staff enter, or one that is dated by that day. */
+/* Whether the event is a payment entered by staff, or dated no later than standing_left_on(). */
 bool standing_is_always_taken(const struct standing_work *work);
 /* What is owed for the last return, which is complete. */
 int64_t standing_return_debt(const struct standing_work *work);
-/* Returns its place, or -1 if the list is full. */
+/* Stores a payment. Returns its index, or -1 if the list is full. */
 int32_t standing_keep_payment(struct standing_work *work, const struct standing_payment *payment);
-/* Puts the event's fee before the coordinator. */
+/* Stores a note about the event's payment, which the coordinator sees on Today. */
 void standing_note_fee(struct standing_work *work, enum standing_reason refusal);
-/* Called after each step. */
+/* Called after each step. Drops the receipts that are no longer needed. */
 void standing_mind_receipts(struct standing_work *work);
 void standing_send_receipts(struct standing_work *work);
 
 /* ---- fees/standing_money_out_core.c ---- */
 standing_rule_f standing_withdraw_fee, standing_bounce, standing_refund_fee, standing_decide_credit;
-/* These two are called around the loss of a payment or a waiver that was entered on a day.  A refunded duplicate does not
- * stand in for it.  The last renewal takes a replacement as if it had opened again, and an earlier one is left with a debt.
- * Nothing that was on time becomes late, unless what is lost was entered late. */
+/* Call these before and after removing a payment or a waiver that was entered on `heard_on`. A
+ * refunded duplicate does not replace the lost money. The last renewal accepts a new payment as if
+ * it had reopened, and an earlier one is left with a debt. A renewal that was on time becomes late
+ * only if the lost payment or waiver was entered late. */
 void standing_before_loss(struct standing_work *work, wf_date heard_on);
 void standing_after_loss(struct standing_work *work, wf_date heard_on);
 
 /* ---- join/standing_join_core.c ---- */
 standing_rule_f standing_join;
-/* A record that has ended moves what a grant made active to the one that continues. */
+/* If a grant reaches a record that was joined into another, forwards the designation there. */
 void standing_hand_on(struct standing_work *work);
-/* The Undo of a transfer shows that the joined record had no break, so its earlier start counts.  One that has just
- * become active keeps its own. */
+/* The Undo of a transfer shows that the joined record had no break, so the designation takes its
+ * earlier start date. A designation that has just become active keeps its own. */
 struct wf_verdict standing_take_start(struct standing_work *work, struct standing_designation *one);
 
 /* ---- join/standing_join_entries_core.c ---- */
@@ -333,10 +342,11 @@ void standing_take_entries(struct standing_work *work, const struct standing *th
 bool standing_is_alike(const struct standing_payment *a, const struct standing_payment *b);
 /* After a step, notes each form that only an ended record has sent. */
 void standing_note_joined_forms(struct standing_work *work);
-/* Makes an event that an ended record forwarded name its entries by the IDs that they have here, or says why it cannot. */
+/* Translates the entry IDs in an event that a joined record forwarded into the IDs used here.
+ * Returns a reason if it cannot. */
 enum standing_reason standing_follow_join(const struct standing *standing,
                                           struct standing_event *event);
-/* Gives each exception that awaits hours of an ended record their ID, if they are here. */
+/* Points each exception that awaits a joined record's hours at those hours, once they are here. */
 void standing_find_awaited(struct standing *standing);
 
 /* ---- letters/standing_delayed_letter_core.c ---- */
@@ -345,7 +355,8 @@ bool standing_waits(const struct standing *standing, enum standing_end end);
 /* Adds the letter delays of a cycle to one of its dates, including a delay that is still
  * running. */
 wf_date standing_given(const struct standing_work *work, wf_date due, wf_date day);
-/* A newly chosen last day moves only by the wait from today on.  Returns the days waited so far. */
+/* Restarts the count of a letter's delay, so that a new last day moves only by the delay from today
+ * on. Returns the days waited so far. */
 int32_t standing_restart_wait(struct standing_work *work, enum standing_end end);
 /* Postpones every deadline of the cycle. */
 void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days);
@@ -354,18 +365,19 @@ void standing_recall(struct standing_work *work);
 
 /* ---- letters/standing_letters_core.c ---- */
 standing_rule_f standing_send_link, standing_tell_former;
-/* A mail about the designations that owe something for the renewal due on a day; NULL: none does. */
+/* Adds a letter about the designations that lack something for the renewal due on `due`. Returns
+ * NULL if none does. */
 struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due);
-/* Writes the letter that takes back the confirmation of the renewal due on a day.  False: none is owed. */
+/* Adds the letter that says that the renewal due on `due` has reopened. False: none is owed. */
 bool standing_tell_reopened(struct standing_work *work, wf_date due);
 struct standing_mail *standing_mail_add(struct standing_work *work,
                                         enum standing_template template);
-/* Schedules a letter about missing items for STANDING_ASK_MINUTES from now.  SPEC 3. */
+/* Schedules a letter about missing items for STANDING_ASK_MINUTES from now. */
 void standing_ask_later(struct standing_work *work);
-/* Sends that letter if anything is still missing. */
+/* Sends the scheduled letter about missing items, if anything is still missing. */
 standing_rule_f standing_ask;
-/* Keeps in the state what the step's letters mean for later ones. */
+/* Records what later letters need to know about the letters of this step. */
 void standing_note_letters(struct standing_work *work);
 
 /* ---- letters/standing_reminder_core.c ---- */
@@ -377,44 +389,46 @@ wf_date standing_owed_due(const struct standing_work *work);
 enum standing_reason standing_remind_refusal(const struct standing_work *work);
 /* Whether a deadline would pass while a reminder is held. */
 bool standing_is_urgent(const struct standing_work *work);
-/* When one of the policy's reminders is due, and how many of them are by now. */
+/* When the policy's reminder `number` is due, and how many reminders have come due by now. */
 wf_time standing_reminder_at(const struct standing_work *work, int32_t number);
 int32_t standing_reminders_past(const struct standing_work *work);
 
 /* ---- requirements/standing_audit_core.c ---- */
 standing_rule_f standing_audit_answer, standing_audit_undo_result, standing_audit_order,
     standing_audit_withdraw, standing_audit_overdue;
-/* Also while the audit waits for the person's return. */
+/* Whether an audit has failed, including one that is on hold until the person returns. */
 bool standing_audit_has_failed(const struct standing *standing);
 /* Decides whether a renewal that was just accepted is audited. */
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed);
-/* An entry came or went.  If it belongs to an attested renewal, that is counted again shortly. */
+/* Schedules a recount if added or removed hours belong to an attested renewal. */
 void standing_audit_mind(struct standing_work *work, const struct standing_activity *activity);
 void standing_audit_recount(struct standing_work *work);
 /* Whether an audit opened for short hours, and they still fall short. */
 bool standing_audit_is_short(const struct standing_work *work);
 bool standing_audit_can_undo_result(const struct standing *standing);
-/* Whether no renewal was drawn for the audit, and staff started it or the hours that opened it are no longer short. */
+/* Whether the audit can be undone: no renewal was drawn for it, and either staff started it or the
+ * hours that opened it are no longer short. */
 bool standing_audit_can_withdraw(const struct standing_work *work);
-/* Ends the audit that the hours of an import opened, with that import's Undo. */
+/* When an import is undone, ends the audit that its hours had opened. */
 void standing_audit_mind_undo(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 /* Whether nothing is active, and a failed audit blocks the renewal that was missed. */
 bool standing_audit_outlasts_lapse(const struct standing *standing);
-/* The letter of an open audit, with its new last day. */
+/* Sends the letter of an open audit again, with its new last day. */
 void standing_audit_ask_again(struct standing_work *work);
 /* Postpones an audit to the next renewal.  Inactive people are not audited. */
 void standing_audit_put_off(struct standing *standing);
-/* The same once nothing is active.  One that staff started waits through a lapse, and the person is told. */
+/* Postpones an audit once nothing is active. One that staff started is put on hold through a lapse
+ * instead, and the person is told. */
 void standing_audit_hold(struct standing_work *work);
-/* The same for an open audit when a renewal no longer stands, with a letter that says so. */
+/* Postpones an open audit when its renewal no longer stands, and tells the person. */
 void standing_audit_postpone(struct standing_work *work);
 /* Brings back the audit that was set aside, with its lost time. */
 void standing_audit_resume(struct standing_work *work, unsigned designations);
-/* Sets aside the audit that this step found. */
+/* Saves the audit as it was before this step, so that it can be resumed. */
 void standing_audit_keep(struct standing_work *work);
-/* No audit stays aside while anything is active, by whatever way that came about. */
+/* Resumes an audit that was set aside, once any designation is active again for whatever reason. */
 void standing_audit_come_back(struct standing_work *work);
 /* The first day whose hours an audit of these designations would ask for, if it began today. */
 wf_date standing_audit_from(const struct standing_work *work, unsigned designations);
@@ -431,7 +445,7 @@ bool standing_lacks_only_decision(const struct standing_work *work,
                                   const struct standing_designation *one);
 /* The cycle whose signature needs a decision; NULL: none does. */
 struct standing_cycle *standing_to_decide(const struct standing_work *work);
-/* That cycle, or else the latest one that had such a signature; NULL: none had. */
+/* Like standing_to_decide(), or else the latest cycle with such a signature; NULL: none. */
 struct standing_cycle *standing_doubted_cycle(const struct standing_work *work);
 /* Gives time back if the step ended a pause during which the deadline passed. */
 void standing_end_pause(struct standing_work *work);
@@ -475,7 +489,7 @@ standing_rule_f standing_keep_member, standing_cut_member;
 /* ---- requirements/standing_requirements_core.c ---- */
 /* Whether the designation can still be renewed in the cycle ending on `due`. */
 bool standing_is_open(const struct standing_designation *one, wf_date due);
-/* WF_NEED_... that a designation lacks for its term, and unless that is NULL, the fee that is still owed. */
+/* The WF_NEED_... bits that a designation's term lacks. Sets `fee_owed` unless it is NULL. */
 uint16_t standing_lacks(const struct standing_work *work, const struct standing_designation *one,
                         int64_t *fee_owed);
 /* The day a membership must reach: the due day, or that of a later form. */
@@ -498,7 +512,7 @@ enum standing_reason standing_ended_refusal(const struct standing_work *work);
 standing_rule_f standing_take_leave, standing_retire;
 void standing_end_leave_on(struct standing *standing, wf_date until);
 void standing_tell_leave(struct standing_work *work);
-/* A leave that ran out goes on through the event's last day.  False: none did. */
+/* Reopens a leave that ran out, through the event's last day. False: no leave had run out. */
 bool standing_resume_leave(struct standing_work *work);
 /* The reminder before a leave ends, then its end. */
 standing_rule_f standing_leave_time;
@@ -506,9 +520,9 @@ wf_time standing_leave_deadline(const struct standing_work *work);
 
 /* ---- status/standing_reinstatement_core.c ---- */
 standing_rule_f standing_come_back;
-/* A mail about what the person owes for the return, if anything. */
+/* Adds a letter about what the return still lacks, if anything. */
 void standing_return_mail(struct standing_work *work);
-/* Has that mail follow if the request lacks something that the person was not told of. */
+/* Schedules that letter if the request lacks something that the person was not told of. */
 void standing_return_mind(struct standing_work *work);
 /* Completes a requested reinstatement once nothing is missing. */
 void standing_return_try(struct standing_work *work);
@@ -526,26 +540,27 @@ wf_date standing_return_due(const struct standing_work *work, wf_date on);
 standing_rule_f standing_sanction, standing_lift;
 /* Makes a designation that arrives under a sanction inactive. */
 void standing_arrive_sanctioned(struct standing_work *work, struct standing_designation *one);
-/* The same for one that comes back from an ending, with what an undo of the sanction needs. */
+/* Puts a designation whose ending is undone under the sanction, saving what its Undo needs. */
 void standing_put_under_sanction(struct standing_work *work, struct standing_designation *one);
 /* The letter that a sanction in force made this designation inactive. */
 void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one);
-/* Called after a withdrawn grant's designation was put back: a sanction that came since now applies to that.
- * Returns the sanction that had made the grant inactive; NULL: none had. */
+/* Call after a withdrawn grant's designation is restored, so that a sanction reported since applies
+ * to the restored one. Returns the sanction that had made the grant inactive, or NULL. */
 struct standing_sanction *standing_sanction_instead(struct standing *standing,
                                                     struct standing_designation *one,
                                                     wf_date sanctioned_on);
-/* A record that was stored without the list has one sanction, which is read from its designations. */
+/* Earlier releases stored no list of sanctions. Rebuilds its one entry from the designations. */
 void standing_list_old_sanction(struct standing *standing);
-/* The place of a sanction that the last lift ended, if no sanction began since; else -1. */
+/* The index of a sanction that the last lift ended, if no sanction began since; else -1. */
 int32_t standing_last_lifted(const struct standing *standing);
-/* What was granted since the lift is not ended here: that could not be undone in its turn. */
+/* Refused if something was granted since the lift, because ending that could not be undone. */
 standing_rule_f standing_undo_lift;
-/* Takes the last report off the list. */
+/* Removes the last sanction from the list, and returns it. */
 struct standing_sanction standing_take_last_sanction(struct standing *standing);
-/* Everyone hears that the sanction was a mistake.  The letters of a leave and a retirement do not say so. */
+/* Tells the person that the sanction was a mistake, even if they go back to a leave or to
+ * retirement, whose own letters do not say so. */
 void standing_tell_unsanctioned(struct standing_work *work, wf_date on);
-/* The mistake came while another sanction was in force, so no status depends on it. */
+/* Undoes a sanction that was reported while another was in force. No status depends on it. */
 void standing_undo_further_sanction(struct standing_work *work,
                                     const struct standing_sanction *last);
 
@@ -590,13 +605,14 @@ void standing_without_sanction(struct standing_designation *one, wf_date today);
 standing_rule_f standing_undo_change;
 /* A return that staff completed today is a request again if it needed what they now take back. */
 void standing_reopen_return(struct standing_work *work);
-/* Called after each step: keeps what an undo of it would need. */
+/* Called after each step. If the last active designation ended, saves what an Undo would need. */
 void standing_set_aside(struct standing_work *work);
-/* Brings that back, if this step made a designation of that cycle active again. */
+/* Restores what standing_set_aside() saved, if this step made that cycle run again. */
 void standing_take_up_aside(struct standing_work *work);
-/* Someone with nothing active goes on with their return from where they were. */
+/* Restores an inactive person's progress toward a return. */
 void standing_go_on(struct standing *standing, const struct standing_way_back *way);
-/* A return that was never needed stands for no renewal, so the term of `was` goes on, unless one has followed. */
+/* When a return proves unnecessary, restores the term of `was`, unless a renewal has followed.
+ * Otherwise the return would skip a renewal. */
 void standing_take_term_back(struct standing_designation *one,
                              const struct standing_designation *was);
 

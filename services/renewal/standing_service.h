@@ -1,4 +1,4 @@
-/* standing_service.h - everything around the pure core of endorse-renewal.  SPEC 4 to 6. */
+/* standing_service.h - everything around the pure core of endorse-renewal. See docs/reports.md. */
 #ifndef STANDING_SERVICE_H
 #define STANDING_SERVICE_H
 
@@ -11,7 +11,7 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
-enum { STANDING_SENTENCE_MAX = 200 }; /* bytes that tell a portal why */
+enum { STANDING_SENTENCE_MAX = 200 }; /* bytes in a refusal's text */
 
 /* A date as YYYY-MM-DD, or "" for 0.  The text lasts until the end of the block. */
 #define DATE_TEXT(date) standing_date_text(date, (char[WF_DATE_TEXT]){0})
@@ -28,16 +28,16 @@ struct standing_service {
     const char *ethics_folder;
     struct wf_ethics_book *ethics;    /* owned; NULL: any version counts */
     struct standing_rosters *rosters; /* owned; NULL until a list or a round needs it */
-    struct standing_round {           /* the daily look for what lacks nothing.  SPEC 3 */
+    struct standing_round {           /* the daily round, which completes what lacks nothing */
         int64_t days;                 /* the sum of the associations' dates when it began */
         char digest[WF_POLICY_DIGEST + 1];
-        int32_t left;     /* associations */
-        bool keeps_lists; /* someone has asked for one */
+        int32_t left;     /* associations still to visit */
+        bool keeps_lists; /* a list was requested, so keep the cache */
         wf_time at;       /* monotonic: when roster_turn goes on */
     } round;
-    struct standing handed; /* what the event of a join borrows */
+    struct standing handed; /* the other record during a join; the event points here */
 };
-/* The caller lends it policy.book. */
+/* The caller sets policy.book afterward, and keeps ownership of it. */
 void standing_service_init(struct standing_service *service);
 void standing_service_fini(struct standing_service *service);
 
@@ -58,8 +58,8 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
                     struct wf_error *error);
 
 /* ---- standing_plan.c: decisions -> messages ---- */
-/* A portal's event is pending until renewal answers it.  Memberships and hours are not: the person's record
- * has applied them. */
+/* Whether the event's sender waits for renewal's answer. Memberships and hours need none, because
+ * the person's record has already applied them. */
 bool standing_is_awaited(const struct standing_event *event);
 int standing_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                   const void *after, const void *effects, struct wf_plan *plan,
@@ -89,17 +89,18 @@ void standing_items_say(struct standing_items *items, struct wf_buffer *sentence
                         struct wf_buffer *lines);
 struct standing_items standing_category_items(const struct standing_case *at,
                                               uint16_t designations);
-/* What is missing. */
+/* The items that a renewal still lacks. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
                                              const struct standing_mail *about,
                                              const char *language);
-/* Appends what would count in place of an entry that has a doubt in that renewal: "hours from ... through ...".
- * Some doubts say that themselves, and get nothing. */
+/* For an entry that does not count in this renewal, appends which hours would:
+ * "hours from ... through ...". Appends nothing if the text of the entry's doubt already says
+ * so. */
 void standing_say_would_count(const struct standing_case *at, const struct standing_mail *about,
                               const char *id, const char *language, struct wf_buffer *out);
 /* Whether what is lapsed or inactive comes back only by an application. */
 bool standing_returns_by_application(const struct standing_case *at);
-/* It takes an application, and the association takes none for any endorsement that is out. */
+/* Whether a return takes an application, but the association accepts none for these categories. */
 bool standing_cannot_apply(const struct standing_case *at);
 struct standing_items standing_return_items(const struct standing_case *at, const char *language);
 /* The sentence of a judged requirement.  If it is not met, it says what is missing. */
@@ -149,7 +150,8 @@ void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *o
 void standing_say_versions(const struct standing_case *at, struct wf_buffer *out);
 
 /* ---- standing_shown.c: new objects, by standing_members.def ---- */
-/* Only operators and portals may ask without a policy.  A copy is empty if nothing is held. */
+/* What `audience` is shown of a standing. Only operators and portals may ask without a policy. The
+ * person's copy is empty if nothing is held. */
 json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now);
 /* A designation's next renewal, for portals. */
 json_t *standing_renewal_shown(const struct standing_case *of, int32_t place);

@@ -1,11 +1,11 @@
-/* Which cycle runs, and the renewal that completes it.  SPEC 1, 2.7. */
+/* Which cycle runs, and the renewal that completes it. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
 
 #include <string.h>
 
-/* The day since which this cycle has waited behind an earlier renewal that opened again; 0: it has not. */
+/* The day on which an earlier renewal reopened and put the cycle ending on `due` on hold; or 0. */
 static wf_date waited_since(const struct standing_work *work, wf_date due)
 {
     const struct standing_designation *was =
@@ -30,7 +30,8 @@ static void forget_mistaken_cycle(struct standing_work *work, wf_date next)
         memset(&after->cycle, 0, sizeof after->cycle);
 }
 
-/* A designation can arrive for a cycle that the person has left behind, and then has the facts of that. */
+/* A designation can arrive with the due date of a cycle that the person has already finished. The
+ * saved facts of that cycle then apply again. */
 static void mind_earlier_cycle(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -40,8 +41,8 @@ static void mind_earlier_cycle(struct standing_work *work)
         memcpy(&after->cycle, &after->aside.last, sizeof after->cycle);
 }
 
-/* When an Undo brings a lapse back, a signature from the time that is gone serves the return.  If that lapse ended
- * today, the return goes on from where it was. */
+/* When an Undo restores a lapse, a signature dated after the late period counts for the return. If
+ * the lapse had been ended only today, the earlier progress toward a return is restored too. */
 static void resume_way_back(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -101,14 +102,15 @@ void standing_cycle_open(struct standing_work *work)
 static bool may_renew(const struct standing_work *work, const struct standing_designation *one)
 {
     wf_date opens = standing_opens(work, one->term.due);
-    if (one->overdue) /* after that, the next renewal is missed too */
+    if (one->overdue) /* after the next due date, that renewal is missed too */
         return work->today <= standing_next_due(work, one->term.due);
     return work->after->phase != STANDING_CURRENT || one->term.renewal_on != 0 ||
            (opens != 0 && work->today >= opens);
 }
 
-/* A renewal also stands for those that open within the time that an undo gave back, and a late one for a due date
- * within its late period, which no payment could tell from it.  SPEC 2.7, 2.15. */
+/* The due date after a renewal. It skips renewals that open within the time that an Undo gave back.
+ * A late renewal also skips a due date within its late period, since a payment could be for
+ * either. */
 static wf_date due_after_renewal(const struct standing_work *work, const struct standing_term *term,
                                  wf_date paid_on)
 {
@@ -128,7 +130,7 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     standing_charge_renewal(work, one);
     wf_date held_until = standing_held_until(work->after, PLACE_OF(one, designations, work->after));
     wf_date hours_until = held_until < one->term.renewal_on ? held_until : one->term.renewal_on;
-    /* Hours of the extra time must not count for both renewals. */
+    /* Hours from the extension must not count for both renewals. */
     one->last_hours_until = hours_until > due ? hours_until : 0;
     one->last = one->term;
     one->last_done_on = work->today;
@@ -195,7 +197,7 @@ static void try_cycle(struct standing_work *work, wf_date due)
         tell_renewed(work, complete, due);
 }
 
-/* Nobody could begin this renewal while they had lapsed by the one before. */
+/* Whether this step ended a lapse from the previous renewal, which had blocked the current one. */
 static bool was_lapsed_meanwhile(const struct standing_work *work)
 {
     bool was_so = false;

@@ -1,4 +1,5 @@
-/* The opening, the due date, the grace period, and the lapse, also after an outage.  SPEC 3, 3.2. */
+/* The opening, the due date, the grace period, and the lapse, also after an outage. See
+ * docs/deadlines.md. */
 #include "standing_rules.h"
 
 /* The moment after the last day on time. */
@@ -40,7 +41,7 @@ static void lapse(struct standing_work *work)
     struct standing *after = work->after;
     wf_date due = after->cycle.due;
     wf_date since = standing_listed_until(work, due) + 1;
-    /* A lapse can come after its day, as when more time is undone. */
+    /* The lapse can be recorded after its date, as when an extension is undone. */
     bool is_late_possible =
         standing_last_day(work, due) >= since && standing_last_day(work, due) >= work->today;
     unsigned fallen = 0;
@@ -91,8 +92,8 @@ static wf_time opening(const struct standing_work *work)
     return at < end ? at : end;
 }
 
-/* A coordinator's reminder can come before the opening letter, and says the same.  One from the day of the last
- * renewal may have been about that. */
+/* Whether a coordinator's reminder has already said that the renewal is open. A reminder from the
+ * day of the last renewal does not count, since it may have been about that renewal. */
 static bool has_heard_of_opening(const struct standing_work *work)
 {
     const struct standing *after = work->after;
@@ -147,7 +148,9 @@ struct deadline {
     bool is_late; /* that day ends the late period */
 };
 
-/* The next deadline that the person would have without more time.  It fires only to notice an outage.  SPEC 3.2. */
+/* The next deadline that the person would have without their extension. It fires only to detect an
+ * outage, so that they get the same days as everyone else. See docs/delays.md,
+ * "Outages of Endorse itself". */
 static struct deadline watched_deadline(const struct standing_work *work)
 {
     const struct standing_cycle *cycle = &work->after->cycle;
@@ -173,7 +176,8 @@ static struct deadline watched_deadline(const struct standing_work *work)
     return (struct deadline){standing_midnight(work, end + 1), end, false};
 }
 
-/* How many days the person gets if this deadline comes late, because we were not running.  SPEC 3.2. */
+/* The days by which to move the last day `end`, if the deadline `at` fires late after an outage.
+ * Example: down from December 26 through January 5, an `end` of December 31 moves to January 12. */
 static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_date end)
 {
     const struct wf_event_meta *meta = &work->event->meta;
@@ -189,7 +193,8 @@ static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_d
     return (had > STANDING_OUTAGE_DAYS ? had : STANDING_OUTAGE_DAYS) - left;
 }
 
-/* The outage gave `days` to those without more time.  No date of this person stays behind theirs. */
+/* An outage gave `days` to people without an extension. Makes sure that this person, who has one,
+ * ends up with no earlier date than they do. */
 static void match_others(struct standing_work *work, struct deadline theirs, int32_t days)
 {
     work->after->cycle.late_given += days;
@@ -199,7 +204,7 @@ static void match_others(struct standing_work *work, struct deadline theirs, int
     standing_give_renewal(work, work->after->cycle.due, 0);
 }
 
-/* With 0 days, the deadline has been moved already. */
+/* Handles a deadline that an outage made late. `days` is 0 if it has been moved already. */
 static struct wf_verdict time_after_outage(struct standing_work *work, int32_t days)
 {
     struct standing *after = work->after;

@@ -1,4 +1,4 @@
-/* The dates of a renewal, derived from its due date.  SPEC 2.9, 3. */
+/* The dates of a renewal, derived from its due date. See docs/deadlines.md. */
 #include "standing_rules.h"
 
 enum { MONTHS = 12 };
@@ -48,7 +48,7 @@ wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
     return standing_given(work, due, standing_chosen_due(standing_cycle_of(work->after, due), due));
 }
 
-/* `end` is the policy's.  It is the due date where there is no late period. */
+/* Adds the extension and any delays to `end`: the policy's last late day, or else the due date. */
 static wf_date late_end(const struct standing_work *work, wf_date due, wf_date end)
 {
     const struct standing_cycle *cycle = standing_cycle_of(work->after, due);
@@ -97,7 +97,7 @@ wf_date standing_renew_by(const struct standing_work *work)
 wf_date standing_next_due(const struct standing_work *work, wf_date due)
 {
     wf_date next = standing_due_after(work->association, due);
-    /* More time, or the late period of an imported due date, can reach beyond the association's own. */
+    /* An extension, or the late period of an imported due date, can pass the next regular one. */
     wf_date until = standing_last_day(work, due);
     while (next <= until && next < work->today)
         next = standing_due_after(work->association, next);

@@ -1,9 +1,10 @@
-/* More time for a renewal, an audit, or a leave, and its Undo.  SPEC 2.16. */
+/* Extensions of a renewal, an audit, or a leave, and their Undo. See docs/deadlines.md,
+ * "More time". */
 #include "standing_rules.h"
 
 #include <string.h>
 
-/* An audit or a leave that ends before the renewal does. */
+/* Extends a leave, or an audit that ends before the renewal. False: there is neither. */
 static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
 {
     struct standing *after = work->after;
@@ -29,7 +30,8 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
     return true;
 }
 
-/* Reactivates the designations that lapsed by missing this renewal.  What was signed for a return serves it too. */
+/* Reactivates the designations that lapsed by missing this renewal. Signatures that were given for
+ * a return count for the renewal too. */
 static void take_up(struct standing_work *work, wf_date due)
 {
     const struct standing_cycle *was = &work->before->cycle;
@@ -57,7 +59,7 @@ wf_date standing_overdue_due(const struct standing *standing)
     return has_missed ? standing->last.due : standing->cycle.due;
 }
 
-/* The day on which all of these lapsed; 0 if one of them did not. */
+/* The day on which these designations lapsed; 0 if one of them did not. */
 static wf_date lapsed_on(const struct standing *standing, unsigned designations)
 {
     bool are_all = (designations & ~THOSE(one, standing, one->overdue)) == 0;
@@ -76,7 +78,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
     if (extend_other(work, &verdict))
         return verdict;
     wf_date due = standing_overdue_due(after);
-    /* A day beyond the next due date cannot be meant for the renewal that another designation missed. */
+    /* A date after the running cycle's due date extends that cycle, not an earlier one that another
+     * designation missed. */
     if (after->cycle.due != 0 && until > after->cycle.due)
         due = after->cycle.due;
     if (due == 0 || after->phase == STANDING_SANCTIONED || after->phase == STANDING_ERASED)
@@ -116,8 +119,8 @@ struct wf_verdict standing_extend(struct standing_work *work)
     return wf_applied();
 }
 
-/* The person was told of the extension, so they are told the old date again.  If that has passed, the next
- * tick does what was due then. */
+/* Undoes the last extension. The person was told of it, so a letter names the old date again. If
+ * that date has passed, the next tick makes the renewal late or lapses it. */
 struct wf_verdict standing_withdraw_extension(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -135,7 +138,7 @@ struct wf_verdict standing_withdraw_extension(struct standing_work *work)
     wf_time watched_at = cycle->extended_until != 0 ? cycle->undo.watched_at : 0;
     memset(&cycle->undo, 0, sizeof cycle->undo);
     cycle->undo.watched_at = watched_at;
-    /* The letter must not take back a day that still holds, as one that an outage gave does. */
+    /* If the last day is unchanged, as after an outage, the letter must not withdraw it. */
     if (after->withdrawn_until == standing_moved_due(cycle, cycle->due))
         after->withdrawn_until = 0;
     standing_report_open(work, cycle->due);

@@ -1,9 +1,10 @@
-/* Time that a mistake or an outage took is given back.  SPEC 2.15, 3.2. */
+/* Gives back the time that a mistake or an outage took. See docs/undo.md, "Lost time". */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
 
-/* Time that someone is owed does not go with the Undo of an extension that happened to cover it. */
+/* The person is owed STANDING_FAIR_DAYS, which an extension already covers. Records them in the
+ * extension's Undo data, so that undoing the extension does not take them away. */
 static void keep_from_undo(struct standing_work *work, bool is_late)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -53,7 +54,7 @@ bool standing_take_time(struct standing_work *work, wf_date until)
     return true;
 }
 
-/* Lets the late period run through that day, and leaves what was late as it is. */
+/* Extends the late period through `until`. The last day on time stays, and so does a late fee. */
 static void extend_late(struct standing_work *work, wf_date until)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -82,7 +83,7 @@ void standing_give_time_as_of(struct standing_work *work, wf_date from)
     (was_late ? standing_give_late_time : standing_give_time)(work, from);
 }
 
-/* The last day that would be on time after an Undo of the more time. */
+/* The last day that would be on time if the extension were undone. */
 static wf_date on_time_if_undone(const struct standing_cycle *cycle)
 {
     wf_date chosen = cycle->undo.extended_until;
@@ -104,7 +105,8 @@ static void give_late_outage_days(struct standing_work *work, int32_t days)
     cycle->undo.given = 0;
 }
 
-/* The days that an outage gives for the earliest reminder that is at most `most` days before the due date. */
+/* The days that an outage gives if it swallows a reminder: the longest reminder lead time that is
+ * at most `most` days, and at least STANDING_OUTAGE_DAYS. */
 static int32_t days_at_reminder(const struct standing_work *work, int32_t most)
 {
     const struct wf_edition *edition = standing_cycle_edition(work);
@@ -116,8 +118,10 @@ static int32_t days_at_reminder(const struct standing_work *work, int32_t most)
     return days;
 }
 
-/* Without the more time, the outage would have moved an earlier day, and so by more days.  The late period and the
- * Undo get those.  We only know that the outage began after our last letter, so the doubt favors the person. */
+/* An extension must not leave someone worse off after an outage. Without it, their deadline would
+ * have been earlier, and the outage would have moved it by more days. Adds that difference to the
+ * late period and to the date that an Undo of the extension restores. The outage is assumed to have
+ * begun right after our last letter, which favors the person. */
 static void match_no_more_time(struct standing_work *work, int32_t days)
 {
     struct standing_cycle *cycle = &work->after->cycle;
@@ -143,7 +147,7 @@ void standing_give_outage_days(struct standing_work *work, int32_t days)
     wf_date promised = work->today + STANDING_OUTAGE_DAYS;
     if (!cycle->undo.is_possible || on_time_if_undone(cycle) >= promised)
         return;
-    /* The Undo adds all given days to this date. */
+    /* The Undo adds both counts of given days to this date, so subtract them here. */
     cycle->undo.extended_until = promised - cycle->given - cycle->undo.given;
     cycle->undo.extended_late = false;
 }
@@ -156,7 +160,8 @@ void standing_keep_on_time(struct standing_work *work, wf_date until)
         cycle->undo.given += standing_later(0, until - on_time_if_undone(cycle));
 }
 
-/* An act withdraws an unsent letter, and the days of its delay go with it.  So that Undo gives time. */
+/* If today's act withdrew a delayed letter, the days of that delay were lost with it. Its Undo must
+ * give time back, so it does not count as a slip. */
 void standing_note_slip(struct standing_work *work, wf_date entered_on)
 {
     work->is_slip = standing_is_slip(work, entered_on);
@@ -176,7 +181,7 @@ void standing_give_leave_time(const struct standing_work *work, struct standing_
         one->leave_until = work->today + standing_fair_days(work, one->leave_until - from);
 }
 
-/* Someone who was inactive by mistake owes one renewal for all that time. */
+/* Gives lost time back, and sets `back_until` so that one renewal covers the whole gap. */
 static void give_time_back(struct standing_work *work, wf_date from)
 {
     struct standing *after = work->after;
@@ -203,7 +208,8 @@ void standing_go_by_dates(struct standing_work *work)
 void standing_resume_cycle(struct standing_work *work, wf_date from)
 {
     const struct standing *after = work->after;
-    /* No one is late for a renewal that they could not make yet.  The release opens it, and gives them time. */
+    /* An unreleased import cannot be renewed yet, so it must not become late. Its release opens the
+     * renewal, and gives the person time. */
     if (after->cycle.due == 0 ||
         !ANY(one, designations, after, !one->unreleased && standing_is_open(one, after->cycle.due)))
         return;

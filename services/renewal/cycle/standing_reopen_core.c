@@ -1,4 +1,4 @@
-/* A complete renewal opens again when something that it needed is withdrawn.  SPEC 2.15. */
+/* A complete renewal opens again when something that it needed is withdrawn. See docs/undo.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -17,8 +17,8 @@ static wf_date lost_payment_heard_on(const struct standing_work *work)
     return is_loss && lost != NULL ? lost->heard_on : 0;
 }
 
-/* Whether the renewal that opens again was late, or would have been without what the event took back.  The mistake
- * then cost no day on which it could have been on time. */
+/* Whether the reopening renewal was late, or would have been without what the event took back. If
+ * so, the mistake cost the person no day on time, and the late fee stays. */
 static bool was_late(const struct standing_work *work, unsigned designations, wf_date due)
 {
     const struct standing *before = work->before;
@@ -64,7 +64,7 @@ void standing_step_back(const struct standing_work *work, struct standing_design
                                      standing_waiver(work->before, one->term.due, "audit") == NULL;
 }
 
-/* The renewal had ended a lapse, and the mistake cost the person no day. */
+/* Restores the lapse that a mistaken renewal had ended. The mistake cost the person no day. */
 static void lapse_again(struct standing_work *work, unsigned designations)
 {
     struct standing *after = work->after;
@@ -90,7 +90,7 @@ static bool undoes_late_entry(const struct standing_work *work,
                           : work->event->undoes_import || lost == STANDING_LOST_MEMBERSHIP);
 }
 
-/* A renewal that staff completed and took back on one day is where it was before. */
+/* Reopens the last renewal of these designations. After a slip, no deadline moves. */
 void standing_reopen(struct standing_work *work, unsigned designations, enum standing_loss lost)
 {
     struct standing *after = work->after;
@@ -107,8 +107,8 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
         lapse_again(work, designations);
         return;
     }
-    /* An audit that staff started is about no one renewal.  A new date leaves any audit open, since its Undo could
-     * not bring that back. */
+    /* An audit that staff started belongs to no one renewal, so it stays open. A corrected date
+     * leaves any audit open, since the correction's Undo could not bring the audit back. */
     if (!after->ordered.is_so && (lost != STANDING_LOST_DATE || work->event->is_undone))
         standing_audit_postpone(work);
     if (is_slip)
@@ -132,7 +132,8 @@ static unsigned lacks_for_last(const struct standing_work *work, const struct st
     return standing_lacks(&judging, &one, NULL);
 }
 
-/* A renewal without a form has no date, so it is judged both as of its due date and as of today. */
+/* Whether this step took something from a designation's last renewal. A renewal without a form has
+ * no date, so it is judged both as of its due date and as of today. */
 static bool has_lost(const struct standing_work *work, int32_t place)
 {
     const struct standing_designation *is = &work->after->designations[place],
@@ -157,7 +158,7 @@ void standing_judge_last(struct standing_work *work, enum standing_loss lost)
         struct standing_designation *one = &work->after->designations[i];
         bool is_renewed = one->last.due != 0;
         if (lost == STANDING_LOST_AUDIT && one->last.due != one->due_at_result)
-            continue; /* it was renewed before the audit could hold it up */
+            continue; /* this renewal was complete before the audit's result */
         if (one->status != STANDING_IS_ACTIVE && (is_renewed || one->left_last.due != 0) &&
             !one->overdue)
             one->lost_while_out |= 1 << lost;
@@ -179,7 +180,7 @@ static const unsigned needs[] = {[STANDING_LOST_HOURS] = WF_NEED_TRAINING | WF_N
                                  [STANDING_LOST_SIGNATURE] = WF_NEED_ETHICS,
                                  [STANDING_LOST_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
 
-/* Gives a copy its cycles back, as they would be if the person went on with their term. */
+/* Changes a copy of the standing as if the inactive designation had resumed its term and cycles. */
 static void as_if_back(struct standing *back, struct standing_designation *one)
 {
     if (standing_has_moved(one)) {
@@ -212,7 +213,8 @@ bool standing_has_lost_while_out(const struct standing_policy *policy,
     return (lacks_for_last(&view, &back, &back.designations[place]) & lost) != 0;
 }
 
-/* The letter that says "active again" must name the renewal that is open, not the one after it. */
+/* If a renewal reopens here, the letter that says "active again" must name its deadline, not the
+ * next one. */
 void standing_judge_absence(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -246,7 +248,8 @@ bool standing_last_is_complete(const struct standing_work *work,
     return lacks_for_last(work, work->after, one) == 0;
 }
 
-/* A first renewal may ask for less, so a wrong date can have completed one.  After a lapse, its facts are gone. */
+/* A first renewal may ask for less, so a wrong date of endorsement can have completed one. After a
+ * lapse, the cycle's facts are gone, and the answer is false. */
 bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
                          const struct standing_designation *one,
                          const struct standing_designation *was)

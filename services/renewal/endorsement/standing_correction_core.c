@@ -1,9 +1,9 @@
-/* A corrected category, date of endorsement, or due date.  SPEC 2.22. */
+/* A corrected category, date of endorsement, or due date. See docs/grants.md. */
 #include "standing_rules.h"
 
 #include <string.h>
 
-enum { DUE_DATES_AHEAD = 3 }; /* a later one is a slip of the pen */
+enum { DUE_DATES_AHEAD = 3 }; /* a due date further ahead is taken for a typo */
 
 static bool is_offered(const struct standing_work *work, wf_date on, int32_t category,
                        int32_t age_line)
@@ -11,8 +11,8 @@ static bool is_offered(const struct standing_work *work, wf_date on, int32_t cat
     return wf_policy_offers(wf_policy_edition(work->association, on), category, age_line);
 }
 
-/* The registry and the person's record know an endorsement by its category, so the wrong one is reported as never
- * held, and the right one takes a place of its own. */
+/* Moves a designation to the slot of the right category. The registry and intake key endorsements
+ * by category, so the wrong one must stay behind and be reported as never held. */
 static struct standing_designation *rename_to(struct standing_work *work,
                                               struct standing_designation *one, int32_t category,
                                               int32_t age_line)
@@ -69,7 +69,7 @@ static enum standing_reason correction_refusal(const struct standing_work *work,
         return STANDING_BECAUSE_NONE;
     if (right->endorsed_on > work->today)
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
-    /* A first due date that passed by itself is no renewal. */
+    /* A first due date that passed without a form does not count as a renewal. */
     bool has_renewed =
         one->last.renewal_on != 0 ||
         (one->last.due != 0 && standing_waiver(work->after, one->last.due, "submission") != NULL);
@@ -89,7 +89,7 @@ void standing_settle_due(struct standing_designation *one)
     }
 }
 
-/* A form was made for its due date, and a renewal sets the next one by the rules. */
+/* Why the due date cannot be corrected to `due`, or NONE. A form on record fixes the date. */
 static enum standing_reason due_refusal(const struct standing_work *work,
                                         const struct standing_designation *one, wf_date due)
 {
@@ -98,7 +98,7 @@ static enum standing_reason due_refusal(const struct standing_work *work,
     if (due < one->endorsed_on)
         return STANDING_BECAUSE_DUE_BEFORE_START;
     if (due == one->last.due && standing_last_is_complete(work, one))
-        return STANDING_BECAUSE_DUE_RENEWED; /* it would pass again at once */
+        return STANDING_BECAUSE_DUE_RENEWED; /* it would renew again at once */
     if (one->last.due != 0 && due > one->last.due &&
         wf_policy_due_now(work->association, due) != due)
         return STANDING_BECAUSE_DUE_OFF_RULES; /* standing_mind_days() would move it again */
@@ -107,7 +107,7 @@ static enum standing_reason due_refusal(const struct standing_work *work,
     wf_date latest = work->today - 1;
     for (int i = 0; i < DUE_DATES_AHEAD; i++)
         latest = standing_due_after(work->association, latest);
-    /* The time that move_due() gives must be for the only renewal that is owed. */
+    /* A past date is allowed only until the next renewal opens, so that just one is owed. */
     wf_date next = standing_due_after(work->association, due), opens = standing_opens(work, next);
     bool is_followed = opens != 0 ? opens <= work->today : next <= work->today + STANDING_FAIR_DAYS;
     bool is_over = one->overdue ? due < work->today
@@ -115,7 +115,7 @@ static enum standing_reason due_refusal(const struct standing_work *work,
     return is_over || due > latest ? STANDING_BECAUSE_DUE_UNFIT : STANDING_BECAUSE_NONE;
 }
 
-/* The Undo of a slip finds its cycle as the correction left it aside. */
+/* Undoes a due date that was corrected today: restores the cycle that the correction saved. */
 static void take_back_slip(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -124,7 +124,7 @@ static void take_back_slip(struct standing_work *work)
     standing_resume_cycle(work, work->today);
 }
 
-/* The person was told the wrong date, so they are told the right one, and have time to meet it. */
+/* Corrects the due date. The person is told the right date, and gets time to meet it. */
 static void move_due(struct standing_work *work, struct standing_designation *one, wf_date due)
 {
     struct standing *after = work->after;
@@ -165,7 +165,7 @@ static void move_due(struct standing_work *work, struct standing_designation *on
         (void)standing_cycle_mail(work, STANDING_MAIL_OVERDUE, due);
 }
 
-/* A wrong due date is often found only by the lapse that it caused. */
+/* A lapsed designation can get a later due date, since a lapse often reveals the wrong one. */
 static bool is_correctable(const struct standing_work *work, const struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
@@ -225,7 +225,8 @@ struct wf_verdict standing_correct(struct standing_work *work)
     return wf_applied();
 }
 
-/* An application goes on naming its grant as it made it, when it completes, ends, or takes back that grant. */
+/* An application never learns of a correction, so its later events still name the category and date
+ * that it granted. Rewrites such an event to the corrected values. */
 void standing_follow_correction(const struct standing *standing, struct standing_event *event)
 {
     bool is_grant = event->kind == STANDING_ON_GRANTED;

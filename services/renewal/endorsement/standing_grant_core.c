@@ -1,9 +1,9 @@
-/* An endorsement arrives by an approval or a transfer.  SPEC 2.3, 2.14. */
+/* An endorsement arrives by an approval or a transfer. See docs/grants.md, "A grant". */
 #include "standing_rules.h"
 
 #include <string.h>
 
-/* Skips any due date before today. */
+/* The first due date of a new endorsement. Skips any that is before today. */
 static wf_date first_due(const struct wf_association *association, wf_date applied_on,
                          wf_date endorsed_on, wf_date today)
 {
@@ -76,7 +76,8 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->is_due_given = true;
     }
     one->term.brought = event->until;
-    /* An Undo skips no renewal, even if its transfer is not on record. */
+    /* The Undo of a transfer restores the earlier due date, even if the transfer is not on
+     * record. */
     if (event->due_before != 0) {
         one->term.due = one->term.brought = event->due_before;
         one->is_due_given = true;
@@ -88,7 +89,7 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         standing_keep_own(work, one, &was);
     if (was.left.due == one->term.due && was.endorsed_on == event->on) { /* a transfer came back */
         one->term = was.left;
-        if (!standing_was_sent_back(&was)) /* an Undo took its renewal along */
+        if (!standing_was_sent_back(&was)) /* else the Undo took the renewal away */
             one->last = was.left_last;
     }
     if (standing_is_moving_back(work, &was)) { /* its grant here can still be taken back */
@@ -128,7 +129,8 @@ static struct wf_verdict take_due(struct standing_work *work, struct standing_de
 {
     if (due <= one->term.due)
         return wf_ignored();
-    /* The other standing's renewal has used the earlier hours, and a form here was for the earlier date. */
+    /* The other standing's renewal has used the earlier hours, and any form here was for the
+     * earlier due date, so a new term begins. */
     bring_due(work, one, due);
     standing_report(work, one);
     standing_cycle_settle(work);
@@ -144,7 +146,7 @@ static struct wf_verdict keep_older(struct standing_work *work, struct standing_
     if (!is_older && !is_longer)
         return wf_ignored();
     if (is_older) {
-        if (event->since == 0) /* a transfer leaves the time that it was active here as it is */
+        if (event->since == 0) /* a transfer does not change how long it was active here */
             one->since = one->active_since = event->on;
         one->endorsed_on = event->on;
         one->applied_on = event->applied_on;
@@ -156,14 +158,16 @@ static struct wf_verdict keep_older(struct standing_work *work, struct standing_
     return wf_applied();
 }
 
-/* A renewal during a mistaken transfer stands for at most one cycle here, however long the other association's cycle is. */
+/* The due date after a renewal made elsewhere during a mistaken transfer. It covers at most one
+ * cycle here, however long the other association's cycle is. */
 static wf_date renewed_meanwhile(const struct standing_work *work, wf_date due)
 {
     wf_date next = standing_due_after(work->association, due);
     return work->event->until < next ? work->event->until : next;
 }
 
-/* All is as it was here, also a due date that has passed since.  Only a renewal or a break meanwhile counts. */
+/* Restores a designation whose transfer is undone, even if its due date has passed since. Only a
+ * renewal or a break at the other association changes its dates. */
 static void undo_move(struct standing_work *work, struct standing_designation *one)
 {
     wf_date renewed_until = renewed_meanwhile(work, one->left.due);
@@ -178,8 +182,9 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
         bring_due(work, one, renewed_until);
 }
 
-/* A join or an approval has made it active here again, so only an earlier start or a later due date is news.  The due date
- * that it left with does not count if that renewal has opened again since. */
+/* Undoes a transfer when a join or an approval has already made the designation active here again.
+ * It takes only an earlier start or a later due date, and ignores the due date that it left with if
+ * that renewal has reopened since. */
 static struct wf_verdict undo_move_beside(struct standing_work *work,
                                           struct standing_designation *one)
 {
@@ -190,7 +195,8 @@ static struct wf_verdict undo_move_beside(struct standing_work *work,
     return take_due(work, one, due).step == WF_APPLIED ? wf_applied() : verdict;
 }
 
-/* True if the other standing had given more time for this renewal.  If another is due first, that time waits. */
+/* Adopts the other standing's extension, and returns true if it counts. If another designation is
+ * due first, the extension is kept in `time_brought` until its cycle begins. */
 static bool take_extension(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
@@ -203,13 +209,13 @@ static bool take_extension(struct standing_work *work, struct standing_designati
     return true;
 }
 
-/* True if the audit that a transfer left behind opens here.  It does not if one is open already. */
+/* Opens here the audit that a transfer left behind, unless one is open. True if it did. */
 static bool take_audit(struct standing_work *work)
 {
     return work->event->is_audited && standing_audit_order(work).step == WF_APPLIED;
 }
 
-/* The designation keeps its origin, and this approval stands beside it. */
+/* Records a second approval of an active designation, which keeps its dates and origin. */
 static void approve_again(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
@@ -227,7 +233,8 @@ static void approve_again(struct standing_work *work, struct standing_designatio
     memcpy(one->also.application, event->reference, sizeof one->also.application);
 }
 
-/* A transfer brings what is active here already.  An import stays the origin, since it may wait for its release. */
+/* Handles a transfer of a designation that is already active here. If the local one was imported,
+ * it keeps the import's ID, since it may still wait for the release. */
 static void arrive_beside(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_designation own = *one;
@@ -252,7 +259,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
         return undo_move_beside(work, one);
-    /* Its approval was taken back just as it left. */
+    /* The designation's approval was withdrawn just as it was transferred, so it stays away. */
     if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
         one->left.due != 0)
         return wf_ignored();

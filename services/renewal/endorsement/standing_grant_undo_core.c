@@ -1,4 +1,4 @@
-/* What a grant replaced, and the withdrawal of a mistaken grant.  SPEC 2.15. */
+/* What a grant replaced, and the withdrawal of a mistaken grant. See docs/undo.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -50,7 +50,8 @@ void standing_supersede_grant(struct standing_work *work, struct standing_design
     standing_report(work, one);
 }
 
-/* A grant that neither awaits an answer nor names a transfer repeats an earlier one, and keeps nothing. */
+/* Nothing is saved for a grant that neither awaits an answer nor names a transfer, since it only
+ * repeats an earlier grant. */
 void standing_mind_grant(struct standing_work *work, const struct standing_designation *one)
 {
     struct standing *after = work->after;
@@ -97,7 +98,7 @@ void standing_go_back(struct standing_work *work, struct standing_sanction *late
     memset(&after->before_grant, 0, sizeof after->before_grant);
 }
 
-/* One of two approvals was taken back, and the designation rests on what is left.  It keeps its due date. */
+/* Withdraws one of two approvals. The designation rests on the other, and keeps its due date. */
 static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
                                              struct standing_designation *one)
 {

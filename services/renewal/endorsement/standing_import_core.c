@@ -1,4 +1,5 @@
-/* An imported endorsement, with the release and the Undo of its import.  SPEC 2.17. */
+/* An imported endorsement, with the release and the Undo of its import. See docs/grants.md,
+ * "An import". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -31,7 +32,8 @@ static enum standing_reason refusal(const struct standing_work *work,
                : STANDING_BECAUSE_NONE;
 }
 
-/* A list does not say when it ended.  It was no later than the day after its renewal ran out, and it is so today. */
+/* Imports a lapsed or emeritus endorsement. The list does not say when it ended, so that is the day
+ * after "renewed until", or today if that is earlier. */
 static void arrive_ended(struct standing_work *work, struct standing_designation *one)
 {
     one->status = one->imported_as = work->event->imported_as;
@@ -40,8 +42,8 @@ static void arrive_ended(struct standing_work *work, struct standing_designation
         one->retired_on = one->since;
 }
 
-/* Of what serves all the person's endorsements; 0 if there is nothing.  Someone who is endorsed already can have such
- * facts before an import, and only later ones keep its Undo from them. */
+/* A hash of the facts that serve all of a person's endorsements; 0 if there are none. An import
+ * stores it, so that its Undo is blocked only by facts that arrived after the import. */
 static uint32_t mark_of_facts(const struct standing *standing)
 {
     const struct standing_cycle *cycle = &standing->cycle;
@@ -56,7 +58,7 @@ static uint32_t mark_of_facts(const struct standing *standing)
     uint32_t mark = 0;
     for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++)
         mark = mark * 65599 + (uint32_t)facts[i];
-    /* An audit that staff have started comes on top, so that the stored marks of everyone else still fit. */
+    /* An audit that staff started inverts the hash, so that hashes already stored stay valid. */
     return standing->ordered.is_so ? ~mark : mark;
 }
 
@@ -67,7 +69,8 @@ bool standing_is_of_season(const struct wf_association *association, wf_date due
            standing_calendar_grace_end(standing_edition(association, due), due) >= imported_on;
 }
 
-/* A list that comes in mid-season has those who have renewed already.  Without them, the rate would be too low. */
+/* The due date that an imported person has already met this season, or 0. Counting such renewals
+ * keeps a mid-season import from lowering the renewal rate. */
 static wf_date renewed_before(const struct standing_work *work,
                               const struct standing_designation *one)
 {
@@ -127,8 +130,9 @@ static bool is_of_import(const struct standing_work *work, const struct standing
     return one->imported_on != 0 && strcmp(one->application, work->event->reference) == 0;
 }
 
-/* A deadline is shared by all that is due on it.  One of other endorsements alone moves only if the wait for the
- * release held up its first letter, or outlasted it. */
+/* Gives time when an import is released. All designations with one due date share the deadline. If
+ * none of them is from this import, the deadline moves only if the wait for the release delayed the
+ * first letter or outlasted the deadline. */
 static void give_release_time(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -151,8 +155,8 @@ static void give_release_time(struct standing_work *work)
     }
 }
 
-/* The time stays if the earlier deadline has passed, or if the release of another import relies on it.  That one's
- * Undo then takes it back. */
+/* Takes back the time that an import's release gave, unless the earlier deadline has passed. If
+ * another import's release relies on that time, the Undo of that import takes it back instead. */
 static void take_release_time(struct standing_work *work, const struct standing_released *gave)
 {
     struct standing *after = work->after;
@@ -222,7 +226,7 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
             return standing_refuse(STANDING_BECAUSE_IMPORT_SETTLED);
         if (!is_known)
             take_release_time(work, &one->released);
-        /* What was transferred would stay on the other association's registry. */
+        /* A transferred designation would stay on the other association's registry. */
         if (one->also.on != 0 || standing_has_moved(one) ||
             (work->event->spares_changed && is_changed(after, one)))
             return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);

@@ -1,12 +1,12 @@
-/* A transfer to another association, and its Undo.  SPEC 2.14. */
+/* A transfer to another association, and its Undo. See docs/transfers.md. */
 #include "standing_rules.h"
 
 #include "wf_staff.h"
 
 #include <string.h>
 
-/* A first renewal with exemptions is the new association's to set.  Time that came only from arriving here stays
- * here, or a trip to an association with a longer cycle and back would skip renewals. */
+/* The new association sets its own date for a first renewal with exemptions. A later date that came
+ * only from moving here stays here, or a move to a longer cycle and back would skip renewals. */
 wf_date standing_due_taken_along(const struct wf_association *association,
                                  const struct standing_designation *one)
 {
@@ -42,7 +42,8 @@ static bool is_renamed(const struct standing_designation *one)
     return one->moved.category != 0 && !IS_SAME_KIND(&one->moved, one);
 }
 
-/* Unless it is called a mistake, a transfer takes the association's own endorsement along, and is then a real move. */
+/* If this association had granted the same endorsement itself, only a transfer that is marked as a
+ * mistake is an Undo. Any other is a real move, and takes that endorsement along. */
 bool standing_goes_back(const struct standing_event *event, const struct standing_designation *one,
                         wf_date today)
 {
@@ -51,7 +52,7 @@ bool standing_goes_back(const struct standing_event *event, const struct standin
            (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
 }
 
-/* The sender's calendar may be a day behind. */
+/* Allows one more day, because the sender's time zone may be a day behind. */
 bool standing_undoes_move(const struct standing_event *event,
                           const struct standing_designation *one, wf_date today)
 {
@@ -68,7 +69,7 @@ void standing_keep_own(struct standing_work *work, struct standing_designation *
     if (one->moved.category == 0 || !standing_has_just_moved(one, work->today) ||
         one->moved.found == STANDING_IS_ACTIVE || own->status == STANDING_IS_NOTHING)
         return;
-    /* No transfer is undone until that sanction is withdrawn, or the person has returned from it. */
+    /* A transfer can be undone only after the sanction is over, so save the status without it. */
     if (own->status == STANDING_IS_SANCTIONED && work->after->phase == STANDING_SANCTIONED)
         standing_without_sanction(&kept, work->today);
     one->moved.found = kept.status;
@@ -98,7 +99,7 @@ void standing_join_transfers(struct standing_work *work)
     }
 }
 
-/* What has happened here since stays, such as a form, a renewal, or a break. */
+/* After a transfer is undone, the association's own designation goes on. Later events here stay. */
 static void go_on_with_own(struct standing_work *work, struct standing_designation *one,
                            const struct standing_designation *own)
 {
@@ -113,7 +114,7 @@ static void go_on_with_own(struct standing_work *work, struct standing_designati
     one->also = own->also;
     memcpy(one->application, own->application, sizeof one->application);
     memcpy(one->edition, own->edition, sizeof one->edition);
-    /* An earlier transfer can be undone next, unless what that one found is lost. */
+    /* An earlier transfer can be undone next, unless it replaced a designation that is now lost. */
     one->moved = own->moved;
     if (own->moved.found != STANDING_IS_NOTHING)
         memset(&one->moved, 0, sizeof one->moved);
@@ -126,7 +127,7 @@ static void go_on_with_own(struct standing_work *work, struct standing_designati
     standing_renew_again(work, one, &united);
 }
 
-/* A leave gets the days back that it had left, like a renewal.  SPEC 2.15. */
+/* Restores the association's own inactive designation. A leave gets its remaining days back. */
 static void go_back_to(const struct standing_work *work, struct standing_designation *one,
                        const struct standing_designation *own)
 {
@@ -138,7 +139,7 @@ static void go_back_to(const struct standing_work *work, struct standing_designa
 
 /* ---- leaving ---- */
 
-/* True if the association's own is back in its place. */
+/* Sends a designation away. Returns true if an Undo put the association's own one in its place. */
 static bool leave(struct standing_work *work, struct standing_designation *one, wf_date since)
 {
     bool is_undo = standing_goes_back(work->event, one, work->today);
@@ -158,17 +159,17 @@ static bool leave(struct standing_work *work, struct standing_designation *one, 
     if (!is_undo && has_just_arrived(one, work->today))
         memcpy(&one->came, &one->moved, sizeof one->came);
     memset(&one->moved, 0, sizeof one->moved);
-    if (!is_undo) { /* an Undo is no transfer to undo in its turn */
+    if (!is_undo) { /* an Undo cannot itself be undone */
         memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
         one->moved.on = work->today;
     }
     one->status = STANDING_IS_ARCHIVED;
     one->since = since;
-    one->term = one->last = (struct standing_term){0}; /* it cannot be taken back here */
+    one->term = one->last = (struct standing_term){0}; /* it cannot be unarchived here */
     return false;
 }
 
-/* Whether anything active would make a real move. */
+/* Whether any active designation would really move, and not just go back by an Undo. */
 static bool moves_on(const struct standing_work *work)
 {
     return !work->event->is_undone && ANY(one, designations, work->after,
@@ -197,11 +198,11 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SAME_ASSOCIATION);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    /* Only a standing that kept the due date would not skip one that has passed. */
+    /* After the due date, only an Undo is allowed: any other move would skip that renewal. */
     if (work->today > standing_in_time_until(work, after->cycle.due) ||
         (work->today > after->cycle.due && moves_on(work)))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
-    /* Portals have always been able to transfer during an audit, so theirs takes it along. */
+    /* Staff must settle an audit first. A portal need not, and the audit then moves along. */
     if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->mover))
         return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
     if (would_strand(work))

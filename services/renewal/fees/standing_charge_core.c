@@ -1,4 +1,4 @@
-/* The charges of an account: the open ones follow the rules, and a complete one is stored.  docs/account.md. */
+/* The charges of an account: open ones follow the rules, and complete ones are stored. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
@@ -11,7 +11,7 @@
 static struct wf_fee_case fee_case(const struct standing_work *work, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(work->association, due);
-    /* A view without a day would know no fee from the workspace. */
+    /* A view may have no date. Use the due date then, or fees set in the workspace are missed. */
     struct wf_fee_case at = {&work->association->fees, edition, wf_fee_cycle_begins(edition, due),
                              work->today != 0 ? work->today : due};
     FOR_EACH (one, designations, work->after) {
@@ -90,7 +90,7 @@ static int64_t amount_of(const struct standing_charge *charge)
     return charge->fee_minor + (charge->is_late ? charge->late_minor : 0);
 }
 
-/* The date of the form or a signature, whichever is the latest. */
+/* The latest date among the form and the signatures; at least 1, since 0 means "not ready". */
 static wf_date ready_on(const struct standing_work *work, const struct standing_designation *one)
 {
     const struct standing_cycle *cycle = standing_cycle_of(work->after, one->term.due);
@@ -100,8 +100,9 @@ static wf_date ready_on(const struct standing_work *work, const struct standing_
 
 /* ---- the account ---- */
 
-/* An earlier release stored what was paid for a renewal, and not what it cost.  Only a waiver, or a payment that
- * was removed while the person was out, explains why that is less than the fee. */
+/* Prices a charge from an earlier release, which stored what was paid and not the fee. The charge
+ * is more than was paid only if there was a waiver, or a payment was removed while the person was
+ * out. */
 static void price_stored(const struct standing_work *work, struct standing_charge *charge)
 {
     int64_t paid = charge->fee_minor, fee = fee_of_renewed(work, charge->due);
@@ -135,7 +136,8 @@ struct standing_line *standing_line_of(struct standing_account *account, wf_date
     return NULL;
 }
 
-/* Designations with one due date share one charge, so an open one takes the place of the stored one. */
+/* Adds an open charge to the account. Designations with one due date share one charge, so it
+ * replaces any line for that date. */
 static struct standing_line *add_open(const struct standing_work *work,
                                       struct standing_account *account,
                                       struct standing_charge charge)
@@ -151,7 +153,7 @@ static struct standing_line *add_open(const struct standing_work *work,
     return line;
 }
 
-/* The highest charge counts. */
+/* Adds the highest charge among the designations that still owe the renewal due on `due`. */
 static void add_renewal(const struct standing_work *work, struct standing_account *account,
                         wf_date due)
 {
@@ -207,7 +209,8 @@ struct standing_line standing_return_line(const struct standing_work *work)
     return *line;
 }
 
-/* A designation with a lower fee than the one that set the charge lacks only what is missing of its own. */
+/* Finds the line of a complete renewal. If this designation's fee is lower than the shared charge,
+ * only the unpaid part of its own fee counts as owed. */
 static bool find_complete(const struct standing_work *work, const struct standing_designation *one,
                           struct standing_line *found)
 {
@@ -217,12 +220,12 @@ static bool find_complete(const struct standing_work *work, const struct standin
         return false;
     int64_t spared = fee_of_renewed(work, one->term.due) - charge_of(work, one).fee_minor;
     wf_date in_time_until = line->charge.in_time_until;
-    /* Nor does one that was sent and paid in time owe the late fee of another. */
+    /* A designation that was sent and paid in time does not owe another's late fee. */
     if (line->charge.is_late && standing_form_day(&one->term) <= in_time_until &&
         line->paid_on <= in_time_until)
         spared += line->late;
     *found = *line;
-    /* On the day that a renewal is completed, it stands only on what could have completed it. */
+    /* On the day of completion, only money that is dated in time for the renewal counts. */
     if (line->charge.done_on == work->today)
         found->owed = line->unmet;
     if (spared > 0)
@@ -268,7 +271,8 @@ struct standing_charge *standing_opening_line(struct standing *standing)
     return charges;
 }
 
-/* The oldest charge goes into the opening line, with any debt on it.  One place stays free for that line. */
+/* Makes room by merging the oldest charge, with any debt on it, into the opening line. One slot
+ * stays free for that line. */
 static void make_room(struct standing_work *work)
 {
     while (work->after->charge_count >= STANDING_CHARGES_MAX - 1) {

@@ -1,4 +1,5 @@
-/* standing_ledger.h - from charges and payments to what is owed.  Pure, and knows no policy.  docs/account.md. */
+/* standing_ledger.h - works out what is owed from charges and payments. It is pure, and knows no
+ * policy. See docs/account.md. */
 #ifndef STANDING_LEDGER_H
 #define STANDING_LEDGER_H
 
@@ -7,16 +8,16 @@
 /* Besides the stored charges: a missed renewal, the running one, and a return. */
 enum { STANDING_LINES_MAX = STANDING_CHARGES_MAX + 3 };
 
-/* What became of a charge.  fee_minor + late = waived + paid + given_back + owed. */
+/* How a charge was settled. fee_minor + late = waived + paid + given_back + owed. */
 struct standing_line {
     struct standing_charge charge;
     bool is_open; /* its renewal or return is not complete */
     int64_t late, waived, paid, given_back, owed;
-    int64_t unmet;   /* what the money that is dated in time for it left unpaid */
+    int64_t unmet;   /* still unpaid after the money dated by `last_day` */
     wf_date paid_on; /* the date of the last payment that it took; 0: it took none */
 };
 
-/* What became of a payment. */
+/* How a payment was spent. */
 struct standing_use {
     int64_t left, surcharge, gift;
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
@@ -27,7 +28,7 @@ struct standing_use {
 #define COUNT_OF_lines line_count
 struct standing_account {
     int32_t line_count;
-    /* the complete ones first, each sort oldest first */
+    /* complete charges first, each group oldest first */
     struct standing_line lines[STANDING_LINES_MAX];
     struct standing_use uses[STANDING_PAYMENTS_MAX]; /* in the order of the payments */
     int64_t owed;                                    /* for all charges */
@@ -35,8 +36,9 @@ struct standing_account {
     int64_t credit, held;                            /* left over: usable, and not */
 };
 
-/* The caller fills `charge` and `is_open` of each zeroed line, and this fills the rest.  Only the payments of the standing are
- * read.  A portal's fee for a return counts from `out_since` on, and for none if that is 0. */
+/* Applies the standing's payments to the charges. The caller fills `charge` and `is_open` of each
+ * zeroed line, and this fills the rest. A portal's fee for a return counts as credit only if it is
+ * dated on or after `out_since`, and never if that is 0. */
 void standing_settle(const struct standing *standing, wf_date out_since,
                      struct standing_account *account);
 

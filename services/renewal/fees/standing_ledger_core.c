@@ -1,11 +1,12 @@
-/* Money pays the oldest charge that it can still complete, and older debts take what is left.  docs/account.md. */
+/* Money pays the oldest charge that it can still complete, and older debts take what is left. See
+ * docs/account.md, "Charges and payments". */
 #include "standing_ledger.h"
 
 /* A payment while it is being spent. */
 struct lot {
     const struct standing_payment *payment;
     struct standing_use *use;
-    int64_t refunded; /* what a renewal that was complete before the refund may still take */
+    int64_t refunded; /* refunded money that may still count for a complete renewal */
 };
 
 #define COUNT_OF_lots lot_count
@@ -25,7 +26,8 @@ static bool is_for_return(const struct standing_payment *payment)
     return payment->kind == STANDING_FEE_REINSTATEMENT;
 }
 
-/* A portal is told to refund what it sent for the wrong thing, so its money pays only what it was sent for. */
+/* Whether a payment may pay any charge. A portal is told to refund what it sent for the wrong
+ * thing, so its money pays only what it was sent for, until the coordinator frees it. */
 static bool is_free(const struct standing_payment *payment)
 {
     return payment->is_by_staff || payment->is_freed;
@@ -43,7 +45,8 @@ static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
            (!is_for_return(payment) || (is_free(payment) && payment->paid_on <= charge->due));
 }
 
-/* A refund spares only a renewal that was complete by then, by its date and by its day of entry. */
+/* Whether refunded money may still count for this charge. It does only if the renewal was complete
+ * before the refund, both by their dates and by their days of entry. */
 static bool may_spare(const struct lot *lot, const struct standing_line *line)
 {
     const struct standing_payment *payment = lot->payment;
@@ -56,7 +59,8 @@ static bool may_spare(const struct lot *lot, const struct standing_line *line)
                : charge->ready_on != 0 && payment->refunded_on >= charge->ready_on;
 }
 
-/* What a charge could take of the money dated through a day, with what was not yet refunded on another. */
+/* The money dated by `through` that this charge could take. Refunds dated on or after
+ * `before_refunds_of` are counted as not yet made. */
 static int64_t available(const struct settling *all, const struct standing_line *line,
                          wf_date through, wf_date before_refunds_of)
 {
@@ -71,7 +75,7 @@ static int64_t available(const struct settling *all, const struct standing_line 
     return sum;
 }
 
-/* A waiver forgives what was unpaid on its day, and no more. */
+/* Sets the late fee and the amount owed. A waiver forgives only what was unpaid on its day. */
 static void price(const struct settling *all, struct standing_line *line)
 {
     const struct standing_charge *charge = &line->charge;
@@ -107,7 +111,7 @@ static void take_from(struct lot *lot, struct standing_line *line)
     }
 }
 
-/* A return takes the money that was meant for it first. */
+/* Pays a charge from money dated by `through`. A return takes reinstatement fees first. */
 static void take(struct settling *all, struct standing_line *line, wf_date through)
 {
     for (int pass = line->charge.kind == STANDING_CHARGE_RETURN ? 0 : 1; pass < 2; pass++) {
@@ -130,7 +134,8 @@ static wf_date before_next(const struct settling *all, const struct standing_lin
     return INT32_MAX;
 }
 
-/* A refund comes out of credit first.  Beyond that, a charge that had been paid in full stays so. */
+/* Pays one charge. A refund comes out of credit first. Beyond that, a charge that had been paid in
+ * full before the refund stays paid. */
 static void pay(struct settling *all, struct standing_line *line)
 {
     bool spares[STANDING_PAYMENTS_MAX + 1] = {false};
@@ -159,7 +164,7 @@ static void pay(struct settling *all, struct standing_line *line)
     line->unmet = line->owed;
 }
 
-/* A debt takes nothing from a renewal that was complete before it arose. */
+/* Pays debts from money dated by `through`, except those that arose after `before` was complete. */
 static void pay_debts(struct settling *all, const struct standing_line *before, wf_date through)
 {
     FOR_EACH (line, lines, all->account) {
@@ -169,8 +174,8 @@ static void pay_debts(struct settling *all, const struct standing_line *before, 
     }
 }
 
-/* What a portal sent for a complete renewal, beyond its fee, is the portal's to refund.  Money that is dated after the
- * next renewal opened is for that one. */
+/* Holds back what a portal sent beyond the fee of a complete renewal, since the portal is told to
+ * refund it. Money dated after the next renewal opened is left for that renewal. */
 static void hold_surplus(struct settling *all, const struct standing_line *line)
 {
     bool was_late = line->charge.is_late || line->paid_on > line->charge.in_time_until;

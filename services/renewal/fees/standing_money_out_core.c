@@ -1,12 +1,12 @@
-/* Money that leaves the account or is set aside: a removed payment, a returned check, a refund, and a gift.  Each has its
- * Undo.  docs/account.md. */
+/* Money that leaves the account or is set aside: a removed payment, a returned check, a refund, and
+ * a gift. Each has its Undo. See docs/account.md. */
 #include "standing_rules.h"
 
 #include "wf_bulk_key.h"
 
 #include <string.h>
 
-/* From here on, refunded money counts only where it does now.  NULL: that of all payments. */
+/* Stops refunded money from counting for any further charge. `only` NULL: for all payments. */
 static void forfeit_refunds(struct standing_work *work, const struct standing_payment *only)
 {
     struct standing_account account = standing_account(work);
@@ -23,14 +23,15 @@ void standing_before_loss(struct standing_work *work, wf_date heard_on)
         forfeit_refunds(work, NULL);
 }
 
-/* Whether it is a last renewal that no lapse has followed. */
+/* Whether the renewal due on `due` can reopen: it is the last one, and no lapse has followed. */
 static bool can_reopen(const struct standing *standing, wf_date due)
 {
     return due != 0 && ANY(one, designations, standing, one->last.due == due && !one->overdue) &&
            (standing_cycle_of(standing, due)->due != 0 || standing->aside.last.due == due);
 }
 
-/* Money that the person had sent for the running renewal has gone to the last one, so they are told, and have time. */
+/* If money that was sent for the running renewal now covers the last one instead, gives the person
+ * time and tells them what is missing. */
 static void mind_running(struct standing_work *work, struct standing_account *was)
 {
     wf_date due = work->after->cycle.due;
@@ -87,7 +88,7 @@ void standing_after_loss(struct standing_work *work, wf_date heard_on)
     }
 }
 
-/* Frees the ID, so that the corrected payment can reuse it. */
+/* Removes a payment and frees its ID, so that the corrected payment can reuse it. */
 struct wf_verdict standing_withdraw_fee(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -127,7 +128,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
         return wf_ignored();
     if (work->event->is_undone) {
         payment->returned_on = 0;
-        payment->is_untold = !payment->is_untold; /* a receipt corrects a notice that has left */
+        payment->is_untold = !payment->is_untold; /* a receipt corrects a notice already sent */
         standing_ask_later(work);
         standing_try(work);
         return wf_applied();
@@ -145,7 +146,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     return wf_applied();
 }
 
-/* A payment keeps only the sum of its refunds, so they go together. */
+/* A payment keeps only the sum of its refunds, so they are all undone together. */
 static struct wf_verdict undo_refunds(struct standing_work *work, struct standing_payment *payment)
 {
     if (payment->refunded_minor == 0)
@@ -180,7 +181,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
     return wf_applied();
 }
 
-/* Takes back the latest decision of that kind. */
+/* Undoes the latest gift, or the latest decision to make money a credit. */
 static struct wf_verdict undo_decision(struct standing_work *work)
 {
     struct standing *after = work->after;

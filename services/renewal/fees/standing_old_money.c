@@ -1,5 +1,5 @@
-/* Before format 5, a record had no charges: each cycle said between which dates its money lay.  This makes charges of
- * them, and invents no credit. */
+/* Converts the money of records from before format 5. They had no charges: each cycle stored the
+ * date range of its payments. This makes charges from those ranges, and invents no credit. */
 #include "standing_rules.h"
 #include "standing_service.h"
 
@@ -19,7 +19,7 @@ static int64_t counted(const struct standing *standing, bool is_for_return, wf_d
                one->amount_minor - one->lost_minor);
 }
 
-/* Its price needs the policy, so until then it is what was paid. */
+/* Adds a cycle's charge, at the amount paid. standing_price_stored() applies the policy later. */
 static void add_renewal(struct standing *standing, const struct standing_cycle *cycle)
 {
     wf_date in_time_until = cycle->given + standing_chosen_due(cycle, cycle->due);
@@ -58,7 +58,8 @@ static int64_t return_debt(const struct standing *standing, wf_date since, wf_da
     return is_replaced ? 0 : removed->amount;
 }
 
-/* The last day of the reinstatement fees that were used.  Someone whose endorsement ended may never have returned. */
+/* The last date of reinstatement fees that a return has used. Someone whose endorsement ended may
+ * have paid without ever returning. */
 static wf_date returns_until(const struct standing *standing)
 {
     if (standing_out_since(standing) != 0)
@@ -118,7 +119,8 @@ void standing_convert_money(struct standing *standing)
     if (cycle->paid_until != 0)
         add_renewal(standing, cycle);
     FOR_EACH (one, payments, standing) {
-        /* Where its date says as much, the mark would only keep it from a renewal that opens again. */
+        /* Clear `after_due` where the date implies it, or the payment could not pay a reopened
+         * renewal. */
         if (one->after_due < cycle->due && one->paid_on >= cycle->paid_from)
             one->after_due = 0;
         one->counts_on = 0;

@@ -96,8 +96,9 @@ wf_date standing_next_paid_due(const struct standing_case *at)
                              one->term.due);
 }
 
-/* An import or a transfer brings a due date, and no record of the money that paid the renewal before it.  Nor is
- * there one from before a grant, which may have replaced an import.  A free renewal has no charge either. */
+/* The account has no charge for the renewal before an import or a transfer, for one before a grant
+ * (which may have replaced an import), or for a free renewal. Money for those would pay a later
+ * one. */
 wf_date standing_earlier_until(const struct standing_case *at)
 {
     wf_date latest = 0, due = standing_next_paid_due(at);

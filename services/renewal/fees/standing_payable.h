@@ -1,4 +1,4 @@
-/* standing_payable.h - what payments are for, as the workspace shows it.  docs/account.md. */
+/* standing_payable.h - what payments are for, as the workspace shows it. See docs/account.md. */
 #ifndef STANDING_PAYABLE_H
 #define STANDING_PAYABLE_H
 
@@ -7,7 +7,7 @@
 
 /* The due date of a missed renewal, of the running one, or of the one that was next when the person left; or 0. */
 wf_date standing_next_paid_due(const struct standing_case *at);
-/* A payment through this day may be for a renewal before that one, which the account never charged; 0: none. */
+/* A payment through this day may be for an earlier renewal that was never charged here; or 0. */
 wf_date standing_earlier_until(const struct standing_case *at);
 /* The last day of a leave that has run out; or 0. */
 wf_date standing_leave_ended_on(const struct standing *standing);
@@ -15,18 +15,18 @@ wf_date standing_leave_ended_on(const struct standing *standing);
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_account *account,
                              int32_t place);
 
-/* Whether it lapsed by a missed renewal, and the next one would have been due too. */
+/* Whether the designation lapsed by a missed renewal, and the next due date has passed too. */
 bool standing_is_past_renewing(const struct standing_case *at,
                                const struct standing_designation *one);
 /* The due date of a missed renewal that facts dated in time can still complete; or 0. */
 wf_date standing_missed_due(const struct standing_case *at);
 /* The last day of a missed renewal, once it has passed, while facts dated by then can still complete it; or 0. */
 wf_date standing_missed_until(const struct standing_case *at);
-/* What a new membership would do for that renewal.  All is 0 if it lacks none. */
+/* What a new membership must cover to complete a missed renewal. All 0 if none is needed. */
 struct standing_unjoined {
     wf_date through;    /* the day that the membership must reach */
     wf_date member_by;  /* it must have begun by this day; 0: an earlier one shows that it had */
-    bool lacks_no_more; /* so the membership ends a lapse */
+    bool lacks_no_more; /* nothing else is missing, so it ends the lapse */
 };
 struct standing_unjoined standing_unjoined(const struct standing_case *at);
 

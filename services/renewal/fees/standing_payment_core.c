@@ -1,4 +1,4 @@
-/* Payments, and the receipts for them.  docs/account.md. */
+/* Payments, and the receipts for them. See docs/account.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -74,8 +74,8 @@ static bool make_room(struct standing_work *work)
     return true;
 }
 
-/* The ID of a payment that staff enter is random, so it must not decide which of two on one day is spent first.  The
- * smaller one is, since a rest of the larger one could pass for a card's surcharge. */
+/* Orders payments by date. On one day, staff payments go by amount, since their IDs are random. The
+ * smaller is spent first, or the remainder of the larger could pass for a card's surcharge. */
 static bool goes_after(const struct standing_payment *kept, const struct standing_payment *new)
 {
     if (kept->paid_on != new->paid_on)
@@ -98,7 +98,8 @@ int32_t standing_keep_payment(struct standing_work *work, const struct standing_
     return place;
 }
 
-/* Whoever has sent the form and paid takes the renewal for done, so they must hear of a rest while they can still pay it. */
+/* Schedules a letter if the form is in and part of the fee is still owed. The person thinks that
+ * they have renewed, and must hear otherwise while they can still pay. */
 static void ask_for_rest(struct standing_work *work)
 {
     FOR_EACH (one, designations, work->after) {
@@ -109,7 +110,7 @@ static void ask_for_rest(struct standing_work *work)
     }
 }
 
-/* A portal refunds what no renewal needs, so it is told. */
+/* Tells the portal that no renewal needs its payment, so that it refunds the money. */
 static void tell_surplus(struct standing_work *work, int32_t place)
 {
     struct standing_account account = standing_account(work);
@@ -148,7 +149,8 @@ struct wf_verdict standing_pay(struct standing_work *work)
     payment.is_untold = event->is_by_staff && !event->is_imported;
     const struct standing_payment *same = WITH_ID(payments, after, event->reference);
     if (same != NULL) {
-        /* A repeat may have another day, but a joined record's payment of another day is another one. */
+        /* A retry may carry another date. But if the stored payment came from a joined record,
+         * another date means a different payment. */
         if (!wf_former_is_set(same->former.ids[0]) || event->sent_to[0] != '\0')
             payment.paid_on = same->paid_on;
         return standing_is_alike(same, &payment) ? wf_ignored()
@@ -179,7 +181,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     return wf_applied();
 }
 
-/* A letter that confirms a renewal stands for the receipt.  None stands for the notice of a returned check. */
+/* A renewal's confirmation serves as the receipt, but not as a returned check's notice. */
 static void note_told(struct standing_work *work)
 {
     bool confirms = ANY(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
@@ -187,7 +189,7 @@ static void note_told(struct standing_work *work)
         one->is_untold &= one->returned_on != 0 || !confirms;
 }
 
-/* An ending, or a step that is full of letters, must not lose a receipt. */
+/* Schedules unsent receipts again, since an ending or the limit on letters can cancel the timer. */
 void standing_mind_receipts(struct standing_work *work)
 {
     note_told(work);

@@ -1,4 +1,4 @@
-/* standing_statement.h - an account as people read it: dated rows with a running balance.  docs/account.md. */
+/* standing_statement.h - an account as people read it: dated rows with a running balance. */
 #ifndef STANDING_STATEMENT_H
 #define STANDING_STATEMENT_H
 

@@ -1,4 +1,5 @@
-/* The board's figures.  One walk reports the rows of all their lists, and a figure counts its rows.  SPEC 4.4. */
+/* The board's figures. One pass over all standings (the walk) yields the rows of every list, and
+ * each figure counts its rows. See docs/figures.md. */
 #include "standing_roster.h"
 
 #include "standing_rules.h"
@@ -21,16 +22,17 @@ static int32_t year_of(wf_date date)
     return wf_date_to_civil(date).year;
 }
 
-/* ---- what the state no longer shows.  A member of these indexes is a person's ID and numbers. ---- */
+/* ---- indexes of past facts. Each member is a person's ID, followed by these numbers. ---- */
 
 /* In "year:<association>:<year>".  Lapses are still read there, but no longer written. */
 enum { IS_LAPSE, CATEGORY, AGE_LINE, DATE };
 /* In "history:<association>".  A stored member may lack IMPORTED_ON. */
 enum { VERSION, ORDER, PLACE, STATUS, SINCE, FIGURE, ON, BEGAN, IMPORTED_ON };
-/* The ORDER of a record's last point before another record's took its place. */
+/* The ORDER that marks a record's last point before a join. */
 enum { BEFORE_JOIN = 3 };
-/* The ORDER of a join itself, on the record that continues.  SINCE has its day, ON a digest of the other's ID, and STATUS
- * says whether the place took that record's designation.  A stored history may lack it. */
+/* The ORDER that marks a join, on the record that continues. SINCE is its date, ON is a hash of the
+ * other record's ID, and STATUS says whether that record's designation was adopted. Older histories
+ * lack this point. */
 enum { AT_JOIN = 4 };
 /* In "paid:<association>:<year>". */
 enum { PAID_ON, AMOUNT, MARK, IS_FOR_RETURN };
@@ -57,7 +59,7 @@ uint16_t figures_mark(const char *payment)
     return (uint16_t)(g_str_hash(payment) % UINT16_MAX);
 }
 
-/* The mark tells two equal payments of one day apart, and keeps no reference to either. */
+/* The mark, a short hash of the ID, tells equal payments of one day apart without storing an ID. */
 static struct roster_payment payment_of(const struct standing_payment *payment)
 {
     return (struct roster_payment){payment->paid_on, standing_held(payment),
@@ -78,7 +80,8 @@ static void plan_payments(struct wf_plan *plan, const struct standing_event *eve
     }
 }
 
-/* A corrected category takes another place.  A point that counts as START says whose history goes on there. */
+/* A corrected category moves to another slot. Stores a START point that links the new slot to the
+ * history of the old one. */
 static void plan_renaming(struct wf_plan *plan, const char *history, const struct standing *before,
                           const struct standing *after)
 {
@@ -93,7 +96,7 @@ static void plan_renaming(struct wf_plan *plan, const char *history, const struc
              STANDING_FIGURE_START, from, 0);
 }
 
-/* A corrected due date may show that the list was wrong. */
+/* The renewal that an import showed as made, or 0 if a corrected due date disproves it. */
 static wf_date renewed_before(const struct standing_designation *one)
 {
     return one->term.due == 0 || one->term.due > one->renewed_before ? one->renewed_before : 0;
@@ -106,7 +109,8 @@ static void keep_renewal(struct wf_plan *plan, const struct standing *standing,
     KEEP(plan, index, standing->person, 0, one->category, one->age_line, due);
 }
 
-/* The index may hold the last renewal before a transfer.  After its Undo the state answers for that again, and it may have reopened. */
+/* Removes the last renewal before a transfer from the index. After the transfer's Undo, the
+ * standing shows that renewal again, and it may have reopened. */
 static void drop_renewal(struct wf_plan *plan, const struct standing *standing,
                          const struct standing_designation *one)
 {
@@ -119,7 +123,8 @@ static void drop_renewal(struct wf_plan *plan, const struct standing *standing,
                                            .member = wf_bytes_of(member)});
 }
 
-/* The record that goes on has room for two renewals of a designation, and the two that were joined may show more. */
+/* Indexes the renewals that a join would lose. A designation shows at most two, and the two records
+ * together may have more. */
 static void plan_joined_renewals(struct wf_plan *plan, const struct standing *record,
                                  const struct standing_case *at)
 {
@@ -141,7 +146,7 @@ static void plan_joined_renewals(struct wf_plan *plan, const struct standing *re
     }
 }
 
-/* Two records of one person often have the same dates, so those cannot tell whose history goes on. */
+/* Records which record's history continues. Dates cannot tell, since both often have the same. */
 static void plan_join(struct wf_plan *plan, const char *history, const struct standing_event *event,
                       const struct standing *before, const struct standing *after, wf_date today)
 {
@@ -155,8 +160,8 @@ static void plan_join(struct wf_plan *plan, const char *history, const struct st
     }
 }
 
-/* The due date that a renewal during a mistaken transfer has met here, or 0.  The state answers for one that the
- * Undo itself completes. */
+/* The due date here that a renewal made during a mistaken transfer has met, or 0. A renewal that
+ * the Undo itself completes is read from the standing instead. */
 static wf_date renewal_brought(const struct standing_event *event,
                                const struct standing_designation *was,
                                const struct standing_designation *one, wf_date today)
@@ -182,7 +187,7 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
         bool forgets_import = one->renewed_before == 0 && (event->kind == STANDING_ON_GRANTED ||
                                                            event->kind == STANDING_ON_ERASED);
         bool is_lost = standing_has_lost_while_out(at->policy, before, i, at->today);
-        /* A renewal during a transfer that is undone counts where the person belongs. */
+        /* A renewal made during a transfer that is undone counts at the original association. */
         bool is_new_here =
             was->moved.found == STANDING_IS_NOTHING && was->status_over == STANDING_IS_NOTHING;
         bool goes_along = standing_goes_back(event, was, at->today) &&
@@ -195,7 +200,7 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                  event->kind == STANDING_ON_JOINED ? BEFORE_JOIN : (int64_t)n, i, passed[n].status,
                  passed[n].since, passed[n].figure, passed[n].on, passed[n].began,
                  passed[n].imported_on);
-        /* A join leaves its places empty too, so one that was a mistake must say so now. */
+        /* A join empties all slots, so record now which ones were empty because of a mistake. */
         if (event->kind == STANDING_ON_JOINED && !before->joined_to[0] &&
             i < before->designation_count && before->designations[i].status == STANDING_IS_NOTHING)
             KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), 0, i,
@@ -278,7 +283,7 @@ struct walk {
     enum kept_kind reading;         /* the kind of the index that is being read */
     struct row row;                 /* the one being made */
     const struct roster_held *held; /* whose history is being counted */
-    wf_date first_import;           /* that a record still shows, or today */
+    wf_date first_import;           /* the earliest import on any record, or today */
     wf_date known_since; /* the first import, or the first endorsement that was earned here */
 };
 
@@ -299,7 +304,7 @@ static void take_kept(void *context, struct wf_bytes member, struct wf_bytes val
     g_array_append_val(all, one);
 }
 
-/* A later lapse tells that someone was endorsed before it, so the later years are read too. */
+/* Reads the indexes. Later years are included, since a lapse shows an earlier endorsement. */
 static int read_kept(struct walk *walk, struct wf_error *error)
 {
     const char *association = walk->roster->at.association->id;
@@ -345,7 +350,7 @@ static void report_once(struct walk *walk, enum standing_figure figure, wf_date 
         walk->each(walk, &row);
 }
 
-/* Meeting such a due date is no renewal, so owing or missing it must not lower the rate. */
+/* Whether this due date needs no form. Such a date counts neither for nor against the rate. */
 static bool needs_no_form(const struct walk *walk, const struct roster_held *held, wf_date began,
                           wf_date due)
 {
@@ -370,7 +375,8 @@ static void report_point(void *context, enum standing_figure figure,
         walk->each(walk, &walk->row);
 }
 
-/* A lapse in the index of a year has only its first day.  The due date that was missed is the one before it. */
+/* Makes a point from a lapse in a yearly index, which stored only the lapse's first day. The missed
+ * due date is taken to be the one before that day. */
 static struct standing_point old_lapse(const struct walk *walk, const struct roster_held *held,
                                        wf_date since)
 {
@@ -418,11 +424,11 @@ static void add_point(GArray *history, struct standing_point point)
     (void)g_array_set_size(history, (guint)standing_history_add(points_of(history), count, point));
 }
 
-/* A history that a join has ended. */
+/* The history of a record that was joined into another. */
 struct joined {
     GArray *history;
     guint record;     /* the digest of its record's ID */
-    bool is_withheld; /* until an AT_JOIN says that it came */
+    bool is_withheld; /* not adopted, unless an AT_JOIN point says so */
     wf_date on;       /* of the join; 0: not known */
 };
 
@@ -455,8 +461,9 @@ static void pass_join(GArray *joined, const int64_t *join)
     }
 }
 
-/* A first point that is the last of a joined history came with the join, so that history goes on here.  Alone, the
- * point would claim an unbroken time since the endorsement. */
+/* Adds a point to a history. A first point that equals the last point of a joined history came with
+ * the join, so that whole history is adopted. Alone, the point would imply no break since the
+ * endorsement. */
 static void add_or_take_up(GArray *history, struct standing_point point, GArray *joined)
 {
     bool came_empty = false;
@@ -482,8 +489,9 @@ static void add_or_take_up(GArray *history, struct standing_point point, GArray 
     add_point(history, point);
 }
 
-/* A reinstatement or an erasure makes the state forget its import.  Where the point lacks the day too, a history that
- * begins with a lapse came from a list, and most likely from the first. */
+/* The day of the import that a point belongs to, or 0. A reinstatement or an erasure clears it from
+ * the standing. Without it, a history that begins with a lapse is assumed to be from the first
+ * import. */
 static wf_date import_day(const struct walk *walk, const struct roster_held *held,
                           const struct kept *point, bool is_first)
 {
@@ -494,7 +502,7 @@ static wf_date import_day(const struct walk *walk, const struct roster_held *hel
     return held->point.imported_on;
 }
 
-/* Returns the history that the entry kept at a place.  What a join ended goes to `joined`. */
+/* Returns the indexed history of one slot. The parts that a join ended go to `joined`. */
 static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
                             GArray *joined)
 {
@@ -519,7 +527,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
                                                (wf_date)is[BEGAN], 0,
                                                import_day(walk, held, one, history->len == 0)},
                        joined);
-        /* An active one goes on, and only its dates may change. */
+        /* An active designation continues through a join. Only its dates may change. */
         if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
             add_joined(walk, entry, history, joined);
             history = new_history();
@@ -528,7 +536,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
     return history;
 }
 
-/* The place at which the entry has had the same endorsement, or -1. */
+/* The slot in which the entry has the same category and age line as `held`, or -1. */
 static int place_at(const struct roster_entry *entry, const struct roster_held *held)
 {
     for (guint i = 0; i < entry->held->len; i++) {
@@ -538,7 +546,8 @@ static int place_at(const struct roster_entry *entry, const struct roster_held *
     return -1;
 }
 
-/* A lapse after the join is that of both records.  It counts on its due date, so the other's history must end by then. */
+/* A lapse after the join applies to both records. It counts on its due date, so the other record's
+ * history must end by that date. */
 static void end_by_lapse(const struct joined *other, const GArray *history)
 {
     for (guint i = 0; other->on != 0 && i < history->len; i++) {
@@ -611,7 +620,7 @@ static const struct roster_entry *continued(const struct walk *walk,
     return entry;
 }
 
-/* A record comes before the one that it was joined into, which may take up its history. */
+/* Sorts a record before the one that it was joined into, which may adopt its history. */
 static int by_joins(const void *left, const void *right, void *walk)
 {
     int one = 0, other = 0;

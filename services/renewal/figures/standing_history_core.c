@@ -1,4 +1,5 @@
-/* Only "active or not" decides what counts, so a new way to leave needs no line here.  SPEC 4.4. */
+/* Builds and counts histories. Only changes between active and not active count, so a new way of
+ * leaving needs no code here. See docs/figures.md. */
 #include "standing_history.h"
 
 #include <string.h>
@@ -35,13 +36,13 @@ struct standing_point standing_point_of(const struct standing_designation *one)
         point.figure = STANDING_FIGURE_LAPSED;
         point.on = one->term.due;
     } else if (one->since == one->imported_on) {
-        point.began = 0; /* it came inactive, and no one knows since when */
+        point.began = 0; /* imported as inactive, since an unknown date */
     }
     return point;
 }
 
-/* A leave or a retirement was undone beneath a later status.  The history goes back to the last active point, and on
- * through the other of the two, if that stands. */
+/* A leave or a retirement was undone while a later status stays. Yields the last active point,
+ * followed by the other of those two changes if that still stands. */
 static size_t points_beneath(const struct standing_designation *is,
                              struct standing_point found[static 2])
 {
@@ -83,7 +84,8 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
         (was->status != is->status || was->since != is->since ||
          (event->since != 0 && was->endorsed_on != is->endorsed_on)))
         found[count++] = standing_point_of(was);
-    /* What the association had before is back, and that status alone would not take the arrival back. */
+    /* An Undo restored the association's own inactive designation. Cancel the arrival
+     * explicitly. */
     if (standing_goes_back(event, was, today) && was->moved.found > STANDING_IS_ACTIVE)
         found[count++] = (struct standing_point){.status = STANDING_IS_ARCHIVED,
                                                  .since = today,
@@ -97,7 +99,7 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     return count;
 }
 
-/* The time for undoing a transfer runs from this day.  A stored point may lack `began`. */
+/* The day from which a transfer can be undone. Older points lack `began`. */
 static wf_date entered_on(const struct standing_point *point)
 {
     return point->began > point->on ? point->began : point->on;
@@ -134,7 +136,7 @@ size_t standing_history_add(struct standing_point *history, size_t count,
         if (history[i].status == point.status && history[i].since == point.since)
             return i + 1;
     }
-    /* A move stays one when the date that it brought is corrected. */
+    /* An arrival by transfer stays a transfer when its start date is corrected. */
     if (count > 0 && history[count - 1].figure == STANDING_FIGURE_MOVED_IN && is_active(&point)) {
         history[count - 1].since = point.since;
         return count;
@@ -165,7 +167,7 @@ size_t standing_history_join(const struct standing_point *own, size_t own_count,
     size_t whole_count = joined_count;
     while (joined_count > 0 && is_active(&joined[joined_count - 1]))
         joined_count--;
-    /* A record that began with a transfer does not show that the other was active before it. */
+    /* If this record began with a transfer, the other record supplies the active time before it. */
     if (own_count > 0 && own->figure == STANDING_FIGURE_MOVED_IN && joined_count < whole_count &&
         joined[joined_count].on <= own->on) {
         memcpy(both, joined, (joined_count + 1) * sizeof *both);
@@ -186,7 +188,8 @@ size_t standing_history_join(const struct standing_point *own, size_t own_count,
     return count;
 }
 
-/* A leave that lapses within its year counts as that lapse.  A later lapse leaves the year as it was reported. */
+/* The figure in which a point counts. A leave that lapses within its year counts as a lapse. A
+ * lapse in a later year leaves the earlier year as it was reported. */
 static enum standing_figure figure_of(const struct standing_point *history, size_t count,
                                       size_t place, wf_date next_year)
 {
@@ -197,7 +200,8 @@ static enum standing_figure figure_of(const struct standing_point *history, size
     return (enum standing_figure)history[place].figure;
 }
 
-/* A short leave can reach beyond a due date.  If that renewal is then missed, only the lapse counts, for its own year. */
+/* Returns the point to count at `*place`. If a short leave spans a due date and that renewal is
+ * then missed, skips the leave and the return, so that only the lapse counts, in its own year. */
 static struct standing_point counted_at(const struct standing_point *history, size_t count,
                                         size_t *place)
 {
@@ -249,7 +253,7 @@ const struct standing_point *standing_history_listed(const struct standing_point
     return NULL;
 }
 
-/* The renewal before a transfer stays this association's, and can still lose its payment.  An Undo takes it along. */
+/* The last renewed term. After a transfer it still counts here, unless that was an Undo. */
 static const struct standing_term *last_term(const struct standing_designation *one)
 {
     return standing_has_moved(one) && !standing_was_sent_back(one) ? &one->left_last : &one->last;
@@ -264,7 +268,7 @@ wf_date standing_renewed_for(const struct standing *standing, int32_t place)
                : 0;
 }
 
-/* A correction goes back to earlier dates, and so takes its renewal with it. */
+/* A correction moves the due date back and cancels its renewal, so that renewal is not kept. */
 wf_date standing_renewal_passed(const struct standing *before, const struct standing *after,
                                 int32_t place)
 {

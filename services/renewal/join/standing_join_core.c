@@ -1,15 +1,17 @@
-/* Two records of one person become one, in one step, so that no letter tells of half of it.  SPEC 2.18. */
+/* Joins two records of one person in one step, so that no letter describes a half-joined state. See
+ * docs/joins.md. */
 #include "standing_rules.h"
 
 #include <string.h>
 
-/* Of those that are there. */
+/* The earlier of two dates, ignoring one that is 0. */
 static wf_date earlier(wf_date a, wf_date b)
 {
     return (wf_date)wf_earlier(a, b);
 }
 
-/* Intake lets no record with a sanction or a leave end, but one can begin while the join is on its way. */
+/* Whether a designation moves in a join. One on leave or under a sanction does not: intake refuses
+ * such joins, but either can begin while the join is in flight. */
 static bool moves(const struct standing_designation *one)
 {
     return one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_ON_LEAVE &&
@@ -48,7 +50,7 @@ static void take_form(struct standing_term *own, const struct standing_term *the
     own->gives_rsc |= theirs->gives_rsc;
 }
 
-/* The designation has another origin, so this approval stands beside it.  SPEC 2.3. */
+/* Keeps the approval of `of` as a second one, since the designation has another origin. */
 static void keep_approval(struct standing_designation *own, const struct standing_designation *of)
 {
     own->also.on = of->active_since;
@@ -70,7 +72,7 @@ static void take_dates(struct standing_designation *one, const struct standing_d
     one->began_earlier = older->began_earlier;
 }
 
-/* Both hold it: the earlier start and the later due date stay. */
+/* Merges a designation that both records hold: the earlier start and the later due date stay. */
 static void unite(struct standing_designation *own, const struct standing_designation *theirs)
 {
     if (own->also.on == 0)
@@ -98,7 +100,8 @@ static void unite(struct standing_designation *own, const struct standing_design
     take_form(&own->term, &theirs->term);
 }
 
-/* A renewal that passed as a first one does not count if the other record's earlier start shows that it was not. */
+/* Reopens a renewal that passed as a first one, if the other record's earlier date of endorsement
+ * shows that it was not the first. Returns true if it did. */
 static bool take_back_unearned(const struct standing_work *work, const struct standing *record,
                                struct standing_designation *one,
                                const struct standing_designation *other)
@@ -112,7 +115,7 @@ static bool take_back_unearned(const struct standing_work *work, const struct st
     return true;
 }
 
-/* True: a renewal that one of the records had as complete is open again. */
+/* Merges two active designations. True: a renewal that was complete on one record has reopened. */
 static bool unite_earned(struct standing_work *work, struct standing_designation *own,
                          const struct standing_designation *handed)
 {
@@ -124,7 +127,7 @@ static bool unite_earned(struct standing_work *work, struct standing_designation
         own->reopened = theirs.reopened;
         is_back = true;
     }
-    /* The released one goes on, so that the other's import does not hold it up. */
+    /* Prefer the released designation, so that the other's unreleased import does not block it. */
     if (own->unreleased && !theirs.unreleased) {
         const struct standing_designation waiting = *own;
         *own = theirs;
@@ -140,14 +143,14 @@ static bool unite_earned(struct standing_work *work, struct standing_designation
     return is_back;
 }
 
-/* An imported one keeps its import, and still waits for the release of that. */
+/* Replaces `own` with the other record's designation. An import still waits for its release. */
 static void arrive(struct standing_work *work, struct standing_designation *own,
                    const struct standing_designation *theirs)
 {
     bool was_sanctioned = own->status == STANDING_IS_SANCTIONED;
     const struct standing_designation was = *own;
     *own = *theirs;
-    /* If its approval is taken back, what this record had comes back. */
+    /* Save this record's designation, to restore it if the other's approval is withdrawn. */
     if (was.status != STANDING_IS_NOTHING && own->status == STANDING_IS_ACTIVE &&
         own->status_over == STANDING_IS_NOTHING && own->imported_on == 0) {
         standing_keep_replaced(work->after, &was);
@@ -162,8 +165,8 @@ static void arrive(struct standing_work *work, struct standing_designation *own,
         standing_tell_sanctioned(work, own);
 }
 
-/* An active one keeps the first endorsement of one that is not, but its own start, since there may have been a break.
- * True: a renewal is open again. */
+/* An active designation takes the earlier date of endorsement from an inactive one. It keeps its
+ * own start, since there may have been a break. True: a renewal has reopened. */
 static bool take_first_date(const struct standing_work *work, const struct standing *record,
                             struct standing_designation *active,
                             const struct standing_designation *other)
@@ -204,7 +207,8 @@ static struct standing_designation as_active(const struct standing_designation *
     return back;
 }
 
-/* A late renewal or an Undo can make it active again, and it must then have what either record had before. */
+/* Merges two inactive designations. A late renewal or an Undo can make the result active again, and
+ * it must then have what either record had. */
 static void unite_inactive(struct standing_designation *one,
                            const struct standing_designation *other)
 {
@@ -246,7 +250,7 @@ struct wf_verdict standing_take_start(struct standing_work *work, struct standin
     return wf_applied();
 }
 
-/* The last day on which the person asked or paid to get a lapsed one back, or 0. */
+/* The last date on which the person asked or paid to get a lapsed designation back, or 0. */
 static wf_date sought_on(const struct standing_work *work, const struct standing *record,
                          const struct standing_designation *one)
 {
@@ -259,7 +263,8 @@ static wf_date sought_on(const struct standing_work *work, const struct standing
     return standing_later(asked_on, paid_on);
 }
 
-/* A return that was complete before the join would have replaced the other one, so one that is under way does too. */
+/* Whether the lapsed designation `one` wins over `other` because its return is under way. A return
+ * that was complete before the join would have replaced `other` too. */
 static bool stays_for_return(const struct standing_work *work, const struct standing *record,
                              const struct standing_designation *one,
                              const struct standing_designation *other)
@@ -272,11 +277,11 @@ static bool stays_for_return(const struct standing_work *work, const struct stan
     return sought_on(work, record, one) > (is_archived ? 0 : other->since);
 }
 
-/* Neither of the two is active. */
+/* Whether the other record's designation replaces this record's, when neither is active. */
 static bool gives_way(const struct standing_work *work, const struct standing_designation *own,
                       const struct standing_designation *theirs)
 {
-    /* What came by a transfer that was undone has never been the association's. */
+    /* A designation whose transfer here was undone never belonged here, so it loses. */
     if (standing_was_sent_back(own) != standing_was_sent_back(theirs))
         return standing_was_sent_back(own);
     return moves(own) && !stays_for_return(work, work->before, own, theirs) &&
@@ -284,7 +289,7 @@ static bool gives_way(const struct standing_work *work, const struct standing_de
             stays_for_return(work, work->event->handed.all, theirs, own));
 }
 
-/* True: a renewal is open again. */
+/* Merges one designation of the other record into this one. True: a renewal has reopened. */
 static bool take_designation(struct standing_work *work, const struct standing_designation *theirs)
 {
     struct standing *after = work->after;
@@ -322,8 +327,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
 
 static void add_facts(struct standing_cycle *sum, const struct standing_cycle *one)
 {
-    wf_date (*keep)(wf_date, wf_date) =
-        sum->due != 0 ? earlier : standing_later; /* SPEC 2.5, 2.10 */
+    wf_date (*keep)(wf_date, wf_date) = sum->due != 0 ? earlier : standing_later;
     if (one->ethics_on != 0 ? sum->ethics_on == 0 : sum->ethics_on == 0 && sum->doubted.on == 0)
         sum->doubted = one->doubted;
     sum->had_check_time |= one->had_check_time;
@@ -358,7 +362,8 @@ static bool runs_longer(const struct standing_cycle *one, const struct standing_
     return standing_moved_due(one, one->due) > standing_moved_due(other, other->due);
 }
 
-/* Each deadline is the later of the two.  The days that one record was given are not added to the other's more time. */
+/* Gives the joined cycle the later of each deadline. One record's days for delays are never added
+ * to the other record's extension. */
 static void keep_later_days(const struct standing_cycle *const all[static CYCLES],
                             struct standing_cycle *sum)
 {
@@ -392,7 +397,7 @@ static const struct standing_cycle *cycle_aside(const struct standing *record)
     return is_kept ? &record->aside.last : &none;
 }
 
-/* The latest due date before this one, or of all if it is 0. */
+/* The latest due date before `due`, or the latest of all if `due` is 0. */
 static wf_date due_before(const struct standing_cycle *const all[static CYCLES], wf_date due)
 {
     wf_date latest = 0;
@@ -429,13 +434,15 @@ static void take_cycles(struct standing_work *work, const struct standing *their
     }
 }
 
-/* The latest due date that a transfer brought the record, so every earlier renewal was made elsewhere. */
+/* The latest due date that a transfer brought to the record. Every earlier renewal was made at
+ * another association. */
 static wf_date brought_due(const struct standing *record)
 {
     return LATEST(one, designations, record, one->moved.on != 0, one->term.brought);
 }
 
-/* One record shows that a renewal was made, so what the other paid for it does not carry over. */
+/* If one record shows the last renewal as made but has no charge, adds one. Otherwise, what the
+ * other record paid for that renewal would count as credit. */
 static void settle_last(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
@@ -451,7 +458,7 @@ static void settle_last(struct standing_work *work, const struct standing *their
     }
     if (made.category == 0 || standing_find_charge(after, due) != NULL)
         return;
-    /* No one knows whether that renewal was paid in full, so it costs what we hold for it.  One that was made at another
+    /* The real fee is unknown, so charge what was paid for it. A renewal that was made at another
      * association costs nothing here. */
     bool is_from_elsewhere = brought_due(work->before) > due || brought_due(theirs) > due;
     made.term = (struct standing_term){.due = due, .renewal_on = due};
@@ -466,7 +473,7 @@ static void settle_last(struct standing_work *work, const struct standing *their
 
 static void take_audit(struct standing *after, const struct standing *theirs)
 {
-    memset(&after->result, 0, sizeof after->result); /* it knew only one of the records */
+    memset(&after->result, 0, sizeof after->result); /* its Undo data covers only one record */
     after->audited_due = standing_later(after->audited_due, theirs->audited_due);
     /* An audit that waits for the person's return goes on waiting here. */
     if (theirs->aside.audit > after->aside.audit) {
@@ -509,7 +516,7 @@ static void take_state(struct standing_work *work, const struct standing *theirs
     }
 }
 
-/* The last letter said that no renewal is needed during the leave. */
+/* Tells the person that the join ended their leave, whose letter said that no renewal is needed. */
 static void tell_leave_over(struct standing_work *work)
 {
     unsigned back = standing_holding(work->before, STANDING_BIT(ON_LEAVE)) &
@@ -526,7 +533,8 @@ static bool lapsed_by_mistake(const struct standing_designation *is, const struc
            is->status == STANDING_IS_ACTIVE && is->since < was->since;
 }
 
-/* The last letter said that they are off the registry. */
+/* Tells the person that the join ended a lapse, whose letter said that they are off the
+ * registry. */
 static void tell_lapse_over(struct standing_work *work, const struct standing *theirs)
 {
     unsigned back = THOSE(one, work->after,
@@ -568,7 +576,8 @@ static struct wf_verdict take_over(struct standing_work *work)
     if ((standing_is_unreleased(theirs) || standing_is_unreleased(work->before)) &&
         !standing_is_unreleased(after))
         standing_give_time(work, work->today);
-    /* The person may have relied on the record that said "renewed".  If the other one was late, that stays so. */
+    /* The person may have relied on the record that said "renewed", so they get time. If the other
+     * record's renewal was late, it stays late. */
     if (reopens) {
         standing_ask_again(work, after->phase == STANDING_GRACE);
         standing_ask_later(work);

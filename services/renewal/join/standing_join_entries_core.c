@@ -1,4 +1,5 @@
-/* The payments, exceptions, and forms of joined records, and which of them an event means.  SPEC 2.18. */
+/* The payments, exceptions, and forms of joined records, and which of them an event means. See
+ * docs/joins.md. */
 #include "standing_rules.h"
 
 #include "wf_id_numbered.h"
@@ -11,7 +12,8 @@ bool standing_is_alike(const struct standing_payment *a, const struct standing_p
            (a->kind == STANDING_FEE_REINSTATEMENT) == (b->kind == STANDING_FEE_REINSTATEMENT);
 }
 
-/* Each of these three returns the ID of the entry that has `id` here or, with a `record`, had it there; or else NULL. */
+/* Defines a function that finds an entry and returns its ID here, or NULL. `id` is the entry's ID
+ * here or, if `record` is given, the ID that it had on that joined record. */
 #define FINDING(name, list)                                                                        \
     static const char *name(const struct standing *standing, const char *record, const char *id)   \
     {                                                                                              \
@@ -50,7 +52,8 @@ void standing_find_awaited(struct standing *standing)
     }
 }
 
-/* Each payment has at most one twin on the other record, since two alike on one record are two real ones. */
+/* Marks the payments that are duplicates (twins) across the two records. Each has at most one twin,
+ * since two equal payments on one record are two real payments. */
 struct twins {
     bool own[STANDING_PAYMENTS_MAX], theirs[STANDING_PAYMENTS_MAX];
 };
@@ -89,7 +92,7 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
     }
 }
 
-/* An opening line is a sum of payments, so one that both records had used must be in it only once. */
+/* The opening line sums old payments. Subtracts those that both records had summed into it. */
 static void open_once(struct standing_work *work, const struct standing *theirs,
                       const struct twins *twins)
 {
@@ -110,7 +113,8 @@ static void open_once(struct standing_work *work, const struct standing *theirs,
     opening->fee_minor -= used[0] < used[1] ? used[0] : used[1];
 }
 
-/* A day and an amount prove nothing.  It takes the same ID too, or the word of whoever joins the records. */
+/* Adds the other record's payments. Two with the same date and amount are duplicates only if they
+ * also share an ID, or if whoever joins the records says so. */
 static void take_payments(struct standing_work *work, const struct standing *theirs)
 {
     struct standing *after = work->after;
@@ -122,12 +126,12 @@ static void take_payments(struct standing_work *work, const struct standing *the
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
         note_former(work, &payment.former, payment.id, &theirs->payments[i].former);
-        /* A withdrawal of this record's own payment may come again. */
+        /* Avoid the ID of a removed payment: a retry of that removal would hit this one. */
         if (wf_removed_has(&after->removed_payments, payment.id))
             wf_id_numbered(theirs->payments[i].id, 2, payment.id);
         for (unsigned number = 2; find_payment(after, NULL, payment.id); number++)
             wf_id_numbered(theirs->payments[i].id, number, payment.id);
-        /* A join cannot be refused, so what finds no room is brought forward as a sum. */
+        /* A join cannot be refused, so a payment that finds no room goes into the opening line. */
         if (!twins.theirs[i] && standing_keep_payment(work, &payment) < 0)
             standing_opening_line(after)->fee_minor -= standing_held(&payment);
     }
@@ -151,7 +155,7 @@ static void take_exceptions(struct standing_work *work, const struct standing *t
         if (find_exception(after, theirs->person, one->id))
             continue;
         *taken = *one;
-        /* A withdrawal of this record's own exception may come again. */
+        /* Avoid IDs in use, and withdrawn ones: a retry of that withdrawal would hit this one. */
         for (unsigned number = (unsigned)after->exception_count + 2;
              find_exception(after, NULL, taken->id) ||
              wf_removed_has(&after->removed_exceptions, taken->id);
@@ -166,7 +170,7 @@ static void take_exceptions(struct standing_work *work, const struct standing *t
     standing_find_awaited(after);
 }
 
-/* The charge for the same renewal, or for a return from the same time away; NULL: none. */
+/* The charge for the same renewal, or for a return from the same inactive period; or NULL. */
 static struct standing_charge *find_same(struct standing *standing,
                                          const struct standing_charge *charge)
 {
@@ -207,7 +211,7 @@ void standing_take_entries(struct standing_work *work, const struct standing *th
 
 /* ---- events that an ended record forwards ---- */
 
-/* Whether the event is a payment with this one's day, amount, and purpose, under an ID that it has. */
+/* Whether the event repeats the payment `one`, which must have the ID `id`. */
 static bool repeats_payment(const struct standing_payment *one, const char *id,
                             const struct standing_event *event)
 {
@@ -254,15 +258,15 @@ void standing_note_joined_forms(struct standing_work *work)
     }
 }
 
-/* A form has no ID, so an ended record can withdraw only one that no other record has sent. */
+/* A form has no ID, so a joined record may withdraw one only if no other record sent it too. */
 static bool may_be_others_form(const struct standing *standing, const struct standing_event *event)
 {
     const struct standing_designation *one = STANDING_LIKE(standing, event);
     return form_due(one) != 0 && form_due(one) != one->joined_form_due;
 }
 
-/* On the record that continues, a payment also answers to the ID of its duplicate.  A repeat finds it under the number
- * that a join has put behind its ID. */
+/* Points the event at the payment's ID after a join. A merged payment also answers to its
+ * duplicate's ID, and a retry finds a payment whose ID the join gave a numeric suffix. */
 static void follow_payment(const struct standing *standing, struct standing_event *event)
 {
     const char *here = find_payment(standing, "", event->reference);
@@ -315,7 +319,7 @@ enum standing_reason standing_follow_join(const struct standing *standing,
     }
     if (!pays && !grants)
         return find(standing, NULL, told) ? STANDING_BECAUSE_ENTRY_UNCLEAR : STANDING_BECAUSE_NONE;
-    /* The same ID, day, and amount make the same payment on whichever record, as in a join. */
+    /* The same ID, date, and amount mean the same payment on either record, as in a join. */
     if (ANY(one, payments, standing, repeats_payment(one, event->reference, event)))
         return STANDING_BECAUSE_NONE;
     for (unsigned number = 2; find(standing, NULL, id); number++)

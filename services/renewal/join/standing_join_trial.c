@@ -1,4 +1,4 @@
-/* Tries a join on copies of two standings, for the page that confirms it.  SPEC 2.18. */
+/* Tries a join on copies of two standings, for the page that confirms it. See docs/joins.md. */
 #include "standing_roster.h"
 #include "standing_rules.h"
 
@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-/* This stands in for intake, so that exceptions find their hours. */
+/* Adds the other record's hours as intake would, so that exceptions find their entries. */
 static void add_hours(struct standing *sum, const struct standing *theirs, const char *doubles)
 {
     g_auto(GStrv) ids = g_strsplit(doubles, " ", 0);
@@ -31,7 +31,8 @@ static void add_hours(struct standing *sum, const struct standing *theirs, const
     }
 }
 
-/* The day of a payment like one that was removed from the other record, or 0.  Only a person knows whether it bounced. */
+/* The date of a payment that matches one removed from the other record, or 0. Only staff can know
+ * whether it was removed as a duplicate or because it bounced. */
 static wf_date removed_from_other(const struct standing *record, const struct standing *other)
 {
     wf_date first = 0;

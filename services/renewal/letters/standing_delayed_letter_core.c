@@ -1,5 +1,5 @@
 /* A deadline pauses while the letter announcing it is unsent, and the person gets the lost days
- * back.  SPEC 3.1. */
+ * back. See docs/delays.md, "Delayed letters". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -73,7 +73,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
     }
 }
 
-/* The deadline goes on waiting, and counts its days from today. */
+/* Gives back the days lost so far. The deadline stays paused, and counts anew from today. */
 static void give_days_so_far(struct standing_work *work, struct standing_late *late, int32_t days)
 {
     late->since = late->given_on = work->today;
@@ -124,7 +124,7 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     struct standing_late *late = &work->after->late[letters[event->letter].end];
     struct standing_late was = *late;
     bool is_awaited = was.letter[0] != '\0' && strcmp(was.letter, event->reference) == 0;
-    /* It may be about a renewal that is complete, and the next one has lost no day. */
+    /* A dropped letter may be about a completed renewal, and the next one has lost no day. */
     if (!is_awaited && event->is_dropped)
         return wf_ignored();
     int32_t days = event->days;
@@ -145,7 +145,7 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     return wf_applied();
 }
 
-/* Someone can also renew late while they hold another endorsement, or have asked to return. */
+/* Whether a renewal was missed. The person may hold another endorsement, or be returning. */
 static bool has_missed(const struct standing_work *work)
 {
     return standing_has_overdue(work->after) || work->after->phase == STANDING_LAPSED;
@@ -159,7 +159,7 @@ static int32_t days_short(const struct standing_work *work, enum standing_end en
         return wf_days_short(after->audit_until, named.last);
     if (end == STANDING_END_LEAVE)
         return wf_days_short(after->leave_until, named.last);
-    /* Where staff have undone extra time, the next letter corrects the day. */
+    /* If staff have undone an extension, the next letter corrects the date instead. */
     if (due == 0 || after->withdrawn_until != 0)
         return 0;
     int32_t last = wf_days_short(standing_last_day(work, due), named.last);
@@ -168,7 +168,7 @@ static int32_t days_short(const struct standing_work *work, enum standing_end en
     return standing_later(standing_later(last, on_time), listed);
 }
 
-/* However the lost days were counted, no deadline is earlier than the letter said. */
+/* Moves the deadline if it is earlier than the date that a delayed letter named. */
 static bool keep_named_days(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -178,7 +178,7 @@ static bool keep_named_days(struct standing_work *work)
         return false;
     enum standing_end end = letters[event->letter].end;
     struct standing_late *late = &after->late[end];
-    /* The named day must not rest on a running wait, whose own report may count fewer days. */
+    /* Settle a running delay first, since its final report may count fewer days. */
     bool waits = late->letter[0] != '\0' && work->today > late->since;
     if (waits)
         give_days_so_far(work, late, work->today - late->since);
@@ -193,7 +193,8 @@ static bool keep_named_days(struct standing_work *work)
     return true;
 }
 
-/* A letter that has not left has not tried the address, so the bounce before it holds until then. */
+/* A new letter clears the bounce mark. While that letter is delayed, it has not tested the address,
+ * so the earlier bounce is restored until it is sent. */
 static bool mind_old_bounce(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -206,7 +207,7 @@ static bool mind_old_bounce(struct standing_work *work)
     return true;
 }
 
-/* A delayed letter asks on the day that it leaves, so the next reminder keeps its distance from that day. */
+/* Whether a delayed renewal letter was just sent. The next reminder is spaced from today. */
 static bool has_just_asked(const struct standing_work *work)
 {
     return work->event->is_sent && letters[work->event->letter].end == STANDING_END_RENEWAL;
@@ -245,7 +246,8 @@ void standing_recall(struct standing_work *work)
         if (late[i].letter[0] == '\0' || !ended[i])
             continue;
         memcpy(work->effects->recall[i], late[i].letter, sizeof late[i].letter);
-        /* The letter's report is still to come, and its days belong to the deadline that has ended. */
+        /* The courier's report is still to come. `given_on` keeps its days from the next
+         * deadline. */
         late[i] = (struct standing_late){.given_on = work->today};
     }
 }

@@ -1,5 +1,6 @@
-/* The values that fill each letter in deploy/mail.  Their names are in the courier's templates_standing.def.
- * Dates travel as YYYY-MM-DD, so that the courier can move a deadline when a letter is late.  SPEC 6. */
+/* The values that fill each letter in deploy/mail. Their names are in the courier's
+ * templates_standing.def. Dates travel as YYYY-MM-DD, so that the courier can move a deadline when
+ * a letter is late. See docs/letters.md. */
 #include "standing_service.h"
 
 #include "standing_payable.h"
@@ -51,7 +52,7 @@ static void put_money(struct letter *letter, const char *name, const struct wf_e
         put_text(letter, name, wf_money(letter->at->association->locale, edition->currency, minor));
 }
 
-/* What the renewal lacks, or with NULL the return. */
+/* The items that the renewal lacks or, if `renewal` is NULL, that the return lacks. */
 static struct standing_items items_of(const struct letter *letter,
                                       const struct standing_mail *renewal, const char *language)
 {
@@ -102,7 +103,8 @@ static void put_still_held(struct letter *letter)
         put_categories(letter, "still-held", held);
 }
 
-/* Money that no renewal is about to use is the association's to ask about, so the letter promises nothing of it. */
+/* Names the money that is left over. If nothing is active, the letter calls it unused and promises
+ * nothing, since the coordinator decides about it. */
 static void put_credit(struct letter *letter, int64_t credit)
 {
     const struct standing_case *at = letter->at;
@@ -113,7 +115,7 @@ static void put_credit(struct letter *letter, int64_t credit)
 
 /* ---- renewals ---- */
 
-/* What money from before its opening pays of the renewal. */
+/* Names the part of the fee that money from before the renewal's opening pays. */
 static void put_credit_used(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -180,8 +182,8 @@ static void fill_late(struct letter *letter)
                  standing_held_until(letter->at->standing, __builtin_ctz(mail->designations)));
 }
 
-/* An earlier letter may have been the receipt for the same money: that of another endorsement, or the one before the
- * renewal opened again. */
+/* Whether an earlier letter may have confirmed the same money: the letter for another endorsement,
+ * or the one sent before the renewal reopened. */
 static bool was_confirmed(const struct letter *letter)
 {
     const struct standing *standing = letter->at->standing;
@@ -222,13 +224,13 @@ static void fill_payment(struct letter *letter)
     put_date(letter, "paid-on", payment->paid_on);
     put_money(letter, "owed", edition, account.owed);
     wf_date due = at->standing->cycle.due;
-    if (due == 0 && at->standing->leave_until == 0) /* Today shows such money. */
+    if (due == 0 && at->standing->leave_until == 0) /* the coordinator sees it on Today */
         put_money(letter, "undecided", edition, account.credit);
     if (payment->returned_on != 0 && account.owed == 0 && due >= at->today)
         put_date(letter, "next_due_on", due);
 }
 
-/* A stored audit may lack the day. */
+/* Names the first day of the audited hours. Older audits did not store it, so it is computed. */
 static void put_audited_from(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -243,7 +245,8 @@ static bool corrects_result(const struct letter *letter)
            letter->event->change == STANDING_CHANGE_AUDIT_RESULT;
 }
 
-/* The audit's deadline is the association's.  The last third of the time is left for it to read the records. */
+/* The deadline is for the association's result. The letter asks for the records two thirds of the
+ * way there, which leaves time to read them. */
 static void fill_audit(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -260,7 +263,7 @@ static void fill_audit(struct letter *letter)
                                                                          : TEXT_AUDIT_HOLDS);
 }
 
-/* The time also runs out if staff enter no result, so that letter blames no one. */
+/* An audit also fails if staff enter no result in time, so the letter then blames no one. */
 static void fill_audit_failed(struct letter *letter)
 {
     enum standing_kind kind = letter->event->kind;
@@ -290,8 +293,8 @@ static void fill_ended(struct letter *letter)
     put_text(letter, "cause", causes[letter->first->ended.by]);
 }
 
-/* A missed renewal asks less than a reinstatement, so every letter to someone who has lapsed says what can still
- * complete it.  True: it can be done late, and the letter's list is about that. */
+/* A missed renewal asks less than a reinstatement, so every letter to someone who has lapsed says
+ * what can still complete it. True: a late renewal is possible, and the letter lists its needs. */
 static bool put_missed(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -316,8 +319,8 @@ static bool put_missed(struct letter *letter)
     return true;
 }
 
-/* With `by-application`, the courier leads to where one applies, and not to the renewal page.  If that is "closed",
- * it leads to neither. */
+/* Says how to become active again. With `by-application`, the courier links to the application
+ * instead of the renewal page, or to neither if the value is "closed". */
 static void put_way_back(struct letter *letter)
 {
     if (put_missed(letter))
@@ -350,7 +353,7 @@ static void fill_lapsed(struct letter *letter)
                    standing_account(VIEW_OF(at)).credit - standing_return_paid(at->standing));
 }
 
-/* The courier holds the deadline only of a renewal that has opened.  SPEC 3.1. */
+/* Sets `opened-on` if the renewal is open. Only then does a delayed letter pause its deadline. */
 static void put_opening(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -373,7 +376,8 @@ static void fill_active(struct letter *letter)
         put_date(letter, "since_on", letter->first->since);
 }
 
-/* A transfer ends a correction that still waits, here or at the courier, so its own letter must make it. */
+/* Whether a transferred designation's renewal had reopened. The transfer cancels an unsent letter
+ * about that, so its own letter must say so. */
 static bool leaves_reopened(const struct letter *letter)
 {
     return (letter->mail->designations &
@@ -381,7 +385,7 @@ static bool leaves_reopened(const struct letter *letter)
                   one->reopened.due != 0 && one->reopened.due == one->left.due)) != 0;
 }
 
-/* It names no due date: that depends on what only the other standing knows, such as a membership there. */
+/* The letter names no due date, which depends on facts that only the other standing knows. */
 static void fill_transferred(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -404,7 +408,8 @@ static void fill_transferred(struct letter *letter)
 
 /* ---- sending ---- */
 
-/* The receipt for a form names only what a form came for, while its list is about all that is open. */
+/* The designations that a letter names. The receipt for a form names only those with a form,
+ * although its list of missing items covers all that are open. */
 static unsigned named_in(const struct letter *letter)
 {
     const struct standing_mail *mail = letter->mail;

@@ -1,4 +1,4 @@
-/* Which letters a step sends, and what they ask for.  SPEC 3, 6. */
+/* Which letters a step sends, and what they ask for. See docs/deadlines.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -70,7 +70,7 @@ bool standing_tell_reopened(struct standing_work *work, wf_date due)
         return false;
     FOR_EACH_OF (one, work->after, untold)
         one->reopened.is_told = true;
-    make_about(work, mail, untold); /* another one that is open was never confirmed */
+    make_about(work, mail, untold); /* the other open ones were never confirmed as renewed */
     return true;
 }
 
@@ -96,7 +96,7 @@ struct wf_verdict standing_ask(struct standing_work *work)
     }
     /* A request to return takes the place of the missed renewal. */
     bool is_replaced = after->phase == STANDING_RETURNING && after->before_return.is_kept;
-    /* So does the letter about money that cannot count for it. */
+    /* A letter about money that came too late, or was returned too late, replaces it too. */
     is_replaced |=
         due != 0 && ANY(one, payments, after,
                         one->is_untold && (one->returned_on != 0 ? work->today : one->paid_on) >
@@ -116,7 +116,7 @@ struct wf_verdict standing_send_link(struct standing_work *work)
     return wf_applied();
 }
 
-/* A bounce was about the former address, so it ends here.  An unreleased import sends no letter of any kind. */
+/* Notifies the former email address, unless it bounced, and clears the bounce mark. */
 struct wf_verdict standing_tell_former(struct standing_work *work)
 {
     if (work->event->former[0] != '\0' && work->after->bounced_at == 0)
@@ -125,8 +125,8 @@ struct wf_verdict standing_tell_former(struct standing_work *work)
     return wf_applied();
 }
 
-/* A letter that names the deadline is a promise, so no Undo of an import takes that time back.  And the first letter
- * after extra time was undone corrects the date that was given. */
+/* A letter that names the deadline is a promise, so an import's Undo can no longer take that time
+ * back. Also, the first letter after an extension was undone corrects the date that was given. */
 static void note_deadline(struct standing *after, struct standing_mail *mail)
 {
     enum standing_template letter = mail->template;
@@ -140,7 +140,7 @@ static void note_deadline(struct standing *after, struct standing_mail *mail)
     after->withdrawn_until = 0;
 }
 
-/* A new letter tries the address again, so an old bounce says nothing unless that letter is delayed. */
+/* A new letter tests the address again, so the bounce mark moves to `had_bounced_at`. */
 void standing_note_letters(struct standing_work *work)
 {
     if (work->effects->mail_count > 0)

@@ -175,8 +175,8 @@ static bool add_remark(struct wf_buffer *row, const char *text, const char *hour
     return is_new;
 }
 
-/* Ends the item of one kind of hours with what would count in place of those that do not.  Hours of an earlier renewal
- * were never meant for this one. */
+/* Appends to an item about hours which hours would count, if some entries do not. Entries from an
+ * earlier renewal are skipped, since they were never meant for this one. */
 static void add_would_count(struct standing_items *items, struct wf_buffer *row,
                             const struct standing_case *at, const struct standing_mail *about,
                             const Endorse__V1__Judgement *judgement, bool is_rsc)
@@ -199,8 +199,8 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
     }
 }
 
-/* Hours that end after a form count only with a new one.  The person has them all the same, so the gaps are those
- * that a new form would leave. */
+/* Lists the missing hours. Hours that end after the form count only with a new form, so the list
+ * shows the gaps that a new form would leave, and asks for that form. */
 static void list_entered_hours(struct standing_items *items, const struct standing_case *at,
                                const struct standing_mail *about)
 {
@@ -233,7 +233,7 @@ static void list_entered_hours(struct standing_items *items, const struct standi
         list_day(items, at, TEXT_FORM_AGAIN, form_on);
 }
 
-/* Where the form attests the hours, they are not entered, so they are no items of their own. */
+/* Lists the form. If the form attests the hours, they are named in its item, and not separately. */
 static void list_form(struct standing_items *items, const struct standing_case *at,
                       const struct standing_mail *about, const Endorse__V1__Judgement *judgement)
 {
@@ -280,7 +280,8 @@ static void list_ethics(struct standing_items *items, const struct standing_case
               state == STANDING_DOUBTED_REFUSED ? TEXT_ETHICS_REFUSED : TEXT_ETHICS);
 }
 
-/* After the due date, membership must reach the date of the form, which may not exist yet. */
+/* Lists the membership. After the due date, it must last through the date of the form, which may
+ * not have been sent yet. */
 static void list_membership(struct standing_items *items, const struct standing_case *at,
                             const struct standing_mail *about, bool is_missing)
 {
@@ -288,7 +289,7 @@ static void list_membership(struct standing_items *items, const struct standing_
     wf_date member_until = at->standing->member_until;
     bool lacks_form = (about->missing & WF_NEED_SUBMISSION) != 0;
     bool is_undated = lacks_form && at->today > due;
-    /* Once the last day is over, a form that still comes is an old one, and can be from before the due date. */
+    /* After the last day, only a form dated earlier can count, so ask only for the due date. */
     if (lacks_form && at->today > about->until && about->until != 0) {
         bool began_late = standing_cycle_of(at->standing, due)->member_from > about->until;
         if (is_missing && (member_until < due || began_late))
@@ -366,7 +367,7 @@ static void list_not_offered(struct standing_items *items, const struct standing
     wf_buffer_fini(&names);
 }
 
-/* Each application has the fee of its own category.  What was paid here is not for one of them in particular. */
+/* The sum of the application fees, one for each category, less what was paid here for a return. */
 static int64_t application_fees_on(const struct standing_case *at, wf_date day,
                                    struct wf_buffer *each)
 {
@@ -401,8 +402,8 @@ static void list_application_fees(struct standing_items *items, const struct sta
     wf_buffer_fini(&each);
 }
 
-/* An application has hours and waivers of its own, but the standing decides about the statement on sanctions.  A fee
- * that was paid here is for staff to move, so it is not asked for again. */
+/* The needs of a return. For one by application, hours and waivers on record here do not count,
+ * except for the statement on sanctions. A fee paid here is not asked for again: staff move it. */
 static struct standing_return return_needs_on(const struct standing_case *at, wf_date day)
 {
     if (!standing_returns_by_application(at))
@@ -436,8 +437,9 @@ static int64_t return_fees_on(const struct standing_case *at, wf_date day, bool 
                    : return_needs_on(at, day).fee_missing_minor;
 }
 
-/* A return costs what it did on the day it began, and people keep these letters for months.  The change stands with
- * the fee, the last item, so that it does not read as a further one. */
+/* Announces a coming fee change, since people keep these letters for months and a return costs the
+ * fee of the day it begins. The note is added to the fee's item, so that it does not read as
+ * another fee. */
 static void list_fee_change(struct standing_items *items, const struct standing_case *at,
                             const struct wf_edition *edition, bool is_each)
 {
@@ -532,7 +534,7 @@ static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRul
         list_hours(items, rule, texts[need]);
 }
 
-/* A form, signature, fee, or membership is also met if none is asked for, and then its own sentence would be untrue. */
+/* The sentence for a met requirement. If nothing was asked for, "it is signed" would be untrue. */
 static const char *met_text(const Endorse__V1__JudgedRule *rule)
 {
     enum standing_need need = standing_need_of(rule);

@@ -1,4 +1,4 @@
-/* The policy's scheduled reminders, and a coordinator's.  SPEC 2.19, 3. */
+/* The policy's scheduled reminders, and a coordinator's. See docs/deadlines.md. */
 #include "standing_rules.h"
 
 wf_time standing_reminder_at(const struct standing_work *work, int32_t number)
@@ -73,7 +73,7 @@ bool standing_is_urgent(const struct standing_work *work)
            later >= standing_midnight(work, work->today + 1);
 }
 
-/* The letter is written only now, so it leaves out what came in while it was held. */
+/* Writes the reminder only when its hold ends, so it leaves out whatever arrived meanwhile. */
 struct wf_verdict standing_send_reminder(struct standing_work *work)
 {
     work->after->reminds_at = 0;

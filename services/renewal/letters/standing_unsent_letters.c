@@ -1,4 +1,4 @@
-/* What the courier needs to judge a letter that has not left. */
+/* Tells the courier what changed, so that it can correct or drop letters that are still unsent. */
 #include "standing_service.h"
 
 #include "wf_mail_facts.h"
@@ -50,7 +50,7 @@ static void put_day(struct days *days, int which, wf_date first, wf_date day, wf
                        moved_on);
 }
 
-/* Only deadlines that may have moved.  The courier adds the days of a wait that is still running. */
+/* The deadlines that may have moved. The courier adds the days of a delay that is still running. */
 static struct days days_of(const struct standing_case *at, bool is_last)
 {
     const struct standing *standing = at->standing;

@@ -27,7 +27,7 @@ bool standing_registry_value(const struct standing *standing, int32_t designatio
     return true;
 }
 
-/* A later step, such as from a leave to a lapse, must not move the date. */
+/* The first day off the registry. A later change, as from a leave to a lapse, must not move it. */
 static wf_date gone_since(const struct standing_designation *one)
 {
     const wf_date ways[] = {one->leave_on, one->retired_on, one->sanctioned_on};

@@ -1,4 +1,5 @@
-/* standing_registry.h - what the public registry shows of a standing.  Pure.  SPEC 5. */
+/* standing_registry.h - what the public registry shows of a standing. Pure. See docs/reports.md,
+ * "The registry". */
 #ifndef STANDING_REGISTRY_H
 #define STANDING_REGISTRY_H
 

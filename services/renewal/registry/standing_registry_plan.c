@@ -1,4 +1,4 @@
-/* Writes a step's changes into the registry's indexes.  SPEC 5. */
+/* Writes a step's changes into the registry's indexes. See docs/reports.md, "The registry". */
 #include "standing_registry.h"
 #include "standing_service.h"
 
@@ -31,7 +31,7 @@ void standing_registry_plan(const struct standing *before, const struct standing
             put(plan, "registry", after, i, new);
             changed = true;
         }
-        /* Whoever has the link learns since when an entry is gone. */
+        /* Someone with a link to a removed entry is shown since when it is gone. */
         if (standing_registry_ending(before, after, i, ended)) {
             put(plan, "registry-ended", after, i, ended);
             changed = true;

@@ -1,4 +1,4 @@
-/* Judgements and the notes of outcomes as JSON.  The keys are public.  SPEC 4. */
+/* Judgements and the notes of outcomes as JSON. The keys are public. See docs/reports.md. */
 #include "standing_service.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,5 @@
-/* Audits of attested renewals, drawn or opened by short hours: selection, result, and deadline.  SPEC 2.12. */
+/* Audits of attested renewals, drawn or opened by short hours: selection, result, and deadline. See
+ * docs/audits.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -14,7 +15,8 @@ static uint64_t seed_of(const struct standing_event *event)
     return seed;
 }
 
-/* The hours that a reinstatement took were not entered for the renewal after it. */
+/* Whether all hours ended by the day of a reinstatement. They were entered for that, so they are no
+ * reason to audit the renewal after it. */
 static bool has_only_hours_of_return(const struct standing *standing,
                                      const struct standing_designation *one)
 {
@@ -47,7 +49,8 @@ bool standing_audit_is_short(const struct standing_work *work)
            short_of_hours(work, UINT16_MAX) != 0;
 }
 
-/* An audit of a renewal is about the endorsements that were renewed then, and one that staff started is about all. */
+/* The designations that an audit is about: those of the audited renewal, or all of them if staff
+ * started the audit. */
 static unsigned concerned(const struct standing *standing, unsigned designations)
 {
     wf_date due = standing->ordered.is_so ? 0 : standing->audited_due;
@@ -56,7 +59,8 @@ static unsigned concerned(const struct standing *standing, unsigned designations
     return (designations & renewed) != 0 ? designations & renewed : designations;
 }
 
-/* The cycle of the last renewal, or the first one.  An imported person made their last renewal elsewhere. */
+/* The first day whose hours are audited: the start of the cycle that was renewed last, or else of
+ * the first. For an imported person, that is the cycle before the import's. */
 static wf_date audited_from(const struct standing_work *work,
                             const struct standing_designation *one)
 {
@@ -73,7 +77,7 @@ static wf_date audited_from(const struct standing_work *work,
     return from > began ? from : began;
 }
 
-/* Those that were renewed last decide, since the others may not be renewed yet. */
+/* The designations that were renewed last decide, since the others may not be renewed yet. */
 wf_date standing_audit_from(const struct standing_work *work, unsigned designations)
 {
     wf_date from = 0, due = 0;
@@ -153,7 +157,7 @@ static bool precedes_failure(const struct standing_designation *one, wf_date due
     return one->reopened.precedes_failure && one->reopened.due == due;
 }
 
-/* An association that draws no audits still has those for short hours, also when one was put off. */
+/* An association that draws no audits still audits short hours, also after a postponement. */
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed)
 {
@@ -173,7 +177,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
     bool is_owed = after->audit == STANDING_AUDIT_NEXT &&
                    (draws || after->is_audit_short || after->ordered.is_so);
     bool is_short = short_of_hours(work, renewed) != 0;
-    /* The hours are the person's, so an audit that confirmed them covers each endorsement of that renewal. */
+    /* Hours belong to the person, so a satisfied audit covers every endorsement of that renewal. */
     bool is_confirmed =
         after->audit == STANDING_AUDIT_NONE && after->audited_due == first->last.due;
     if (is_confirmed || !(is_drawn || is_owed || is_short))
@@ -183,7 +187,7 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
         after->ordered.was_owed = is_short && (is_drawn || is_owed);
         return;
     }
-    /* The audit that staff started serves for this one, so undoing it must not end it. */
+    /* The audit that staff started now serves this renewal too, so they cannot undo it. */
     after->audited_due = first->last.due;
     after->ordered.was_owed = true;
     after->ordered.was_short = is_short;
@@ -201,12 +205,12 @@ void standing_audit_mind(struct standing_work *work, const struct standing_activ
     }
 }
 
-/* A renewal is audited once. */
+/* Opens an audit if the hours of an attested renewal now fall short. Each is audited only once. */
 void standing_audit_recount(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (!after->recounts || (after->cycle.due == 0 && after->aside.due != 0))
-        return; /* the count of someone inactive waits for an undo */
+        return; /* for an inactive person, the recount waits for an Undo */
     after->recounts = false;
     unsigned unaudited =
         active_designations(after) & THOSE(one, after, one->last.due != after->audited_due);
@@ -236,7 +240,8 @@ void standing_audit_ask_again(struct standing_work *work)
     ask_for_records(work, active_designations(work->after), work->after->audit_until - work->today);
 }
 
-/* The failed audit that blocks a late renewal can be settled or undone like any other.  False: there is none. */
+/* Reactivates the failed audit that blocks a late renewal, so that staff can settle or undo it.
+ * False: there is none. */
 static bool take_up_failed(struct standing_work *work)
 {
     if (!standing_audit_outlasts_lapse(work->after))
@@ -308,7 +313,7 @@ static bool has_lapsed_by_result(const struct standing *standing,
            one->since == standing->result.on && one->due_at_result != 0;
 }
 
-/* The result settled the failed audit that blocked its missed renewal. */
+/* Whether the last result settled a failed audit that had blocked this missed renewal. */
 static bool was_unblocked(const struct standing *standing, const struct standing_designation *one)
 {
     return standing->phase == STANDING_LAPSED && standing->result.is_satisfied &&
@@ -334,7 +339,7 @@ bool standing_audit_can_undo_result(const struct standing *standing)
     }
     if (!is_held || !standing->result.is_satisfied)
         return is_held && standing->audit == STANDING_AUDIT_FAILED;
-    /* An audit of the renewal that reopens goes with that renewal.  Any other is in the way. */
+    /* An open audit blocks the Undo, unless it belongs to the renewal that the Undo reopens. */
     return standing->audit < STANDING_AUDIT_ASKED ||
            (standing->audit == STANDING_AUDIT_ASKED && !standing->ordered.is_so && has_renewed &&
             standing->result.audit == STANDING_AUDIT_FAILED);
@@ -353,7 +358,7 @@ static void take_back_lapse(struct standing_work *work)
                   standing_renew_by(work));
 }
 
-/* Whoever has lapsed hears of the failed audit in the letter of the lapse, which names it. */
+/* Restores a failed audit after an Undo. If the person has lapsed, the lapse letter names it. */
 static void fail_again(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -401,7 +406,7 @@ struct wf_verdict standing_audit_undo_result(struct standing_work *work)
     return wf_applied();
 }
 
-/* It needs no renewal on record, since an imported person's last one was made elsewhere. */
+/* Staff start an audit. It needs no renewal on record, since an imported person has none here. */
 struct wf_verdict standing_audit_order(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -421,7 +426,7 @@ struct wf_verdict standing_audit_order(struct standing_work *work)
     return wf_applied();
 }
 
-/* It opened only because the hours fell short, and those entries were removed or made up since. */
+/* Whether the audit opened only for short hours, which have since been removed or made up. */
 static bool has_lost_its_cause(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
@@ -447,7 +452,7 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_AUDIT_DRAWN);
     tell(work, STANDING_MAIL_AUDIT_WITHDRAWN);
     if (!after->ordered.is_so)
-        after->audited_due = 0; /* other short hours still open one */
+        after->audited_due = 0; /* so that short hours can open an audit again */
     after->audit = after->ordered.was_owed ? STANDING_AUDIT_NEXT : STANDING_AUDIT_NONE;
     after->is_audit_short = after->ordered.was_short;
     after->audit_until = 0;
@@ -506,7 +511,8 @@ void standing_audit_keep(struct standing_work *work)
         before->audit_until != 0 ? before->audit_until - work->today : 0;
 }
 
-/* Staff may have asked about other hours than those of the next renewal, so that renewal's audit is no substitute. */
+/* An audit that staff started may be about other hours than the next renewal's. So it is kept
+ * through a lapse, and not replaced by an audit of that renewal. */
 void standing_audit_hold(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -525,7 +531,8 @@ void standing_audit_resume(struct standing_work *work, unsigned designations)
         standing_audit_recount(work);
 }
 
-/* A transfer that is no Undo brings the audit as it stands now, so the one that was left here is out of date. */
+/* A transfer back that is not an Undo brings the current audit along, so the one that was set aside
+ * here is dropped. */
 void standing_audit_come_back(struct standing_work *work)
 {
     struct standing *after = work->after;

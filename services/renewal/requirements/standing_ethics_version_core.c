@@ -1,5 +1,5 @@
-/* A signature on a version of the Code of Ethics that we do not know.  The coordinator decides on it, and the
- * person loses nothing while it waits.  SPEC 2.20. */
+/* A signature on a version of the Code of Ethics that we do not know. The coordinator decides on
+ * it, and the person loses nothing while it waits. See docs/renewing.md. */
 #include "standing_rules.h"
 
 #include "wf_ethics.h"
@@ -30,14 +30,14 @@ unsigned standing_owes(const struct standing_work *work, const struct standing_d
     return lacks;
 }
 
-/* The facts count by their own dates alone, so that a step and its next deadline agree. */
+/* Ignores today's date, so that a step and the computation of its next deadline agree. */
 bool standing_lacks_only_decision(const struct standing_work *work,
                                   const struct standing_designation *one)
 {
     struct standing_work undated = *work;
     undated.today = 0;
     unsigned lacks = standing_lacks(&undated, one, NULL);
-    /* Once a wait has brought more time, another provider's name takes back no lapse. */
+    /* After one provider check has extended the cycle, naming another provider ends no lapse. */
     if (one->overdue && (lacks & WF_NEED_RSC) != 0 &&
         standing_cycle_of(work->after, one->term.due)->had_check_time)
         return false;
@@ -61,7 +61,7 @@ bool standing_is_paused(const struct standing_policy *policy, const struct stand
                     !standing_lacks_only_decision(&view, one));
 }
 
-/* A waiver, or a first renewal that is free of it, leaves nothing to decide. */
+/* Whether the cycle still needs a signature. It does not after a waiver or an exemption. */
 static bool lacks_signature(const struct standing_work *work, const struct standing_cycle *cycle)
 {
     const struct standing *standing = work->after;
@@ -92,7 +92,7 @@ struct standing_cycle *standing_doubted_cycle(const struct standing_work *work)
     return cycle->doubted.on != 0 ? cycle : NULL;
 }
 
-/* One signature waits at a time, and the very one that was refused does not come back. */
+/* Only one signature waits at a time. A refused one (same date and version) is refused again. */
 struct wf_verdict standing_doubt_signature(struct standing_work *work, struct standing_cycle *cycle)
 {
     const struct standing_event *event = work->event;
@@ -114,7 +114,7 @@ struct wf_verdict standing_doubt_signature(struct standing_work *work, struct st
     return wf_applied();
 }
 
-/* ---- the time that it took ---- */
+/* ---- time lost while waiting for the decision ---- */
 
 static void give_time(struct standing_work *work, bool is_only_today)
 {
@@ -141,7 +141,8 @@ static void give_time(struct standing_work *work, bool is_only_today)
     standing_report_open(work, cycle->due);
 }
 
-/* Anyone can begin a wait by typing a provider's name, so only the first such wait of a cycle brings more time. */
+/* Anyone can pause a deadline by typing a provider's name, so only the first such pause in a cycle
+ * earns an extension. */
 void standing_end_pause(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -170,7 +171,7 @@ static void ask_for_another(struct standing_work *work, const struct standing_cy
         (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, cycle->due);
 }
 
-/* Either decision can replace the other, which is the way back from a mistake. */
+/* Accepts or refuses the signature. Either decision can replace the other, to fix a mistake. */
 struct wf_verdict standing_decide_signature(struct standing_work *work)
 {
     struct standing_cycle *cycle = standing_doubted_cycle(work);

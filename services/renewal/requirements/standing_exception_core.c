@@ -1,4 +1,5 @@
-/* Exceptions, which waive a requirement or let hours count in full.  SPEC 2.16. */
+/* Exceptions, which waive a requirement or let hours count in full. See docs/renewing.md,
+ * "Exceptions". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -50,7 +51,7 @@ static bool is_of_debt(const struct standing_exception *exception)
            strcmp(exception->requirement, STANDING_RETURN_FEE) == 0;
 }
 
-/* False: nothing is owed that the exception could forgive. */
+/* Waives the debts that the exception covers. False: nothing is owed that it could forgive. */
 static bool forgive_debts(struct standing_work *work, const struct standing_exception *exception)
 {
     bool is_any = false, is_all = strcmp(exception->requirement, STANDING_DEBT_CODE) == 0;
@@ -75,7 +76,7 @@ static int64_t paid_toward(const struct standing_work *work, wf_date due)
                            standing_fee_line(work, one, false).paid);
 }
 
-/* The charges that a waiver of money had covered have only their other waivers now. */
+/* Removes a withdrawn waiver from the charges that it covered. Their other waivers stay. */
 static void take_back_waiver(struct standing *standing, const struct standing_exception *gone)
 {
     FOR_EACH (charge, charges, standing) {

@@ -1,4 +1,4 @@
-/* The renewal form, and its withdrawal.  SPEC 2.4. */
+/* The renewal form, and its withdrawal. See docs/renewing.md, "The form and the signatures". */
 #include "standing_rules.h"
 
 wf_date standing_form_day(const struct standing_term *term)
@@ -30,7 +30,7 @@ static enum standing_reason day_of_form(const struct standing_work *work,
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
     if (is_before_return(work, one))
         return STANDING_BECAUSE_RETURNED_SINCE;
-    /* Its own renewal has begun, but only one cycle runs at a time. */
+    /* This designation's renewal has opened, but another's is due first. */
     if (!one->overdue && due > work->after->cycle.due && !is_for_last && on >= opens &&
         wf_date_add_months(on, 12) > due)
         return STANDING_BECAUSE_OTHER_FIRST;
@@ -63,7 +63,8 @@ static void note_form(struct standing_work *work, struct standing_designation *d
     }
 }
 
-/* One form can cover several designations.  Hours that it counted keep counting. */
+/* Corrects the form's date for every designation that it covers. Only `first_on` changes, so the
+ * hours that the form counted keep counting. */
 static void correct_date(struct standing *standing, const struct standing_designation *named,
                          wf_date on)
 {

@@ -1,4 +1,4 @@
-/* Hours that a renewal asks for: kept once, counted for every designation.  SPEC 2.11. */
+/* Hours that a renewal asks for: kept once, counted for every designation. See docs/hours.md. */
 #include "standing_rules.h"
 
 #include "wf_hours.h"
@@ -45,8 +45,8 @@ bool standing_has_same_figures(const struct standing_activity *a, const struct s
            a->provider_named == b->provider_named;
 }
 
-/* An edit is judged as a withdrawal and a new entry in one step, so a renewal that still has its hours stays complete.
- * An exception was granted for the figures that it replaces. */
+/* Applies an edit as a withdrawal and a new entry in one step, so a renewal that still has its
+ * hours stays complete. An exception for the entry ends if the figures change. */
 static struct wf_verdict replace(struct standing_work *work, struct standing_activity *kept)
 {
     struct standing *after = work->after;
@@ -117,8 +117,8 @@ struct wf_verdict standing_activity_drop(struct standing_work *work)
 
 /* ---- dividing ---- */
 
-/* The hundredths of an entry's days up to and including a day.  Each part is the difference of two such sums,
- * so the parts add up to the whole however they are rounded. */
+/* The share of `hundredths` that falls on the entry's days through `day`. Each part of a divided
+ * entry is the difference of two such sums, so the parts add up to the whole despite rounding. */
 static int32_t sum_through(const struct standing_activity *activity, int32_t hundredths,
                            wf_date day)
 {
@@ -265,7 +265,8 @@ bool standing_gives_rsc(const struct standing *standing, const struct standing_e
                one->category == ERS && standing_is_open(one, one->term.due));
 }
 
-/* A renewal that was due within a longer cycle took the hours up to then.  Each year that is left counts, also in part. */
+/* The hours required. If a renewal was due within a multi-year cycle, as after an import, only the
+ * share for the remaining years is needed, and a partial year counts as one. */
 static struct wf_renewal_hours required(const struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
@@ -366,7 +367,8 @@ static struct standing_hours count_days(const struct standing_policy *policy,
     return hours;
 }
 
-/* A renewal with extra time takes the hours of those days only until it has enough.  The next one gets the rest. */
+/* The first day whose hours count for this term. If the last renewal was extended, it takes hours
+ * from the extension only until it has enough, and this term gets the rest. */
 static wf_date first_day(const struct standing_policy *policy, const struct standing *standing,
                          const struct standing_designation *one)
 {

@@ -177,7 +177,7 @@ static void judge(const struct judging *judging)
     unsigned missing = standing_missing(at->policy, at->standing, judging->place, at->today, &fee);
     add_form(judging);
     add_hours(judging);
-    /* A payment that is dated in time completes the renewal without the late fee, though that was missing until now. */
+    /* A payment dated in time avoids the late fee, although that counted as owed until now. */
     if (judging->last_payment > 0 && judging->last_payment < fee)
         fee = judging->last_payment;
     add_need(judging, STANDING_NEED_FEE, fee == 0 && line.waived > 0 ? 0 : paid + fee, paid, NULL);

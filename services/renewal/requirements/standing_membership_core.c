@@ -1,4 +1,4 @@
-/* The membership that a renewal or a return needs.  SPEC 2.6. */
+/* The membership that a renewal or a return needs. See docs/renewing.md, "Membership". */
 #include "standing_rules.h"
 
 /* The membership's last day, or 0 if the event has no date. */
@@ -11,8 +11,9 @@ static wf_date member_until(const struct standing_work *work)
                                     event->bought);
 }
 
-/* A membership that was bought after the last late day cannot have met a missed renewal.  One that its sender does
- * not date so may have.  True if that changes what the renewal lacks. */
+/* Records whether the membership was bought after the last late day, and so cannot complete a
+ * missed renewal. One without a purchase date is assumed to be in time. True if that record
+ * changed. */
 static bool mind_purchase(struct standing_work *work)
 {
     const struct standing_event *event = work->event;

@@ -1,5 +1,5 @@
-/* What a renewal needs and what is missing.  Facts count by their own dates, not by when they
- * arrived.  SPEC 2.7. */
+/* What a renewal needs and what is missing. Facts count by their own dates, not by when they
+ * arrived. See docs/renewing.md, "What a renewal needs". */
 #include "standing_rules.h"
 
 bool standing_is_open(const struct standing_designation *one, wf_date due)

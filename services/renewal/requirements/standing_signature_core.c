@@ -1,4 +1,5 @@
-/* Signatures on the Code of Ethics and the statement on sanctions.  SPEC 2.5. */
+/* Signatures on the Code of Ethics and the statement on sanctions. See docs/renewing.md,
+ * "The form and the signatures". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -20,8 +21,9 @@ static struct standing_cycle *cycle_on(const struct standing_work *work, wf_date
     return is_second ? second : first;
 }
 
-/* A return needs signatures dated after the endorsement became inactive.  A renewal needs them between its opening and its
- * last day, which waits during a pause. */
+/* Checks a signature's date. A return needs one from after the endorsement became inactive. A
+ * renewal needs one from its opening through its last day, or later while the deadline is
+ * paused. */
 static enum standing_reason day_refusal(const struct standing_work *work,
                                         const struct standing_cycle *cycle, bool is_return)
 {
@@ -69,14 +71,14 @@ struct wf_verdict standing_sign(struct standing_work *work)
         cycle = &work->after->cycle;
     if (!standing_knows_version(work))
         return standing_doubt_signature(work, cycle);
-    if (cycle->doubted.on != 0) { /* this one takes its place, whatever was decided */
+    if (cycle->doubted.on != 0) { /* a known version replaces the unknown one */
         memset(&cycle->doubted, 0, sizeof cycle->doubted);
         cycle->ethics_on = 0;
     }
     return sign(work, &cycle->ethics_on, is_return);
 }
 
-/* A return takes the statement only after a sanction, dated on or after the day it was lifted.  SPEC 2.10. */
+/* A return takes the statement only after a sanction, dated on or after the day it was lifted. */
 struct wf_verdict standing_attest(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -94,7 +96,7 @@ struct wf_verdict standing_attest(struct standing_work *work)
     enum standing_reason reason = day_refusal(work, cycle, is_return);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
-    /* A missed renewal that is completed after a lift is a way back too, so one statement serves both. */
+    /* After a lifted sanction, one statement serves both a late renewal and a return. */
     bool is_new = is_wanted && after->cycle.due == 0 && work->event->on >= after->lifted_on &&
                   work->event->on > after->cycle.no_sanction_on;
     if (!is_new)

@@ -1,4 +1,5 @@
-/* A death, a resignation, a retirement, or a move away, and one endorsement that staff take out.  SPEC 2.13, 2.21. */
+/* A death, a resignation, a retirement, or a move away, and the archiving or removal of one
+ * endorsement. See docs/leaving.md, "Endings" and "The archive". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -29,7 +30,7 @@ bool standing_has_ended(const struct standing *standing)
            (standing->died_on != 0 || standing_last_ended(standing) != NULL);
 }
 
-/* Keeps what bring_back() needs. */
+/* Gives a designation the status `to`, and saves what bring_back() needs to undo that. */
 static void take_out(struct standing_work *work, struct standing_designation *one,
                      enum standing_status to)
 {
@@ -45,7 +46,8 @@ static void take_out(struct standing_work *work, struct standing_designation *on
     standing_report(work, one);
 }
 
-/* Returns a bit for each designation that ended.  A sanction stays in force, so no one resigns their way out of it. */
+/* Archives all designations, and returns their bits. A sanction stays in force, so that no one can
+ * escape it by resigning. */
 static unsigned end_all(struct standing_work *work, enum standing_ending by, wf_date on)
 {
     struct standing *after = work->after;
@@ -93,7 +95,7 @@ struct wf_verdict standing_end(struct standing_work *work)
     return wf_applied();
 }
 
-/* What still arrives, such as a grant on its way or the person's other record, is kept and ends at once. */
+/* After a death, whatever still arrives (a grant in flight, a joined record) is ended at once. */
 void standing_mind_death(struct standing_work *work)
 {
     if (work->after->died_on == 0)
@@ -103,7 +105,8 @@ void standing_mind_death(struct standing_work *work)
     work->effects->mail_count = 0;
 }
 
-/* The cells would answer as for a lapse, and offer a reinstatement that is not possible. */
+/* Without this check, the rules would answer as for a lapse, and offer an impossible
+ * reinstatement. */
 enum standing_reason standing_ended_refusal(const struct standing_work *work)
 {
     const struct standing *standing = work->after;
@@ -128,7 +131,7 @@ enum standing_reason standing_ended_refusal(const struct standing_work *work)
     return standing->died_on != 0 ? STANDING_BECAUSE_DIED : STANDING_BECAUSE_ENDED;
 }
 
-/* Returns the day on which the return from a lapse or a leave had been asked for, or 0. */
+/* Undoes take_out(). Returns the date of a request to return that was open then, or 0. */
 static wf_date bring_back(struct standing_work *work, struct standing_designation *one)
 {
     wf_date return_on = one->ended.return_on;
@@ -143,7 +146,8 @@ static wf_date bring_back(struct standing_work *work, struct standing_designatio
     return return_on;
 }
 
-/* If no letter had gone out, as after a death, none is corrected.  The renewal's own letter says what is due. */
+/* Tells the person that an ending was undone. If they were never told of it, as after a death
+ * recorded by mistake, they only get a reminder of an open renewal. */
 static void tell_back(struct standing_work *work, unsigned back, bool was_silent)
 {
     unsigned active = standing_holding(work->after, STANDING_BIT(ACTIVE));
@@ -172,7 +176,7 @@ static void go_on(struct standing_work *work, wf_date from, unsigned back, bool 
     standing_try(work);
 }
 
-/* No letter leaves while a death is on record, so they may never have heard of a sanction in force. */
+/* No letter is sent while a death is on record, so after its Undo, tell of any sanction. */
 static void tell_sanction_again(struct standing_work *work, unsigned back)
 {
     const struct standing *after = work->after;
@@ -206,7 +210,7 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
         bool is_sanctioned = after->phase == STANDING_SANCTIONED || after->lifted_on != 0;
         return_on = bring_back(work, one);
         if (is_sanctioned && one->status != STANDING_IS_LAPSED &&
-            one->status != STANDING_IS_SANCTIONED) /* it was reported since */
+            one->status != STANDING_IS_SANCTIONED) /* a sanction was reported after the ending */
             standing_put_under_sanction(work, one);
         back |= standing_bit(after, one);
     }
@@ -222,7 +226,7 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
     return wf_applied();
 }
 
-/* ---- one endorsement alone (SPEC 2.13) ---- */
+/* ---- one endorsement alone ---- */
 
 bool standing_is_taken_out(const struct standing_designation *one)
 {
@@ -241,7 +245,7 @@ static void set_apart(struct standing_work *work, struct standing_designation *o
                       enum standing_status to)
 {
     take_out(work, one, to);
-    /* What was given up before its missed renewal ends on the due date, in place of the lapse. */
+    /* A designation that missed its renewal ends on its due date, in place of the lapse. */
     bool is_entered_late = to == STANDING_IS_ARCHIVED && one->ended.was_overdue;
     one->since = is_entered_late ? one->term.due : work->today;
     standing_rest_again(work);
@@ -294,7 +298,7 @@ struct wf_verdict standing_archive(struct standing_work *work)
     return wf_applied();
 }
 
-/* An archived category can come back until its due date, which it keeps.  SPEC 2.13. */
+/* An archived category can come back until its due date, which it keeps. */
 struct wf_verdict standing_unarchive(struct standing_work *work)
 {
     struct standing *after = work->after;

@@ -1,4 +1,5 @@
-/* A leave, the reminder before its end, and its end.  Retirement to emeritus status is a leave for good.  SPEC 2.10, 3. */
+/* A leave, the reminder before its end, and its end. Retirement to emeritus status is a leave for
+ * good. See docs/leaving.md. */
 #include "standing_rules.h"
 
 struct wf_verdict standing_take_leave(struct standing_work *work)
@@ -90,7 +91,8 @@ static wf_time leave_ends(const struct standing_work *work)
     return standing_midnight(work, work->after->leave_until + 1);
 }
 
-/* There is no reminder if the leave began or the return was requested after its day: that letter was enough. */
+/* The next deadline of a leave: its reminder, or else its end. There is no reminder if the leave
+ * began or the return was requested on or after the reminder's day. */
 wf_time standing_leave_deadline(const struct standing_work *work)
 {
     const struct standing *standing = work->after;

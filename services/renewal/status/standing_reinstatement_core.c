@@ -1,4 +1,4 @@
-/* Reinstatement after a lapse, a leave, or a lifted sanction.  SPEC 2.10. */
+/* Reinstatement after a lapse, a leave, or a lifted sanction. See docs/returning.md. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
@@ -64,7 +64,8 @@ struct standing_charge standing_return_charge(const struct standing_work *work)
     return charge;
 }
 
-/* Hours must not grow too old while the request waits for something else, such as a check in the mail. */
+/* For a year after a request, the twelve months count back from its date. Otherwise hours could
+ * expire while the request waits for something else, such as a check in the mail. */
 wf_date standing_return_hours_from(const struct standing *standing, wf_date today)
 {
     enum { YEAR = 12 };
@@ -193,7 +194,7 @@ static void keep_for_undo(struct standing_work *work, wf_date on, wf_date due)
     }
 }
 
-/* Designations that kept their terms may be due on different days. */
+/* Whether `one` still has the term that the return gave it, or kept through a leave. */
 static bool has_term_of_return(const struct standing_before_return *kept,
                                const struct standing_designation *was,
                                const struct standing_designation *one)
@@ -214,7 +215,8 @@ static bool is_as_returned(const struct standing *standing, const struct standin
            has_term_of_return(&standing->before_return, was, one);
 }
 
-/* What is active must be just what the return made so, or the undo would also end something decided since. */
+/* A return can be undone only while the active designations are exactly those that it brought back.
+ * Otherwise the Undo would also end something that was decided since. */
 wf_date standing_returned_on(const struct standing *standing)
 {
     const struct standing_before_return *kept = &standing->before_return;
@@ -227,7 +229,8 @@ wf_date standing_returned_on(const struct standing *standing)
     return has_cycle && same == active && same == standing->returned_count ? kept->on : 0;
 }
 
-/* A leave that is short, or over by the due date, must not be a way around a renewal. */
+/* Whether a designation keeps its due date after a leave. It does if the leave was short or ended
+ * by that date, so that a leave is no way to skip a renewal. */
 static bool keeps_term(const struct standing_work *work, const struct standing_designation *one,
                        wf_date on)
 {
@@ -236,8 +239,8 @@ static bool keeps_term(const struct standing_work *work, const struct standing_d
             on - one->since < STANDING_FAIR_DAYS);
 }
 
-/* Only days that the leave took come back, or a leave of one day would buy more time.  The signature for the
- * return also serves the renewal. */
+/* Resumes the renewal that a leave interrupted. Only the days that the leave took come back, or a
+ * one-day leave would buy an extension. The signature for the return also serves the renewal. */
 static void resume_renewal(struct standing_work *work, wf_date left_on, wf_date signed_on)
 {
     struct standing *after = work->after;
@@ -253,8 +256,8 @@ static void resume_renewal(struct standing_work *work, wf_date left_on, wf_date 
         after->cycle.ethics_on = signed_on;
 }
 
-/* The date of the return's last fact, if it lacked nothing then; else today.  A membership does not say when it began,
- * so one that completes the return does that today. */
+/* The effective date of a return: that of its last fact, if it lacked nothing then, or else today.
+ * A membership has no start date, so a return that it completes is dated today. */
 static wf_date completed_on(const struct standing_work *work)
 {
     const struct standing *after = work->after;
@@ -312,7 +315,7 @@ void standing_return_try(struct standing_work *work)
     due = after->before_return.due = after->cycle.due;
     if (left_on != 0)
         resume_renewal(work, left_on, signed_on);
-    /* Nobody could renew while the return waited to be entered. */
+    /* The return is backdated, and the person could not renew until it was entered. */
     if (on < work->today && (left_on == 0 || work->today > standing_listed_until(work, due)))
         standing_give_time(work, work->today);
     if (left_on != 0 || on < work->today) {
@@ -331,7 +334,7 @@ void standing_return_mail(struct standing_work *work)
     standing_tell(work, STANDING_MAIL_RETURN, THOSE(one, work->after, standing_can_return(one)), 0);
 }
 
-/* What was met since the letter is news if it goes missing again. */
+/* Forgets the needs that have been met, so that the person is told if one goes missing again. */
 void standing_return_mind(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -340,7 +343,7 @@ void standing_return_mind(struct standing_work *work)
         after->before_return.is_kept)
         missing = standing_return_needs(work->policy, after, work->today).missing;
     after->return_told &= missing;
-    /* Whoever gets their money back has given up, and must not be asked for it. */
+    /* A refund means that the person has given up, so do not ask for the fee again. */
     if (missing != after->return_told && work->event->kind != STANDING_ON_FEE_REFUNDED)
         standing_ask_later(work);
 }

@@ -1,9 +1,9 @@
-/* Sanctions and their lifts.  SPEC 2.10, 2.15. */
+/* Sanctions and their lifts. See docs/leaving.md. */
 #include "standing_rules.h"
 
 #include <string.h>
 
-/* A letter about a sanction that changes no status.  It is for people who could return. */
+/* Tells someone who is inactive already about a sanction, although no status changes. */
 static void tell_inactive(struct standing_work *work, enum standing_template template, wf_date day)
 {
     if (work->after->cycle.due == 0)
@@ -25,7 +25,7 @@ void standing_list_old_sanction(struct standing *standing)
             (struct standing_sanction){.on = on, .lifted_on = is_in_force ? 0 : lifted_on};
 }
 
-/* A sanction is known by its date.  One of today that was lifted already may be followed by another. */
+/* A sanction is identified by its date. Only one dated today and already lifted can be repeated. */
 static bool is_on_record(const struct standing_work *work, wf_date on)
 {
     return ANY(one, sanctions, work->after,
@@ -78,7 +78,8 @@ struct wf_verdict standing_sanction(struct standing_work *work)
     return wf_applied();
 }
 
-/* The first day of a designation that was under a sanction in force, or else under those that were lifted last. */
+/* The first day on which a designation counts as sanctioned: by the sanctions in force, or else by
+ * those that were lifted last. */
 static wf_date first_day_under(const struct standing_work *work,
                                const struct standing_designation *one)
 {
@@ -132,7 +133,7 @@ struct standing_sanction *standing_sanction_instead(struct standing *standing,
     return &standing->sanctions[place];
 }
 
-/* The last sanction in force is over. */
+/* Called when the last sanction in force is lifted. */
 static void end_sanctions(struct standing_work *work, wf_date on)
 {
     bool is_held = standing_holding(work->after, STANDING_BIT(SANCTIONED));

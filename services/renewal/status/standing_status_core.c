@@ -1,4 +1,4 @@
-/* What all changes of status share.  SPEC 2.10. */
+/* What all changes of status share. See docs/leaving.md. */
 #include "standing_rules.h"
 
 wf_date standing_change_day(const struct standing_work *work)
@@ -25,7 +25,7 @@ void standing_note_change(struct standing_designation *one, enum standing_status
     }
 }
 
-/* Whether it was still active on the event's date, and has missed its renewal since. */
+/* Whether the designation was active on the event's date, and has missed its renewal since. */
 static bool lapsed_after(const struct standing_work *work, const struct standing_designation *one)
 {
     return work->before->phase != STANDING_SANCTIONED && one->overdue &&

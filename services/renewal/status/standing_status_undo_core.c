@@ -1,4 +1,4 @@
-/* The Undo of a sanction, a leave, a retirement, or a return.  SPEC 2.15. */
+/* The Undo of a sanction, a leave, a retirement, or a return. See docs/undo.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -7,7 +7,7 @@ void standing_set_aside(struct standing_work *work)
 {
     const struct standing *before = work->before;
     enum standing_kind kind = work->event->kind;
-    /* An application that ends an emerging endorsement undoes that with a new grant. */
+    /* An application undoes its archiving of an emerging endorsement with a new grant instead. */
     bool is_given_up = (kind == STANDING_ON_ARCHIVED && !work->event->is_of_application) ||
                        kind == STANDING_ON_TRANSFERRED;
     bool can_be_undone = is_given_up || kind == STANDING_ON_SANCTIONED ||
@@ -81,7 +81,7 @@ static void restore(struct standing_work *work, struct standing_designation *one
     wf_date since = 0;
     enum standing_status status = status_by_changes(one, work->today, &since);
     if (one->status == STANDING_IS_ACTIVE && one->lapsed_since != 0)
-        return; /* the lapse needed that return too */
+        return; /* a return was needed for the lapse anyway */
     if (status == STANDING_IS_LAPSED && one->leave_on == 0) {
         one->overdue = true;
         one->lapsed_since = 0;
@@ -173,7 +173,7 @@ static wf_date forget_all(struct standing_work *work, int32_t spared)
     return from;
 }
 
-/* Bits of the designations that an earlier leave or retirement accounts for, since only the last is undone. */
+/* Bits of the designations whose leave or retirement is not the latest. An Undo skips them. */
 static int32_t left_earlier(const struct standing *standing, enum standing_change change)
 {
     wf_date last = LATEST(one, designations, standing, true, day_of_change(one, change));
@@ -181,8 +181,8 @@ static int32_t left_earlier(const struct standing *standing, enum standing_chang
                           day_of_change(one, change) != 0 && day_of_change(one, change) < last);
 }
 
-/* A grant since the lift has put the sanction's traces aside.  They go too, or taking that grant back would bring
- * the sanction back. */
+/* Also removes an undone sanction from the copies that a later grant saved. Otherwise, withdrawing
+ * that grant would bring the sanction back. */
 static void forget_in_replaced(struct standing_work *work, const struct standing_sanction *last)
 {
     struct standing *after = work->after;
@@ -219,7 +219,7 @@ void standing_go_on(struct standing *standing, const struct standing_way_back *w
     }
 }
 
-/* Whoever was on the way back from a lapse, a leave, or an earlier sanction goes on from where they were. */
+/* When a sanction is undone, restores the progress toward a return that it had interrupted. */
 static void resume_return(struct standing_work *work, const struct standing_sanction *last)
 {
     work->after->lifted_on = 0;
@@ -227,7 +227,7 @@ static void resume_return(struct standing_work *work, const struct standing_sanc
         standing_go_on(work->after, &last->found);
 }
 
-/* An open request has kept a missed renewal from being tried, so that may be complete by now. */
+/* Cancels a request to return. It blocked any missed renewal, so that renewal is tried again. */
 static struct wf_verdict undo_request(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -248,7 +248,7 @@ static wf_date return_entered_on(const struct standing *standing)
     return charge != NULL ? charge->done_on : 0;
 }
 
-/* With `asked_on`, the request stays open. */
+/* Undoes a complete return. If `asked_on` is not 0, the request stays open with that date. */
 static void take_back_return(struct standing_work *work, wf_date asked_on)
 {
     struct standing *after = work->after;
@@ -285,7 +285,8 @@ static void take_back_return(struct standing_work *work, wf_date asked_on)
                   undone & ~standing_holding(after, STANDING_BIT(ACTIVE)), kept.on);
 }
 
-/* The request goes too: it would complete the return again, and it keeps the forms of a missed renewal out. */
+/* Undoes a return and its request. If the request stayed, it would complete the return again, and
+ * would block the forms of a missed renewal. */
 static struct wf_verdict undo_return(struct standing_work *work)
 {
     if (standing_returned_on(work->after) == 0)
@@ -311,7 +312,8 @@ void standing_reopen_return(struct standing_work *work)
     *work->effects = effects;
 }
 
-/* Only the letter to someone who is active again says by itself that there was a mistake. */
+/* Tells someone who stays inactive that their retirement was a mistake. The letter to someone who
+ * is active again already says so. */
 static void tell_unretired(struct standing_work *work)
 {
     unsigned inactive =
@@ -330,7 +332,8 @@ static void tell_lapsed_again(struct standing_work *work)
                       work->after->designations[__builtin_ctz(again)].since);
 }
 
-/* What was waived during the mistake had no renewal to belong to.  A waiver for a request to return goes with that. */
+/* Assigns the waivers granted during a mistaken inactive period to the running renewal. Those
+ * granted after a request to return stay with that request. */
 static void take_up_waivers(struct standing_work *work, wf_date from)
 {
     wf_date asked_on = work->before->return_on;

@@ -25,7 +25,7 @@ static void add_sentence(json_t *sentences, struct wf_buffer *text)
     wf_buffer_fini(text);
 }
 
-/* The undo of a lapse or a leave is none, since it gives the earlier date back. */
+/* Whether this step is a return. The Undo of a lapse or a leave is not one. */
 static bool is_return(const struct standing_case *at, const struct standing *before)
 {
     wf_date on = at->standing->before_return.on != before->before_return.on
@@ -44,7 +44,7 @@ static bool is_moving_back(const struct standing_case *at, const struct standing
                IS_SAME_KIND(was, event) && standing_undoes_move(event, was, at->today));
 }
 
-/* What programs tell each other is left out, and so is what the person's record tells. */
+/* Describes the event for the log. Internal messages, and what intake logs itself, are left out. */
 static void say_fact(const struct standing_case *at, const struct standing *before,
                      const struct standing_event *event, struct wf_buffer *out)
 {
@@ -212,7 +212,7 @@ json_t *standing_log_answer(struct wf_store *store, const struct standing *stand
     return wf_steps_slice(asked, steps, SLICE_ROWS);
 }
 
-/* Appends the time of each return since then. */
+/* Appends the time of each return since `since`. */
 static int find_returns(struct wf_store *store, const char *kind, const char *id, wf_time since,
                         json_t *returns, struct wf_error *error)
 {

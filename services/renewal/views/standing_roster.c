@@ -146,7 +146,7 @@ int roster_require(const struct standing_service *service, const struct roster *
                              &(struct needed){prefix, (const char *const *)people}, error);
 }
 
-/* ---- the daily round: no event tells a standing that fees or rules now ask for less.  SPEC 3. ---- */
+/* ---- the daily round: no event tells a standing that fees or rules now ask for less ---- */
 
 struct looking {
     struct roster roster;
@@ -154,7 +154,7 @@ struct looking {
     struct standing after;
 };
 
-/* The step is tried on a copy, so that only a standing that it changes gets a message. */
+/* Tries the daily step on a copy, and sends the message only to a standing that it changes. */
 static void look_at(void *person, void *item, void *context)
 {
     static const struct standing_event event = {.kind = STANDING_ON_INDEXED};
@@ -168,7 +168,7 @@ static void look_at(void *person, void *item, void *context)
             wf_config_number(config, "instance") ||
         !roster_open(roster, person))
         return;
-    ((struct standing *)roster->at.standing)->is_indexed = true; /* that alone is no reason */
+    ((struct standing *)roster->at.standing)->is_indexed = true; /* ignore a stale index */
     struct wf_verdict verdict = standing_step(roster->at.policy, roster->at.standing, &event,
                                               roster->now, &looking->after, &effects);
     if (verdict.step == WF_APPLIED)
@@ -181,7 +181,7 @@ static void look_at(void *person, void *item, void *context)
                                                 .happened = roster->now});
 }
 
-/* A round begins on each new day, and when the rules have changed.  A start alone changes no one's record. */
+/* Begins a round on each new day, and when the rules have changed, but not at startup. */
 static int round_begin(struct standing_service *service, struct wf_worker *worker,
                        struct wf_error *error)
 {
@@ -201,7 +201,7 @@ static int round_begin(struct standing_service *service, struct wf_worker *worke
     return 0;
 }
 
-/* Takes one association, so that other work does not wait for all of them. */
+/* Handles one association for each call, so that other work does not wait for all of them. */
 static int round_go_on(struct standing_service *service, struct wf_worker *worker,
                        struct wf_error *error)
 {
@@ -256,7 +256,7 @@ void roster_forget(struct standing_service *service)
 
 #define IMPORTS_INDEX "imports:"
 
-/* The count tells a reader which partitions to look in. */
+/* Also raises the index's counter, which tells readers that this partition has members. */
 void roster_index_put(struct wf_plan *plan, const char *name, const char *member, int64_t number)
 {
     g_autofree char *value = g_strdup_printf("%lld", (long long)number);
@@ -267,7 +267,8 @@ void roster_index_put(struct wf_plan *plan, const char *name, const char *member
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of(name)});
 }
 
-/* "<import>" has the time when it came, and "<import> <person> <place>" the day of an endorsement that was undone. */
+/* Indexes imports. The member "<import>" holds the time of the import, and
+ * "<import> <person> <place>" the import date of an endorsement that was undone. */
 static void plan_import(struct wf_plan *plan, const struct standing_event *event,
                         const struct standing *before, const struct standing *after)
 {

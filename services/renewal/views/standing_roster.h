@@ -1,4 +1,5 @@
-/* standing_roster.h - all standings in memory, by association, for the staff's lists.  SPEC 4.3. */
+/* standing_roster.h - all standings in memory, by association, for the staff's lists. See
+ * docs/reports.md, "What staff read". */
 #ifndef STANDING_ROSTER_H
 #define STANDING_ROSTER_H
 
@@ -56,13 +57,13 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
 /* After roster_read().  WF_BROKEN: the standing of one of these people is damaged, or with "" anyone's. */
 int roster_require(const struct standing_service *service, const struct roster *roster,
                    const char *ids, struct wf_error *error) WF_MUST_CHECK;
-/* While there is work, keeps up with it.  Otherwise one page would have to read all that a bulk act has changed.
- * It also makes the daily round. */
+/* Refreshes the cache at most once a second, so that no page has to load all that a bulk act has
+ * changed. Also runs the daily round. */
 wf_time roster_turn(void *service, struct wf_worker *worker, wf_time now);
 /* Reads the person's standing into roster->at.  False: there is none. */
 bool roster_open(const struct roster *roster, const char *person);
 
-/* An index of what the state no longer shows. */
+/* Writes and reads an index of past facts that the standings no longer show. */
 void roster_index_put(struct wf_plan *plan, const char *name, const char *member, int64_t number);
 int roster_index_read(const struct roster *roster, const char *name,
                       void (*take)(void *, struct wf_bytes, struct wf_bytes), void *context,
@@ -74,10 +75,10 @@ int roster_past_imports(const struct roster *roster, json_t *imports,
 
 void roster_plan(struct wf_plan *plan, const struct standing_event *event,
                  const struct standing *before, const struct standing *after);
-/* Frees all of it; the next question reads it anew. */
+/* Frees the cache. The next question loads it again. */
 void roster_forget(struct standing_service *service);
 
-/* standing_board_figures.c.  SPEC 4.4. */
+/* standing_board_figures.c. */
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
                   const struct standing *before, const struct standing_case *at);
 /* The mark in struct roster_payment of the payment with this ID. */

@@ -1,4 +1,5 @@
-/* Shows a standing by standing_members.def, and makes the values that do not fit a row.  SPEC 4.3. */
+/* Shows a standing by standing_members.def, and makes the values that do not fit a row. See
+ * docs/reports.md, "What staff read". */
 #include "standing_payable.h"
 #include "standing_rules.h"
 #include "standing_statement.h"
@@ -188,7 +189,7 @@ static json_t *needs_by_code(SHOWING *at, wf_show_f *view)
             (!widest[need] || wf_judged_short(rules[i]) > wf_judged_short(*widest[need])))
             widest[need] = &rules[i];
     }
-    /* A form that is exempt or waived takes its hours with it. */
+    /* If the form is exempt or waived, its hours are not required either. */
     bool is_formless =
         !at->is_return && at->standing->designations[at->first].term.renewal_on == 0 &&
         (at->needs.missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) == 0;
@@ -208,7 +209,7 @@ static json_t *doubts_by_entry(SHOWING *at, wf_show_f *view)
     return doubts;
 }
 
-/* By the code of a doubt, what would count in each language.  The latest entry speaks for all. */
+/* For each code of a doubt, which hours would count, in each language. The latest entry is used. */
 static json_t *would_count(const SHOWING *at)
 {
     json_t *all = json_object();
@@ -224,7 +225,7 @@ static json_t *would_count(const SHOWING *at)
     return all;
 }
 
-/* Each with the sum of its figures, by which import_hours_lag() sees that an edit has yet to come. */
+/* Each entry's ID with a checksum, by which import_hours_lag() detects a pending edit. */
 static json_t *hours_known(const struct standing *standing)
 {
     json_t *ids = json_object();

@@ -1,4 +1,5 @@
-/* What the staff workspace, the terminal, and the renewal page ask of renewal.  SPEC 4.3. */
+/* What the staff workspace, the terminal, and the renewal page ask of renewal. See docs/reports.md,
+ * "What staff read". */
 #include "standing_payable.h"
 #include "standing_roster.h"
 #include "standing_rules.h"
@@ -128,7 +129,8 @@ static void tally_entry(void *person, void *item, void *context)
         tally->waits_since = (wf_date)wf_earlier(tally->waits_since, summary->form_on);
 }
 
-/* A date that one person has brought from elsewhere must not pass for the association's calendar. */
+/* Ranks seasons for the summary. A due date that only one person has, as from a transfer, must not
+ * be shown as the association's calendar. */
 static bool goes_before(const struct wf_association *association, const struct season *one,
                         const struct season *other)
 {
@@ -141,7 +143,8 @@ static bool goes_before(const struct wf_association *association, const struct s
     return is_usual != is_other_usual ? is_usual : one->due < other->due;
 }
 
-/* If everyone who owes the renewal has more time, the dates are theirs. */
+/* The dates of the main season. If everyone who owes its renewal has an extension, these are the
+ * earliest extended dates. */
 static json_t *dates_json(const struct tally *tally)
 {
     const struct season *season = NULL;
@@ -420,7 +423,7 @@ static json_t *view_payers(void *context, const json_t *asked, struct wf_error *
     return json_pack("{s:o}", "rows", answers);
 }
 
-/* The last other payment for the same renewal, if that renewal needs none of this one; else 0. */
+/* If the renewal needs none of this payment, the amount of its last other payment; else 0. */
 static int64_t paid_before(const struct standing_case *at, const struct standing_account *account,
                            int32_t place)
 {
@@ -489,7 +492,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
         (void)g_strlcpy(fee.reference, wf_text_in(row, "id"), sizeof fee.reference);
         (void)g_strlcpy(fee.currency, wf_text_in(asked, "currency"), sizeof fee.currency);
         if (roster_open(roster, person)) {
-            /* A person's fees are neighbors, and each is judged after those before it. */
+            /* A person's rows are adjacent, and each is judged after those before it. */
             if (g_strcmp0(paid_by, person) != 0)
                 *after = *roster->at.standing;
             verdict = standing_step(roster->at.policy, after, &fee, roster->now, after, effects);
@@ -505,7 +508,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
     return json_pack("{s:o}", "rows", answers);
 }
 
-/* With {only: {ID: true}}, a view knows no one else.  NULL: the question is about everyone. */
+/* With {only: {ID: true}}, returns just those people's entries. NULL: the question is about all. */
 static GHashTable *named_entries(const struct roster *roster, const json_t *asked)
 {
     json_t *only = json_object_get(asked, "only");
@@ -556,8 +559,9 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
     return wf_view_answer(views, &roster, question, reply, error);
 }
 
-/* Without a standing, the answer is an empty object.  The view "held" is for the person's copy.  Otherwise
- * the workspace asks for an account, and the renewal page for none. */
+/* Without a standing, the answer is an empty object. The view "held" is the person's copy.
+ * Otherwise, a question with a staff account is the workspace's, and one without is the renewal
+ * page's. */
 int standing_detail_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                            const char *id, const void *state, struct wf_buffer *reply,
                            struct wf_error *error)

@@ -28,7 +28,7 @@ static bool is_begun(const struct standing_case *at, const struct standing_mail 
     return begun;
 }
 
-/* A renewal that lacks nothing is still not made while it waits for staff. */
+/* Whether a renewal that lacks nothing still waits for a decision or an import's release. */
 static bool is_held_up(const struct standing_case *at)
 {
     return standing_is_paused(at->policy, at->standing) ||
@@ -62,7 +62,7 @@ static wf_date latest_form(const struct standing *standing)
                one->term.renewal_on != 0 ? one->term.renewal_on : one->last.renewal_on));
 }
 
-/* Where the day was not kept, that of the form stands for it. */
+/* The day of the latest completed renewal. Older records lack it, so the form's date is used. */
 static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
 {
     wf_date latest = 0;
@@ -76,8 +76,8 @@ static wf_date completed_on(const struct standing *standing, unsigned unrenewed)
     return latest;
 }
 
-/* Since when someone has waited who paid for a return, or 0.  Without a request, no letter tells them what is missing,
- * so staff hear of it at once. */
+/* The day since which a paid return has been waiting, or 0. Without a request, no letter tells the
+ * person what is missing, so staff hear of it at once. */
 static wf_date paid_and_waiting_since(const struct standing_case *at)
 {
     enum { WAIT_DAYS = 14 };
@@ -105,7 +105,7 @@ static bool awaits_decision(const struct standing_case *at, const struct standin
     return awaits;
 }
 
-/* Whether money that is dated after that day waits for the coordinator. */
+/* Whether money that is dated after `until` waits for the coordinator. */
 static bool has_late_money(const struct standing_case *at, wf_date until)
 {
     struct standing_account account = standing_account(VIEW_OF(at));
@@ -115,8 +115,8 @@ static bool has_late_money(const struct standing_case *at, wf_date until)
                    account.uses[PLACE_OF(one, payments, at->standing)].left > 0);
 }
 
-/* Without money on it, a missed renewal would stay on Today for a whole cycle, with nothing to settle.  One that
- * lacks only its fee stays while a check for it may still come. */
+/* Whether a missed renewal belongs on Today: we hold money for it, or it lacks only its fee and a
+ * check may still come. Any other would stay there for a whole cycle with nothing to settle. */
 static bool is_missed_paid(const struct standing_case *at)
 {
     if (standing_missed_until(at) == 0)
@@ -160,7 +160,7 @@ static void note_money(const struct standing_case *at, struct standing_summary *
         summary->fee_noted_on = standing->fee_note.on;
 }
 
-/* Nothing here can make someone who has moved pay, so the task must end by itself. */
+/* Staff cannot make someone who has transferred pay, so that task leaves Today by itself. */
 enum { UNSETTLED_DAYS = 90 };
 
 struct standing_summary standing_summarize(const struct standing_case *at)

@@ -1,4 +1,5 @@
-/* standing_summary.h - what lists and figures know of a standing.  The association must have a policy.  SPEC 4.3. */
+/* standing_summary.h - what lists and figures know of a standing. The association must have a
+ * policy. See docs/reports.md, "What staff read". */
 #ifndef STANDING_SUMMARY_H
 #define STANDING_SUMMARY_H
 
@@ -19,8 +20,9 @@ enum standing_stage {
 };
 extern const char *const standing_stage_names[STANDING_STAGE_COUNT];
 
-/* What each ends: being on time, by the rules or by one's own date; the place on the registry; a late renewal after
- * that; a leave; the endorsements of someone who was audited; and the time to restore an archived one. */
+/* The kinds of deadline. DUE and MORE_TIME end the time to be on time, without and with an
+ * extension. LISTING ends the entry on the registry, LATE a late renewal, LEAVE a leave, AUDIT the
+ * endorsements after a failed audit, and ARCHIVE the time to restore one. */
 /* clang-format off */
 #define STANDING_DEADLINES(X)                                                                      \
     X(DUE, "due") X(MORE_TIME, "more-time") X(LISTING, "listing") X(LATE, "late")                  \
@@ -41,7 +43,7 @@ struct standing_summary {
     wf_date in_time_until, listed_until, last_day; /* their own, if they owe it; else 0 */
     bool is_endorsed, is_owing, can_remind;
     bool is_to_confirm; /* the person has done their part: only membership or payment is missing */
-    /* the same for a missed renewal with no late day left, whose money we hold */
+    /* Like `is_to_confirm`, for a missed renewal whose late period is over. */
     bool is_missed_paid;
     bool is_audited, can_undo_audit, is_audit_short, is_audit_failed;
     bool has_unchecked; /* a provider waits for the coordinator */
@@ -53,7 +55,7 @@ struct standing_summary {
     bool is_inactive, is_unindexed; /* for the inactive registry */
     wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
     wf_date reopened_on;            /* the renewal that they owe had been complete; 0: it had not */
-    /* a renewal that went along with a transfer has just lost something; or 0 */
+    /* When a renewal that counted for a transfer recently lost something that it needed; or 0. */
     wf_date unsettled_on;
     int64_t left_minor;   /* money that waits for a decision */
     wf_date left_on;      /* when that became known; 0: there is none */

@@ -1,4 +1,5 @@
-/* The deadlines that end something, for the coordinator's Today.  SPEC 4.3. */
+/* The deadlines that end something, for the coordinator's Today. See docs/reports.md,
+ * "What staff read". */
 #include "standing_summary.h"
 
 #include "standing_rules.h"
@@ -9,7 +10,7 @@ const char *const standing_deadline_names[STANDING_DEADLINE_COUNT] = {
 #undef STANDING_X
 };
 
-/* Keeps the next one of its kind, and the last one that has passed. */
+/* Keeps, for each kind, the next deadline and the last one that has passed. */
 static void note(struct standing_summary *summary, wf_date today, enum standing_deadline kind,
                  wf_date last_day)
 {
@@ -32,7 +33,7 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
     bool runs = !standing_is_paused(at->policy, standing);
     FOR_EACH (one, designations, standing) {
         if (one->imported_on >= one->since && one->status != STANDING_IS_ACTIVE)
-            continue; /* it ended before it came here */
+            continue; /* it ended before its import */
         if (one->status == STANDING_IS_LAPSED)
             note(summary, at->today, cause_of_lapse(one), one->since - 1);
         if (one->overdue && standing->phase != STANDING_SANCTIONED &&
@@ -49,7 +50,7 @@ void standing_note_deadlines(const struct standing_case *at, struct standing_sum
     if (!runs || summary->listed_until < at->today || summary->due != standing->cycle.due)
         return;
     note(summary, at->today, STANDING_DEADLINE_LISTING, summary->listed_until);
-    /* Whoever was given time for a late renewal has a new deadline, and the old one is no news. */
+    /* After an extension of a late renewal, the passed due date is no longer worth showing. */
     if (summary->in_time_until < summary->listed_until && !standing->cycle.extended_late)
         note(summary, at->today,
              summary->in_time_until > summary->due ? STANDING_DEADLINE_MORE_TIME

@@ -71,7 +71,7 @@ static wf_date opening_of(const struct standing_case *at)
     return opens == WF_NEVER ? 0 : wf_policy_local_date(at->policy->book, at->association, opens);
 }
 
-/* 0 unless the next renewal is a first one that takes no form. */
+/* The due date of the first full renewal, if the next one is a first that takes no form; else 0. */
 static wf_date first_full_due(const struct standing_case *at)
 {
     wf_date due = at->standing->cycle.due;
@@ -83,7 +83,7 @@ static wf_date first_full_due(const struct standing_case *at)
     return is_free ? standing_due_after(at->association, due) : 0;
 }
 
-/* An undo enters a state anew, so the first day of an inactive one is read from the facts. */
+/* The first day of an inactive state, from the facts, since an Undo resets `phase_since`. */
 static wf_date state_since(const struct standing *standing)
 {
     enum standing_phase phase = standing->phase;
