@@ -53,7 +53,7 @@ const struct wf_setting audit_settings[] = {
 };
 const size_t audit_setting_count = sizeof audit_settings / sizeof *audit_settings;
 
-/* ---- life ---- */
+/* ---- creating and destroying ---- */
 
 int audit_create(struct audit **audit, struct wf_worker *worker, struct wf_error *error)
 {
@@ -105,7 +105,7 @@ static int64_t setting(const struct audit *audit, const char *name)
     return wf_config_number(wf_worker_config(audit->worker), name);
 }
 
-/* ---- telling ---- */
+/* ---- reporting alarms and failures ---- */
 
 void audit_tell_alarms(struct audit *audit)
 {
@@ -150,7 +150,8 @@ static void close_files(struct audit *audit)
     audit->next_cycle = 0;
 }
 
-/* Memory may be ahead of the files now, so the files are read again. */
+/* After a disk error, memory may hold blocks that the files lack. So reopen and reread the
+ * files. */
 static void fail_disk(struct audit *audit, const struct wf_error *error, wf_time now)
 {
     fail(audit, error);
@@ -164,7 +165,7 @@ static void count(struct audit *audit, enum wf_metric metric, uint64_t times)
         wf_worker_count(audit->worker, metric);
 }
 
-/* ---- its own files ---- */
+/* ---- opening and verifying the copy ---- */
 
 static int open_files(struct audit *audit, struct wf_error *error)
 {
@@ -222,7 +223,9 @@ int audit_begin_anew(struct audit *audit, const char *place, struct wf_error *er
     return audit_writer_begin_anew(audit->writer, audit_wall(audit), place, error);
 }
 
-/* SPEC 2.8.  The lost folder may have had later cuts, which are decided again before any stream is compared. */
+/* Resumes a copy that was restored from a backup. The lost folder may have recorded later trims, so
+ * trims are decided again before any stream is compared. If the backup is older than journal_days,
+ * lines may be lost, and a new generation starts. See SPEC-copy.md, "Seams". */
 static int continue_refilled(struct audit *audit, struct wf_error *error)
 {
     const struct audit_state *state = audit_writer_state(audit->writer);
@@ -321,7 +324,7 @@ static int step_cycle(struct audit *audit, bool *is_disk, struct wf_error *error
     return step.is_done ? end_cycle(audit, is_disk, error) : 0;
 }
 
-/* A drain needs one cycle that starts after it, so that every earlier line is copied. */
+/* A shutdown (drain) needs one cycle that starts after it began, so that all lines are copied. */
 static bool is_due(const struct audit *audit, wf_time now)
 {
     bool is_last = wf_worker_is_draining(audit->worker) && !audit->is_drained;
@@ -346,7 +349,9 @@ static int follow_index(struct audit *audit, wf_time now, struct wf_error *error
     return 0;
 }
 
-/* SPEC 3.5.  The copy stands still meanwhile: streams cannot be compared between a cut and its trim. */
+/* With replicas, a trim waits until the standby machine has the checkpoint that records it. No
+ * cycle runs meanwhile, because a stream's length would not match a trim that is recorded but not
+ * yet done. See SPEC.md, "What leaves Redis". */
 static bool waits_for_second_machine(struct audit *audit, wf_time now)
 {
     const struct wf_config *config = wf_worker_config(audit->worker);
@@ -363,7 +368,7 @@ static bool waits_for_second_machine(struct audit *audit, wf_time now)
     }
     if (!audit->unheld_since) {
         audit->unheld_since = now;
-        audit->is_index_behind = true; /* after a switch there is none, and it need not wait */
+        audit->is_index_behind = true; /* a failover leaves no index, so build it while waiting */
     }
     if (now - audit->unheld_since > WF_MINUTE) {
         (void)wf_fail(&error, WF_AGAIN,
@@ -421,7 +426,7 @@ static bool begin_turn(struct audit *audit)
     return turn == AUDIT_TURN_OURS;
 }
 
-/* The folder could be used at the start, so this is most likely the bare mount point. */
+/* The folder was usable at startup, so most likely its disk has been unmounted since. */
 static void suggest_mounting(struct wf_error *error)
 {
     const char *colon = strrchr(error->text, ':');
@@ -459,7 +464,8 @@ static wf_time written_at(const struct wf_config *config, const char *name)
     return stat(path, &status) == 0 ? status.st_mtime * WF_SECOND : 0;
 }
 
-/* The condition holds while the state folder has a file named like it, whose line is the detail. */
+/* Raises the condition while the state folder has a file named after it. The file's first line is
+ * the condition's detail. */
 static void watch_mark(struct audit *audit, enum wf_condition condition)
 {
     char detail[160] = "";
@@ -475,7 +481,8 @@ static void watch_mark(struct audit *audit, enum wf_condition condition)
         (void)fclose(file);
 }
 
-/* SPEC 3.7.  The door's key is as old as the installation. */
+/* Reports overdue and failed backups. If there was no backup yet, the hours count from the creation
+ * of door.public, which is as old as the installation. See SPEC.md, "Backups". */
 static void watch_backup(struct audit *audit)
 {
     const struct wf_config *config = wf_worker_config(audit->worker);

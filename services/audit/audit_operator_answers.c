@@ -1,4 +1,4 @@
-/* Operators ask for the state and acknowledge alarms.  services/audit/SPEC.md 4. */
+/* Answers the operators' requests: show the audit's state, and acknowledge alarms. */
 #include "audit.h"
 
 #include "wf_arena.h"
@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { TOLD_MOST = 200 }; /* alarms in an answer, the oldest */
+enum { TOLD_MOST = 200 }; /* an answer lists at most this many alarms, oldest first */
 
 struct told {
     Endorse__V1__AuditAlarm row;

@@ -10,14 +10,14 @@
 
 #define STAFF_LINK_LIFE (15 * WF_MINUTE)
 #define STAFF_SESSION_LIFE (12 * WF_HOUR)
-#define STAFF_VISIT_PAUSE (4 * WF_HOUR)     /* after which a look at Today is a new visit */
-#define STAFF_ERASURE_WAIT (30 * WF_MINUTE) /* in which it can be undone */
+#define STAFF_VISIT_PAUSE (4 * WF_HOUR)     /* after this pause, opening Today is a new visit */
+#define STAFF_ERASURE_WAIT (30 * WF_MINUTE) /* an erasure can be undone this long */
 
 enum {
     STAFF_ANY_ROLE = 31 | STAFF_ADVISOR | STAFF_EXAM_OFFICE,
     STAFF_FORMER = 32 /* in a question about the team: those whose last role has ended */,
     STAFF_NAMES_MOST = 160 /* in one answer */,
-    STAFF_LINK_PRINTED = 1 /* bit of its number */
+    STAFF_LINK_PRINTED = 1 /* a bit in a link's number: the link was printed, not mailed */
 };
 /* Emails that can be turned off.  Stored: never change a number. */
 enum staff_mail { STAFF_MAIL_WAITING = 1, STAFF_MAIL_FILE = 2, STAFF_MAIL_DUE = 4 };

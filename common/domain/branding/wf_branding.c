@@ -77,7 +77,8 @@ static void take_from_start(void *context, struct wf_bytes member, struct wf_byt
     wanted->is_found |= is(member, wanted->association);
 }
 
-/* The inactive registry takes both the policy and, unless it was there from the start, a coordinator. */
+/* The inactive registry is shown only if the policy allows it and a coordinator has confirmed it.
+ * No confirmation is needed if the policy allowed it from the installation's first day. */
 static int settle_inactive_list(struct wf_store *intake, const struct wf_association *association,
                                 struct wf_branding *branding, struct wf_error *error)
 {
@@ -110,7 +111,7 @@ int wf_branding_read(struct wf_store *intake, const struct wf_association *assoc
     return 0;
 }
 
-/* A newcomer takes the stalest place: a free one, or that of a policy which is gone. */
+/* The association's cache slot. One that has none yet takes the slot that expired first. */
 static struct wf_kept_branding *place_of(struct wf_brandings *brandings,
                                          const struct wf_association *association)
 {

@@ -15,7 +15,8 @@ void wf_branding_default(const struct wf_association *association, struct wf_bra
 int wf_branding_read(struct wf_store *intake, const struct wf_association *association,
                      struct wf_branding *branding, struct wf_error *error) WF_MUST_CHECK;
 
-/* For pages, which must not wait for the store each time.  Zero-initialize it; it owns no memory. */
+/* A cache, so that pages need not read the store each time. Zero-initialize it; it owns no
+ * memory. */
 struct wf_brandings {
     struct wf_kept_branding {
         char id[WF_ID_MAX + 1];
@@ -46,7 +47,9 @@ int wf_branding_wording(struct wf_store *intake, const char *id, struct wf_buffe
 
 /* The hash indexes that intake writes, each in the partition of the ID that follows its name. */
 #define WF_BRANDING_DETAILS                                                                        \
-    "face:details:" /* those of wf_branding_fields.def, "logo", "version", "inactive-list", "own-pages", "pay-text", "pay-link" */
+/* the fields of wf_branding_fields.def, "logo", "version", "inactive-list", "own-pages",
+     * "pay-text", "pay-link" */
+"face:details:"
 #define WF_BRANDING_LOGO "face:logo:"       /* "value": the file */
 #define WF_BRANDING_WORDING "face:wording:" /* "value": the text in use; "draft": there is one */
 /* In partition 0, written by deploy/state.sh into a new store: each association whose policy had an inactive

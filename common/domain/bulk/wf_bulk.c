@@ -176,7 +176,7 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
          part.number == 0 || items < bulk->items->len || shared < bulk->shared->len;
          items += part.n_items, shared += part.n_shared, part.number++) {
         size_t bytes = 0;
-        /* These come first, so that whoever lists them reads few parts. */
+        /* Shared rows come first, so that listing them reads few parts. */
         part.n_shared = fill(bulk->shared, shared, PART_SHARED, &bytes);
         part.n_items = fill(bulk->items, items, PART_ITEMS, &bytes);
         part.items = part.n_items ? (Endorse__V1__BulkItem **)bulk->items->pdata + items : NULL;

@@ -1,5 +1,5 @@
-/* wf_bulk.h - hands intake an act for many, and follows it (services/intake/bulk/SPEC.md).  Every call blocks, so a page
- * uses it only on a thread of its own. */
+/* wf_bulk.h - builds a bulk act, hands it to intake, and waits for it. Every call blocks, so a page
+ * uses it only on a thread of its own. See services/intake/bulk/SPEC.md. */
 #ifndef WF_BULK_H
 #define WF_BULK_H
 
@@ -30,7 +30,7 @@ struct wf_bulk_step {
     const ProtobufCMessage *payload;
     struct wf_bytes packed; /* in place of the payload */
     Endorse__V1__BulkWhen when;
-    const char *tolerates; /* may be NULL */
+    const char *tolerates; /* a refusal code that counts as success, or NULL */
 };
 /* These copy what they get.  A step belongs to the last item, and an undo to the last step. */
 void wf_bulk_add_item(struct wf_bulk *bulk, const char *id, unsigned row);
@@ -51,7 +51,8 @@ static inline bool wf_bulk_is_idle(const struct wf_bulk *bulk, const struct wf_b
 {
     return wf_bulk_items(bulk) == 0 && !head->needs_no_item;
 }
-/* Stores it, unless one with this ID has begun.  After true, it finishes whatever becomes of the caller. */
+/* Stores the bulk act in intake, unless one with this ID has begun. After true, intake finishes it
+ * even if the caller goes away. */
 bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
                    const struct wf_bulk_head *head);
 /* False if intake does not answer, or if no part was done for `patience_ms`. */

@@ -1,4 +1,4 @@
-/* What a redactor chooses and sees.  DESK 6. */
+/* What a redactor chooses and sees. */
 #include "wf_check.h"
 
 #include "wf_list.h"
@@ -19,7 +19,8 @@ static bool is_settled(const Endorse__V1__RedactionHit *hit)
     return hit->certain || hit->removed;
 }
 
-/* A gap in "May I come in?" would spell the name that it hides. */
+/* Whether a proposal is checked by default. A name used as an ordinary word is not: removing "May"
+ * from "May I come in?" would reveal the name. */
 static bool is_advised(const Endorse__V1__RedactionHit *hit)
 {
     return !hit->kept && strcmp(hit->rule, "used-as-a-word") != 0 &&

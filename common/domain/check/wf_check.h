@@ -1,5 +1,6 @@
-/* wf_check.h - the check of one paper, between intake's answer, the form, and the page.
- * The desk and the workspace share it.  Nothing here is stored.  DESK 6. */
+/* wf_check.h - the check of one paper, between intake's answer, the form, and the page. The desk
+ * and the workspace share it.  Nothing here is stored.  See services/desk/SPEC.md, "A redactor's
+ * check". */
 #ifndef WF_CHECK_H
 #define WF_CHECK_H
 
@@ -21,7 +22,7 @@ struct check_choice {
     Endorse__V1__RedactionSpan spans[CHECK_SPANS_MAX], *list[CHECK_SPANS_MAX];
     enum check_step step;
     struct wf_buffer mistake; /* in `words`; the caller frees it */
-    bool stale;               /* the post was about other hits, so only its words count */
+    bool stale; /* the proposals have changed since the post, so only `words` counts */
 };
 
 /* Fills a zeroed choice.  Without a post (the fields of page.h), the advised proposals are chosen. */

@@ -32,7 +32,7 @@ struct wf_ethics {
     char version[WF_ETHICS_VERSION + 1];
     char title[WF_ETHICS_TITLE + 1];
     char earlier[WF_ETHICS_EARLIER + 1]; /* versions, a space between two */
-    char text[WF_ETHICS_TEXT + 1];       /* behind the head; ends with a line end */
+    char text[WF_ETHICS_TEXT + 1];       /* what follows the head lines; ends with a newline */
 };
 struct wf_ethics_book {
     int count;

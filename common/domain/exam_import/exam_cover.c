@@ -134,7 +134,7 @@ bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *exa
 
 enum { GAP_MOST = 40, PASSAGE_WORDS_LEAST = 5, ALTERED_LETTERS = 60 };
 
-/* An examinee may answer each of a prompt's questions right below it. */
+/* Splits each prompt into paragraphs and questions, since an examinee may answer below each one. */
 json_t *exam_passages_of(const json_t *form)
 {
     const json_t *texts = json_object_get(form, "texts");

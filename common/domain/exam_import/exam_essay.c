@@ -126,8 +126,8 @@ static void end_piece(struct parting *parting)
     g_string_truncate(parting->dropped, 0);
 }
 
-/* "Question 2" under "Vignette 1" is part of that answer.  So is any number in a cell whose prompt is known, and a
- * number alone unless the text begins with one. */
+/* Whether a heading starts the next answer. "Question 2" under "Vignette 1" does not. Nor does a
+ * number within a cell whose prompt is known, or a bare number unless the text began with one. */
 static bool begins_answer(const struct parting *parting, const struct heading *heading)
 {
     if (!heading->number || heading->form)
@@ -183,7 +183,7 @@ static const char *after_own_prompt(struct parting *parting, const char *text)
     return text;
 }
 
-/* The same, also behind a label such as "Question:" or "2.". */
+/* Like after_own_prompt(), but the prompt may follow a label such as "Question:" or "2.". */
 static const char *after_prompt(struct parting *parting, const char *text)
 {
     const char *after = after_own_prompt(parting, text);
@@ -205,7 +205,7 @@ static void take_line(struct parting *parting, const char *text)
         : parting->essay->has_cover && !parting->has_heading && !parting->prompted
             ? EXAM_ON_COVER
             : EXAM_ABOVE_ANSWER;
-    /* Whose the file is has been settled with its cover in view. */
+    /* Names on the cover were already weighed when the file was matched to its examinee. */
     if (line.named && place != EXAM_ON_COVER &&
         !json_object_get(line.named, wf_text_in(parting->examinee->row, "id")))
         parting->doubt = exam_say(parting->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
@@ -273,7 +273,8 @@ static void offer_starts(struct exam_reading *reading, json_t *options, const ch
     }
 }
 
-/* If the answer is a start in this piece, gives the text from there on, and leaves the piece what is before it. */
+/* If the answer marks a split in this piece, files the text after it as the other prompt's answer
+ * and keeps the text before it. False if the answer is not about this piece. */
 static bool cut(struct exam_reading *reading, const struct examinee *examinee, json_t *piece,
                 const char *answer)
 {

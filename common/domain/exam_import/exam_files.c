@@ -5,7 +5,7 @@
 
 enum { KEPT_MAX = 16 << 20, CELL_COST = 32, MARGINS_MAX = 4000, UNPACKED_MAX = 3 * KEPT_MAX };
 
-/* Each cell and each line takes work, however short it is. */
+/* Adds a fixed cost to *size for each cell and line, since even short ones take work. */
 static json_t *tidy_json(const char *text, size_t *size)
 {
     g_autofree char *plain = exam_without_markup(text), *tidy = exam_tidy(plain);
@@ -15,7 +15,7 @@ static json_t *tidy_json(const char *text, size_t *size)
     return json_string(tidy);
 }
 
-/* Answers go by `where`, so two files of one name must differ in it. */
+/* A question is keyed by its `where`, so a second file of the same name gets a number. */
 static json_t *add_file(struct exam_files *files, const char *name, const char *sheet)
 {
     json_t *file = json_pack("{s:s s:s s:s}", "name", name, "where", name, "sheet", sheet);
@@ -128,7 +128,7 @@ json_t *exam_files_unpack(struct wf_bytes packed)
     size_t values = 0;
     if (!packed.length || uncompress((Bytef *)text, &length, packed.data, packed.length) != Z_OK)
         length = 0;
-    /* It comes back from a browser, and a value takes far more memory than text. */
+    /* The list comes back from a browser, so limit its JSON values, which take much memory. */
     for (size_t i = 0; i < length; i++)
         values += text[i] == ',' || text[i] == '[' || text[i] == '{' || text[i] == '\\';
     json_auto_t *list =

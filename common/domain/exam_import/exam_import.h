@@ -1,4 +1,5 @@
-/* exam_import.h - turns a testing vendor's files into the scores and essays of a sitting.  No I/O.  SPEC.md. */
+/* exam_import.h - turns a testing vendor's files into the scores and essays of a sitting.  No I/O.
+ * See SPEC.md. */
 #ifndef EXAM_IMPORT_H
 #define EXAM_IMPORT_H
 
@@ -14,7 +15,7 @@ struct exam_files {
     size_t size;
 };
 void exam_files_add(struct exam_files *files, const char *name, struct wf_bytes file);
-/* For the next form to bring along.  What does not unpack gives an empty list. */
+/* Compresses the list for the next form to carry. Bytes that do not unpack give an empty list. */
 void exam_files_pack(const json_t *list, struct wf_buffer *packed);
 json_t *exam_files_unpack(struct wf_bytes packed);
 

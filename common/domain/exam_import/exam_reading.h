@@ -49,7 +49,7 @@ const char *exam_text_at(const json_t *list, size_t index); /* "" if there is no
 json_t *exam_note(struct exam_reading *reading, const char *list, const char *where,
                   const char *text);
 
-/* An answer reaches only a question with the same `where` and `text`, which is asked once. */
+/* A question is identified by its `where` and `text`: it is asked once, and answered by those. */
 struct exam_question {
     const char *where, *text;
     json_t *options;        /* taken: labels by value.  EXAM_OUT is added. */
@@ -60,7 +60,7 @@ struct exam_question {
 };
 /* The answer, which may be EXAM_OUT, or NULL. */
 const char *exam_answer(struct exam_reading *reading, const struct exam_question *question);
-/* The same, but EXAM_OUT is noted and gives NULL. */
+/* Like exam_answer(), but for EXAM_OUT it adds a note to "left_out" and returns NULL. */
 const char *exam_ask(struct exam_reading *reading, const struct exam_question *question);
 bool exam_confirm(struct exam_reading *reading, struct examinee *about, const char *where,
                   const char *text);
@@ -84,7 +84,7 @@ void exam_clue(struct exam_reading *reading, struct exam_clues *clues, const cha
 void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, const char *line);
 void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues, const char *line);
 void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, const char *path);
-/* NULL: it is a question, or left out. */
+/* The examinee whom the clues name. NULL if that is still a question, or the item is left out. */
 struct examinee *exam_whose(struct exam_reading *reading, const struct exam_clues *clues,
                             const char *where);
 struct examinee *exam_examinee(const struct exam_reading *reading, const char *application);
@@ -110,15 +110,16 @@ struct exam_line {
     const char *value;   /* what follows the label, or the whole line */
     const json_t *named; /* whom the value names, or NULL */
 };
-/* In a table, a label's value is on the next line, so `above` is a label that has none yet. */
+/* Splits a line into label and value. In a table the value is on the line after its label, so
+ * `above` is the previous line's label if that had no value. */
 struct exam_line exam_line_of(struct exam_reading *reading, const char *line,
                               enum exam_label above);
 enum exam_place { EXAM_ON_COVER, EXAM_ABOVE_ANSWER, EXAM_IN_ANSWER };
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
                         const struct exam_line *line, enum exam_place place);
 json_t *exam_passages_of(const json_t *form); /* a new list for each prompt */
-/* Where the text goes on after those of a prompt's passages that it begins with; `text` if there is none.  Sets
- * `is_altered` if it begins like one and then differs. */
+/* Skips the prompt's own passages at the start of `text`, and returns the rest. Sets `is_altered`
+ * if the text begins like a passage and then differs. */
 const char *exam_after_passages(const json_t *passages, const char *text, bool *is_altered);
 
 /* ---- exam_essay.c ---- */
@@ -133,7 +134,8 @@ struct exam_essay {
 };
 void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
                      const struct exam_essay *essay);
-/* Asks about a prompt that has no text, which may then get a part of another.  False: it is open, or left out. */
+/* If a prompt has no answer, asks whether it was left blank or is part of another answer. False if
+ * the question is open, or the essays are left out. */
 bool exam_settle_lacking(struct exam_reading *reading, const struct examinee *examinee,
                          unsigned number, const char *title);
 
@@ -142,7 +144,7 @@ char *exam_without_markup(const char *text); /* a new text */
 bool exam_has_markup(const char *text);
 
 /* ---- exam_prose.c ---- */
-/* A new text that an owner takes: every kind of break is a line feed, and what no one sees is gone. */
+/* A new text that intake accepts: every break is a line feed, and invisible characters are gone. */
 char *exam_tidy(const char *text);
 size_t exam_word_count(const char *text);
 /* "en", "es", or NULL if the words do not tell. */

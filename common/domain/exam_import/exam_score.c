@@ -70,7 +70,7 @@ static bool fits(const char *at, bool is_percent, int correct, int items)
     return true;
 }
 
-/* Below zero: it is a question, or left out. */
+/* The one score that fits the row's cells, or the answer. Negative: a question, or left out. */
 static int correct_of(struct exam_reading *reading, struct examinee *examinee, const char *where,
                       const struct exam_score_cells *cells)
 {

@@ -174,7 +174,8 @@ static struct survey survey_of(const struct sheet *sheet, size_t column)
     return survey;
 }
 
-/* 55 under "Score" passes as a count and fails as a percentage, so it takes another column or many rows to tell. */
+/* Decides whether "Score" is a count or a percentage. 55 passes as a count and fails as a
+ * percentage, so it takes another column or at least five rows to tell. */
 static enum meaning score_means(const struct sheet *sheet, const struct survey *survey)
 {
     int64_t items = wf_number_in(json_array_get(sheet->reading->terms->examinees, 0), "questions");
@@ -186,7 +187,7 @@ static enum meaning score_means(const struct sheet *sheet, const struct survey *
                : UNSURE;
 }
 
-/* Beside essays, even one word may be the end of one. */
+/* Whether an unknown column beside essays may hold the end of one. Even a single word may. */
 static bool may_continue(const struct sheet *sheet, size_t column, const struct survey *survey)
 {
     const char *words = exam_words(sheet->reading, cell(sheet, sheet->header, column));
@@ -361,7 +362,8 @@ static bool has_essays(const struct sheet *sheet, size_t row)
     return has;
 }
 
-/* The cell that says so, or NULL.  Beside a score or an essay, it is a question instead. */
+/* The cell that says that the examinee was absent, or NULL. If the row also has a score or an
+ * essay, this is NULL, and the cell becomes a question. */
 static const char *absence_in(const struct sheet *sheet, size_t row,
                               const struct exam_score_cells *score)
 {

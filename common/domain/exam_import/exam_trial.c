@@ -5,7 +5,8 @@
 
 enum { ANSWER_MAX = 30000 /* as in fields.def */, ESSAY_WORDS_LEAST = 5, QUESTIONS_MAX = 5000 };
 
-/* From a part that is not in.  One that only a deadline has failed is no absence. */
+/* Whether the examinee is on record as absent from Part One (`is_score`) or the essays. Call it for
+ * a part that has no result. A part that failed only by a deadline is no absence. */
 static bool was_absent(const json_t *row, bool is_score)
 {
     const char *stage = wf_text_in(row, "stage");
@@ -21,7 +22,7 @@ static const char *absence_question(const json_t *row)
     return wf_text_in(row, "resultOn")[0] ? TEXT_EXAM_FAILED_ABSENT : TEXT_EXAM_WAS_ABSENT;
 }
 
-/* The question, with what else is at stake. */
+/* Adds a warning to the question if the examinee is endorsed already or has a retake. */
 static const char *with_stakes(struct exam_reading *reading, const struct examinee *examinee,
                                const char *question)
 {
@@ -40,7 +41,8 @@ static void leave_out(struct exam_reading *reading, const struct examinee *exami
         "id", wf_text_in(examinee->row, "id"));
 }
 
-/* `from` is the first row or text that brought the part. */
+/* Whether this part may be imported for the examinee; it asks if they are on record as absent.
+ * `from` is the first row or text that brought the part. */
 static bool is_wanted(struct exam_reading *reading, const struct examinee *examinee,
                       const json_t *from, bool is_score)
 {
@@ -82,7 +84,7 @@ static json_t *add_ready(struct exam_reading *reading, const struct examinee *ex
     return ready;
 }
 
-/* Enters a score or a text under its key, unless the same is there. */
+/* Enters a score or a text under its key. For a duplicate, it adds a remark and returns false. */
 static bool is_new(struct exam_reading *reading, json_t *distinct, const char *key, json_t *found)
 {
     const json_t *first = json_object_get(distinct, key);
@@ -95,7 +97,8 @@ static bool is_new(struct exam_reading *reading, json_t *distinct, const char *k
     return !first;
 }
 
-/* NULL: it is a question, or left out. */
+/* The only score or text in `distinct`, or the one that is chosen. NULL: a question, or left
+ * out. */
 static json_t *choose(struct exam_reading *reading, const struct examinee *examinee,
                       json_t *distinct, json_t *options, const char *question)
 {

@@ -1,4 +1,5 @@
-/* Finds the examinee of a row or a file.  It is sure only if all that names anyone names the same one. */
+/* Finds the examinee of a row or a file. A match is sure only if every clue that fits any examinee
+ * fits the same one. */
 #include "exam_reading.h"
 
 #include "wf_names.h"
@@ -214,7 +215,7 @@ static size_t names_among(const char *words, const struct examinee *examinee)
     return count;
 }
 
-/* More is likelier: an ID or a whole name, with as many words as can be.  0: the words do not name them. */
+/* How strongly the words name the examinee: most for an ID, then by matching words; 0 for not. */
 static size_t weight_within(const char *words, const struct examinee *examinee, bool may_be_part)
 {
     size_t shared = names_among(words, examinee);
@@ -227,7 +228,7 @@ static size_t weight_within(const char *words, const struct examinee *examinee, 
     return shared > 1 && (is_whole || may_be_part) ? 2 * shared + is_whole : 0;
 }
 
-/* Two words of a longer name may be a stranger's, so they can contradict another clue, but cannot stand alone. */
+/* Two words of a longer name may be a stranger's, so they count only beside another clue. */
 void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, const char *line)
 {
     json_auto_t *hits = json_object();
@@ -253,7 +254,8 @@ void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, co
         add_clue(reading, clues, named ? named : hits, line);
 }
 
-/* A family name fits all who have that word in their name, and cannot stand alone.  "Page 2" is none. */
+/* Adds each examinee's family name in the line as a clue, which can only contradict the others. It
+ * fits everyone with that word in their name. The "Page" of "Page 2" is not taken for a name. */
 void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues, const char *line)
 {
     size_t before = clues->count;

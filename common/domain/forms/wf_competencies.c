@@ -171,7 +171,8 @@ static int take_spanish(cfg_t *file, const json_t *items, struct wf_error *error
     return 0;
 }
 
-/* Only the folder of the list itself counts, since an association's own list may have the shipped one's name. */
+/* Looks only in the list's own folder, since an association's list may have a shipped list's
+ * name. */
 static int read_spanish(const json_t *list, const char *english, const char *name,
                         struct wf_error *error)
 {

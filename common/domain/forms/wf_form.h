@@ -94,7 +94,7 @@ struct wf_form {
 
 /* What an applicant who did not waive may learn of an answer: the protocol's RatingPromise. */
 enum wf_form_promise {
-    WF_FORM_PROMISE_UNSAID, /* the first form: as REASONS */
+    WF_FORM_PROMISE_UNSAID, /* the first form, which had no promise: treated as REASONS */
     WF_FORM_PROMISE_NOTHING,
     WF_FORM_PROMISE_REASONS,
     WF_FORM_PROMISE_FORM
@@ -106,8 +106,7 @@ const char *wf_form_privacy(const struct wf_form *form, bool waived, enum wf_for
 struct wf_form_book {
     int32_t count;
     struct wf_form forms[WF_FORMS_MAX];
-    struct wf_form
-        spanish[WF_FORMS_MAX]; /* of the form in the same place; no name: there is none */
+    struct wf_form spanish[WF_FORMS_MAX]; /* each form's translation; an empty name means none */
 };
 
 /* The form for a category and age line on a date: of those in force, the one that names both, else

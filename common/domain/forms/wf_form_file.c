@@ -27,7 +27,7 @@
     X(do_not_recommend_label)                                                                      \
     X(decline_question)
 
-/* The same, but a form may lack them. */
+/* Further such texts, which a form may lack. */
 #define FORM_MORE_TEXTS(X)                                                                         \
     X(privacy_nothing)                                                                             \
     X(privacy_form)

@@ -48,7 +48,8 @@ static void add_renewal(struct gathering *gathering, const char *person)
         ask(gathering, WF_MESSAGE_RENEWAL_READ, g_strconcat("renewal/standing/", id, NULL),
             json_pack("{s:s}", "view", "held"));
     if (json_array_size(json_object_get(renewal, "exceptions")) > 0 ||
-        json_array_size(json_object_get(renewal, "payments")) > 0) /* only intake opens texts */
+        /* only intake can decrypt their texts */
+        json_array_size(json_object_get(renewal, "payments")) > 0)
         renewal = ask(gathering, WF_MESSAGE_TEXTS_ASKED, g_strdup("intake"), json_incref(renewal));
     if (json_object_size(renewal) > 0)
         (void)json_array_append(gathering->renewals, renewal);

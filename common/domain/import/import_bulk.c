@@ -1,4 +1,4 @@
-/* The steps that bring in a row, each with those that take it back. */
+/* Turns rows into the steps of a bulk act, each with the steps that undo it. */
 #include "import_bulk.h"
 
 #include <string.h>
@@ -36,7 +36,8 @@ static void add_restoring(struct wf_bulk *bulk, const struct import_terms *terms
                      &(struct wf_bulk_step){WF_MESSAGE_IMPORT_UNDONE, .payload = &undone.base});
 }
 
-/* Renewal knows whom to take off the registry (import_undo.c), but not what a correcting list replaced. */
+/* If the row corrects an earlier list's endorsement, stores that one for the Undo. Renewal knows
+ * which endorsements an import brought (import_undo.c), but not what they replaced. */
 static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
                          const struct import_terms *terms)
 {
@@ -53,7 +54,8 @@ static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
     wf_bulk_add_undo(bulk, &(struct wf_bulk_step){act.message, .payload = &act.payload.base});
 }
 
-/* What someone has removed by hand needs no Undo. */
+/* Stores the step that removes a payment or hours. It tolerates an entry already removed by
+ * hand. */
 static void add_withdrawal(struct wf_bulk *bulk, const struct import_act *act)
 {
     Endorse__V1__FeeWithdrawn fee = ENDORSE__V1__FEE_WITHDRAWN__INIT;
@@ -76,7 +78,7 @@ static void add_withdrawal(struct wf_bulk *bulk, const struct import_act *act)
 static void add_undo(struct wf_bulk *bulk, const struct import_row *row, enum import_part part,
                      const struct import_act *act, const struct import_terms *terms)
 {
-    if (part <= IMPORT_PART_ADDRESS && row->is_there) /* someone new goes as a whole */
+    if (part <= IMPORT_PART_ADDRESS && row->is_there) /* the Undo removes a new person as a whole */
         add_restoring(bulk, terms, part == IMPORT_PART_NAME ? PART(NAME) : PART(EMAIL));
     if (part == IMPORT_PART_CONTACT && row->phone[0])
         add_restoring(bulk, terms, PART(PHONE));
@@ -94,8 +96,9 @@ static void add_undo(struct wf_bulk *bulk, const struct import_row *row, enum im
 
 /* ---- bringing in ---- */
 
-/* An operator's record is the association's before it has a name.  Hours name no association, so a record that a portal
- * keeps takes them only after such a claim. */
+/* Whether an operator's row must first claim the record for the association. A new record needs
+ * that before it gets a name. Hours need it because they name no association, and a record that a
+ * portal keeps would refuse them. */
 static bool needs_claim(const struct import_row *row, const struct import_terms *terms)
 {
     return terms->is_by_operator &&
@@ -134,7 +137,7 @@ static void add_row(struct wf_bulk *bulk, const struct import_row *row,
     }
 }
 
-/* The Undo of an earlier import has to say that these stay. */
+/* Records which values the row overwrites, so that an earlier import's Undo can say they stay. */
 static void add_replacing(struct wf_bulk *bulk, const struct import_row *row, enum import_kind kind)
 {
     g_autoptr(GString) words = g_string_new(NULL);

@@ -137,7 +137,8 @@ const char *import_shape(const struct import_reading *reading, const char *headi
                       {"shape", shape});
 }
 
-/* A short number by itself is a code, and keeps its meaning.  A cell that has the name of a shape is quoted. */
+/* A cell of one or two characters is a code, so its digits stay. A cell that says "empty" or "date"
+ * is quoted, so that its key differs from that of the shape. */
 const char *import_form(const struct import_reading *reading, const char *heading, const char *cell)
 {
     static const char *const shapes[] = {"empty", "words", "date", "email", "year", "month"};
@@ -274,7 +275,7 @@ static bool repeats_title(const struct import_reading *reading, size_t row, cons
     return false;
 }
 
-/* A total's number may stand in any column. */
+/* Whether the cell has an address or a date. A bare number is neither: it may be a total. */
 static bool has_fact(const struct import_reading *reading, size_t row, enum import_column column)
 {
     const char *text = import_cell(reading, row, column);
@@ -374,7 +375,7 @@ static GHashTable *new_table(GDestroyNotify free_value)
     return g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_value);
 }
 
-/* The first answer about a thing counts. */
+/* If there are several answers under one key, the first counts. */
 GHashTable *import_answers_index(const GPtrArray *answers)
 {
     GHashTable *index = new_table(NULL);

@@ -45,7 +45,7 @@ enum import_purpose {
     IMPORT_FOR_PROCESSING
 };
 
-/* What a column holds.  meaning: as --column names it. */
+/* X(symbol, meaning): what a column can hold. `meaning` is its name in the option --column. */
 #define IMPORT_COLUMNS(X)                                                                          \
     X(NAME, "name")                                                                                \
     X(FIRST, "first-name")                                                                         \
@@ -93,12 +93,11 @@ struct import_answers {
     const struct wf_policy_book *book;
     const struct wf_association *policy;
     const char *sheet;     /* by name */
-    const char *file_name; /* NULL: it says nothing, as for scripts */
-    bool
-        is_on_page; /* someone reads the trial first, so notes are assumed and strangers are asked about */
+    const char *file_name; /* NULL: the name is not checked, as for scripts */
+    bool is_on_page; /* the workspace: notes are skipped unasked, and unknown payers asked about */
     const int32_t *places;      /* of each column, or -1: replaces what the headings say */
     const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
-    const GPtrArray *sharings;  /* "34=one" or "34=two": `shared`, for one row */
+    const GPtrArray *sharings;  /* "34=one" or "34=two": like `shared`, for one row */
     wf_date today;              /* by the installation's clock */
     const GPtrArray *columns;   /* "Lvl=endorsement" */
     const GPtrArray *readings;  /* "IMHM=MHM_C": what a word of the list means */
@@ -108,7 +107,7 @@ struct import_answers {
     const char *left_out;       /* "12,18": rows */
     enum { IMPORT_DATES_UNKNOWN = 0, IMPORT_MONTH_FIRST, IMPORT_DAY_FIRST } dates;
     int32_t age_line;
-    wf_date until; /* of rows without one; 0: none */
+    wf_date until; /* the end date for rows without one, or 0 */
     enum { IMPORT_PASSED_ASK = 0, IMPORT_PASSED_TAKE, IMPORT_PASSED_LEAVE } passed;
     enum { IMPORT_SHARED_ASK = 0, IMPORT_SHARED_ONE, IMPORT_SHARED_TWO } shared;
 };
@@ -119,36 +118,35 @@ struct import_missed {
     bool lacks_no_more;
 };
 
-/* What the owners' answers make of a row: whose record it goes to, and what it brings there. */
+/* The result of comparing a row with what is on record: whose it is, and what it changes. */
 struct import_whose {         /* texts live as long as the list, and are NULL where there is none */
     const char *name, *email; /* as on record */
     const char *has;          /* what the record has already, as a sentence */
-    const char *doubt;        /* the question whether its category corrects another */
-    const char *ending;       /* the question whether it comes in despite an ending on record */
+    const char *doubt;        /* a question: does the row correct the category on record? */
+    const char *ending;       /* a question: import it although an endorsement has ended? */
     const char *hint;         /* a sentence that is shown if the row is left out */
     const char *balance;      /* a sentence on what a payment leaves owed, or to spare */
     const char *choices;      /* the answers to the row's question: lines of "value\tlabel" */
     const char *application;  /* that a payment is for */
-    const char *shared;       /* what it found on record: the words of import_share() */
-    const char *shared_with;  /* the application that has that */
-    const char *account; /* of a payment that went back: the ID of the person who may have it */
-    /* The question whether a payment is for an earlier renewal, and what its answer is about. */
+    const char *shared;       /* what the row found on record, as words of import_share() */
+    const char *shared_with;  /* the application on which it was found */
+    const char *account;      /* for a refund: the ID of the person who may have the payment */
+    /* A question whether a payment is for an earlier renewal, and the key of its answer. */
     const char *renewal_doubt, *doubt_about;
-    const char
-        *corrects;     /* the question whether it corrects an entry with its reference or title */
-    unsigned repeats;  /* an earlier row that this one may repeat, or 0 */
-    unsigned new_with; /* an earlier row that goes to the same new record, or 0 */
+    const char *corrects; /* a question: does it correct the entry with its reference or title? */
+    unsigned repeats;     /* an earlier row that this one may repeat, or 0 */
+    unsigned new_with;    /* an earlier row that goes to the same new record, or 0 */
     int32_t fee_kind;
     char entry[WF_ID_MAX + 1]; /* the ID of a payment, or of an entry of hours */
-    bool takes_address;        /* someone said that the row's is the right one */
-    bool takes_membership;     /* of a row in a list of endorsed people */
-    bool takes_contact;        /* its phone number and mailing address */
+    bool takes_address;        /* an answer chose the row's email address over the record's */
+    bool takes_membership;     /* a row of endorsed people extends the membership too */
+    bool takes_contact;        /* the row's phone number or mailing address is sent */
     bool shortens_membership;
-    wf_date bought;     /* of a membership that began too late for a missed renewal; otherwise 0 */
+    wf_date bought;     /* when a membership began, if too late for a missed renewal; else 0 */
     wf_date hours_from; /* earlier hours count for no open renewal; 0: not known */
     bool has_died, has_active;
     struct import_missed missed;
-    struct { /* the endorsement of an earlier list that is not released yet */
+    struct { /* the endorsement that the row corrects, from a list not yet released */
         const char *import;
         wf_date endorsed, until;
         enum import_standing standing;
@@ -166,17 +164,16 @@ struct import_row { /* texts live as long as the list and its table */
     char id[WF_ID_MAX + 1];              /* the person's ID, set by import_person_decide */
     /* Earlier rows of this name that may be the same person, and this person's first row if that is another. */
     unsigned namesakes[IMPORT_NAMESAKES_MAX], asked_with;
-    const char *mark; /* of someone with nothing but a name: a digest of all else about them */
-    bool
-        is_apart; /* an earlier row has the ID that this name gives, so theirs comes from the mark */
-    bool is_said_new; /* they are none of the people on record */
+    const char *mark; /* if the row has only a name: a digest of its other cells */
+    bool is_apart;    /* a namesake in an earlier row has the name's ID, so use `mark` */
+    bool is_said_new; /* an answer says that the person is not on record */
     int32_t category, age_line;
     wf_date endorsed, until;
     enum import_standing standing;
     wf_date member_until; /* 0: none */
     struct { /* The days that other columns give for the membership's beginning, or 0. */
         wf_date first, last;
-        bool is_of_term; /* one is this term's, whereas "Member since" allows a gap */
+        bool is_of_term; /* a date is this term's start; "Member since" allows gaps */
     } joined;
     const char *phone, *postal; /* "" where there is none */
     const char *title; /* of a training, or a payment's reference; "" where there is none */
@@ -188,10 +185,10 @@ struct import_row { /* texts live as long as the list and its table */
         IMPORT_KEPT = 0,
         IMPORT_UNPAID,
         IMPORT_RETURNED,
-        IMPORT_PAID_BACK /* a row of its own */
+        IMPORT_PAID_BACK /* the row is the refund itself */
     } fate;
     unsigned paid_back_in; /* the row of this list that pays it back, or may; 0: none */
-    bool is_unplaced;      /* it is asked whom the payment is for */
+    bool is_unplaced;      /* a question asks whom the payment is for */
     bool says_back;        /* a cell or its section may say that money went back */
     wf_date on;            /* of a payment, or the first day of hours */
     int32_t hundredths;    /* of hours, or of the currency */
@@ -204,12 +201,12 @@ struct import_row { /* texts live as long as the list and its table */
     char provider_id[WF_ID_MAX + 1];
     struct import_whose whose;
     bool says_died;   /* a cell or a heading may say that the person has died */
-    bool says_lapsed; /* the list does, and not an answer */
+    bool says_lapsed; /* the list itself says lapsed, as opposed to an answer */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_endorsed; /* the person holds some endorsement here */
     bool is_held;     /* this endorsement is on record as the row has it */
-    bool is_outdated; /* or with a later date, so only the rest of the row is sent */
+    bool is_outdated; /* the record has a later date, so only the row's other parts are sent */
     bool has_ended;   /* the row calls it active, and the record does not */
     bool is_left_out; /* with the reason in `why` */
     const char *why;
@@ -218,7 +215,7 @@ struct import_row { /* texts live as long as the list and its table */
 };
 enum { IMPORT_CHOICES_MAX = 5 };
 #define IMPORT_LEAVE_OUT "leave-out"
-#define IMPORT_COMMENT "Cell comment" /* the heading under which those count as notes */
+#define IMPORT_COMMENT "Cell comment" /* the heading under which cell comments count as notes */
 struct import_question {
     unsigned row;
     int32_t category, age_line; /* which of the row's endorsements, if that was known */
@@ -227,15 +224,15 @@ struct import_question {
     const char *option;         /* what settles it in a terminal */
     enum import_column column;
     const char *cell; /* what that column says; NULL if the question is about no one cell */
-    /* A question for all cells of one form is answered by "<key>=<answer>" in `readings`.  The answer is one of the
-     * choices, if it has any, or IMPORT_LEAVE_OUT. */
+    /* Set if one answer settles this question for all rows with the same text. That answer is
+     * "<key>=<answer>" in `readings`: one of the choices, if there are any, or IMPORT_LEAVE_OUT. */
     const char *about;
     const char *scope; /* for the key, where one code has several kinds of question; else NULL */
     struct wf_value choices[IMPORT_CHOICES_MAX]; /* the answer, and its label */
 };
-#define IMPORT_ASK "ask"                 /* the answer that takes an assumption back */
-#define IMPORT_BY_COLUMNS "columns"      /* an assumption that is changed by choosing the columns */
-#define IMPORT_HEADINGS "headings"       /* in `readings`, the number of the row that has them */
+#define IMPORT_ASK "ask"            /* the answer that takes an assumption back */
+#define IMPORT_BY_COLUMNS "columns" /* an assumption that is changed by choosing the columns */
+#define IMPORT_HEADINGS "headings"  /* the key in `readings` for the number of the header row */
 #define IMPORT_PAYMENT_FOR "payment-for" /* the code of the question whom a payment is for */
 /* Something in the file that the import does not use, or assumes. */
 struct import_remark {
@@ -268,17 +265,18 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
                      struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 void import_list_ask(struct import_list *list, struct import_row *row, const char *code,
                      const char *option, const char *text);
-/* Adds to the last question which cell it is about. */
+/* Records which cell the most recently asked question is about. */
 void import_list_about(struct import_list *list, enum import_column column, const char *cell);
 /* NULL if the row has been left out since. */
 const struct import_row *import_question_row(const struct import_list *list,
                                              const struct import_question *question);
-/* "<scope or code>/<about>".  Two kinds of question can be about one text, so the text alone would answer both. */
+/* The key under which a question is answered: "<scope or code>/<about>". Two kinds of question can
+ * be about the same text, and one answer must not settle both. */
 const char *import_question_key(const struct import_list *list,
                                 const struct import_question *question);
-/* Whether it is about the file, and not about the rows that wait for its answer. */
+/* Whether the question is about the whole file, so it is shown once and not for each row. */
 bool import_question_is_of_file(const struct import_question *question);
-/* The first reason stays. */
+/* Leaves the row out. If it is already left out, it keeps its first reason. */
 void import_leave_out(struct import_row *row, const char *why);
 /* A text with its values (wf_say.h), which lives as long as the list. */
 const char *import_say_values(struct import_list *list, const char *text,
@@ -302,7 +300,7 @@ const char *import_remark_said(struct import_list *list, const struct import_rem
 
 /* import_columns.c */
 const char *import_column_meaning(enum import_column column);
-/* What a heading means above one person's own trainings, or IMPORT_COLUMN_COUNT. */
+/* Which column a heading names when a person pastes their own trainings, or IMPORT_COLUMN_COUNT. */
 enum import_column import_pasted_heading(const char *heading, bool *is_sure);
 bool import_column_is_of(enum import_column column, enum import_kind kind);
 /* The first needed column that the list lacks, or IMPORT_COLUMN_COUNT. */
@@ -323,7 +321,8 @@ const char *import_topic_name(enum import_topic topic);
 /* Of a stored entry of hours, by its TrainingTopic and its flags. */
 enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing);
 
-/* import_entry_row.c: of one person's own training.  TRAINING: its words name no topic.  NO_TOPIC: they leave a doubt. */
+/* import_entry_row.c: the kind of a training that a person pasted. IMPORT_TRAINING if its words
+ * name no special topic, and IMPORT_NO_TOPIC if they leave a doubt. */
 enum import_topic import_pasted_topic(const char *cell, const char *title);
 
 /* import_dates.c */

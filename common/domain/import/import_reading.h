@@ -4,17 +4,17 @@
 
 #include "import_list.h"
 
-enum { IMPORT_YEARS_AHEAD = 10 }; /* few people pay for longer */
+enum { IMPORT_YEARS_AHEAD = 10 }; /* a membership that lasts longer is a question */
 
 /* What import_unused_columns.c knows of a column. */
 struct import_unused {
-    enum import_column rival; /* whose dates it may replace, or IMPORT_COLUMN_COUNT */
+    enum import_column rival; /* the used column whose dates it may replace, or none (COUNT) */
     bool is_watched;          /* it is not used, and not known to be harmless */
     bool may_have_news;       /* its words may say whether a person or a membership counts */
     bool may_have_email, is_start, is_percent;
     bool is_joining, is_of_term; /* it says when a membership began, or when this term of it did */
     bool is_yes_good, is_no_good;
-    bool has_yes;     /* a good one, so any other cell may mean no */
+    bool has_yes;     /* some cell has a reassuring yes, so any other cell may mean no */
     bool is_counting; /* its 1 and 0 are numbers, and not marks */
 };
 
@@ -29,9 +29,9 @@ struct import_reading {
     GHashTable *emails;        /* -> the place + 1 of the first row with it */
     GHashTable *ids;           /* -> struct import_holders */
     GHashTable *paybacks;      /* the ID of a payment -> struct import_payback */
-    int32_t reference;         /* the column in which a refund has that ID, or -1 */
+    int32_t reference;         /* the column in which a refund names its payment's ID, or -1 */
     int32_t time_in, time_out; /* the columns with times of day, or -1; one column may have both */
-    GHashTable *sharings;      /* those answers */
+    GHashTable *sharings;      /* answers->sharings, by row number */
     int dates;                 /* the order of month and day, as answered or as other rows show */
     bool are_ids_numbered;     /* most have a digit */
     bool is_last_first;        /* the heading or most names say "Sample, Blake" */
@@ -39,13 +39,13 @@ struct import_reading {
     uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_note_columns.c expects in each column */
     struct import_unused unused[WF_TABLE_COLUMNS_MAX];
     size_t preferred[IMPORT_COLUMN_COUNT]; /* the place + 1 of a column that an answer puts first */
-    GHashTable
-        *harmless; /* the headings, in lower case, of which someone said that no note matters */
-    bool needs_mark[2];  /* by status and paid: an empty cell there is not good enough */
-    const char *section; /* the heading that the row stands under, or NULL */
-    /* The sheet's name, what is above the headings, and the last footnote, or NULL where harmless. */
+    GHashTable *harmless; /* lower-case headings whose notes an answer calls irrelevant */
+    bool needs_mark[2];   /* whether an empty cell under Status [0] or Paid [1] is a question */
+    const char *section;  /* the heading that the row stands under, or NULL */
+    /* The sheet's name, the title above the headings, and the last footnote; each NULL if
+     * harmless. */
     const char *sheet, *title, *footnote;
-    const char *file_name; /* likewise */
+    const char *file_name; /* NULL if harmless */
     GArray *lines;         /* size_t: the places of headings and notes among the rows */
     int32_t section_ages;
     const char *meeting_day, *meeting_title; /* from above the headings of Zoom's report, or NULL */
@@ -54,7 +54,7 @@ struct import_reading {
 };
 struct import_payback {
     unsigned row;     /* the last that takes money back from the payment */
-    int64_t refunded; /* for certain */
+    int64_t refunded; /* the sum that was surely refunded */
     bool is_listed;   /* the payment is in this list too */
 };
 struct import_holders {
@@ -62,22 +62,25 @@ struct import_holders {
 };
 
 /* ---- import_list.c ---- */
-/* With the answer, if the cell was corrected.  "" if there is no such column. */
+/* The text of a cell, or the correction that an answer gave for it. "" if there is no such
+ * column. */
 const char *import_cell(const struct import_reading *reading, size_t row,
                         enum import_column column);
 const char *import_heading(const struct import_reading *reading, enum import_column column);
-/* The answer under that import_question_key(), or else one that was typed without a scope, or NULL. */
+/* Looks up the answer "<scope>/<about>", and then the bare "<about>". NULL if there is none. */
 const char *import_meant(const struct import_reading *reading, const char *scope,
                          const char *about);
 const char *import_locale_of(const struct import_reading *reading);
 bool import_is_left_out(const struct import_reading *reading, unsigned row);
-/* "Memo: Invoice #" for "Invoice 1204": cells that differ only in numbers share a question. */
+/* The key for a question about a cell. Numbers become #, so "Invoice 1204" and "Invoice 1205" under
+ * Memo share the question "Memo: Invoice #". */
 const char *import_form(const struct import_reading *reading, const char *heading,
                         const char *cell);
-/* "Memo: words", for all cells of a column that have that shape. */
+/* The key for a question about all cells of one shape in a column, such as "Memo: words". */
 const char *import_shape(const struct import_reading *reading, const char *heading,
                          const char *shape);
-/* Makes the last question one for all rows with this text.  `answers` is what the terminal suggests. */
+/* Makes the last question apply to all rows with the same `about`. `answers` is what the terminal
+ * suggests. */
 void import_ask_for_all(const struct import_reading *reading, const char *scope, const char *about,
                         const char *answers);
 /* Returns the answer if it is one of the choices.  Otherwise it asks, or leaves the row out if that is the answer,
@@ -97,7 +100,8 @@ const char *import_correct_or_skip(const struct import_reading *reading,
 const char *import_short(struct import_list *list, const char *text, size_t most);
 /* Notes what was not used in a row.  Rows with the same text share a remark; 0 is the whole list. */
 struct import_remark *import_remark(struct import_list *list, unsigned row, const char *text);
-/* States an assumption, unless an answer has taken it back or settled it.  Returns its remark, or NULL. */
+/* Adds a remark that states an assumption, and returns it. Returns NULL, and assumes nothing, if
+ * there is an answer under that scope and `about`. */
 struct import_remark *import_assume(const struct import_reading *reading, unsigned row,
                                     const char *scope, const char *about, const char *text);
 /* Adds to what a remark quotes, unless it has that already. */
@@ -140,7 +144,7 @@ bool import_file_name_warns(const struct import_answers *answers);
 /* Whether a note, a heading, or a cell speaks of standing, money, or being listed. */
 bool import_is_weighty(const char *text, enum import_kind kind);
 bool import_line_is_weighty(const struct import_reading *reading, const char *text);
-/* Each states what it assumes, and returns the text that needs a question, or NULL. */
+/* Each states that the title or sheet name is skipped, or returns it if it needs a question. */
 const char *import_title_read(const struct import_reading *reading);
 const char *import_sheet_name_read(const struct import_reading *reading, const char *name);
 
@@ -152,9 +156,10 @@ bool import_has_alarm(const char *text, enum import_kind kind);
 bool import_is_outdated(const char *name);
 /* Whether the text is nothing but a status, such as "Lapsed members". */
 bool import_is_status(const char *text, enum import_kind kind);
-/* A row that names no one may be the heading of those below. */
+/* Takes a row that names no person as the section heading of the rows below it. */
 void import_section_begin(struct import_reading *reading, const char *text);
-/* Once all rows are read, asks those whom such a row names.  Under the list, it may be about any. */
+/* Once all rows are read, asks about the people whom a free-standing line names, such as "Carol
+ * Abbott is deceased". A line under the list that names no one is a question for the whole file. */
 void import_line_judge(const struct import_reading *reading, unsigned number, const char *text);
 /* Reads all that bears on whether the row counts: its marks, section, status, and other cells. */
 void import_status_read(struct import_reading *reading, struct import_row *row);
@@ -181,10 +186,11 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
 /* Asks about a text that we do not understand, unless an answer says that it does not matter. */
 void import_note_judge(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text);
-/* The same for a cell that is there for notes.  Its text is skipped unless it is weighty. */
+/* Like import_note_judge(), for a notes column: the text is skipped unless import_is_weighty(). */
 void import_note_read(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text);
-/* The same for a mark or a date in an unused column, where only the heading can be weighty. */
+/* Judges a mark or a date in an unused column. In a list of people it is skipped unless the heading
+ * is weighty. In payments and hours it is a question. */
 void import_mark_read(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text, const char *about);
 /* Whether the row has a cell for what is still owed. */
@@ -197,9 +203,9 @@ const char *import_amount_cell(const struct import_reading *reading, const struc
 bool import_is_reference(const char *text);
 
 /* ---- import_unused_columns.c ---- */
-/* Comes before any cell is read, since an answer can change which column is. */
+/* Call it before any cell is read, since an answer can replace a used column with an unused one. */
 void import_unused_survey(struct import_reading *reading);
-/* Whether a heading that no rule takes still says what its column holds. */
+/* Whether an unrecognized heading, such as "Bday", rules out guessing the column from its cells. */
 bool import_heading_says_other(const char *heading, enum import_kind kind);
 /* Judges a date, an email address, a mark, or a percentage.  False: the cell is left to import_note_columns.c. */
 bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place);
@@ -210,7 +216,8 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
 /* Whether the words name a fee, and whether they name something else that people pay for. */
 bool import_names_fee(const char *words);
 bool import_names_other(const char *words);
-/* True if a payment's note needs no question as a note: it only repeats the row, or is asked about as whose it is. */
+/* True if a payment's note needs no further question: it only repeats the row, or it names another
+ * person and so has raised the question whose payment it is. */
 bool import_purpose_takes_note(const struct import_reading *reading, struct import_row *row,
                                const char *heading, const char *text);
 
@@ -226,7 +233,8 @@ int32_t import_size_of(const struct import_reading *reading, const struct import
 bool import_is_placed(const struct import_reading *reading, const struct import_row *row);
 /* Whether the references are a processor's IDs, which unlike the numbers of checks never repeat. */
 bool import_has_transactions(const struct wf_table *table, const struct import_list *list);
-#define IMPORT_AMOUNTS_UNIT "unit of the amounts" /* what the answer "cents" is about */
+/* the key of the question whether amounts are cents */
+#define IMPORT_AMOUNTS_UNIT "unit of the amounts"
 
 /* ---- import_payers.c ---- */
 /* Once all rows are read, makes a row of each part of a payment that an answer gives to others. */
@@ -273,7 +281,8 @@ void import_times_judge(const struct import_answers *answers, struct import_list
 
 /* ---- import_endorsed_row.c and import_entry_row.c: each adds the row to the list ---- */
 void import_endorsed_read(struct import_reading *reading, struct import_row *row);
-#define IMPORT_TOTALS "total|totals|subtotal|subtotals|sum" /* a row with one may add up others */
+/* a row with such a word may be a total */
+#define IMPORT_TOTALS "total|totals|subtotal|subtotals|sum"
 void import_fact_read(struct import_reading *reading, struct import_row *row);
 
 /* ---- import_namesakes.c ---- */
@@ -283,13 +292,13 @@ void import_namesakes_judge(const struct import_reading *reading);
 void import_ask_namesakes(struct import_list *list, struct import_row *row);
 /* Whether an endorsement has neither an ID nor an email address. */
 bool import_is_name_only(const struct import_row *row);
-/* Sets `whose.new_with`.  A new record gets the address of its first row. */
+/* Sets `whose.new_with` where several rows create one person. The first row's address is used. */
 void import_note_same_records(struct import_list *list);
 
 /* ---- import_words.c ---- */
 /* A new text of lower-case words, with a space on both sides of each: "E-mail (work)" -> " e mail work ". */
 char *import_words(const char *text);
-/* The place from 1 of the words, without their spaces, in "one|twowords|three", or 0. */
+/* The position, from 1, of the words without their spaces in "one|twowords|three"; 0 if absent. */
 unsigned import_rank(const char *words, const char *phrases);
 /* Whether any of "one|two words" is among the words.  "renew*" is any word that begins so. */
 bool import_has_any(const char *words, const char *phrases);

@@ -1,5 +1,6 @@
-/* What is left of an import to release or to undo.  Renewal knows its endorsements, wherever they were imported, and its
- * bulk acts know the rest. */
+/* Plans the release or the Undo of an import. Renewal knows the import's endorsements, and the
+ * import's bulk acts store the undo steps for everything else. What a later import has too is not
+ * removed but handed on to that import, its heir, whose own Undo removes it. */
 #include "import_bulk.h"
 
 #include "import_entries_on_record.h"
@@ -73,16 +74,16 @@ struct planning {
     const char *association, *import;
     wf_time since;
     json_t *histories;
-    json_t *records;  /* this import's by ID */
-    json_t *handed;   /* those that the Undo of an earlier one has left to it */
+    json_t *records;  /* what this import brought, by ID */
+    json_t *handed;   /* records that an earlier import's Undo handed on to this one */
     json_t *shared;   /* by import, then by ID: the words of what its rows found on record */
     json_t *named;    /* the IDs in the Undo's items */
-    json_t *heirs;    /* by ID: the import that a person's endorsements are left to */
-    json_t *joins;    /* by ID: when another record last ended in theirs */
+    json_t *heirs;    /* by ID: the import that inherits a person's endorsements */
+    json_t *joins;    /* by ID: when another record was last joined into this one */
     json_t *moves;    /* by ID: the end of the day on which a transfer took a renewal along */
     json_t *built_on; /* by "<ID> <entry>": a payment or hours that will stay */
     json_t *lapses;   /* the same keys: a payment that has ended a lapse */
-    json_t *withdrawal, *removal; /* its steps for an endorsement, and for someone whom it added */
+    json_t *withdrawal, *removal; /* the steps that remove an endorsement, and an added person */
     struct import_undo *undo;
 };
 
@@ -247,7 +248,8 @@ static void take_up(const struct planning *plan, const json_t *row, wf_time sinc
                     wf_text_in(row, "id"), since, steps);
 }
 
-/* Only what was refused is tried again, since another list may have brought the same entries back by now. */
+/* Takes up the steps that the last Undo had refused. Only those are retried, since another list may
+ * have imported the other entries again by now. */
 static bool add_rest(const struct planning *plan, const char *undo)
 {
     json_auto_t *items =
@@ -314,8 +316,8 @@ static bool find_moves(const struct planning *plan)
     return all != NULL;
 }
 
-/* No reinstatement opens again.  The owner of a fee knows that and refuses, but hours and memberships belong to the
- * person's record, which does not. */
+/* Spares the hours and memberships of people who were reinstated since, because a reinstatement
+ * cannot be reopened. Payments need no such check here: their owner refuses to remove them. */
 static bool spare_returned(const struct planning *plan, const char *kind)
 {
     if (strcmp(kind, import_kind_name(IMPORT_HOURS)) != 0 &&
@@ -331,7 +333,8 @@ static bool spare_returned(const struct planning *plan, const char *kind)
     return all != NULL;
 }
 
-/* The row that asks the owners about the payment or the hours that a step takes back, or NULL.  An entry's ID has its day. */
+/* Builds the query about the payment or hours that a step would remove; NULL for other steps. The
+ * entry's date comes from its ID, "list-2026-03-04-...". */
 static json_t *entry_of(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -362,7 +365,8 @@ static void add_entries(const struct planning *plan, json_t *records, json_t *as
     }
 }
 
-/* The flag that says why its owner will keep a payment, or NULL.  A reinstatement's fee stays once they are back. */
+/* The flag that says why the owner will refuse to remove a payment, or NULL. A reinstatement fee
+ * stays once the person is active again. */
 static const char *why_kept(const json_t *payment, const json_t *standing)
 {
     const json_t *held = json_object_get(standing, "endorsements");
@@ -450,13 +454,14 @@ static json_t *ask_shared(const struct planning *plan, const char *bulk)
                         json_pack("{s:s}", "bulk", bulk));
 }
 
-/* NULL for a row that an Undo has left to a later import. */
+/* Why an Undo left this row in place; NULL if it handed the row on to a later import. */
 static const char *why_left(const json_t *row)
 {
     return json_string_value(json_array_get(json_object_get(row, "what"), 0));
 }
 
-/* What the last Undo left out is judged anew.  A return still counts if the file was imported again after it. */
+/* Takes up what the last Undo left in place, to judge it again. A reinstatement since the first
+ * import still protects the person, even if the file was imported again afterward. */
 static bool add_left_out(const struct planning *plan, const char *undo)
 {
     json_auto_t *rows = ask_shared(plan, undo);
@@ -501,7 +506,8 @@ static const json_t *words_of(const struct planning *plan, const char *import, c
                            import_whom(plan->undo, wf_text_in(record, "id")));
 }
 
-/* Whether the import ran after the record's own, and these words of it name what the step takes back. */
+/* Whether `import` ran after the import that brought the record, and `words` (what its rows found
+ * on record) include the thing that the step would remove. */
 static bool names_step(const struct planning *plan, const char *import, const json_t *words,
                        const json_t *record, const json_t *step)
 {
@@ -521,7 +527,8 @@ static bool shares(const struct planning *plan, const char *import, const json_t
     return names_step(plan, import, words_of(plan, import, record), record, step);
 }
 
-/* Notes that the step takes something away, whether they lapse by it, and whether a later list has an open question about that. */
+/* For the Undo's preview: notes that the person loses something by this step, whether they lapse
+ * without it, and whether a later list has an open question about it. */
 static void note_loss(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -542,7 +549,7 @@ static void note_loss(const struct planning *plan, const json_t *record, const j
     }
 }
 
-/* Another import that shares it, or NULL. */
+/* A later import whose list also has what the step would remove, or NULL. */
 static const char *heir_of(const struct planning *plan, const json_t *record, const json_t *step)
 {
     for (void *at = json_object_iter(plan->shared); at;
@@ -554,7 +561,8 @@ static const char *heir_of(const struct planning *plan, const json_t *record, co
     return NULL;
 }
 
-/* The step that a record was left for is its first.  An endorsement comes with those that it corrected. */
+/* Collects what these Undos handed on to this import. A stored row's first step says what was
+ * handed on. An endorsement is collected with the earlier endorsements that it corrected. */
 static bool add_handed(const struct planning *plan, const json_t *undos)
 {
     for (size_t i = 0; i < json_array_size(undos); i++) {
@@ -580,7 +588,8 @@ static bool add_handed(const struct planning *plan, const json_t *undos)
     return true;
 }
 
-/* An import before this one can share only what was left to this one. */
+/* Loads what other imports share with this one. Earlier imports matter only if something was handed
+ * on to this one. */
 static bool add_other_imports(const struct planning *plan)
 {
     const char *import = NULL;
@@ -614,7 +623,8 @@ static void add_item(const struct planning *plan, const json_t *record, const js
         wf_put_flag(plan->undo->applications, id, true);
 }
 
-/* The owner keeps a value that a later import has replaced, without a word.  So it is named here, and the result is true. */
+/* True if a later import has overwritten the value that the step would restore. The owner then
+ * silently keeps the newer value, so this lists the person under `kept`. */
 static bool note_replaced(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id")), *import = NULL;
@@ -639,7 +649,7 @@ static bool note_replaced(const struct planning *plan, const json_t *record, con
     return is_replaced;
 }
 
-/* Its stored undo is the step itself, for the next Undo if this one is refused. */
+/* Adds a step, and stores it as its own undo, where a repeated Undo finds it if it is refused. */
 static void add_step(const struct planning *plan, const json_t *step, Endorse__V1__BulkWhen when)
 {
     g_autofree guchar *payload = NULL;
@@ -668,7 +678,8 @@ static void hand_on(const struct planning *plan, const json_t *record, const cha
         store_step(plan, json_array_get(steps, i));
 }
 
-/* Stores the steps for a repeated Undo, since the reason may be gone by then. */
+/* Leaves the steps out of this Undo, but stores them: by a repeated Undo, `why` may no longer
+ * hold. */
 static void leave_out(const struct planning *plan, const json_t *record, const char *why,
                       const json_t *steps)
 {
@@ -696,8 +707,8 @@ static bool removes_person(const json_t *step)
     return does;
 }
 
-/* A corrected endorsement comes back on hold.  It is released again only if both lists were, so that an Undo never
- * starts anyone's emails. */
+/* Undoing a correction restores the earlier list's endorsement as unreleased. It is released again
+ * only if both lists had been released, so that an Undo never starts anyone's emails. */
 static void add_release_again(const struct planning *plan, const json_t *step)
 {
     char import[WF_ID_MAX + 1];
@@ -710,7 +721,8 @@ static void add_release_again(const struct planning *plan, const json_t *step)
     add_step(plan, release, WF_BULK_WHEN(AFTER_FIRST));
 }
 
-/* If the endorsement stays, so does all that came with it.  Someone new goes last. */
+/* Withdraws the endorsement first. If that is refused, the other steps are skipped, so everything
+ * that came with it stays. A person whom the import added is removed last. */
 static void add_endorsements_undo(const struct planning *plan, const json_t *record,
                                   const json_t *steps, const json_t *withdrawal,
                                   const json_t *removal)
@@ -735,7 +747,8 @@ static void add_endorsements_undo(const struct planning *plan, const json_t *rec
         add_step(plan, removal, when);
 }
 
-/* A join counts what both records had once, so no part of the result is the import's alone. */
+/* Spares a person whose record was joined with another after the import. A join merges duplicate
+ * entries, so an imported entry may now stand for one of the other record too. */
 static bool spare_joined(const struct planning *plan, const json_t *record)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -746,7 +759,8 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
     return true;
 }
 
-/* A renewal that went along with a transfer would go on counting there, without what it rests on. */
+/* Spares a person who transferred with a completed renewal after the import. The renewal would go
+ * on counting at the new association without the hours or payment behind it. */
 static bool spare_moved(const struct planning *plan, const json_t *record)
 {
     const char *id = wf_text_in(record, "id");
@@ -757,8 +771,9 @@ static bool spare_moved(const struct planning *plan, const json_t *record)
     return true;
 }
 
-/* True if the step is not to be sent.  The owner of a payment that stays refuses it, so that the Undo can be repeated.
- * Hours belong to the person's record, which knows of no exception. */
+/* True if the step must not be sent: its entry was edited, or an exception rests on its hours,
+ * which the person's record does not know. A payment that stays for another reason is still sent,
+ * and its owner's refusal lets the Undo be repeated. */
 static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -830,7 +845,8 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
         add_endorsements_undo(plan, record, steps, withdrawal, removal);
 }
 
-/* An endorsement that a later list has corrected comes back with the Undo of that list, and has to go then. */
+/* Whether a later list has corrected this import's endorsement. That list's Undo would restore the
+ * endorsement, so its withdrawal must be handed on to that list. */
 static bool is_corrected(const struct planning *plan, const json_t *record)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
@@ -928,7 +944,7 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
         return false;
     add_undos(&plan,
               strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);
-    /* A later import inherits only what is stored. */
+    /* Send even an Undo without items, since a later import inherits only what is stored. */
     undo->ends_import |= rest[0] && json_object_size(undo->kept) > 0;
     return add_renewals_letters(&plan);
 }
@@ -1007,8 +1023,9 @@ bool import_pass_on_waiting(const struct wf_bulk_port *port, json_t *histories)
     return waiting != NULL;
 }
 
-/* Releases what `import` has brought to those of `ids` whom the plan's list has.  If that is another list which still
- * counts, it has not been checked yet, so they are only named. */
+/* Adds the steps that release `import` for those of `ids` who are in the list being released. If
+ * `import` is another list that was not undone, no one has approved it yet, so they are only listed
+ * under `kept`. */
 static void add_releases(const struct planning *plan, const char *import, const json_t *ids)
 {
     json_auto_t *step = release_of(plan->association, import);

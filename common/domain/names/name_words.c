@@ -255,7 +255,7 @@ void name_search_read(struct name_search *search, const char *text)
 
 /* ---- matching ---- */
 
-/* Each word of the name answers for one word of the search at most. */
+/* Each word of the name can be paired with only one word of the search. */
 struct pairing {
     const struct name_words *name;
     uint32_t taken;

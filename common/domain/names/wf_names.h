@@ -32,7 +32,8 @@ char *wf_name_last_first(const char *name);
  * or initials.  "Dr. Ana M. Ruiz Soto" gives "ana soto" and "ana ruiz".  A comma is read both as in "Ruiz, Ana" and as the
  * end of a name.  Release them with g_strfreev(). */
 char **wf_name_pairs(const char *name);
-/* Whether two names share such a pair, as "Dr. Ann Lee" and "Ann M. Lee, LICSW" do. */
+/* Whether two names share a pair of wf_name_pairs(), as "Dr. Ann Lee" and "Ann M. Lee, LICSW"
+ * do. */
 bool wf_names_lead_to_one(const char *one, const char *other);
 /* The same words but for titles, and for letters after a comma.  A middle name or an initial makes another name. */
 bool wf_names_differ_only_in_titles(const char *one, const char *other);

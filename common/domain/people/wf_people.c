@@ -1,4 +1,4 @@
-/* Names and addresses, opened from where intake sealed them.  SPEC 6. */
+/* Names and addresses, opened from where intake sealed them. */
 #include "wf_people.h"
 
 #include "wf_address.h"
@@ -20,7 +20,8 @@ static void place_of(char place[static PLACE_MAX], const char *person_id, const 
     (void)snprintf(place, PLACE_MAX, "%s/%s", person_id, what);
 }
 
-/* What portals say of a person never changes the address to which a sign-in link goes. */
+/* Watchers and staff accounts have their own kinds of aggregate, so a portal's events about a
+ * person can never change the address to which a sign-in link goes. */
 static const char *kind_of(const char *id)
 {
     if (wf_is_watcher(id))
@@ -33,7 +34,7 @@ void wf_people_key_name(char name[static WF_KEY_NAME], const char *person_id)
     (void)snprintf(name, WF_KEY_NAME, "%s:%s", kind_of(person_id), person_id);
 }
 
-/* services/admin/keys/rewrap.py knows this form too, and the kinds above. */
+/* services/admin/keys/rewrap.py must agree with this format, and with the kinds in kind_of(). */
 static int unwrap(const uint8_t *master_key, const char *person_id, struct wf_bytes wrapped,
                   uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
@@ -188,7 +189,7 @@ static int open_cards(struct wf_store *intake, const uint8_t *master_key,
     return result;
 }
 
-/* The fields "erased" and "withheld" have a space behind each association. */
+/* The fields "erased" and "withheld" list associations, each followed by a space. */
 static bool lists(const struct wf_fields *fields, const char *name, const char *association)
 {
     const struct wf_field *field = association ? wf_fields_find(fields, name) : NULL;

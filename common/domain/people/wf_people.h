@@ -1,6 +1,6 @@
 /* wf_people.h - names and addresses, opened from intake's person records.  Linked by intake,
  * gateway and courier only; their Redis users may read {intake:*}:a:person:* and
- * {intake:*}:s:person:*.  SPEC 6.
+ * {intake:*}:s:person:*.  See proto/SPEC-doors.md, "Personal data".
  *
  * Stored: the aggregate's fields "name" and "email", each wf_seal'ed with the person's key and the
  * place
@@ -16,8 +16,9 @@ enum { WF_NAME_MAX = 120, WF_EMAIL_MAX = 254 };
 
 struct wf_person_card {
     char id[WF_ID_MAX + 1];
-    const char *association; /* for which it is read, or NULL: one that erased them reads nothing */
-    bool is_in_doubt; /* that association may mean someone else, and must not write to `email` */
+    /* for which it is read, or NULL; one that erased the person reads nothing */
+    const char *association;
+    bool is_in_doubt; /* `association` may mean another person, and must not write to `email` */
     bool has_died;    /* no one may write to them */
     char language[3]; /* "en" or "es" if they chose one for their letters, or "" */
     char name[WF_NAME_MAX + 1];   /* "" if unknown */
@@ -33,7 +34,8 @@ struct wf_person_card {
 int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_person_card *cards, size_t count,
                    struct wf_error *error) WF_MUST_CHECK;
-/* The same, and leaves each record in `loads`.  The caller frees their fields, also after a failure. */
+/* Like wf_people_read(), and leaves each record in `loads`. The caller frees their fields, also
+ * after a failure. */
 int wf_people_load(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_person_card *cards, struct wf_load *loads, size_t count,
                    struct wf_error *error) WF_MUST_CHECK;

@@ -40,7 +40,7 @@ static int mix_secrets(struct wf_store *intake, const struct wf_about *about, co
         struct wf_buffer stored = {0};
         if (!find_secret(about, secret, name, &partition))
             continue;
-        if (fresh) /* no secret may tell another */
+        if (fresh) /* derived by name, so that one secret reveals no other */
             wf_hmac(fresh, wf_bytes_of(name), made);
         result =
             fresh ? wf_store_accepted_secret(intake, partition, name,
@@ -116,7 +116,7 @@ static void write_head(const struct wf_about *about, char head[static HEAD_SIZE]
                    about->application);
 }
 
-/* Names all that making a key reads. */
+/* Prefetches every secret and erasure mark that making a key will read. */
 static int foresee(struct wf_store *intake, const struct wf_about *about, struct wf_error *error)
 {
     enum { MOST = MARKS + SECRETS + 1 };
@@ -133,7 +133,7 @@ static int foresee(struct wf_store *intake, const struct wf_about *about, struct
     return wf_store_foresee(intake, reads, count, error);
 }
 
-/* Without a person, `key` comes with a key of the installation in it. */
+/* Derives a text's key. If the text has no person, `key` must hold an installation key on entry. */
 static int derive(struct wf_store *intake, const uint8_t *master_key, const struct wf_about *about,
                   const uint8_t *fresh, uint8_t key[static KEY_SIZE], struct wf_error *error)
 {

@@ -1,4 +1,5 @@
-/* wf_personal.h - free text about a person, sealed so that erasure destroys it.  SPEC 6.
+/* wf_personal.h - free text about a person, sealed so that erasure destroys it.
+ * See proto/SPEC-doors.md, "Personal data".
  *
  * A text's key is derived from up to three secrets in intake's store, and is gone when any of them is:
  *
@@ -48,7 +49,8 @@ int wf_personal_open_objects(struct wf_store *intake, const uint8_t master_key[s
 int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,
                        struct wf_error *error) WF_MUST_CHECK;
 
-/* Lets a staff account that is invited again have a new key.  What the old one sealed stays shut. */
+/* Removes the erasure mark of a staff account that is invited again, so that it can get a new key.
+ * Texts sealed under the old key stay unreadable. */
 int wf_personal_admit(struct wf_store *intake, const char *account,
                       struct wf_error *error) WF_MUST_CHECK;
 
@@ -83,7 +85,7 @@ int wf_personal_reveal(struct wf_store *intake, const uint8_t master_key[static 
                        const struct wf_about *about, json_t *json,
                        struct wf_error *error) WF_MUST_CHECK;
 
-/* The same for JSON text, which is appended. */
+/* Like wf_personal_reveal(), for JSON text. Appends the result to `shown`. */
 int wf_personal_reveal_text(struct wf_store *intake, const uint8_t master_key[static 32],
                             const struct wf_about *about, const char *json, struct wf_buffer *shown,
                             struct wf_error *error) WF_MUST_CHECK;

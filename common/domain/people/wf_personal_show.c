@@ -1,4 +1,4 @@
-/* Stored free text as readers get it.  SPEC 6. */
+/* Stored free text as readers get it. */
 #include "wf_personal.h"
 
 #include "wf_arena.h"

@@ -13,7 +13,8 @@ static void derive(const uint8_t *person_key, const char *name, uint8_t key[stat
 }
 static const struct wf_link_kind renewal = {derive, "wf-renew"};
 
-/* Of the address as the relay gets it.  The token is encrypted, so the mark tells nothing. */
+/* A hash of the address as it is sent over SMTP. The token is encrypted, so this reveals
+ * nothing. */
 static uint32_t mark_of(const char *email)
 {
     char sent[WF_EMAIL_SMTP];

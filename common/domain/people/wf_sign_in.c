@@ -32,7 +32,8 @@ static void tag_of(const uint8_t *person_key, const char *association, struct wf
     wf_hmac(key, plain, tag);
 }
 
-/* Addresses of pages end up in logs and histories, so the email address is encrypted.  Its tag is the nonce. */
+/* URLs end up in logs and browser histories, so the email address is encrypted. The authentication
+ * tag is the nonce. */
 static void mask(const uint8_t *person_key, const char *association, uint8_t *whole, size_t length)
 {
     uint8_t key[32], nonce[crypto_stream_xchacha20_NONCEBYTES] = {0};
@@ -50,7 +51,7 @@ void wf_sign_in_move(const uint8_t person_key[static 32], const char *person, co
     (void)sodium_bin2hex(move, WF_MOVE_TEXT, digest, WF_MOVE_TEXT / 2);
 }
 
-/* The move follows the address on a line of its own, so no one can take it over to another link. */
+/* `move` is authenticated together with the address, so it cannot be copied into another link. */
 char *wf_sign_in_key(const uint8_t person_key[static 32], const char *association,
                      const struct wf_sign_in *sign_in)
 {

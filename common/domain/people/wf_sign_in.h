@@ -1,5 +1,6 @@
-/* wf_sign_in.h - the link that signs a mailbox in to an association's pages for applicants.  The courier makes its key,
- * the gateway opens it, and the address's watcher lets it work once.  GATEWAY 8.1. */
+/* wf_sign_in.h - the link that signs a mailbox in to an association's pages for applicants.  The
+ * courier makes its key, the gateway opens it, and the address's watcher lets it work once.  See
+ * services/gateway/SPEC-applicants.md, "Signing in". */
 #ifndef WF_SIGN_IN_H
 #define WF_SIGN_IN_H
 
@@ -12,13 +13,15 @@ enum { WF_MOVE_TEXT = 33 };
 struct wf_sign_in {
     uint32_t number;
     char email[WF_EMAIL_MAX + 1];
-    char move[WF_MOVE_TEXT]; /* whose address this one is to replace; "": it only signs in */
+    char move[WF_MOVE_TEXT]; /* from wf_sign_in_move() if the link changes an address; else "" */
 };
 
-/* Free both with g_free().  A watcher that signs in follows no entries, and a "+tag" makes it another one. */
+/* The ID of the watcher that makes an address's sign-in links work once. It follows no registry
+ * entries, and a "+tag" gives another ID. Free this and wf_sign_in_key()'s result with g_free(). */
 char *wf_sign_in_watcher(const uint8_t person_key[static 32], const char *association,
                          const char *email);
-/* Marks a person for as long as they have this address.  It gives neither away, so it may outlive an erasure. */
+/* A keyed hash of a person and their current address, for the link that changes the address. It
+ * reveals neither, so it may outlive an erasure. */
 void wf_sign_in_move(const uint8_t person_key[static 32], const char *person, const char *email,
                      char move[static WF_MOVE_TEXT]);
 /* The same input gives the same key, so an email sent twice carries one link. */

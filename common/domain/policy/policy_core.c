@@ -169,7 +169,9 @@ wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due)
                                             : last_on_or_before(edition->window_opens, due);
 }
 
-/* A due date from elsewhere gets no more days than the association's own.  A leap day can add one. */
+/* A due date that is not the association's own, as after an import, gets no longer a grace period
+ * than its own. With December 31 and grace until January 31, a due date of June 30 gets 31 days,
+ * not seven months. One extra day is allowed for leap years. */
 wf_date wf_policy_grace_end(const struct wf_edition *edition, wf_date due)
 {
     if (edition->grace_until.month == 0)

@@ -14,7 +14,7 @@ static int64_t fee_of_files(const struct wf_edition *edition, enum wf_fee_kind k
     return amounts[kind];
 }
 
-/* A withdrawn change still holds for a case that began under it, if it asks for less. */
+/* A withdrawn fee change still applies to a case that began under it, if it is the lower fee. */
 struct wf_fee wf_fee_of(const struct wf_fee_case *at, enum wf_fee_kind kind, int category)
 {
     struct wf_fee fee = {.minor = fee_of_files(at->edition, kind, category)};

@@ -89,7 +89,7 @@ static bool is_known(const char *key)
 
 /* ---- callbacks of the parser, which know the line ---- */
 
-/* Each section and each item is compared with those before it, so parsing stops long before that takes time. */
+/* The parser compares each section and item with all before it, so their number is limited. */
 static bool has_too_many(cfg_t *section, cfg_opt_t *option)
 {
     if (cfg_opt_size(option) <= REPEATS_MOST)

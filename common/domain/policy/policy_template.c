@@ -24,7 +24,7 @@ static const char about_categories[] =
     "\n  # Copy this section for each category that differs. Both age lines share these codes:\n"
     "  #   every   all categories\n";
 
-/* Valid from the start: the programs read every file of the folder whenever one of them restarts. */
+/* The template must be valid as it is, since any program that restarts reads the whole folder. */
 static const char *const first_values[][2] = {
     {"time_zone", "America/New_York"},
     {"locale", "en-US"},

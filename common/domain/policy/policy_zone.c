@@ -19,8 +19,8 @@ static struct moment moment_at(GTimeZone *zone, wf_time time)
         time, g_time_zone_find_interval(zone, G_TIME_TYPE_UNIVERSAL, time / WF_SECOND)};
 }
 
-/* The first second of the next interval, which has begun by `after`.  Each look is slow, and nearly all changes are on
- * the hour, so hours are tried first, and then the last second. */
+/* Bisects for the first second of the next interval, which has begun by `after`. Each lookup is
+ * slow and nearly all changes are on the hour, so it tries whole hours first. */
 static struct moment next_change(GTimeZone *zone, struct moment before, struct moment after)
 {
     while (after.time - before.time > WF_SECOND) {
@@ -61,8 +61,8 @@ static int fill(GTimeZone *zone, const char *name, struct wf_zone *table, struct
 
 int wf_policy_zone_read(const char *name, struct wf_zone *zone, struct wf_error *error)
 {
-    /* Associations share a few zones, and reading one takes longer than all else in a policy.  The
-     * GTimeZone stays too: GLib then hands it out again, where it would read the file anew. */
+    /* A cache, since associations share a few zones and reading one is slow. It keeps the GTimeZone
+     * too, so that GLib does not read the file again. */
     struct known {
         GTimeZone *found;
         struct wf_zone table;

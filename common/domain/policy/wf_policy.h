@@ -36,7 +36,7 @@ struct wf_category_policy {
     bool offered;
     char label[64];                  /* what the association calls it: "Family Specialist" */
     bool exam;                       /* approval leads to exam-eligible */
-    bool exam_new_only;              /* but not for applications registered without this rule */
+    bool exam_new_only;              /* except for applications registered before this rule */
     uint16_t holds_one_of;           /* bits by Category; an add-on needs one of these held */
     bool emerging;                   /* may be held while part is still missing */
     int32_t emerging_months;         /* the longest time; 0: no limit */
@@ -76,7 +76,7 @@ struct wf_category_policy {
     int32_t renewal_rsc_training_hundredths; /* of which about providing RSC; providers only */
     int32_t renewal_rsc_hundredths;          /* RSC received */
     int32_t renewal_rsc_months_min;          /* these hours span at least so many months */
-    int32_t renewal_senior_years;          /* after this many years the next two apply; 0: never */
+    int32_t renewal_senior_years; /* after this many years the senior rules apply; 0: never */
     int32_t renewal_senior_rsc_hundredths; /* instead of renewal_rsc_hundredths */
     bool renewal_senior_peer;              /* peer consultation counts then */
     int64_t renewal_fee_minor;
@@ -149,19 +149,20 @@ struct wf_edition {
     int32_t register_lead_days;   /* between registration and submission; 0: none */
     int32_t draft_expiry_days;    /* 0: none */
     /* RSC */
-    wf_date rsc_endorsed_from;   /* from then on a provider must be endorsed, or vetted; WF_NO_DATE:
-                                    never */
+    /* from this day a provider must be endorsed or vetted; WF_NO_DATE: never */
+    wf_date rsc_endorsed_from;
     wf_date rsc_vetted_until;    /* a vetted one counts until then; WF_NO_DATE: no end */
-    enum wf_rsc_basis rsc_basis; /* which date those two are compared with */
+    enum wf_rsc_basis rsc_basis; /* which date is compared with the two dates above */
     bool rsc_peer_counts;
     bool
         endorsement_claims_count; /* trust a portal's claim where we have no record of the person */
-    bool rsc_claims_confirmed;    /* but a provider's only once the coordinator confirms it */
+    /* but a claim about a provider needs the coordinator's confirmation */
+    bool rsc_claims_confirmed;
     /* ratings */
-    int32_t rating_not_enough_max;                  /* more than this many cannot count */
-    int32_t rating_valid_days;                      /* 0: no end */
-    int32_t rating_link_days;                       /* lifetime of the link and the request */
-    int32_t rating_reminders;                       /* used entries of the next */
+    int32_t rating_not_enough_max; /* a rating with more "not enough information" does not count */
+    int32_t rating_valid_days;     /* 0: no end */
+    int32_t rating_link_days;      /* lifetime of the link and the request */
+    int32_t rating_reminders;      /* how many of rating_reminder_days are used */
     int32_t rating_reminder_days[WF_REMINDERS_MAX]; /* days after the request */
     int32_t rating_low_points;  /* flag a rating this far below the others in a domain; 0: never */
     wf_date rater_vetted_until; /* WF_NO_DATE: no end */
@@ -344,7 +345,7 @@ struct wf_renewal_hours {
 };
 struct wf_renewal_hours wf_policy_renewal_hours(const struct wf_edition *edition, int category,
                                                 bool gives_rsc, wf_date endorsed, wf_date due);
-/* The same if a prorated cycle counts only the full years since `from`. */
+/* Like wf_policy_renewal_hours(), but a prorated cycle counts only the full years since `from`. */
 struct wf_renewal_hours wf_policy_renewal_share(const struct wf_edition *edition, int category,
                                                 bool gives_rsc, wf_date endorsed, wf_date from,
                                                 wf_date due);
@@ -377,13 +378,14 @@ wf_date wf_policy_review_opens(const struct wf_edition *edition, wf_date on);
 int wf_policy_read(const char *folder, struct wf_policy_book *book,
                    struct wf_error *error) WF_MUST_CHECK;
 
-/* The same into a new book, which the caller frees. */
+/* Like wf_policy_read(), into a new book, which the caller frees. */
 int wf_policy_open(const char *folder, struct wf_policy_book **book,
                    struct wf_error *error) WF_MUST_CHECK;
 
 /* For wf_domain.rules: the policies in the setting policy_dir, as a struct wf_policy_book. */
 extern const struct wf_rules wf_policy_rules;
-/* The same for a program that judges fees.  Its Redis user must be able to read WF_FEES_INDEX. */
+/* Like wf_policy_rules, with the workspace's fees. The Redis user must be able to read
+ * WF_FEES_INDEX. */
 extern const struct wf_rules wf_policy_rules_with_fees;
 
 #endif

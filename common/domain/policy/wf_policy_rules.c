@@ -44,7 +44,8 @@ static int read_fees(struct wf_store *store, struct wf_association *association,
         return -1;
     if (reading.is_broken)
         return wf_fail(error, WF_BROKEN, "the index %s cannot be read", name);
-    if (fees->count > 0 || association->fees.count > 0) /* spares the pages of an empty list */
+    /* avoids touching memory pages for an empty list */
+    if (fees->count > 0 || association->fees.count > 0)
         association->fees = *fees;
     return 0;
 }

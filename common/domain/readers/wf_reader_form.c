@@ -29,7 +29,7 @@ static const char *trimmed(struct page *page, const char *field)
 
 /* ---- drawing ---- */
 
-/* Theirs come first, so that a form that is saved as it is changes nothing. */
+/* The reader's own languages come first, so that saving the form unchanged keeps their order. */
 static json_t *language_rows(struct page *page, json_t *held)
 {
     json_t *tags = page_keep(page, json_copy(held)), *rows = json_array();

@@ -5,7 +5,7 @@
 
 #include "page.h"
 
-/* Adds the fields to a model that holds intake's details of the reader.  What was sent goes before those. */
+/* Adds the fields to a model that holds intake's details of the reader. Posted values win. */
 void wf_reader_form_draw(struct page *page, json_t *model);
 /* A new ExamReaderEnrolled without qualifications.  It notes the form's problems. */
 json_t *wf_reader_form_read(struct page *page);

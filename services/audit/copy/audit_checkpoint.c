@@ -24,7 +24,7 @@ static void put_hash(struct wf_buffer *text, const char *name,
     wf_buffer_format(text, " %s=%s", name, hex);
 }
 
-/* Everything that is signed. */
+/* Formats the part of a checkpoint that the signature covers. */
 static void write_plain(const struct audit_checkpoint *checkpoint, struct wf_buffer *text)
 {
     wf_buffer_format(text,

@@ -1,4 +1,5 @@
-/* audit_checkpoint.h - the signed line of text over everything copied so far.  services/audit/SPEC.md 2.3. */
+/* audit_checkpoint.h - the signed line of text over everything copied so far.  See SPEC-copy.md,
+ * "Bodies". */
 #ifndef AUDIT_CHECKPOINT_H
 #define AUDIT_CHECKPOINT_H
 
@@ -13,20 +14,20 @@ struct audit_key {
     uint8_t public[AUDIT_HASH];
     uint8_t secret[AUDIT_SECRET]; /* Ed25519 */
 };
-/* From the 32 bytes of the program's credential. */
+/* Derives the key pair from the 32 bytes of the secret `audit-key`. */
 void audit_key_make(const uint8_t seed[static AUDIT_HASH], struct audit_key *key);
 
 struct audit_checkpoint {
     uint64_t generation, sequence, records, lines, alarms;
     wf_time time;
     uint8_t chain[AUDIT_HASH], streams[AUDIT_HASH], heads[AUDIT_HASH];
-    uint8_t previous[AUDIT_HASH]; /* SHA-256 of the text before; zeros: the first */
+    uint8_t previous[AUDIT_HASH]; /* SHA-256 of the previous checkpoint's text, or zeros */
     uint8_t key[AUDIT_HASH];
 };
 /* Appends the text, signed; key->public becomes `checkpoint->key`. */
 void audit_checkpoint_write(struct audit_checkpoint *checkpoint, const struct audit_key *key,
                             struct wf_buffer *text);
-/* Only for a text whose signature is known to fit. */
+/* Parses without verifying. Use it only for a text whose signature was already checked. */
 bool audit_checkpoint_parse(struct wf_bytes text, struct audit_checkpoint *checkpoint);
 /* Parses a checkpoint and verifies it with `public_key`, or with the key it names if that is NULL.
  * WF_INVALID: not a checkpoint.  WF_DENIED: signed by another key, or changed. */

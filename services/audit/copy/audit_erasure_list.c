@@ -1,4 +1,4 @@
-/* The brackets keep half an entry, as a full disk leaves it, from being read as another. */
+/* Each entry stands in brackets, so that one cut short by a full disk is not read as another. */
 #include "audit_erasure_list.h"
 
 #include "wf_arena.h"
@@ -45,7 +45,8 @@ static void note_person(struct noting *noting, const void *payload)
                      key->association);
 }
 
-/* An address that is invited again has the same account, so an account's erasure is listed with its time. */
+/* An erased staff member who is invited again gets the same account ID. So the erasure is listed
+ * with its time, which tells the old account from the new one. */
 static void note_account(struct noting *noting, const void *payload)
 {
     const Endorse__V1__AccountAct *act = payload;
@@ -110,7 +111,8 @@ static void note_reader_order(struct noting *noting, const void *payload)
         resume_reader(noting);
 }
 
-/* A portal's enrollment cannot undo a chief reader's end, so the two are listed apart. */
+/* A portal cannot re-enroll a reader whom the chief reader has removed. So "enrollment" and
+ * "access" are listed as separate rights. */
 static void note_enrollment(struct noting *noting, const void *payload)
 {
     const Endorse__V1__ReaderPut *put = payload;
@@ -156,7 +158,7 @@ static off_t promised_size(const char *head)
 
 static bool put(int file, const char *text, off_t at)
 {
-    errno = ENOSPC; /* A short write sets none. */
+    errno = ENOSPC; /* a short write does not set errno */
     return pwrite(file, text, strlen(text), at) == (ssize_t)strlen(text) && fdatasync(file) == 0;
 }
 
@@ -171,7 +173,9 @@ static bool put_head(int file, off_t size, uint64_t ms)
     return is_put;
 }
 
-/* A list that was cut goes on promising more than it has.  One of an earlier release stays plain until a start converts it. */
+/* Appends entries and updates the size in the first line. If the list was truncated, that size
+ * stays too large, so the loss still shows. A list from an earlier release gets entries without
+ * checksums until a start converts it. */
 static bool add_entries(int file, const char *text, uint64_t ms)
 {
     char head[HEAD_BYTES + 1] = "";
@@ -189,7 +193,7 @@ static bool add_entries(int file, const char *text, uint64_t ms)
     return is_added && (!promised || put_head(file, size, ms));
 }
 
-/* The list never exists without its first line. */
+/* A new list is written under another name first, so it never exists without its size line. */
 static int open_list(int folder, uint64_t ms)
 {
     int file = openat(folder, "erasures", O_RDWR | O_CLOEXEC);

@@ -1,4 +1,4 @@
-/* audit_record.h - the records of the audit copy: how bytes are framed.  services/audit/SPEC.md 2.2. */
+/* audit_record.h - the byte format of a record (block) of the copy. See SPEC-copy.md, "Blocks". */
 #ifndef AUDIT_RECORD_H
 #define AUDIT_RECORD_H
 
@@ -23,17 +23,17 @@ enum audit_kind {
     AUDIT_ALARM = 'A',
     AUDIT_ACKNOWLEDGED = 'K',
     AUDIT_CHECKPOINT = 'C',
-    AUDIT_CUT = 'T' /* lines of a stream leave Redis by policy */
+    AUDIT_CUT = 'T' /* old lines of a stream are trimmed from Redis */
 };
 
 struct audit_record {
     enum audit_kind kind;
     struct wf_bytes body;       /* borrowed */
-    uint8_t digest[AUDIT_HASH]; /* D */
+    uint8_t digest[AUDIT_HASH]; /* SHA-256 of the head and body */
     size_t size;                /* with head and tail */
 };
 
-/* Appends the framed record and fills `made` from it; its body is that of `bytes`. */
+/* Appends a framed record to `bytes` and describes it in `made`, whose body points into `bytes`. */
 void audit_record_write(struct wf_buffer *bytes, enum audit_kind kind, struct wf_bytes body,
                         struct audit_record *made);
 
@@ -52,12 +52,12 @@ bool audit_unhex(const char *text, uint8_t hash[static AUDIT_HASH]);
 
 /* ---- bodies ---- */
 
-/* What an L or X holds; everything borrowed from the record. */
+/* The body of an AUDIT_LINE or AUDIT_UNFIT record. `line` is borrowed from the record. */
 struct audit_line {
     char stream[AUDIT_STREAM_NAME];
     uint64_t ms, n; /* id of the entry in Redis */
     struct wf_bytes line;
-    bool is_unproved; /* no checkpoint proves it (SPEC 2.7); set by those who read past damage */
+    bool is_unproved; /* it lies in a damaged stretch, so no checkpoint proves it */
 };
 void audit_line_write(struct wf_buffer *body, const struct audit_line *line);
 bool audit_line_read(struct wf_bytes body, struct audit_line *line);

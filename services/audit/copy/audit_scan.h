@@ -1,4 +1,5 @@
-/* audit_scan.h - the records of one generation in order, file by file.  services/audit/SPEC.md 2.1, 2.4. */
+/* audit_scan.h - reads the records of one generation in order, and stops at the first damage. See
+ * SPEC-copy.md, "Files". */
 #ifndef AUDIT_SCAN_H
 #define AUDIT_SCAN_H
 
@@ -10,7 +11,7 @@ enum { AUDIT_FILE_NAME = 32 };
 
 struct audit_generation {
     uint64_t generation;
-    uint64_t files; /* highest number there is */
+    uint64_t files; /* the highest file number */
 };
 /* Lists the folder's generations, lowest first, and ignores other files.  The caller frees *rows. */
 int audit_scan_list(int folder, struct audit_generation **rows, size_t *count,
@@ -40,8 +41,8 @@ enum audit_scanned {
 };
 enum audit_scanned audit_scan_next(struct audit_scan *scan, struct audit_record *record);
 
-/* Whether a crash can explain the break at `begin`: it is in the last file, and no checkpoint signed
- * with our key follows it (SPEC 2.4). */
+/* Whether a crash can explain the break at `begin`: it is in the last file, and no checkpoint
+ * signed with our key follows it. See SPEC-copy.md, "Crashes". */
 bool audit_scan_is_torn(struct audit_scan *scan, const uint8_t public_key[static AUDIT_HASH]);
 
 #endif

@@ -58,9 +58,9 @@ unsigned audit_stream_index(const char *name)
     return strcmp(again, name) == 0 ? stream : (unsigned)AUDIT_NO_STREAM;
 }
 
-/* ---- the last chain hash of each aggregate of a stream (SPEC 2.6) ---- */
+/* ---- heads: the last chain hash of each aggregate of a stream ---- */
 
-/* It begins with its key, so the table takes a key for a head. */
+/* The key comes first, so the hash table can look up a head by a bare key. */
 struct head {
     uint8_t key[AUDIT_TAIL], chain[AUDIT_HASH];
 };
@@ -96,7 +96,7 @@ static void hash_heads(GHashTable *heads, uint8_t hash[static AUDIT_HASH])
     wf_buffer_fini(&sorted);
 }
 
-/* ---- life ---- */
+/* ---- creating and destroying ---- */
 
 struct audit_state *audit_state_create(uint64_t generation)
 {
@@ -424,7 +424,7 @@ static int take_acknowledgement(struct audit_state *state, const struct audit_re
     return 0;
 }
 
-/* ---- all ---- */
+/* ---- records of any kind ---- */
 
 int audit_state_take(struct audit_state *state, const struct audit_record *record,
                      const uint8_t *public_key, struct wf_error *error)

@@ -1,4 +1,4 @@
-/* The days of each stream, and the cuts that trim them from Redis.  SPEC 3.5. */
+/* Tracks where each day ends in each stream, to compute trims. See SPEC.md, "What leaves Redis". */
 #include "audit_state.h"
 
 #include <inttypes.h>
@@ -63,8 +63,8 @@ bool audit_state_cut(const struct audit_state *state, unsigned stream, wf_date d
         last = &row->days[i];
     if (!last || !audit_service_is_cut((enum wf_service)(stream / WF_PARTITIONS)))
         return false;
-    /* Lines were removed or inserted at unknown positions.  Expect the smallest possible length, and
-     * allow that many more. */
+    /* Earlier alarms found lines removed or inserted at unknown positions, which this cut may or
+     * may not cover. Expect the shortest possible stream, and tolerate `doubtful` more lines. */
     int64_t others = row->missing - (int64_t)row->cut.lines;
     *cut = (struct audit_cut){.stream = stream,
                               .ms = last->ms,

@@ -95,7 +95,7 @@ static bool find_signer(int folder, uint64_t id, uint8_t key[static AUDIT_HASH])
     return is_found;
 }
 
-/* Unlike key.public, a checkpoint shows whether the key in it is damaged. */
+/* Takes the key from a checkpoint, whose digest reveals damage. The file key.public has none. */
 bool audit_copy_key(const struct audit_copy *copy, uint8_t key[static AUDIT_HASH])
 {
     g_autoptr(GArray) ids = audit_folder_list(copy->folder, NULL);
@@ -105,7 +105,7 @@ bool audit_copy_key(const struct audit_copy *copy, uint8_t key[static AUDIT_HASH
     return false;
 }
 
-/* The writer holds the lock. */
+/* A running writer holds the flock on the file `lock`. */
 static bool is_written_to(const struct audit_copy *copy)
 {
     int lock = openat(copy->folder, "lock", O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
@@ -225,7 +225,7 @@ int audit_copy_verify(struct audit_copy *copy, const uint8_t public_key[static A
     if (audit_survey_take(&copy->survey, copy->folder, public_key, note, &proof, error))
         return -1;
     name_damage(audit_survey_open(&copy->survey, 0), &report->breaks);
-    /* Counts and heads can be added up only as far as nothing is missing. */
+    /* Counts and heads cannot be recomputed across a gap, so skip damaged older generations. */
     for (size_t i = 0; i < copy->count; i++)
         if (i + 1 == copy->count || !is_damaged(&copy->survey, copy->generations[i].generation))
             prove_generation(&proof, &copy->generations[i], i + 1 == copy->count);
@@ -242,7 +242,7 @@ struct wanted {
     uint64_t (*given)[2]; /* per stream, the id of the last entry returned */
 };
 
-/* The first field of a line is its aggregate. */
+/* Compares the line's aggregate, which is its first protobuf field, without decoding the line. */
 static bool is_of(struct wf_bytes line, const char *aggregate)
 {
     size_t length = strlen(aggregate);
@@ -250,7 +250,7 @@ static bool is_of(struct wf_bytes line, const char *aggregate)
            memcmp(line.data + 2, aggregate, length) == 0;
 }
 
-/* False: the caller wants no more. */
+/* Passes the record's line to the callback if it is wanted. Returns false to stop reading. */
 static bool give(struct wanted *wanted, const struct audit_record *record)
 {
     struct audit_line line;
@@ -287,7 +287,8 @@ static bool give_generation(const struct audit_copy *copy, size_t index, struct 
     return goes_on;
 }
 
-/* A loss that was given up must neither look new nor hide one that is. */
+/* If the first damage was given up, reports later damage that was not, or else marks the break as
+ * given up. An accepted loss must neither look new nor hide a new one. */
 static int name_worst(struct audit_copy *copy, struct audit_break *breaks, struct wf_error *error)
 {
     uint8_t key[AUDIT_HASH] = {0};
@@ -348,7 +349,7 @@ static void keep(void *context, enum audit_walked walked, const struct audit_rec
     }
 }
 
-/* Of one entry, a proved line comes first. */
+/* Sorts by entry ID. Among copies of the same entry, a proved one comes first. */
 static int by_entry(const void *first, const void *second)
 {
     const struct audit_line *one = first, *other = second;

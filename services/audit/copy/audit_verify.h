@@ -1,5 +1,5 @@
 /* audit_verify.h - verifies an audit copy and reads its lines.  It needs only the folder, not Redis or a
- * running program.  services/audit/SPEC.md 2.
+ * running program.  See SPEC-copy.md.
  *
  * The copy can be read while it is written: anything after the last complete record is ignored. */
 #ifndef AUDIT_VERIFY_H
@@ -26,14 +26,15 @@ struct audit_break {
 /* What was checked. */
 struct audit_report {
     uint64_t generations, files, bytes, records, lines, checkpoints;
-    uint64_t aggregates, streams; /* of the newest generation, as the next two */
+    /* these two, unfit, and unsigned_records count the newest generation */
+    uint64_t aggregates, streams;
     uint64_t unfit;               /* lines that are kept though their chain does not fit */
     uint64_t unsigned_records;    /* complete, but after the last checkpoint */
     uint64_t unwritten;           /* bytes after the last complete record, while the writer runs */
     uint64_t alarms;              /* not acknowledged */
     struct audit_checkpoint last; /* sequence 0: none */
     bool is_deposited_found;
-    struct audit_break breaks; /* the first that is not given up */
+    struct audit_break breaks; /* the first damage that is not given up */
 };
 /* Reads the whole copy.  Returns 0 and sets report->breaks.is_found if it is broken, or -1 if it cannot
  * be read.  `deposited`, unless empty, is a checkpoint kept elsewhere that the copy must contain.
@@ -58,7 +59,7 @@ typedef bool audit_line_f(void *context, const struct audit_line *line, bool fit
 int audit_copy_lines(struct audit_copy *copy, const char *stream, const char *aggregate,
                      audit_line_f *each, void *context, struct audit_break *breaks,
                      struct wf_error *error) WF_MUST_CHECK;
-/* The lines of a whole address, "exam/paper/<handle>", also those behind damage. */
+/* Reads one aggregate's lines ("exam/paper/<handle>"), including those that come after damage. */
 int audit_copy_aggregate(struct audit_copy *copy, const char *address, audit_line_f *each,
                          void *context, struct audit_break *breaks,
                          struct wf_error *error) WF_MUST_CHECK;

@@ -17,15 +17,15 @@
 enum { HELD_MOST = 1024 * 1024 }; /* bytes that wait for the flush in memory */
 
 struct audit_writer {
-    int folder, lock, file; /* file -1: the next record begins one */
+    int folder, lock, file; /* file is -1 if the next record starts a new file */
     struct audit_key key;
-    uint64_t file_bytes, written; /* bytes of the file */
+    uint64_t file_bytes, written; /* the size limit of a file, and the current file's size */
     wf_date day;                  /* of the file's first record */
     struct audit_state *state;
     struct audit_scan scan; /* while resuming */
     bool is_scanning, is_dirty, is_visitor, is_refilled;
     char *path;
-    uint64_t avoided; /* a generation */
+    uint64_t avoided; /* the highest generation that lost files may have used */
     struct audit_mark reached;
     struct stat left; /* the newest file at the end of the last turn */
     struct wf_buffer held, body;
@@ -211,7 +211,7 @@ int audit_writer_mark(struct audit_writer *writer, struct wf_error *error)
     return write_public_key(writer, error);
 }
 
-/* By its path, so that a folder that was moved away counts as a change too. */
+/* Uses stat on the path, not the descriptor, so that a folder that was moved away is noticed. */
 static struct stat newest_file(const struct audit_writer *writer)
 {
     struct stat status = {0};
@@ -469,7 +469,8 @@ static int begin_generation(struct audit_writer *writer, uint64_t generation, wf
         status = audit_writer_note(writer, now, &writer->reached, "audit", error);
     if (!status)
         status = tell_altered(writer, now, place, error);
-    /* A repair ends the alarm above by itself, and must not take others with it. */
+    /* A repair acknowledges the alarm above by itself. Open alarms of the older generation need an
+     * operator, so they get a second alarm. */
     if (!status && had_alarms)
         status = tell_altered(
             writer, now, "the generation before has open alarms: acknowledge this one yourself",
@@ -490,7 +491,7 @@ int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char
 int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *place,
                                   struct wf_error *error)
 {
-    /* Generations may have begun since a check last looked. */
+    /* Leave a margin: more generations may have begun since a check recorded `avoided`. */
     uint64_t last = MAX(writer->state->generation, writer->avoided) + AUDIT_SEAM / 2;
     writer->reached = (struct audit_mark){.alarms = writer->reached.alarms};
     return begin_generation(writer, (last / AUDIT_SEAM + 1) * AUDIT_SEAM + 1, now, place, error);

@@ -21,7 +21,7 @@ static int open_folder(const char *path, struct wf_error *error)
                                  strerror(errno));
 }
 
-/* The program holds this lock only for a turn at a time. */
+/* Waits up to a minute for the folder's flock, which the running program holds only briefly. */
 static int take_turn(int folder, struct wf_error *error)
 {
     gint64 until = g_get_monotonic_time() + G_TIME_SPAN_MINUTE;
@@ -34,7 +34,8 @@ static int take_turn(int folder, struct wf_error *error)
     return 0;
 }
 
-/* The program checks a file whose time has changed, so it learns of damage that its slow pass has yet to reach. */
+/* Touches each damaged file. The program rechecks a file whose mtime has changed, so it learns of
+ * the damage before its slow pass gets there. */
 static void point_out(int folder, const struct audit_survey *survey)
 {
     for (const struct audit_mark *damage = audit_survey_open(survey, 0); damage;
@@ -61,7 +62,7 @@ struct mending {
     bool is_refilling; /* the whole folder was lost */
     uint64_t id;       /* of the file at hand */
     struct wf_buffer ours, theirs, made;
-    GHashTable *checkpoints; /* digests of ours that the new file has not shown yet */
+    GHashTable *checkpoints; /* digests of our checkpoints not yet found in the new file */
     const struct audit_point *end;
     bool meets_end;
 };
@@ -128,8 +129,9 @@ static void see_made(void *context, enum audit_walked walked, const struct audit
         mending->meets_end || (mending->end && audit_point_is(&point, mending->end));
 }
 
-/* After a restore, an older backup can hold another history under the same names and key.  So a signature is not
- * enough: the new file must also fit our checkpoints, and the files on both sides. */
+/* Whether the mended file (`is`) should replace ours (`was`). After a restore, an older backup can
+ * hold another history under the same names and key. So a signature is not enough: the new file
+ * must also fit our checkpoints, and the files on both sides. */
 static bool is_better(const struct mending *mending, const struct audit_extent *was,
                       const struct audit_extent *is)
 {
@@ -173,7 +175,8 @@ static int try_version(struct mending *mending, struct wf_bytes ours, bool may_g
     struct audit_file *made = audit_walk_all(
         mending->id, openat(mending->folder, draft, O_RDONLY | O_CLOEXEC | O_NOFOLLOW),
         mending->public_key, see_made, mending);
-    /* Their version alone must be whole, or it could cost us blocks that only we have. */
+    /* A file made from the source alone must be whole, or we could lose blocks that only we
+     * have. */
     int result = is_better(mending, &was->is, &made->is) &&
                  (ours.length == mending->ours.length ||
                   (made->is.proved == made->is.size && mending->meets_end));
@@ -311,7 +314,8 @@ int audit_give_up(const char *path, const struct audit_key *key, uint64_t seen, 
     int folder = open_folder(path, error);
     if (folder < 0)
         return -1;
-    /* The writer comes first: if it has to leave a generation, that one's end is judged differently. */
+    /* Resume the writer before the survey: it may start a new generation, which changes how the
+     * survey judges the end of the old one. */
     bool has_failed = take_turn(folder, error) || audit_writer_visit(&writer, path, key, error);
     if (!has_failed)
         audit_writer_avoid(writer, seen);

@@ -1,15 +1,16 @@
-/* audit_mend.h - ends damage, while the program runs or not.  services/audit/SPEC.md 2.8. */
+/* audit_mend.h - repairs damage to the copy or gives it up, whether or not the program is running.
+ * See SPEC-copy.md, "Mending and giving up". */
 #ifndef AUDIT_MEND_H
 #define AUDIT_MEND_H
 
 #include "audit_survey.h"
 
-/* Mends `folder` from `source`, and keeps what it replaces in the folder `replaced`.  Appends the IDs of the files
- * that it changed to `mended`.  `survey` says what is left. */
+/* Mends `folder` from `source`, and keeps what it replaces in the folder `replaced`.  Appends the
+ * IDs of the files that it changed to `mended`.  `survey` says what damage remains. */
 int audit_mend(const char *folder, const char *source, const char *replaced,
                const uint8_t *public_key, GArray *mended, struct audit_survey *survey,
                struct wf_error *error) WF_MUST_CHECK;
-/* Signs that all damage is lost for good.  `seen` is from audit_generation_seen. */
+/* Signs a note for each damaged part that it is lost. `seen` is from audit_generation_seen. */
 int audit_give_up(const char *folder, const struct audit_key *key, uint64_t seen, wf_time now,
                   const char *by, struct audit_survey *survey,
                   struct wf_error *error) WF_MUST_CHECK;

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-enum { SHIFT_MOST = 64 * 1024 }; /* inserted bytes behind which a version is found again */
+enum { SHIFT_MOST = 64 * 1024 }; /* the longest insertion that is searched past */
 
 static struct wf_bytes behind(struct wf_bytes bytes, size_t count)
 {
@@ -35,7 +35,7 @@ static bool take_proved(const struct audit_stitching *stitching, struct wf_bytes
     return false;
 }
 
-/* The bytes through the next checkpoint; 0 if there is none. */
+/* The length of `bytes` up to the end of their next checkpoint; 0 if there is none. */
 static size_t find_checkpoint(const struct audit_stitching *stitching, struct wf_bytes bytes,
                               struct audit_record *record)
 {
@@ -48,7 +48,7 @@ static size_t find_checkpoint(const struct audit_stitching *stitching, struct wf
     return 0;
 }
 
-/* A stretch that stays damaged still keeps its room, so that those behind it can be taken. */
+/* Appends a stretch that neither version can prove, so that later stretches keep their offsets. */
 static bool take_damaged(const struct audit_stitching *stitching, struct audit_record *checkpoint,
                          struct wf_buffer *made)
 {
@@ -64,7 +64,8 @@ static bool take_damaged(const struct audit_stitching *stitching, struct audit_r
     return true;
 }
 
-/* What a version has behind a stretch, also if bytes were inserted or removed there. */
+/* Returns the bytes after a stretch. It searches for the stretch's checkpoint, because damage may
+ * have inserted or removed bytes. */
 static struct wf_bytes pass(struct wf_bytes bytes, size_t length,
                             const struct audit_record *checkpoint)
 {

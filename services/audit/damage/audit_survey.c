@@ -43,7 +43,8 @@ struct audit_mark audit_reached_read(int folder)
     return is_good ? note : (struct audit_mark){0};
 }
 
-/* It needs no sync: a crash leaves an older one or none, and either only expects less. */
+/* No fsync is needed. A crash leaves an older `reached` or none, and neither raises a false
+ * alarm. */
 int audit_reached_write(int folder, const struct audit_mark *reached, struct wf_error *error)
 {
     struct wf_buffer text = {0}, bytes = {0};
@@ -85,7 +86,8 @@ uint64_t audit_generation_seen(const char *state_dir)
     g_autofree char *path = g_build_filename(state_dir, "damage/conditions.json", NULL);
     json_auto_t *report = json_load_file(path, 0, NULL);
     uint64_t seen = (uint64_t)wf_number_in(report, "generation");
-    return seen < 39 * AUDIT_SEAM ? seen : 0; /* a damaged number must not use up the names */
+    /* a corrupt number must not exhaust the 4,095 generations */
+    return seen < 39 * AUDIT_SEAM ? seen : 0;
 }
 
 /* ---- its files ---- */
@@ -142,7 +144,8 @@ void audit_survey_put(struct audit_survey *survey, struct audit_file *file)
 int audit_survey_take(struct audit_survey *survey, int folder, const uint8_t *public_key,
                       audit_walked_f *each, void *context, struct wf_error *error)
 {
-    survey->reached = audit_reached_read(folder); /* first, because the files may grow meanwhile */
+    /* read first, because the files may grow meanwhile */
+    survey->reached = audit_reached_read(folder);
     g_autoptr(GArray) ids = audit_folder_list(folder, error);
     if (!ids)
         return -1;
@@ -198,7 +201,7 @@ static void add_damage(struct audit_survey *survey, struct audit_mark damage)
 {
     for (guint i = 0; i < survey->notes->len; i++) {
         const struct audit_mark *note = &g_array_index(survey->notes, struct audit_mark, i);
-        /* If a file that was given up comes back, new damage in it is new trouble. */
+        /* A note covers only the range that was given up. Other damage in the file is reported. */
         bool covers = note->bytes
                           ? damage.bytes && damage.at + damage.bytes <= note->at + note->bytes
                           : !damage.bytes;
@@ -209,7 +212,8 @@ static void add_damage(struct audit_survey *survey, struct audit_mark damage)
     g_array_append_val(survey->damage, damage);
 }
 
-/* Only the newest file may go on behind its last checkpoint (SPEC 2.4). */
+/* Whether a file ends too early or with unsigned bytes. Only the newest file may have bytes after
+ * its last checkpoint. See SPEC-copy.md, "Crashes". */
 static bool lacks_end(const struct audit_survey *survey, const struct audit_extent *is)
 {
     const struct audit_point *end = audit_survey_end(survey, is->id);
@@ -251,7 +255,8 @@ static bool is_skipped(const struct audit_survey *survey, uint64_t generation)
            place_of(survey, first) == place_of(survey, behind);
 }
 
-/* Lines leave Redis oldest first.  So none is missing if the older files reach the oldest that was copied again. */
+/* Reports a gap between the files from before and after a lost folder. Lines leave Redis oldest
+ * first, so there is none if the older files reach the oldest line that was copied again. */
 static void judge_seam(struct audit_survey *survey, uint64_t id)
 {
     uint64_t until = 0, since = UINT64_MAX;

@@ -148,7 +148,7 @@ void audit_walk_open(struct audit_walk *walk, struct audit_file *file, int opene
                                 .point = file->is.end,
                                 .holes = g_array_new(FALSE, FALSE, sizeof(struct audit_mark)),
                                 .notes = g_array_new(FALSE, FALSE, sizeof(struct audit_mark))};
-    /* A check must read the disk, and not what the kernel remembers of it. */
+    /* Drop the page cache, so that the check reads the disk. */
     if (opened >= 0 && !walk->offset)
         (void)posix_fadvise(opened, 0, 0, POSIX_FADV_DONTNEED);
 }
@@ -165,7 +165,7 @@ void audit_walk_close(struct audit_walk *walk)
     walk->file = NULL;
 }
 
-/* Enough for the longest block, or all that is left. */
+/* Returns the bytes at the offset: enough for the longest block, or the rest of the file. */
 static struct wf_bytes ahead(struct audit_walk *walk)
 {
     uint64_t rest = walk->file->is.size - walk->offset;
@@ -192,7 +192,7 @@ static enum audit_walked skip(struct audit_walk *walk, uint64_t bytes)
     return AUDIT_WALK_HOLE;
 }
 
-/* The chain goes on from what the checkpoint has signed, so damage ends with its stretch. */
+/* The chain restarts from the checkpoint's signed value, so damage spoils only its own stretch. */
 static enum audit_walked end_stretch(struct audit_walk *walk, const struct audit_record *checkpoint,
                                      const struct audit_point *said)
 {
@@ -250,8 +250,7 @@ enum audit_walked audit_walk_next(struct audit_walk *walk, struct audit_record *
         is->has_begin = true;
         is->begin = walk->point = said;
     } else if (!walk->begin) {
-        walk->point.records =
-            UINT32_MAX; /* so that a generation's first file cannot pass for another */
+        walk->point.records = UINT32_MAX; /* no valid file record: the stretch must not be proved */
     }
     audit_point_pass(&walk->point, record);
     note_age(is, record);

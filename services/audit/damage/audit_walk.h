@@ -1,5 +1,5 @@
-/* audit_walk.h - reads one file past any damage, and proves it stretch by stretch.  A stretch is the blocks up to a
- * checkpoint.  services/audit/SPEC.md 2.7. */
+/* audit_walk.h - reads one file past any damage, and proves it stretch by stretch.  A stretch is
+ * the blocks up to a checkpoint.  See SPEC-copy.md, "Damage". */
 #ifndef AUDIT_WALK_H
 #define AUDIT_WALK_H
 
@@ -7,14 +7,14 @@
 
 #include <glib.h>
 
-/* A place in the chain of a generation. */
+/* A position in a generation: the number of records before it, and their chain hash. */
 struct audit_point {
     uint64_t records;
     uint8_t chain[AUDIT_HASH];
 };
 bool audit_point_is(const struct audit_point *one, const struct audit_point *other);
-/* Where a block says that the chain stands before it, if it begins this file or is a
- * checkpoint of this generation and key.  False for all other blocks. */
+/* Reads the position that a block claims for itself. Only this file's first block and a checkpoint
+ * of this generation and key claim one; for all other blocks it returns false. */
 bool audit_point_said(const struct audit_record *record, uint64_t file, const uint8_t *public_key,
                       struct audit_point *before);
 void audit_point_pass(struct audit_point *point, const struct audit_record *record);
@@ -48,19 +48,19 @@ enum audit_mark_kind {
     AUDIT_MARK_NO_FILE,
     AUDIT_MARK_UNREADABLE,
     AUDIT_MARK_SEAM,
-    /* The others are no damage, but notes about a file. */
+    /* The kinds from here on are notes about a file, not damage. */
     AUDIT_MARK_GIVEN_UP,
     AUDIT_MARK_REACHED,
-    AUDIT_MARK_FOUND /* it is whole again, which ends what was given up in it */
+    AUDIT_MARK_FOUND /* the file is whole again, which cancels its GIVEN_UP notes */
 };
 struct audit_mark {
     enum audit_mark_kind kind;
     bool is_given_up;
-    uint64_t file, at, bytes; /* no bytes: from `at` to an end that is not known */
-    struct audit_point point; /* that was reached */
-    uint64_t alarms;          /* about journals, that were open there */
+    uint64_t file, at, bytes; /* bytes is 0 if the damage runs from `at` to an unknown end */
+    struct audit_point point; /* for REACHED: how far the copy went */
+    uint64_t alarms;          /* for REACHED: how many alarms about journals were open */
 };
-/* A note is an acknowledgement of no alarm, which earlier releases read too. */
+/* A note is written as an acknowledgement of alarm 0, so that earlier releases accept it. */
 void audit_note_text(const struct audit_mark *note, wf_time time, const char *by,
                      struct wf_buffer *text);
 bool audit_note_read(const struct audit_record *record, struct audit_mark *note);
@@ -69,11 +69,12 @@ bool audit_note_read(const struct audit_record *record, struct audit_mark *note)
 struct audit_file {
     struct audit_extent {
         uint64_t id, size;
-        uint64_t signed_size; /* through its last checkpoint */
+        uint64_t signed_size; /* bytes up to the end of the last checkpoint */
         uint64_t proved;      /* bytes */
         bool has_begin, is_unreadable;
         struct audit_point begin, end;
-        /* In real time: its first checkpoint or oldest line of a stream that is cut, and its last checkpoint. */
+        /* Wall-clock times. `since` is the file's first checkpoint, or its oldest line of a trimmed
+         * service if that is earlier. `until` is its last checkpoint. */
         uint64_t since, until;
     } is;
     GArray *marks; /* before signed_size: its damage, and the notes that are proved */
@@ -91,16 +92,16 @@ struct audit_walk {
     struct wf_buffer window;
     uint64_t window_at;
 };
-/* Takes `opened`, which may be -1.  Goes on behind the last checkpoint that `file` knows. */
+/* Takes ownership of `opened` (may be -1). Resumes after the last checkpoint that `file` knows. */
 void audit_walk_open(struct audit_walk *walk, struct audit_file *file, int opened,
                      const uint8_t *public_key);
 void audit_walk_close(struct audit_walk *walk);
 
 enum audit_walked {
-    AUDIT_WALK_BLOCK,    /* whole, but only the end of its stretch tells whether it is ours */
+    AUDIT_WALK_BLOCK,    /* an intact block, unproved until the next checkpoint */
     AUDIT_WALK_HOLE,     /* bytes that are no block */
     AUDIT_WALK_PROVED,   /* a checkpoint that proves the blocks since the one before */
-    AUDIT_WALK_UNPROVED, /* a checkpoint that does not */
+    AUDIT_WALK_UNPROVED, /* a checkpoint that fails to prove those blocks */
     AUDIT_WALK_END       /* blocks since the last checkpoint are not proved */
 };
 /* The record's body is borrowed until the next call. */

@@ -1,4 +1,5 @@
-/* audit_compare_core.h - compares a stream in Redis with its copy.  Pure.  services/audit/SPEC.md 3.2. */
+/* audit_compare_core.h - compares a stream in Redis with its copy.  Pure.  See SPEC.md,
+ * "Comparing". */
 #ifndef AUDIT_COMPARE_CORE_H
 #define AUDIT_COMPARE_CORE_H
 
@@ -9,10 +10,10 @@ enum { AUDIT_LOOKS = 3 }; /* checks in a row that must find the same surplus */
 
 struct audit_facts {
     uint64_t copied; /* lines, including those just read */
-    int64_t missing; /* of them, as known before */
+    int64_t missing; /* copied lines that Redis was already known to lack */
     uint64_t length; /* of the stream, measured after the read */
     bool is_full;    /* the page was full, so there may be more */
-    int64_t surplus; /* from the previous check, and how many checks saw it */
+    int64_t surplus; /* extra lines at the previous check, and how many checks in a row saw them */
     unsigned looks;
 };
 
@@ -27,8 +28,8 @@ enum audit_finding {
 
 struct audit_verdict {
     enum audit_finding finding;
-    int64_t missing; /* as known from now on */
-    int64_t surplus; /* for the next look */
+    int64_t missing; /* the new count of copied lines that Redis lacks */
+    int64_t surplus; /* passed to the next check, with `looks` */
     unsigned looks;
 };
 struct audit_verdict audit_core_compare(const struct audit_facts *facts);

@@ -1,4 +1,5 @@
-/* Keeps the index following, runs the slow pass, and acts on the damage that they find.  SPEC 2.5, 3.8. */
+/* Keeps the index up to date, rechecks all files periodically, and acts on the damage found. See
+ * SPEC.md, "The slow pass" and SPEC-copy.md, "Generations". */
 #include "audit.h"
 
 #include "audit_scan.h"
@@ -8,7 +9,8 @@
 #include <jansson.h>
 
 enum { PIECE = 256 * 1024 }; /* bytes per turn, which bounds how long a question waits */
-/* The pass pauses between pieces, unless it is so far behind that it could miss its week. */
+/* A file is rechecked after 3 days, with 20 ms between pieces. After 4 days the pauses stop, so
+ * that every file is still checked within a week. */
 static const wf_time check_after = 3 * WF_DAY, hurry_after = 4 * WF_DAY, rest = 20;
 
 /* A corrupt index removes itself when it is closed, and the next turn builds it again. */
@@ -39,7 +41,7 @@ wf_time audit_next_look(const struct audit *audit, wf_time now)
 {
     if (audit->is_passing)
         return now + (audit->is_hurried ? 0 : rest);
-    /* Whoever has just repaired something should not wait a cycle to see it. */
+    /* While there is damage, check twice a second, so that the status shows a repair at once. */
     return audit->index && audit_survey_open(audit_index_survey(audit->index), 0)
                ? now + WF_SECOND / 2
                : WF_NEVER;
@@ -68,7 +70,8 @@ void audit_tell_damage(struct audit *audit)
     wf_worker_condition(audit->worker, WF_CONDITION_AUDIT_DAMAGED, first ? detail->str : NULL);
 }
 
-/* `repair` and backups read every byte, so they can be days ahead of the slow pass. */
+/* Rechecks the files that `repair` or a backup has reported as damaged. Those read every byte, so
+ * they can be days ahead of the slow pass. */
 static void hear_other_checks(struct audit *audit)
 {
     g_autofree char *path =
@@ -88,7 +91,8 @@ static void hear_other_checks(struct audit *audit)
     audit->heard = json_incref(files);
 }
 
-/* Otherwise, new damage at the same place would pass for the old loss. */
+/* Signs a `found` note for each given-up file that is whole again. Otherwise, new damage at the
+ * same place would pass for the old loss. */
 static int note_found(struct audit *audit, const struct audit_survey *survey,
                       struct wf_error *error)
 {

@@ -1,10 +1,10 @@
 #include "audit_follow.h"
 
 enum {
-    FIRST_PAGE = 32,  /* entries of a stream in the first round of a cycle: most have none */
-    LONG_PAGE = 256,  /* of those that have more */
-    RESTS_MOST = 6,   /* an administrator can change a stream and leave the mark as it is */
-    ROUNDS_MOST = 400 /* then the next service; the rest comes with the next cycle */
+    FIRST_PAGE = 32, /* entries of a stream in the first round of a cycle: most have none */
+    LONG_PAGE = 256, /* entries in later rounds, for streams that have more */
+    RESTS_MOST = 6, /* skipped cycles; an administrator can edit a stream and not move the marker */
+    ROUNDS_MOST = 400 /* per service and cycle; the rest waits for the next cycle */
 };
 
 const enum wf_service audit_services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM, WF_DESK,
@@ -39,8 +39,8 @@ static void find(struct round *round, const struct wf_journals_ask *ask, enum au
         .kind = kind, .stream = stream_of(ask), .ms = ask->ms, .n = ask->n, .missing = missing};
 }
 
-/* A stream that lacked lines before its cut may be up to `doubtful` lines longer than expected (SPEC
- * 3.5). */
+/* Whether this check resolves a cut's `doubtful` count. A stream that lacked lines before its cut
+ * may be up to that many lines longer than expected. See SPEC.md, "What leaves Redis". */
 static bool settles(const struct audit_stream *row, const struct audit_verdict *verdict)
 {
     return row->cut.doubtful && (verdict->finding == AUDIT_AS_COPIED ||
@@ -174,7 +174,8 @@ static int run_round(struct round *round, struct wf_journals *journals, bool *is
     return status;
 }
 
-/* The mark is read before the streams, so a write during a cycle leads to another. */
+/* Whether to skip this cycle because Redis is unchanged. The change marker is read before the
+ * streams, so a write during a cycle causes another cycle. */
 static bool rests(struct audit_follow *follow, struct wf_journals *journals)
 {
     uint64_t mark = wf_journals_mark(journals);

@@ -1,5 +1,5 @@
 /* audit_follow.h - one cycle over the journals: copies new lines and raises alarms about changed
- * streams.  services/audit/SPEC.md 3.1, 3.2. */
+ * streams.  See SPEC.md, "A cycle" and "Comparing". */
 #ifndef AUDIT_FOLLOW_H
 #define AUDIT_FOLLOW_H
 
@@ -14,12 +14,12 @@ struct audit_follow {
         int64_t surplus;
         unsigned looks;
     } streams[AUDIT_STREAMS];
-    unsigned service; /* of audit_services, the next to be asked */
+    unsigned service; /* index in audit_services of the next service to read */
     struct wf_journals_ask asks[WF_PARTITIONS];
     size_t ask_count;
     unsigned rounds; /* of this service in this cycle */
-    uint64_t mark;   /* of the store before the last reading; 0: that left something open */
-    unsigned rests;  /* cycles since then */
+    uint64_t mark;   /* Redis's change marker at the last read; 0 forces another read */
+    unsigned rests;  /* cycles skipped since the last read */
 };
 
 /* What a step did. */

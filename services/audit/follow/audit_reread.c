@@ -146,7 +146,8 @@ static int tell_entry(struct audit_writer *writer, struct wf_journals *journals,
                                        audit_state_is_cut(stream, alarm.ms, alarm.n));
     if (row->is_same || is_known || audit_state_open_alarm(state, alarm.kind, row->stream))
         return 0;
-    /* The next cycle tells of a stream that has just become shorter, and counts what it lacks. */
+    /* If the whole stream has just become shorter, leave the alarm to the next cycle, which also
+     * counts the missing lines. */
     struct wf_journals_ask ask = comparison->asks[index];
     uint64_t length = 0;
     ask.is_exact = false;

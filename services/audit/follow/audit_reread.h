@@ -1,5 +1,5 @@
-/* audit_reread.h - slowly rereads the newest generation and compares it with Redis.
- * services/audit/SPEC.md 3.3. */
+/* audit_reread.h - slowly rereads the newest generation and compares it with Redis. See SPEC.md,
+ * "Rereading". */
 #ifndef AUDIT_REREAD_H
 #define AUDIT_REREAD_H
 
@@ -23,11 +23,11 @@ void audit_reread_close(struct audit_reread *reread);
 
 struct audit_reread_result {
     uint64_t rounds, lines;
-    bool is_altered; /* the files: `place` says where */
+    bool is_altered; /* the copy's files were changed: `place` says where */
     char place[160];
 };
-/* The next `most` lines, after a flush.  Alarms about entries are written to the writer.  -1: as
- * audit_follow_step. */
+/* Compares the next `most` copied lines with Redis, and writes an alarm for a difference. Call it
+ * after a flush. It fails like audit_follow_step. */
 int audit_reread_step(struct audit_reread *reread, struct audit_writer *writer,
                       const uint8_t public_key[static AUDIT_HASH], struct wf_journals *journals,
                       size_t most, wf_time now, struct audit_reread_result *result, bool *is_disk,

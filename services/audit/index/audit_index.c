@@ -10,7 +10,7 @@
 enum { ARENA = 1 << 20, FIRST_PIECE = 4096, MEMORY_HOURS = 14 * 24 };
 
 #define LINES "SELECT aggregate, entry, place, digest, proved FROM lines WHERE stream = ?1 AND "
-/* A line that was proved once stays so, whatever happens to its neighbours. */
+/* An upsert never downgrades a proved line, even if its stretch is damaged later. */
 #define IF_BETTER                                                                                  \
     " WHERE excluded.proved >= proved AND (excluded.digest, excluded.proved) != (digest, proved)"
 static const char *const statements[STATEMENTS] = {
@@ -34,7 +34,7 @@ static const char *const statements[STATEMENTS] = {
     [FILE_STAMP] = "SELECT stamp, checked FROM files WHERE id = ?1 AND inode = ?2",
     [DOUBT_FILE] = "UPDATE files SET checked = 0 WHERE id = ?1",
     [DOUBT_OLDER] = "UPDATE files SET checked = 0 WHERE checked < ?1",
-    /* A check may seem to lie ahead if the clock was set back. */
+    /* abs(), because a check lies in the future if the clock was set back. */
     [OLDEST_CHECK] =
         "SELECT id, abs(?1 - checked) AS age FROM files WHERE age >= ?2 ORDER BY age DESC LIMIT 1",
     [IS_BUILT] = "PRAGMA user_version",
@@ -45,7 +45,8 @@ static const char *const statements[STATEMENTS] = {
                    "bytes + excluded.bytes",
     [PORTALS] = "SELECT portal, sum(bytes) FROM portals WHERE day >= ?1 GROUP BY portal",
 };
-/* The samples of memory change all the time and prove nothing, so they have a file without checksums or syncs. */
+/* The samples of Redis's memory use change often and prove nothing, so they get a separate database
+ * without checksums or syncs. */
 static const char schema[] =
     "PRAGMA main.locking_mode = EXCLUSIVE; PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL;"
     "PRAGMA cache_size = -16000; PRAGMA temp_store = MEMORY;"
@@ -172,7 +173,7 @@ static bool load(struct audit_index *index)
 
 static bool open_data(struct audit_index *index)
 {
-    /* SQLite gives the files beside these the same mode. */
+    /* Create the files with mode 0600 first. SQLite gives its side files the same mode. */
     (void)close(audit_folder_create(index->folder, "index.sqlite", 0));
     (void)close(audit_folder_create(index->folder, "index.sqlite-memory", 0));
     char *text = sqlite3_mprintf(schema, index->path);
@@ -202,7 +203,7 @@ int audit_index_open(struct audit_index **index, const char *folder,
             return 0;
         }
         (void)audit_table_fails(made, "open", attempt ? error : NULL);
-        made->is_corrupt = true; /* nothing is lost with it */
+        made->is_corrupt = true; /* closing now deletes it; the index is only a cache */
         audit_index_close(&made);
     }
     return -1;
@@ -314,7 +315,7 @@ int audit_index_portals(struct audit_index *index, wf_date since, audit_portal_f
     return status == SQLITE_DONE ? 0 : audit_table_fails(index, "read", error);
 }
 
-/* ---- giving back ---- */
+/* ---- reading lines ---- */
 
 bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
                       struct audit_line *line)
@@ -334,7 +335,7 @@ bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
            audit_line_read(record.body, line);
 }
 
-/* A line that is gone leaves the index, and the check of its file names the damage. */
+/* If the line is no longer in its file, drops it from the index and has the file rechecked. */
 static bool read_row(struct audit_index *index, unsigned stream, sqlite3_stmt *row,
                      struct audit_line *line)
 {

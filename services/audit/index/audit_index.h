@@ -1,5 +1,5 @@
-/* audit_index.h - finds an aggregate's lines in the files of the copy.  It is an SQLite cache, rebuilt
- * from the files if it is deleted.  services/audit/SPEC.md 5.3. */
+/* audit_index.h - finds an aggregate's lines in the files of the copy.  It is an SQLite cache,
+ * rebuilt from the files if it is deleted.  See SPEC.md, "What it serves". */
 #ifndef AUDIT_INDEX_H
 #define AUDIT_INDEX_H
 
@@ -23,9 +23,10 @@ void audit_index_close(struct audit_index **index);
  * none are left.  After a failure, close the index. */
 int audit_index_follow(struct audit_index *index, wf_time now, uint64_t budget, bool *is_done,
                        struct wf_error *error) WF_MUST_CHECK;
-/* Begins to check the file that has waited longest, and returns how long; 0 if none has waited for `age`. */
+/* Starts to recheck the file whose last check is oldest, and returns that check's age. Returns 0 if
+ * no check is as old as `age`. */
 wf_time audit_index_recheck(struct audit_index *index, wf_time now, wf_time age);
-/* Has all files checked again whose last check began before that time. */
+/* Schedules a recheck of every file whose last check began before `before`. */
 void audit_index_doubt(struct audit_index *index, wf_time before);
 void audit_index_doubt_file(struct audit_index *index, uint64_t id);
 /* The damage as it was when the index was last current. */
@@ -52,7 +53,7 @@ struct audit_place {
 struct audit_query {
     unsigned stream;
     const char *aggregate;    /* "application/A-1"; "": all of the stream, one after the other */
-    bool is_newest_first;     /* of one */
+    bool is_newest_first;     /* only with a single aggregate */
     struct audit_place after; /* the last one returned; zeros: none */
     size_t most;
 };

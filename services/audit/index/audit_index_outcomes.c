@@ -1,14 +1,16 @@
-/* Numbers a portal's outcomes as its aggregate does: one for each applied outcome since its first line.  A lost line may
- * or may not have been an outcome, so behind one, a number is given only where it is certain.  SPEC 5.5. */
+/* Recomputes the sequence numbers of a portal's outcomes from its journal: each applied outcome
+ * gets the next number. A lost line may or may not have been an outcome, so outcomes after a gap
+ * are numbered only where the number is certain. An anchor is an outcome whose number the caller
+ * knows. See SPEC.md, "What it serves". */
 #include "audit_index_tables.h"
 
-/* Outcomes in lines that follow each other. */
+/* A run of outcomes in consecutive journal lines. */
 struct run {
-    int64_t version, count; /* the first */
-    int64_t known;          /* outcomes in the copy before it */
-    int64_t gaps;           /* lines that are lost before it */
-    int64_t sequence;       /* of the first; 0: not certain */
-    int64_t lost;           /* outcomes in those gaps, if an anchor tells; else -1 */
+    int64_t version, count; /* the version of the first line, and the number of lines */
+    int64_t known;          /* outcomes in the copy before this run */
+    int64_t gaps;           /* lost lines before this run */
+    int64_t sequence;       /* the number of the first outcome; 0 if it is not certain */
+    int64_t lost;           /* how many lost lines were outcomes, if an anchor tells; else -1 */
 };
 
 struct counting {
@@ -77,7 +79,8 @@ static void turn_around(struct counting *counting)
     }
 }
 
-/* Each gap holds one outcome or none.  The beginning and the next anchor bound how many are lost before a run. */
+/* Numbers the runs. Each lost line was one outcome or none, and the next anchor tells how many were
+ * outcomes in all. A run is numbered if that leaves only one possible count before it. */
 static void settle(struct numbers *numbers)
 {
     const struct run *anchor = NULL;

@@ -6,7 +6,7 @@
 
 enum { PAGE = 4096, SMALLEST_PAGE = 512, SUM = crypto_shorthash_BYTES };
 
-/* SQLite's own ways, and ours, which differ only in reading and writing. */
+/* SQLite's default VFS, and our copy of it, which checksums the pages that it reads and writes. */
 static struct {
     sqlite3_vfs system;
     sqlite3_io_methods file;

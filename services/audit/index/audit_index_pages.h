@@ -1,5 +1,5 @@
-/* audit_index_pages.h - an SQLite file whose pages carry a checksum.  SQLite alone would answer wrongly from a page with a
- * flipped bit.  services/audit/SPEC.md 5.3. */
+/* audit_index_pages.h - an SQLite file whose pages carry a checksum.  SQLite alone would answer
+ * wrongly from a page with a flipped bit.  */
 #ifndef AUDIT_INDEX_PAGES_H
 #define AUDIT_INDEX_PAGES_H
 

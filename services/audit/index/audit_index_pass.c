@@ -1,4 +1,5 @@
-/* Fills the index from the files: new and changed ones at once, and all others again in a slow pass.  SPEC 3.8. */
+/* Fills the index from the files: new and changed ones at once, and all others again in a slow
+ * pass.  See SPEC.md, "The slow pass". */
 #include "audit_index_tables.h"
 
 #include "wf_journal.h"
@@ -10,14 +11,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { LINE_COST = 256 }; /* entering a line counts as reading so many bytes */
+/* indexing a line costs as much of the budget as reading this many bytes */
+enum { LINE_COST = 256 };
 
-/* A line that waits for the verdict on its stretch. */
+/* A line that is indexed once the next checkpoint shows whether it is proved. */
 struct waiting {
     unsigned stream;
     uint64_t ms, n;
     int64_t aggregate, place, digest;          /* aggregate 0: it is not served */
-    int64_t version, chain, previous, outcome; /* of a portal's own line */
+    int64_t version, chain, previous, outcome; /* set only for a line of a portal's aggregate */
     const char *sender;                        /* a portal, or NULL */
     int64_t day, bytes;
 };
@@ -84,7 +86,8 @@ static void note_line(struct audit_index *index, const struct audit_record *reco
     g_array_append_val(index->pass.lines, row);
 }
 
-/* Owners skip Redis up to a stream's last entry here, so only a proved line may move it. */
+/* Advances the stream's last indexed entry, and counts the line's bytes for its portal. Owners read
+ * Redis only after that entry, so only a proved line may advance it. */
 static bool count_line(struct audit_index *index, const struct waiting *row)
 {
     if (row->ms < index->streams[row->stream].ms ||
@@ -157,7 +160,7 @@ static bool end_file(struct audit_index *index)
     return audit_table_done(row);
 }
 
-/* Begins the file if it is new, changed, or in doubt. */
+/* Starts to walk the file if it is new, changed, or marked for a recheck. */
 static bool begin_if_changed(struct audit_index *index, uint64_t id, wf_time now)
 {
     const struct audit_file *known = audit_survey_file(&index->survey, id);
@@ -187,7 +190,7 @@ static bool forget_missing(struct audit_index *index, const GArray *ids)
     return true;
 }
 
-/* The folder is judged only when no file has changed since its walk. */
+/* Starts on the next new or changed file. Only if there is none is the damage listed anew. */
 static int find_work(struct audit_index *index, wf_time now, struct wf_error *error)
 {
     index->survey.reached = audit_reached_read(index->folder);
@@ -209,7 +212,7 @@ static int find_work(struct audit_index *index, wf_time now, struct wf_error *er
     return 0;
 }
 
-/* Reads a block, or enters a line of a stretch that has ended. */
+/* Reads one block, or, once a stretch has ended, indexes one of its lines. */
 static bool step(struct audit_index *index, uint64_t *spent)
 {
     struct audit_record record;
@@ -262,7 +265,8 @@ int audit_index_follow(struct audit_index *index, wf_time now, uint64_t budget, 
         if (!*is_done && !step(index, &spent))
             return audit_table_fails(index, "write", error);
     }
-    /* Pages get their checksum when they leave SQLite's log, so they must not rest there. */
+    /* Pages get their checksum only when they move from the WAL to the database, so empty the
+     * WAL. */
     if (put_streams(index) && audit_table_run(index, "COMMIT") &&
         (!*is_done || audit_table_run(index, "PRAGMA main.wal_checkpoint(TRUNCATE)")))
         return 0;

@@ -10,8 +10,8 @@
 
 #include <sqlite3.h>
 
-/* A place is a file's generation, its number, and an offset in one number.  An entry is likewise the two parts of its
- * ID in Redis. */
+/* A place packs a file's generation, its number, and an offset into one integer. An entry packs the
+ * two parts of a Redis entry ID likewise. */
 enum { AUDIT_FILE_BITS = 17, AUDIT_OFFSET_BITS = 35, AUDIT_ENTRY_BITS = 20 };
 static inline int64_t audit_table_place(uint64_t id, uint64_t offset)
 {
@@ -66,10 +66,10 @@ struct audit_index {
     } streams[AUDIT_STREAMS];
     struct audit_survey survey;
     struct {
-        struct audit_walk walk; /* it owns its file; none: between files */
+        struct audit_walk walk; /* owns its file, which is NULL between files */
         int64_t inode, stamp, checked;
-        GArray *lines;   /* of the stretch */
-        uint64_t newest; /* file of the folder */
+        GArray *lines;   /* the lines of the current stretch, not yet indexed */
+        uint64_t newest; /* ID of the folder's newest file */
         guint entered;
         enum audit_walked verdict;
     } pass;
@@ -87,15 +87,15 @@ bool audit_table_done(sqlite3_stmt *row);
 bool audit_table_run(struct audit_index *index, const char *text);
 int audit_table_fails(struct audit_index *index, const char *doing, struct wf_error *error);
 
-/* The beginning of a hash, as a number that is neither 0 nor the lowest or highest. */
+/* Shortens a hash to a number that is never 0, INT64_MIN, or INT64_MAX, which are sentinels. */
 int64_t audit_table_short(const uint8_t *hash);
 int64_t audit_table_number(const char *text);
-/* The first field of a line. */
+/* Copies the aggregate's name, which is the first field of a packed line. */
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1]);
-/* False: the file no longer has that block there. */
+/* Reads the line at `place`. False if the file no longer has a block with that digest there. */
 bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
                       struct audit_line *line);
-/* Has the file of that place checked next. */
+/* Schedules a recheck of the file that contains `place`. */
 bool audit_table_doubt(struct audit_index *index, int64_t place);
 void audit_table_free_numbers(void *numbers);
 

@@ -1,4 +1,5 @@
-/* Serves old lines to their owners, and old outcomes for portals.  SPEC 5. */
+/* Serves old lines to their owners, and old outcomes for portals.  See SPEC.md, "What it
+ * serves". */
 #include "audit.h"
 
 #include "wf_arena.h"
@@ -34,7 +35,7 @@ static int check_asker(struct wf_worker *worker, const char *asker, const Protob
                    : wf_fail(error, WF_DENIED, "the caller did not prove that it is %.40s", asker);
 }
 
-/* A repair may just have brought lines back. */
+/* If the copy has gaps, updates the index first, because a repair may just have filled them. */
 static bool is_index_ready(struct audit *audit)
 {
     struct wf_error error = {0};
@@ -43,7 +44,7 @@ static bool is_index_ready(struct audit *audit)
     return audit->index && audit_index_is_built(audit->index);
 }
 
-/* Reading may have met a changed block, or a damaged page of the index. */
+/* If the read met a changed block or a damaged index page, has the damage assessed again. */
 static int after_reading(struct audit *audit, int status)
 {
     audit->is_judged = audit->is_judged && audit_index_is_current(audit->index);
@@ -170,7 +171,7 @@ struct outcomes {
     struct wf_arena arena;
 };
 
-/* Rebuilds the entry of the portal's log from its journal line (intake SPEC 5). */
+/* Rebuilds the entry of the portal's log from its journal line. */
 static bool take_outcome(void *context, uint64_t sequence, const struct audit_line *found)
 {
     struct outcomes *outcomes = context;

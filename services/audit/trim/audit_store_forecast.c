@@ -1,4 +1,5 @@
-/* Watches how full the store is, and forecasts when it will be full.  SPEC 3.6. */
+/* Watches how full the store is, and forecasts when it will be full.  See SPEC.md, "How full the
+ * store is". */
 #include "audit.h"
 
 #include "wf_config.h"
@@ -30,7 +31,7 @@ static void forecast(struct audit *audit, const struct wf_journals_memory *memor
                        (unsigned long long)days);
 }
 
-/* ---- who fills it ---- */
+/* ---- each portal's share ---- */
 
 struct portals {
     struct {

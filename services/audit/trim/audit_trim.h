@@ -1,5 +1,5 @@
 /* audit_trim.h - trims old lines from Redis.  A cut is signed in the copy before it is carried out.
- * services/audit/SPEC.md 3.5. */
+ * See SPEC.md, "What leaves Redis". */
 #ifndef AUDIT_TRIM_H
 #define AUDIT_TRIM_H
 
@@ -11,8 +11,8 @@
  * them. */
 int audit_trim_decide(struct audit_writer *writer, wf_time now, wf_date day, size_t *count,
                       struct wf_error *error) WF_MUST_CHECK;
-/* Whether the cuts may be carried out where a second machine must be able to go on with the copy: there
- * are none, or the file `audit-held` in `run_dir` names the last checkpoint.  Call it after a flush. */
+/* Whether a trim is safe for the standby machine: there are no cuts, or the file `audit-held` in
+ * `run_dir` shows that the standby has the last checkpoint. Call it after a flush. */
 bool audit_trim_is_held(const struct audit_state *state, const char *run_dir);
 /* Carries out all recorded cuts, including any that a crash interrupted.  Call it after a flush and
  * before comparing streams. */

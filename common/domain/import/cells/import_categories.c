@@ -17,7 +17,7 @@ static const struct phrase {
         LEVEL,
         SPECIALTY, /* of a Mentor */
         AGES,
-        MARK, /* ages too, but it usually follows the name */
+        MARK, /* names the ages too, but usually after the name: "IMH-E" */
         PAST,
         FILLER
     } role;
@@ -72,7 +72,7 @@ static size_t take(const char *at, const char *list)
 
 struct scan {
     struct import_named *named;
-    int32_t ages; /* that wait for their name */
+    int32_t ages; /* ages that were read before the name they belong to */
 };
 
 static void add(struct scan *scan, int32_t category, int32_t ages)
@@ -123,7 +123,8 @@ static bool apply(struct scan *scan, const struct phrase *phrase, int32_t prefix
     return true;
 }
 
-/* Returns how many bytes it took.  A number is a level only at the start or behind the word for one. */
+/* Reads the next phrase and returns its length. "2" or "II" is a level only at the start of the
+ * cell or after a word such as "Level". */
 static size_t step(struct scan *scan, const char *words, const char *at)
 {
     bool may_be_level =
@@ -186,13 +187,13 @@ void import_endorsements_read(const char *text, struct import_named *named)
         named->conflicts |= *last && *last != scan.ages;
         *last = *last ? *last : scan.ages;
     }
-    /* "IFS, ERS": one that does not say its ages has those of the rest of the cell. */
+    /* In "IFS, ERS", ERS names no age line, so it gets that of the rest of the cell. */
     for (size_t i = 0; i < named->count; i++) {
         if (!named->all[i].age_line && named->ages != IMPORT_BOTH_AGES)
             named->all[i].age_line = named->ages;
     }
     merge(named);
-    /* "IFS or ECFS" is caught by its word, and "IFS?" here. */
+    /* These signs show doubt, as in "IFS?". "IFS or ECFS" is already caught by its unknown "or". */
     named->conflicts |=
         strchr(text, '?') || strchr(text, '*') || strchr(text, '>') || strstr(text, "→");
 }

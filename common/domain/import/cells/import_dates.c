@@ -11,7 +11,7 @@
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
-enum { DAY_TEXT_MAX = 100, FIRST_DAY = 3652 /* of 1980 */ };
+enum { DAY_TEXT_MAX = 100, FIRST_DAY = 3652 /* January 1, 1980 */ };
 enum { DUE_DATES_AHEAD = 3 }; /* as many as renewal allows when a due date is corrected */
 
 /* ---- times ---- */
@@ -263,7 +263,8 @@ int import_day_order(const char *text)
 
 /* ---- the days of a list ---- */
 
-/* PayPal names a zone in each row.  It also gives accounts abroad its own, so the association has to be American too. */
+/* Whether dates are month first because every row has an American time zone, as in PayPal's export.
+ * PayPal gives foreign accounts its own zone too, so the association must also be American. */
 static bool is_american(const struct import_reading *reading)
 {
     const struct wf_association *policy = reading->answers->policy;
@@ -326,7 +327,8 @@ static void take_zone(const struct import_reading *reading, struct import_row *r
                          import_say(reading->list, TEXT_UNKNOWN_ZONE, {"zone", zone}));
 }
 
-/* In a workbook that counts from 1904, a date without its format may be its own, or pasted from one that does not. */
+/* Asks which day a bare serial number means in a workbook that counts from 1904. It may have been
+ * pasted from a workbook that counts from 1900, which is 1,462 days earlier. */
 static void take_epoch(const struct import_reading *reading, struct import_row *row,
                        const char *what, const char *text, wf_date *day)
 {
@@ -347,7 +349,8 @@ static void take_epoch(const struct import_reading *reading, struct import_row *
         *day += DAYS_TO_1904;
 }
 
-/* "2019" and "May 2019" get one question for the column. */
+/* For a cell such as "2019" or "May 2019", asks once per column whether to use the first or the
+ * last day. False for any other cell. */
 static bool read_part_of_day(const struct import_reading *reading, struct import_row *row,
                              enum import_column column, wf_date *day)
 {
@@ -369,8 +372,9 @@ static bool read_part_of_day(const struct import_reading *reading, struct import
     return true;
 }
 
-/* Words in place of a last day, such as "Lifetime", mean the same in every row.  A first day is each person's own.
- * Returns what the answer for such words is about, or NULL. */
+/* Reads the date in a cell, or asks. A word in place of an end date, such as "Lifetime", is asked
+ * about once for all rows; a start date is asked about row by row. Returns the key of such a shared
+ * question, or NULL. */
 static const char *read_cell(const struct import_reading *reading, struct import_row *row,
                              enum import_column column, wf_date *day)
 {
@@ -432,7 +436,8 @@ static wf_date latest_due(const struct import_answers *answers)
     return due;
 }
 
-/* A membership can be for life, so a distant end can be confirmed.  The callers ask about other days in the future. */
+/* A distant end of a membership can be confirmed, since it may be for life. Callers check the other
+ * dates in the future. */
 void import_day_cell(const struct import_reading *reading, struct import_row *row,
                      enum import_column column, wf_date *day)
 {

@@ -63,8 +63,9 @@ static bool is_known(const struct word *word)
             strstr(known_letters, last_word(word->start, first).key));
 }
 
-/* "Ma" is a name and "MA" a degree, unless the whole name is in capitals.  Unknown capitals count only behind a
- * comma that follows a whole name, since "Sample, MJ" is a name too. */
+/* Whether the word is a credential after the name. "Ma" is a name and "MA" a degree, unless the
+ * whole name is in capitals. Unknown capitals count only after a comma that follows a whole name,
+ * since "Sample, MJ" is a name too. */
 static bool is_letters(const char *name, const struct word *word)
 {
     unsigned words = 0, smalls = 0, commas = 0;
@@ -128,7 +129,8 @@ static bool is_no_last_name(const char *name, const char *word)
             !(g_ascii_isupper(word[0]) && g_ascii_islower(word[1])));
 }
 
-/* The length of a sign that sets a text apart, or 0.  A hyphen joins, and so does the slash of "MSW/MPH" or "1/2". */
+/* The length of a separator at `at`, such as " - " or ";", or 0. A hyphen within a word is none,
+ * nor is the slash of "MSW/MPH" or "1/2". */
 static size_t break_at(const char *name, const char *at)
 {
     static const char *const signs[] = {" -", "- ", "--", " –", "– ", "—",
@@ -153,7 +155,7 @@ static bool has_only_letters(const char *text, size_t length)
     return has_any && !word.length;
 }
 
-/* The first such sign that is followed by anything but known letters, or NULL. */
+/* The first separator that is followed by anything but known credentials, or NULL. */
 static const char *find_break(const char *name)
 {
     for (const char *at = name; *at && at < name + NAME_MAX_READ; at++) {
@@ -342,7 +344,8 @@ const char *import_name_read(const struct import_reading *reading, struct import
     return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;
 }
 
-/* Only a list of endorsed people needs this, since in any other such a name fits no one exactly. */
+/* Whether the cell names a couple: "Ada & Ben Sample". Only a list of endorsed people needs this
+ * check, since in other lists such a name matches no one on record. */
 static bool names_two(const char *name)
 {
     g_autofree char *bare = g_ascii_strdown(name, (gssize)bare_length(name));
@@ -360,7 +363,8 @@ static bool names_the_dead(const char *name)
     return does;
 }
 
-/* No sign sets off the note in "Fay Mock PRIVATE" or "Fay Mock ask first", but it is not written as a name is. */
+/* Whether a name may end in a note without a separator: "Fay Mock PRIVATE", "Fay Mock ask
+ * first". */
 static bool may_have_note(const char *name)
 {
     g_autofree char *bare = g_strndup(name, bare_length(name)), *words = import_words(bare);
@@ -382,7 +386,7 @@ static bool may_have_note(const char *name)
            find_break(name);
 }
 
-/* Only a list of endorsed people brings a name to the registry. */
+/* Asks about a name that looks wrong for the public registry. Only endorsed people appear there. */
 static void judge_published(const struct import_reading *reading, struct import_row *row)
 {
     const char *name = row->name;
@@ -499,7 +503,7 @@ void import_contact_read(const struct import_reading *reading, struct import_row
 /* Notes, for each ID, the first two rows that have it under different names. */
 void import_ids_survey(struct import_reading *reading)
 {
-    int lead = 0; /* of the IDs with a digit over those without */
+    int lead = 0; /* IDs with a digit, minus IDs without */
     for (size_t place = reading->list->header + 1; place < wf_table_rows(reading->table); place++) {
         struct import_row row = {.place = place,
                                  .number = wf_table_row_number(reading->table, place)};

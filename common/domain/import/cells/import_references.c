@@ -31,7 +31,7 @@ static bool is_of_processor(const char *token)
             strlen(strrchr(token, '_') + 1) >= RANDOM_LEAST);
 }
 
-/* A part has only letters and digits.  A few letters may stand before a code's number, and fewer after it. */
+/* Whether letters and digits look like a code: up to three letters before a number, two after. */
 static bool is_code_part(const char *part, bool follows_number)
 {
     g_autoptr(GString) letters = g_string_new(NULL);

@@ -17,15 +17,17 @@ bool import_put_week(json_t *data, const char *text);
 /* A new text with the member as its field shows it. */
 char *import_as_typed(const json_t *data, const char *member, const char *locale);
 
-/* The last months of supervision that lasted longer than counts together. */
+/* How to divide a supervision entry that is longer than the months in which hours must fall. */
 struct import_division {
     wf_date from, until; /* `from` is 0 if the entry is not too long */
-    int32_t even;        /* its share of the hours by days, in hundredths, to a half hour */
+    int32_t even;        /* the period's share of the hours by days, rounded down to a half hour */
 };
-/* The period ends with `latest`, another entry or NULL, if that ends later and the period still has a part of this one. */
+/* Proposes the entry's last `months` as the period. If `latest` (another entry, or NULL) ends
+ * later, the period ends with it instead, as long as it still overlaps this entry. */
 struct import_division import_division_of(const json_t *data, int32_t months, const json_t *latest);
-/* Shortens the entry to that period, with the typed hours.  `earlier` gets a new entry with the rest and that ID, and
- * stays empty if no hours are left.  False: the entry cannot have had those hours then, and nothing has changed. */
+/* Shortens the entry to start at `from`, with the typed hours. `earlier` becomes an entry with the
+ * remaining hours and `id`, or stays empty if none remain. False, with nothing changed, if the
+ * typed hours are impossible. */
 bool import_divide(json_t *data, wf_date from, const char *typed, const char *id, json_t *earlier);
 
 #endif

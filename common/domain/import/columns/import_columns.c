@@ -98,7 +98,7 @@ bool import_has_only(const char *words, const char *keys, const char *harmless)
 
 static bool is_close(const char *words, const struct rule *rule)
 {
-    /* A key alone is exact, or says too little. */
+    /* A single word needs an exact match; as a mere key it says too little. */
     return import_has_only(words, rule->keys, rule->harmless) && strchr(words + 1, ' ')[1];
 }
 
@@ -213,7 +213,8 @@ static bool is_open(const struct wf_table *table, size_t header, int32_t place)
     return place < 0 || import_has_any(words, "invoice");
 }
 
-/* "Paid" can hold the day or the amount, if no other column does, or only the invoice's. */
+/* Uses the column "Paid" as the date or the amount if its first cell is one, and the list has no
+ * other such column (or only the invoice's date). */
 static void share_paid(const struct wf_table *table, size_t header, int32_t *columns)
 {
     const char *cell = "";
@@ -305,7 +306,8 @@ static bool looks_like(enum import_column column, const char *cell)
     return strpbrk(cell, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER);
 }
 
-/* Most of the first cells have to fit.  If the heading fits too, the list has no headings, and would lose a row. */
+/* Whether over two thirds of the column's first cells look like `column`. If the heading looks so
+ * too, it is really a row of data, and taking it as a heading would lose that row. */
 static bool holds(const struct wf_table *table, const struct import_list *list, size_t place,
                   enum import_column column)
 {

@@ -130,7 +130,7 @@ void import_remark_columns(const struct import_reading *reading)
     }
 }
 
-/* Bands color every other row, and so set none apart. */
+/* Names the rows whose name cell is colored, unless half or more are, or the colors alternate. */
 static void remark_colors(const struct wf_table *table, struct import_list *list)
 {
     enum { ROWS_NAMED = 8 };

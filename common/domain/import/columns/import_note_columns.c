@@ -45,12 +45,12 @@ enum content {
     CODES,
     STOCK,   /* a processor's own texts */
     FIGURES, /* amounts that are no debt */
-    BILLED,  /* what was asked for, in a list that has the amount paid too */
+    BILLED,  /* the amount billed, in a list that also has the amount paid */
     BALANCE,
     QUANTITY,
     SECOND,   /* another fee of ours, or more hours */
-    OWED,     /* or paid for something else */
-    RECEIVED, /* where zero is the bad news */
+    OWED,     /* money that is due, or was paid for something else */
+    RECEIVED, /* a zero here means not paid or not attended */
     UNKNOWN
 };
 
@@ -108,8 +108,8 @@ static bool names_second(const char *words, enum import_kind kind)
             !is_figure(words));
 }
 
-/* People also write their notes beside the list, without a heading.  Beside Gross and Net, a Balance is PayPal's
- * running one. */
+/* Classifies an unused column by its heading. One without a heading holds notes. "Balance" beside
+ * "Gross" and "Net" is PayPal's running balance, not a debt. */
 static enum content content_of(const struct import_reading *reading, const char *words)
 {
     if (!words[1] || import_has_any(words, "note|notes|comment|comments|remark|remarks|"
@@ -195,8 +195,8 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
             strcmp(answer, standings[i].name) == 0 ? (enum import_standing)i : row->standing;
 }
 
-/* Under a heading that we do not know, "Renewal" or "Family" may be a membership's.  There it can only repeat the
- * row's fee. */
+/* Whether a payment's cell is explained as its purpose. Outside a notes column, "Renewal" may mean
+ * a membership, so there it may only repeat the row's fee or name another person. */
 static bool is_purpose(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text, bool is_note)
 {
@@ -247,7 +247,7 @@ void import_note_judge(const struct import_reading *reading, struct import_row *
         ask_about(reading, row, heading, text);
 }
 
-/* No one may read what a terminal prints before its rows come in, so it asks once about all notes. */
+/* A script may import before anyone reads the trial, so the terminal asks once about all notes. */
 void import_note_read(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text)
 {
@@ -351,8 +351,8 @@ static bool cell_matters(const struct import_reading *reading, const struct impo
     return !agrees && !is_method(words) && (content == BALANCE || !is_code(text, words));
 }
 
-/* A column's cells often differ in every row, so it is assumed or asked about as a whole.  True if someone wants a
- * question about each cell. */
+/* States or asks once whether a whole unused column can be skipped, since its cells often differ in
+ * every row. True if the answer is to ask about each cell. */
 static bool asks_each(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text)
 {
@@ -384,7 +384,8 @@ void import_mark_read(const struct import_reading *reading, struct import_row *r
         ask(reading, row, heading, about, import_column_says(reading, heading, text));
 }
 
-/* A status or a number is always a question of its own.  So is what may be the purpose of a payment or of hours. */
+/* Whether this cell gets its own question instead of sharing its column's. A status or a number
+ * always does, and so does a text that may say what a payment or hours were for. */
 static bool is_asked_singly(const struct import_reading *reading, struct import_row *row,
                             size_t place, const char *heading, const char *text)
 {
@@ -420,7 +421,8 @@ static bool judge_quantity(const struct import_reading *reading, struct import_r
     return true;
 }
 
-/* A row brings one payment or one entry of hours, so an amount for another is a question.  True if it is one. */
+/* A row imports one payment or one entry of hours, so a second amount, as under "Late fee", is a
+ * question. Returns true if the cell has been dealt with. */
 static bool judge_second(const struct import_reading *reading, struct import_row *row, size_t place,
                          const char *text)
 {
@@ -436,7 +438,7 @@ static bool judge_second(const struct import_reading *reading, struct import_row
                                "attended|completed|earned") &&
         !import_has_any(column, "late|exam|penalty") &&
         !import_status_covers(reading, row, place)) {
-        judge(reading, row, heading, text); /* here zero is the bad news */
+        judge(reading, row, heading, text); /* zero here means not paid or not attended */
         return true;
     }
     if (!is_hours && import_hundredths(text) == row->hundredths && !import_names_fee(column) &&
@@ -516,7 +518,7 @@ static bool says_more_than_number(const char *phone)
     return !import_has_only(rest, "x", "ext|extension|cell|mobile|home|work|office|c|m|h|w|or");
 }
 
-/* A title may have any words, so only these can be caught. */
+/* Whether a training's title suggests that it was not attended. Only known phrases are caught. */
 static bool may_not_be_attended(const char *title)
 {
     g_autofree char *words = import_words(title);
@@ -556,14 +558,15 @@ static bool says_more(const struct import_reading *reading, const struct import_
              !strpbrk(import_cell(reading, row->place, IMPORT_STREET_2), "0123456789")));
 }
 
-/* In place of a check's number, even "none" or "invoice" may say that no money came, though a note may say them. */
+/* Asks about words in place of a check's number. Even "none" or "invoice", which are harmless in a
+ * note, may mean here that no money came. */
 static void judge_reference(const struct import_reading *reading, struct import_row *row,
                             const char *text)
 {
     const char *heading = import_heading(reading, IMPORT_TITLE);
     g_autofree char *words = import_words(text);
     if (import_has_any(words, IMPORT_TOTALS))
-        return; /* it has a question of its own */
+        return; /* judge_total() asks about it */
     if (import_names_fee(words) || import_has_any(words, "for") ||
         import_has_alarm(text, IMPORT_PAYMENTS) ||
         import_status_agrees(text, row, IMPORT_PAYMENTS)) {

@@ -16,7 +16,8 @@ static const char anywhere[] =
     "date|dates|year|annual|fiscal|fy|q|quarter|month|spring|summer|fall|winter|"
     "january|february|march|april|may|june|july|august|september|october|november|december|"
     "jan|feb|mar|apr|jun|jul|aug|sep|sept|oct|nov|dec";
-/* Payments know only the renewal, since "Late fees" says which fee a row is without the row saying so. */
+/* Harmless title words by kind of list. Of the fees, only "renewal" is harmless: a title "Late
+ * fees" changes what its rows pay for. */
 static const char *const by_kind[IMPORT_KIND_COUNT] = {
     [IMPORT_ENDORSEMENTS] = ENDORSEMENT "endorsed|endorsees|people|professionals|registry|roster|"
                                         "directory|active|family|associate|associates|specialist|"

@@ -62,7 +62,7 @@ static bool is_harmless(const struct import_reading *reading, const char *words)
         return import_has_only(words, "leave|registration|registered|submitted|entered|approved",
                                WHEN) &&
                !import_rank(words, "onleave|leave|leavedate");
-    /* What the bank did later matters only if the list may have no better day. */
+    /* A deposit date is harmless if the date in use is that of the check or the payment. */
     g_autofree char *used = import_words(import_heading(reading, IMPORT_DATE));
     return import_has_only(words, EXPIRY "|available|transfer|payout|invoice|closing",
                            WHEN "|renewal|renewed|member|membership|card|automatic|effective") ||
@@ -117,7 +117,7 @@ static wf_date day_in(const struct import_reading *reading, const char *text)
     return read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER ? day : 0;
 }
 
-/* Whichever order the list's own dates have, this column may have the other. */
+/* Classifies a cell. A date may have either order of month and day, whatever other columns use. */
 static enum form form_of(const char *text)
 {
     wf_date day = 0, other = 0;
@@ -276,7 +276,8 @@ static bool stands_out(const struct import_unused *column, enum import_kind kind
                         : form == MARK || column->has_yes;
 }
 
-/* Both readings of an ambiguous date count, so it settles only what they agree on. */
+/* Notes when the membership began. Both readings of an ambiguous date are kept, so that it decides
+ * only what holds for both. */
 static void read_joining(const struct import_reading *reading, struct import_row *row,
                          const struct import_unused *column, const char *text)
 {

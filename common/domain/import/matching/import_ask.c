@@ -15,7 +15,7 @@
 #include "import_row_texts.def"
 #include "import_whose_texts.def"
 
-enum { ROWS_AT_ONCE = 20 }; /* other people's questions wait behind these */
+enum { ROWS_AT_ONCE = 20 }; /* kept small, since other users' requests wait meanwhile */
 enum { YEAR_2000 = 10957 }; /* the first day that an event takes as a renewal date */
 
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
@@ -53,8 +53,9 @@ json_t *import_row_json(const struct import_row *row, const char *id)
                      if_clean(row->email, WF_EMAIL_MAX));
 }
 
-/* With its mark, the row is asked about as a number that no one can have, and under a name that has made no ID.  Intake
- * then makes the ID from that number, and searches for the `bare` name. */
+/* Builds the query that matches a row. `with_mark` gives a namesake an ID of their own: the query
+ * then has a made-up ID and name, from which intake derives a new ID, while it still searches for
+ * the real name in `bare`. */
 static json_t *match_asked(const struct import_row *row, bool with_mark)
 {
     json_t *asked = import_row_json(row, row->given_id);
@@ -79,7 +80,8 @@ static json_t *ask_match(const struct import_source *source, json_t *rows)
                            json_pack("{s:o}", "rows", rows));
 }
 
-/* Intake's search ends with someone who has both name and address, so it can miss whoever has the row's ID. */
+/* Adds the holder of the row's ID to the matches. Intake stops searching once someone has both the
+ * name and the address, so it can miss that person. */
 static void add_numbered(json_t *found)
 {
     json_t *matches = json_object_get(found, "matches");
@@ -91,7 +93,8 @@ static void add_numbered(json_t *found)
                          wf_text_in(found, "email"), "hasDied", wf_flag_in(found, "hasDied")));
 }
 
-/* Whether the ID that the name gives may be someone else's.  A record that is tied to the row came from it. */
+/* Whether the ID derived from the row's name may belong to a namesake. It does not if a match
+ * `isTied` to the row, since an earlier import of this row made that record. */
 static bool is_name_taken(const json_t *found)
 {
     bool is_taken = wf_flag_in(found, "isThere");
@@ -106,8 +109,9 @@ static bool is_name_taken(const json_t *found)
     return is_taken;
 }
 
-/* Whether the row's ID is someone else's, and the row would still go to a record that it has not made.  An ID from name
- * and address counts even while it is free, so that the same answer finds the same record again. */
+/* Whether the row's ID belongs to someone else, so that a row answered as "new" needs a derived ID.
+ * That holds even while the ID from its name and address is free, so that importing again with the
+ * same answer finds the same record. */
 static bool is_number_taken(const struct import_row *row, const json_t *found)
 {
     json_t *matches = json_object_get(found, "matches");
@@ -128,7 +132,8 @@ static bool may_need_mark(const struct import_row *row, const json_t *found)
     return row->is_said_new && !row->is_apart && row->mark && import_is_name_only(row);
 }
 
-/* "Another person" needs an ID of their own, also if they have nothing but the name or the ID of someone on record. */
+/* Gives a separate ID to each row that was answered as "another person" but whose name or ID would
+ * lead to someone on record. */
 static bool part_from_namesakes(const struct import_source *source, const struct import_list *list,
                                 json_t *found)
 {
@@ -176,7 +181,8 @@ static const char *after_title(const char *name)
                : name;
 }
 
-/* A couple may share an address, and "Mrs." may come before the husband's name. */
+/* Whether two names differ only by titles such as "Dr.". "Mr. Ben Sample" and "Mrs. Ben Sample" do
+ * not count: they may be a couple with one address. */
 static bool differ_by_titles(const char *one, const char *other)
 {
     g_autofree char *both = g_strjoin(" ", one, other, NULL), *words = import_words(both);
@@ -184,7 +190,8 @@ static bool differ_by_titles(const char *one, const char *other)
            wf_names_are_same(after_title(after_title(one)), after_title(after_title(other)));
 }
 
-/* Intake does not know the letters after a name from a "Jr.", so the last word on a name is said here. */
+/* Whether the person has or had the row's name. Names are compared again here, because intake
+ * cannot tell a credential such as "MSW" from a "Jr.". */
 static bool has_name(const struct import_row *row, const json_t *person)
 {
     char listed[WF_NAME_MAX + 1], kept[WF_NAME_MAX + 1];
@@ -194,8 +201,9 @@ static bool has_name(const struct import_row *row, const json_t *person)
            (wf_flag_in(person, "hasEmail") && differ_by_titles(listed, kept));
 }
 
-/* An endorsement needs both name and address, since a new person may share one of them.  Any other row is for someone
- * on record, and is theirs if they alone fit all that it says. */
+/* Whether the best match can be taken unasked. An endorsement needs both name and address to agree,
+ * since a new person may share one of them. Other rows are for people on record, so it is enough
+ * that exactly one person fits all that the row says. */
 static bool is_exact(const struct import_answers *answers, const struct import_row *row,
                      const struct import_match *match)
 {
@@ -223,7 +231,8 @@ struct import_match import_match_of(const struct import_answers *answers,
                                  .found = found};
     json_object_foreach(matches, id, person)
     {
-        /* An address says more than a name, and someone with a case goes before their other record as a rater. */
+        /* An address outranks a name. If one person has two records, the one that the association
+         * lists outranks their record as a rater. */
         bool is_named = has_name(row, person), is_addressed = wf_flag_in(person, "hasEmail");
         int rank = 4 * is_addressed + 2 * is_named +
                    (is_named && is_addressed && wf_flag_in(person, "isListed"));
@@ -299,8 +308,9 @@ static void take_supervisor(struct import_list *list, struct import_row *row, co
     import_list_about(list, IMPORT_PROVIDER, row->provider);
 }
 
-/* An answer about one part of a payment could not be told from one about another, so each has to fit exactly.  If one
- * does not, all wait, since the next answer may divide the money differently. */
+/* Each part of a split payment must match one person exactly, since the parts share a row number
+ * and cannot be asked about separately. If one does not, all wait, since the next answer may divide
+ * the money differently. */
 static void judge_parts(const struct import_answers *answers, struct import_list *list, guint first,
                         const json_t *found)
 {
@@ -397,7 +407,8 @@ const char *import_title(const struct import_source *source, const struct import
         (int)wf_number_in(endorsement, "category"), (int)wf_number_in(endorsement, "ageLine"));
 }
 
-/* What has ended since its release is still the endorsement that an older list calls active. */
+/* Whether the endorsement on record has the row's status. An active row also fits a released
+ * endorsement that has ended since: the list is merely older. */
 static bool has_status(const struct import_row *row, const json_t *one)
 {
     int64_t status = wf_number_in(one, "status");
@@ -485,8 +496,9 @@ void import_ask_corrections(struct import_list *list)
     }
 }
 
-/* A new category may be meant in place of one that the list no longer has: of the same day, or from a list that is not
- * released yet.  `listed` has the kind_key() of every row. */
+/* Asks whether a new endorsement corrects one on record that this list lacks. That is suspected if
+ * the old one has the same date, or came from a list that is not released yet. `listed` has the
+ * kind_key() of every row. */
 static void judge_addition(const struct import_source *source, const struct import_answers *answers,
                            struct import_list *list, struct import_row *row, const json_t *held,
                            GHashTable *listed)
@@ -513,7 +525,8 @@ static void judge_addition(const struct import_source *source, const struct impo
         import_add_note(list, row, TEXT_COMES_BESIDE);
 }
 
-/* How an endorsement on record ended, if the row would get around that; or NULL.  A sanction has its own question. */
+/* The phrase for how an endorsement on record ended, if importing the row would bypass a
+ * reinstatement; else NULL. See SPEC.md, "Deaths, sanctions, and other endings". */
 static const char *ending_of(const struct import_row *row, const json_t *one)
 {
     int64_t status = wf_number_in(one, "status"), cause = wf_number_in(one, "endedBy");

@@ -11,7 +11,7 @@ struct import_source {
     void *context;
     const struct wf_association *policy; /* may be NULL */
     const char *currency;
-    const struct wf_table *table; /* of the list */
+    const struct wf_table *table; /* the list's cells */
 };
 
 /* Takes `arguments`, and asks about its "rows" a few at a time.  Returns a new array with one answer for each, or
@@ -25,8 +25,8 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
 /* Reads one of those answers, and borrows from it. */
 struct import_match import_match_of(const struct import_answers *answers,
                                     const struct import_row *row, const json_t *found);
-/* The ID of the supervisor whom `typed` names; "" with *problem set if there is not exactly one.  *similar is the
- * {{name}} in that text.  NULL: the answer has not come. */
+/* The ID of the supervisor whom `typed` names. If there is not exactly one, it is "", *problem is
+ * the text to show, and *similar fills its {{name}}. NULL: intake did not answer. */
 const char *import_ask_supervisor(const struct import_source *source, const char *typed,
                                   const char **problem, const char **similar);
 /* The name of the endorsement {category, ageLine}. */
@@ -44,10 +44,11 @@ import_judge_f import_judge_standings;
 import_judge_f import_judge_entries;
 /* Asks about payments that may be for another renewal, and leaves out those that renewal would refuse. */
 import_judge_f import_judge_fees;
-/* Asks about the doubts of import_judge_standings().  It comes last, so that no row is asked about and then refused. */
+/* Asks the questions that import_judge_standings() left in `whose.doubt`. Call it last, so that no
+ * one answers about a row that is then refused. */
 void import_ask_corrections(struct import_list *list);
 
-/* Adds to the note of each row what its reading does not show. */
+/* Adds notes to the rows, such as "comes in as lapsed", and leaves out those with nothing new. */
 void import_add_notes(struct import_list *list);
 
 #endif

@@ -1,5 +1,6 @@
-/* A corrected list has a transaction or a training again, with other facts.  No reference or title is compared, but an
- * entry's ID comes from it.  So the row's reference with the entry's facts gives that ID if they are the same. */
+/* Finds rows that correct an entry on record: same reference or title, other facts. Entries are not
+ * searched by reference, but an entry's ID is a digest of its reference and facts. So if the row's
+ * reference with the entry's facts gives the entry's ID, they have the same reference. */
 #include "import_entries_on_record.h"
 
 #include "import_reading.h"
@@ -7,7 +8,8 @@
 
 #include "import_whose_texts.def"
 
-/* A year can be mistyped, but supervision under one title is often weekly. */
+/* How many days around a row are searched. A payment's year can be mistyped, while supervision
+ * under one title often recurs weekly. */
 enum { PAYMENT_DAYS = 366, SUPERVISION_DAYS = 6 };
 
 struct searching {
@@ -36,7 +38,7 @@ static bool has_title(const struct import_row *row, const json_t *entry)
     return false;
 }
 
-/* What another row of this list stands for is no reason to ask. */
+/* Whether the entry is that of a row of this list, and so is not what another row corrects. */
 static bool is_listed(const struct searching *at, const char *person, const json_t *entry)
 {
     g_autofree char *key = g_strconcat(person, " ", wf_text_in(entry, "id"), NULL);
@@ -110,7 +112,7 @@ json_t *import_ask_payers(const struct import_source *source, json_t *asked)
                      : NULL;
 }
 
-/* The ID of an entry does not depend on whose it is. */
+/* Finds the row's payment on someone else's record. An entry's ID does not depend on the person. */
 static bool find_others(const struct searching *at, const GPtrArray *rows)
 {
     json_auto_t *asked = json_array();
@@ -132,7 +134,8 @@ static bool find_others(const struct searching *at, const GPtrArray *rows)
     return found != NULL;
 }
 
-/* One check often pays two fees, or for two people, but it does so on one day.  A processor's ID is one person's. */
+/* Flags rows of this list that repeat a reference. One check may pay two fees or for two people,
+ * but not for one person on two days. A processor's ID belongs to one person and day. */
 static void find_in_list(const struct searching *at, const GPtrArray *rows)
 {
     bool is_processors = import_has_transactions(at->source->table, at->list);

@@ -5,7 +5,7 @@
 
 #include "import_whose_texts.def"
 
-/* The note comes first, and stays whatever becomes of the row. */
+/* Adds the remark above all other remarks. It stays even if the row is left out. */
 static void tell_death(struct import_list *list, const struct import_row *row, const char *id,
                        const json_t *person)
 {

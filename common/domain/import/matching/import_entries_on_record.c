@@ -15,7 +15,7 @@
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
 enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200, EARLY_DAYS = 90 };
-enum { PARTS_MAX = 8 }; /* of one day's payments, since every choice of them is added up */
+enum { PARTS_MAX = 8 }; /* payments of one day; every subset is summed */
 
 struct comparing {
     const struct import_source *source;
@@ -25,10 +25,10 @@ struct comparing {
     json_t *people;               /* intake's answer for each */
     json_t *own;                  /* "<person> <ID>" of each entry of this list */
     json_t *paid;                 /* the fees of applications that an earlier row pays */
-    json_t *shared;               /* "<person> <ID>" of the entries that an earlier row may be */
+    json_t *shared;               /* "<person> <ID>" of entries that an earlier row may duplicate */
     json_t *listed;               /* by person: [{row, on, amount}] */
-    GHashTable *on_record, *fees; /* those answers */
-    GHashTable *meanings;         /* and `readings` */
+    GHashTable *on_record, *fees; /* answers->on_record and answers->fees, by row */
+    GHashTable *meanings;         /* answers->readings, by key */
     bool skips_all;
 };
 
@@ -118,7 +118,8 @@ struct import_missed import_missed_of(const json_t *standing)
                                   wf_flag_in(missed, "lacksNoMore")};
 }
 
-/* "yes" or "no", from the row's own dates or an answer.  NULL: it is asked about or left out. */
+/* Whether the person was a member by the day `by`: "yes" or "no", from the row's dates or an
+ * answer. NULL if the row has that question, or is left out. */
 static const char *was_member(const struct comparing *at, struct import_row *row, wf_date by)
 {
     if (row->joined.first > by)
@@ -141,7 +142,8 @@ static const char *was_member(const struct comparing *at, struct import_row *row
                                                                 : TEXT_MEMBER_IN_TIME}}});
 }
 
-/* Renewal takes a membership without a day of purchase to have begun in time for a missed renewal. */
+/* Checks whether the membership began in time for a missed renewal. Renewal assumes so unless it
+ * gets a purchase date, so a late one is sent in `whose.bought`. */
 static void judge_missed(const struct comparing *at, struct import_row *row)
 {
     const struct import_missed *missed = &row->whose.missed;
@@ -159,7 +161,8 @@ static void judge_missed(const struct comparing *at, struct import_row *row)
     }
 }
 
-/* Only a list of memberships can shorten one, since in any other the date is a side matter. */
+/* Only a list of memberships can shorten a membership. A list of endorsed people only extends
+ * it. */
 static void compare_membership(const struct comparing *at, struct import_row *row, wf_date kept)
 {
     wf_date until = membership_of(at, row);
@@ -230,7 +233,8 @@ static bool may_skip_return(const struct import_row *row)
            !row->whose.has_active;
 }
 
-/* Renewal holds back what arrives under a sanction, but not what arrives after it was lifted. */
+/* Renewal keeps an endorsement inactive if it arrives during a sanction, but not after the sanction
+ * was lifted. In that case, this asks whether the person still needs a reinstatement. */
 static void judge_sanctions(const struct comparing *at)
 {
     for (guint i = 0; i < at->rows->len; i++) {
@@ -256,7 +260,8 @@ static void judge_sanctions(const struct comparing *at)
     }
 }
 
-/* A row that may be a correction is asked about that first. */
+/* Asks the questions in `whose.ending`, except for rows that may be corrections, which come
+ * first. */
 static void ask_endings(const struct comparing *at, const GPtrArray *ready)
 {
     for (guint i = 0; i < ready->len; i++) {
@@ -347,8 +352,8 @@ void import_name_entry(struct import_row *row, const char *file, int place)
                      mark);
 }
 
-/* The first row of the person's with that day and title, or without a title, with that kind.  Two rows
- * that both have times are left to import_times_judge(). */
+/* Returns the first row with this person, day, and title (or kind, if there is no title), or 0. Two
+ * rows that both have times of day are left to import_times_judge(). */
 static unsigned find_session(json_t *sessions, const struct import_row *row)
 {
     g_autofree char *title = g_utf8_casefold(row->title, -1),
@@ -363,8 +368,10 @@ static unsigned find_session(json_t *sessions, const struct import_row *row)
     return first;
 }
 
-/* A title or a reference makes a row the same in whichever file it comes.  Without one, only its place in this very
- * file does, and the same facts in another file are a question.  Sets `same_as` where a row before says the same. */
+/* Gives each row its entry ID. With a title or reference, the ID is the same in any file, so a
+ * second import is idempotent. Without one, it depends on this file and the row's position, and the
+ * same facts in another file are a question. Sets `same_as` if an earlier row has the same
+ * facts. */
 static void name_entries(const struct comparing *at)
 {
     g_autofree char *file = digest_of(at->source->table);
@@ -375,7 +382,8 @@ static void name_entries(const struct comparing *at)
         int64_t before = wf_number_in(seen, key);
         wf_put_number(seen, key, before + 1);
         row->same_as = (unsigned)wf_number_in(first, key);
-        /* Hours with one supervisor cannot share a day, whatever the answer: import_judge_overlaps(). */
+        /* Same-day hours with one supervisor are no question: import_judge_overlaps() drops
+         * them. */
         bool is_supervised = row->topic >= IMPORT_SUPERVISION && row->provider_id[0];
         unsigned session = row->topic && !is_supervised ? find_session(sessions, row) : 0;
         row->whose.repeats = row->same_as && !row->times.to ? row->same_as : session;
@@ -459,10 +467,11 @@ static bool differ_by_card_fee(int64_t one, int64_t other)
     return ABS(one - other) <= MAX(one, other) * FEE_PERCENT / 100 + FEE_FIXED;
 }
 
-/* A new array of the entries that the row may be.  The owners have compared the days of hours.  What a payment is said
- * to be for never matters, since two people name one check differently.  Nor does how it is divided: the row may be the
- * sum of one day's payments, or a part of one, whose other parts are on record or among `beside`.  Each
- * part of a sum has the others as `with`, and an amount that is only close has `isClose`. */
+/* A new array of the entries that the row may duplicate. For hours, the owners have already
+ * compared the days. A payment is compared by day and amount, never by purpose, since two people
+ * may label one check differently. The row may also be the sum of one day's payments, or a part of
+ * a payment whose other parts are on record or among the rows `beside`. Each part of a sum lists
+ * the others as `with`, and an amount that differs by a card fee has `isClose`. */
 static json_t *near_entries(enum import_kind kind, const struct import_row *row, json_t *entries,
                             json_t *beside)
 {
@@ -514,8 +523,9 @@ json_t *import_ask_alike(const struct import_source *source, enum import_kind ki
                                                   g_checksum_get_string(sum), (int)MARK_DIGITS);
 }
 
-/* A join counts two entries of one day and amount once, so the entry of another row may be all that is left of this
- * one.  It compares no titles, references, or times.  A row that repeats an earlier one has its own question. */
+/* Whether another row's entry may stand for this row too. Joining two records merges entries with
+ * the same day and amount, whatever their titles. A row that repeats an earlier row is excluded,
+ * since it has its own question. */
 static bool may_be_joined(const struct import_row *row, const json_t *entry)
 {
     return !(row->same_as && row->whose.repeats) && wf_number_in(entry, "on") == row->on &&
@@ -537,7 +547,8 @@ static bool is_later_fee(const struct import_row *row, const json_t *entry)
     return strcmp(same.whose.entry, wf_text_in(entry, "id")) != 0;
 }
 
-/* A new array of the entries that the row may be.  What only another row of this list stands for is no reason to ask. */
+/* A new array of the entries that the row may duplicate, without those of this list's other
+ * rows. */
 static json_t *near_in_list(const struct comparing *at, const struct import_row *row,
                             const json_t *entries)
 {
@@ -558,7 +569,8 @@ static json_t *near_in_list(const struct comparing *at, const struct import_row 
     return near_entries(at->answers->kind, row, foreign, beside);
 }
 
-/* Of several, it is the nearest that no row before has been taken for. */
+/* Picks the entry that the row most likely duplicates: its own, or else the nearest in date,
+ * preferring one that no earlier row was matched with. */
 static const json_t *find_other(const struct comparing *at, const struct import_row *row,
                                 const json_t *entries)
 {
@@ -622,7 +634,7 @@ static int named_fee(const struct import_row *row)
     return kinds[row->purpose];
 }
 
-/* The same for any fee. */
+/* The fee of any kind that the row's purpose names, or 0. */
 static int purpose_fee(const struct import_row *row)
 {
     return row->purpose == IMPORT_FOR_RENEWAL ? FEE(RENEWAL)
@@ -646,8 +658,9 @@ static bool has_other_details(const struct import_row *row, const json_t *entry)
     return row->purpose && kind && kind != purpose_fee(row);
 }
 
-/* Returns the entry that has the row's ID and other details, or NULL.  The row then gets an ID that comes from its own
- * details too, so that both can be on record and the same list finds it again. */
+/* Returns the entry that has the row's ID but another supervisor or fee, or NULL. The row then gets
+ * an ID that includes those details, so that both can be on record and a second import finds it
+ * again. */
 static const json_t *part_from_twin(struct import_row *row, const json_t *entries)
 {
     FOR_EACH_IN (one, entries) {
@@ -675,7 +688,8 @@ static const char *difference_from(const struct comparing *at, const struct impo
                                             : listed_fee(row)});
 }
 
-/* Another fee makes no other payment, since two people name one check differently.  Whoever answers has to know. */
+/* Adds to the question that the row and the entry name different fees. They may still be one
+ * payment, since two people may label one check differently. */
 static const char *with_fees(const struct comparing *at, const struct import_row *row,
                              const char *question, const json_t *entry)
 {
@@ -686,7 +700,8 @@ static const char *with_fees(const struct comparing *at, const struct import_row
                       {"listed", listed_fee(row)});
 }
 
-/* A row has one answer, so its question must name all that it may be.  `removed` may be NULL. */
+/* A row gets only one answer, so this adds its other possible duplicates to the question: a
+ * `removed` entry (may be NULL), and an earlier row. */
 static const char *with_other_doubts(const struct comparing *at, const struct import_row *row,
                                      const char *question, const json_t *removed)
 {
@@ -700,7 +715,8 @@ static const char *with_other_doubts(const struct comparing *at, const struct im
     return question;
 }
 
-/* No answer for the rest of the list settles this, since someone has to see the difference. */
+/* Asks about a row that differs from an entry only in its supervisor or fee, and returns true if it
+ * is to come in. "Skip the rest" does not answer this, since someone has to see the difference. */
 static bool is_said_to_be_another(const struct comparing *at, struct import_row *row,
                                   const json_t *entry, const json_t *removed)
 {
@@ -770,7 +786,7 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
                                : with_fees(at, row, question_about(at, row, other, !kept), other);
     bool counts =
         is_said_to_count(at, row, with_other_doubts(at, row, question, kept ? lost : NULL), !kept);
-    /* An open question names the entry too, so that its Undo can tell of the row. */
+    /* Share the entry even while the question is open, so that its Undo can warn about this row. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);
     else if (kept)
@@ -826,8 +842,8 @@ static const char *fee_label(const struct comparing *at, const json_t *fee)
                       {"endorsement", import_title(at->source, at->answers, fee)});
 }
 
-/* A new array of the fees that the row may be for.  Where a reinstatement takes an application, its fee counts only
- * there, and *lacks_application says that this is all that the row could have been for. */
+/* A new array of the fees that the row may pay. If a reinstatement requires an application, its fee
+ * can be paid only on that application, and *lacks_application is set for such a row. */
 static json_t *fees_of(const struct import_row *row, const json_t *open, const json_t *standing,
                        bool *lacks_application)
 {
@@ -855,8 +871,8 @@ static json_t *fees_of(const struct import_row *row, const json_t *open, const j
     return fees;
 }
 
-/* The answer, or else the only fee that the row can mean.  An application's is known by its name, or by the amount
- * that it owes. */
+/* The fee that the answer names, or else the only fee that the row can mean, or NULL. An
+ * application's fee is recognized by the row's purpose or by the amount owed. */
 static const json_t *fee_meant(const struct comparing *at, const struct import_row *row,
                                const json_t *fees, const char *answer)
 {
@@ -882,7 +898,8 @@ static const json_t *fee_meant(const struct comparing *at, const struct import_r
     return count == 1 && is_open && !wf_flag_in(meant, "isGivenUp") ? meant : NULL;
 }
 
-/* A payment counts for the one fee that it names, and only a reinstatement fee also pays for processing. */
+/* Chooses the wording of the question which fee is meant. If the amount is the sum of two fees, it
+ * warns that a payment counts for only one, except that a reinstatement fee covers processing. */
 static const char *fee_question(const struct import_row *row, const json_t *fees)
 {
     json_auto_t *sums = json_object();
@@ -916,7 +933,8 @@ static void ask_fee(const struct comparing *at, struct import_row *row, const js
                                {"amount", amount(at, row->hundredths)}));
 }
 
-/* The account has no charge for such a renewal, so its fee would become a credit.  Rows of one month share the question. */
+/* Prepares a question if the payment may be for an earlier renewal that the account never charged,
+ * such as one before the import. It would become a credit. Rows of one month share the question. */
 static void judge_earlier(const struct comparing *at, struct import_row *row,
                           const json_t *standing)
 {
@@ -955,7 +973,7 @@ static void judge_day(const struct comparing *at, struct import_row *row, const 
                        {"registered", day(at, registered)}));
 }
 
-/* The answer stands for one amount against one debt. */
+/* Asks about an amount far above the debt. Rows with the same amount and debt share the answer. */
 static void judge_amount(const struct comparing *at, struct import_row *row, int64_t owed)
 {
     if (import_is_far_above(row->hundredths, owed))
@@ -981,7 +999,8 @@ static int64_t owed_in_all(const struct import_row *row, const json_t *fee, cons
     return owed;
 }
 
-/* It becomes a remark too, since a long list shows its ready rows only on request. */
+/* Notes what a payment leaves owed or over. import_judge_fees() repeats that as a remark, since a
+ * long list hides its ready rows. */
 static void note_balance(const struct import_source *source, struct import_list *list,
                          struct import_row *row, const char *text, int64_t balance)
 {
@@ -992,7 +1011,7 @@ static void note_balance(const struct import_source *source, struct import_list 
     import_add_note(list, row, row->whose.balance);
 }
 
-/* For the fee of an application.  Earlier rows of the list count too. */
+/* Notes what remains owed or overpaid on an application's fee, counting the list's earlier rows. */
 static void note_excess(const struct comparing *at, struct import_row *row, const json_t *fee,
                         int64_t owed)
 {
@@ -1020,7 +1039,8 @@ static bool is_hundredfold(const struct import_row *row, const json_t *debts, bo
     return is;
 }
 
-/* Some processors count in cents.  The answer "cents" takes effect where the cells are read. */
+/* Asks whether the amounts are cents, if each row that has a debt pays 100 times as much.
+ * import_payment_row.c applies the answer. */
 static void ask_cents(const struct comparing *at, const json_t *standings)
 {
     const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
@@ -1158,8 +1178,9 @@ static int by_person(const void *left, const void *right)
     return strcmp(one->id, other->id); /* GLib's sort is stable */
 }
 
-/* This comes after the dry runs, so that no row is asked about and then refused, and before the fees are tried, since
- * each of those counts for the next. */
+/* Asks whether payments are for an earlier renewal. It runs after the dry runs, so that no row is
+ * asked about and then refused. It runs before the payments are tried on the accounts, where each
+ * affects the next. */
 static void ask_earlier(const struct import_reading *reading)
 {
     g_autoptr(GPtrArray) ready = import_ready_rows(reading->list);
@@ -1171,7 +1192,8 @@ static void ask_earlier(const struct import_reading *reading)
     }
 }
 
-/* Whoever has called the row another payment is not asked again. */
+/* Asks about a payment for a renewal that is already paid, and returns true if the row may come in.
+ * It does not ask if an answer has already called the row a separate payment. */
 static bool is_no_repeat(const struct import_reading *reading, GHashTable *on_record,
                          struct import_row *row, const json_t *tried)
 {
@@ -1206,7 +1228,7 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
     json_auto_t *all =
         import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "fees",
                         json_pack("{s:o s:s}", "rows", rows, "currency", source->currency));
-    json_auto_t *repeated = json_object(); /* by person: what was tried, and does not come in */
+    json_auto_t *repeated = json_object(); /* by person: amounts tried but not imported */
     for (guint i = 0; all && i < paying->len; i++) {
         struct import_row *row = paying->pdata[i];
         const json_t *tried = json_array_get(all, i);

@@ -10,21 +10,22 @@
 
 enum { IMPORT_NEAR_DAYS = 31 }; /* a check is often entered weeks before the bank has it */
 
-/* For a form's row, with its person's `id`, its own `whose.entry`, and on an application `whose.application`.
- * Returns a new {alike: [{id, on, until, amount, application, kind}], answer}.  The answer stands for just these entries, so
- * it settles no other question.  The object is empty if nothing is alike, if this very form is on record, or if the
- * owner will refuse it anyway.  NULL: an owner's answer has not come. */
+/* Finds entries on record that a form may duplicate. The row needs the person's `id`,
+ * `whose.entry`, and for an application `whose.application`. Returns a new {alike: [{id, on, until,
+ * amount, application, kind}], answer}. `answer` is a digest of these entries, so a confirmation
+ * covers only them. The object is empty if nothing is alike, if this very form is on record, or if
+ * the owner will refuse it anyway. NULL: an owner did not answer. */
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
                          const struct import_row *row);
-/* False while import_ask_alike() has a question that the form's field does not answer. */
+/* True if import_ask_alike() found nothing, or the form's `field` confirms just what it found. */
 static inline bool import_is_another(const json_t *found, const char *field)
 {
     return !json_object_get(found, "alike") || strcmp(wf_text_in(found, "answer"), field) == 0;
 }
-/* A slip of the decimal point is worth a question; a check that also covers the late fee or a membership is not.  In
- * minor units. */
+/* Whether an amount is so far above the debt that the decimal point may have slipped. A check that
+ * also covers a late fee or a membership is not. Both are in minor units. */
 bool import_is_far_above(int64_t amount, int64_t owed);
-/* The same for the year of a payment to an application. */
+/* Whether a payment is over 90 days older than its application, as with a mistyped year. */
 bool import_is_long_before(wf_date paid, wf_date registered);
 /* Reads a standing as renewal shows it. */
 struct import_missed import_missed_of(const json_t *standing);
@@ -39,16 +40,18 @@ void import_name_entry(struct import_row *row, const char *file, int place);
 /* Sets two new arrays, or NULL, with intake's and renewal's answer for each of `asked`. */
 bool import_ask_entries(const struct import_source *source, enum import_kind kind, json_t *asked,
                         json_t **people, json_t **standings);
-/* A new array of what two of those answers call alike. */
+/* A new array that joins the "alike" entries of intake's answer and renewal's. */
 json_t *import_both_alike(const json_t *found, const json_t *standing);
-/* import_payers.c: `found` has intake's match for each row.  Where it is in doubt, and just one of its people has a payment with the
- * row's reference, day, and amount, it becomes that person.  False: an owner did not answer. */
+/* import_payers.c: `found` has intake's match for each row. If a match is ambiguous and just one
+ * candidate already has a payment with the row's reference, day, and amount, that candidate is
+ * chosen. False: an owner did not answer. */
 bool import_find_payers(const struct import_source *source, const struct import_answers *answers,
                         const struct import_list *list, json_t *found);
 /* import_payers.c: asks whom the payment is for, after the sentence `seen`, which may be "". */
 void import_ask_whom_for(struct import_list *list, struct import_row *row, const char *seen);
 const char *import_whom_for_key(struct import_list *list,
-                                const struct import_row *row); /* of its answer */
+                                /* the key of that question's answer */
+                                const struct import_row *row);
 /* Tells each row of money that went back whose account may have the payment.  As import_judge_f. */
 bool import_judge_returns(const struct import_source *source, struct import_list *list);
 /* import_corrected_entries.c: gives `whose.corrects` to each of the rows that has the reference or title of an entry on record,
@@ -60,12 +63,13 @@ json_t *import_ask_payers(const struct import_source *source, json_t *asked);
 /* import_corrected_entries.c: a question about correcting the entry, with a warning if a refund would go with it. */
 const char *import_with_refund(const struct import_source *source, struct import_list *list,
                                const char *question, const json_t *entry);
-/* import_namesakes.c: where a name is all that there is to go by, adds to each such match in `found` whether more
- * `isTied` to the row, whether it `isInDoubt`, and a `detail` to tell it by.  False: an owner did not answer. */
+/* import_namesakes.c: annotates the matches in `found` that share only a name with their row.
+ * `isTied`: an endorsement, phone, or address agrees. `isInDoubt`: it may be a namesake. `detail`:
+ * a text that tells them apart. False: an owner did not answer. */
 bool import_compare_namesakes(const struct import_source *source, const struct import_list *list,
                               json_t *found);
-/* The same, for an endorsement that names no one on record: adds a match that `isRenamed` for whoever has its first
- * name and more. */
+/* import_namesakes.c: for a row that matches no one, adds an `isRenamed` match for each person with
+ * the same first name and the same phone, mailing address, or endorsement and date. */
 bool import_find_renamed(const struct import_source *source, const struct import_list *list,
                          json_t *found);
 /* import_ask.c: a new object with the owner's row for each of the IDs, or NULL. */

@@ -106,7 +106,8 @@ bool import_person_may_be(const struct import_answers *answers, const json_t *pe
             g_strcmp0(import_answer(answers->people, "similar"), "new") != 0);
 }
 
-/* The option is the safe answer alone, so that no one takes a stranger by copying it. */
+/* Asks about a match in another association. It suggests only "new", so that no one takes over a
+ * stranger's record by copying the option. */
 static void ask_about_stranger(struct import_list *list, struct import_row *row,
                                const struct import_match *match)
 {
@@ -121,13 +122,14 @@ static const char *name_of(const char *id, const json_t *person)
     return wf_text_in(person, "name")[0] ? wf_text_in(person, "name") : id;
 }
 
-/* An address that the association may not see is not its to change. */
+/* Whether the row's address may replace `email`. One that is hidden from the association may
+ * not. */
 static bool can_move(const struct import_row *row, const char *email)
 {
     return has_other_address(row, email) && (!email[0] || wf_email_is_valid(email));
 }
 
-/* Returns the person in words. */
+/* Offers the person as an answer, and returns their name and address for the question's text. */
 static const char *offer_person(struct import_list *list, struct import_row *row, const char *id,
                                 const json_t *person)
 {
@@ -150,7 +152,7 @@ static const char *offer_person(struct import_list *list, struct import_row *row
     return say_person(list, TEXT_PERSON_AT, name, shown);
 }
 
-/* Returns who was offered. */
+/* Offers each likely match and "new" as answers, and returns the names for the question's text. */
 static const char *offer_people(struct import_list *list, struct import_row *row,
                                 const struct import_answers *answers, json_t *matches)
 {
@@ -260,8 +262,8 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
     (void)g_strlcpy(row->id, match->id, sizeof row->id);
     const json_t *own = json_object_get(json_object_get(match->found, "matches"), row->id);
-    /* An ID that was made from a name alone does not tell namesakes apart, nor does one from name and address
-     * outweigh the row's own ID. */
+    /* Doubt a derived ID if it came from a name alone and may be a namesake's, or if someone else
+     * has the ID that the row gives. */
     bool is_in_doubt = match->similar && !is_new && !wf_flag_in(match->found, "isOfNumber") &&
                        ((import_is_name_only(row) && wf_flag_in(own, "isInDoubt")) ||
                         (match->is_id_taken && !wf_flag_in(own, "hasId")));
@@ -269,7 +271,7 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     note_record(list, row, match->found);
     if (row->is_there && !row->is_left_out && !is_new)
         ask_about_address(list, row, match);
-    /* A record of their own settles what the list alone leaves open. */
+    /* Ask about namesakes in the list only if the row has no record yet, which would settle it. */
     if (!row->is_there && row->namesakes[0]) {
         import_ask_namesakes(list, row);
         return;
@@ -336,7 +338,7 @@ void import_say_left_behind(struct import_list *list, struct import_row *row, co
     row->why = g_string_chunk_insert(list->texts, why);
 }
 
-/* `faults` are a day's three: none, too early, and in the future. */
+/* Sets the three faults of a day: missing, too early, and in the future. */
 static wf_date judge_day(wf_date day, wf_date earliest, wf_date today, bool faults[static 3])
 {
     faults[0] = day == WF_NO_DATE;
@@ -457,7 +459,7 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
                                : ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED;
 }
 
-/* Only an expiration takes back a later date. */
+/* A verification can only extend a membership, so shortening one is sent as an expiration. */
 static void fill_membership(struct import_act *act, const struct import_row *row,
                             const struct import_terms *terms)
 {
@@ -499,7 +501,8 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->paid_on = act->on;
 }
 
-/* A cell can have line breaks and any length, and a title must never keep its hours out. */
+/* Truncates the title and blanks its control characters, so that it cannot get the hours
+ * refused. */
 static void fill_title(struct import_act *act, const char *cell)
 {
     size_t length = 0;

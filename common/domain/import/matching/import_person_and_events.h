@@ -17,21 +17,23 @@ struct import_match {
     const char *id;           /* the one on the list, or one derived from the row */
     bool is_there;            /* that ID exists */
     const char *similar;      /* the ID of someone who may be the same person, or NULL */
-    bool has_name, has_email; /* what they share with the row */
+    bool has_name, has_email; /* what `similar` shares with the row */
     bool is_one_of_several;   /* someone else fits just as well */
     bool is_id_taken;         /* someone of the association has the list's ID, under another name */
-    bool has_other_number;    /* the row and the similar one each have a number, and not the same */
+    bool has_other_number;    /* the row and `similar` have different numeric IDs */
     bool asks_address;        /* a new address beside a known ID is a question */
-    const char *whose;        /* NULL if the similar one is the association's own */
+    const char *whose;        /* the association that `similar` belongs to; NULL if it is ours */
     bool is_answer_there;     /* the ID in import_person_answer() exists */
     const json_t *found;      /* intake's answer */
 };
-/* An ID, "new", or NULL.  An answer may end in "+address", which takes the row's, and is no part of the ID. */
+/* The answer to who the row is: an ID, "new", or NULL. The suffix "+address", which takes the row's
+ * email address, is removed. */
 const char *import_person_answer_in(const struct import_answers *answers,
                                     const struct import_row *row, char id[static WF_ID_MAX + 1]);
 #define import_person_answer(answers, row)                                                         \
     import_person_answer_in(answers, row, (char[WF_ID_MAX + 1]){0})
-/* Whether one of intake's matches is worth a question.  Any is for a row that cannot make a record of its own. */
+/* Whether one of intake's matches is worth a question. For memberships, payments, and hours every
+ * match is, since those rows cannot create a person. */
 bool import_person_may_be(const struct import_answers *answers, const json_t *person);
 /* Gives the row its person's ID, or a question. */
 void import_person_decide(struct import_list *list, struct import_row *row,
@@ -55,7 +57,7 @@ const char *import_row_person(struct import_list *list, const struct import_row 
 const char *import_row_record(struct import_list *list, const struct import_row *row);
 /* A new array of the rows that are neither left out nor in question. */
 GPtrArray *import_ready_rows(const struct import_list *list);
-/* The row's note, or that its person does not have the number on the list as their ID; "" if there is nothing to say. */
+/* The row's note, plus a sentence if the person's ID here differs from the list's; or "". */
 const char *import_row_note(struct import_list *list, const struct import_row *row);
 /* Leaves out supervision whose days overlap those of an earlier row, which the person's record would refuse. */
 void import_judge_overlaps(struct import_list *list);
@@ -84,7 +86,8 @@ struct import_hours {
 /* Makes a row of the form, and notes its faults.  A month as the first day lasts to its end, or through today, unless
  * there is a last day.  The row has a `provider` if the caller must look one up. */
 void import_hours_read(struct import_hours *typed, struct import_row *row);
-/* True if an entry has a supervisor whom its form cannot name, so that an empty field keeps them. */
+/* True if the form cannot show the name of the entry's supervisor. An empty field then keeps
+ * them. */
 bool import_hours_hide_supervisor(const json_t *entry);
 /* An entry of intake's view "hours" as that form would have it: a new {topic, amount, from, until, supervisor}.  NULL if
  * it has both training and supervision, which only a portal can send. */
@@ -92,7 +95,8 @@ json_t *import_hours_typed(const json_t *entry);
 /* Adds the figures of the act to the details that a form has read.  If the form edits an `entry` (else NULL), the event
  * replaces it, and keeps the details that no form asks for. */
 void import_hours_event(const ProtobufCMessage *figures, const json_t *entry, json_t *data);
-/* True while renewal, whose "hoursKnown" are `known`, lacks the newest of intake's hours or an edit. */
+/* True while renewal has not yet received the newest entry or an edit of intake's `hours`. `known`
+ * is renewal's "hoursKnown". */
 bool import_hours_lag(const json_t *hours, const json_t *known);
 
 enum import_part {

@@ -137,7 +137,7 @@ bool import_find_payers(const struct import_source *source, const struct import_
         if (count == 1)
             (void)json_array_set(found, place, settled);
     }
-    /* An earlier answer may have given the whole transaction to someone whom the row does not name. */
+    /* An earlier import may have given the transaction to someone whom the row does not name. */
     json_auto_t *holders = import_ask_payers(source, given);
     for (size_t i = 0; i < json_array_size(holders); i++) {
         const json_t *who = json_object_get(json_array_get(holders, i), "payers"),

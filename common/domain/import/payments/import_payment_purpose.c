@@ -25,7 +25,8 @@ static const char fillers[] =
     "ecfs|"
     "ecfrs|ecmhs|ecmhm|ers|c|p|r|f|rf";
 
-/* How many fees the words name.  A conference has a registration too, and an application has both of its fees. */
+/* Counts the fees that the words name, and sets *purpose. "Conference registration" names none, and
+ * "application processing" only one. */
 static unsigned fees_in(const char *words, enum import_purpose *purpose)
 {
     unsigned count = 0;
@@ -95,7 +96,8 @@ static const char *without_ending(GString *name)
     return name->str;
 }
 
-/* The names of the payer and of the association are understood too. */
+/* Finds the words of a purpose that are not understood, and a person's name among them. The names
+ * of the payer and of the association count as understood. */
 static struct rest rest_of(const struct import_reading *reading, const struct import_row *row,
                            const char *text, bool names_fee)
 {
@@ -128,7 +130,8 @@ static struct rest rest_of(const struct import_reading *reading, const struct im
     return rest;
 }
 
-/* A row with an address alone takes the name, so that both must fit the same record or else be asked about. */
+/* Asks whether a payment is for the payer or for the person whom it names. A row with only an email
+ * address takes the name instead, and both must then match one record. */
 static void ask_whose(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text, const char *name)
 {
@@ -189,7 +192,7 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
         import_rank(words,
                     "payment|check|cheque|cash|card|creditcard|websitepayment|generalpayment|"
                     "mobilepayment|expresscheckoutpayment|charge")) {
-        /* Then a heading such as "Late fee" says it. */
+        /* With no purpose in the row, the amount's heading may name it: "Late fee". */
         g_autofree char *column = import_words(import_heading(reading, IMPORT_AMOUNT));
         if (fees_in(column, &row->purpose) != 1 || import_names_other(column))
             row->purpose = IMPORT_FOR_UNSAID;
@@ -198,7 +201,8 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
     const char *about = import_form(reading, heading, text);
     const char *meant = import_meant(reading, "purpose-unclear", about);
     bool is_other = import_has_any(words, others),
-         is_answered = meant && !g_str_has_prefix(meant, "import"); /* that is about a note */
+         /* "import" answers a note's question */
+        is_answered = meant && !g_str_has_prefix(meant, "import");
     unsigned named = fees_in(words, &row->purpose);
     if (named == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
         import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE,

@@ -83,7 +83,7 @@ static const char *reference_of(const struct import_reading *reading, size_t row
                                   : wf_table_cell(reading->table, row, (size_t)reading->reference);
 }
 
-/* A hold takes money too, and a refund can fail. */
+/* Whether the row is a completed refund. A hold is negative too, and a refund can fail. */
 static bool is_sure_refund(const struct import_reading *reading, size_t row)
 {
     const char *status = import_cell(reading, row, IMPORT_STATUS);
@@ -226,7 +226,8 @@ static bool asks_for_money(const struct import_reading *reading, const struct im
     return does;
 }
 
-/* In PayPal's row of a refund or an invoice, the sender is the association. */
+/* Takes the person's address from "To Email". In PayPal's refunds and invoices, the sender is the
+ * association. */
 static void read_receiver(const struct import_reading *reading, struct import_row *row)
 {
     for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {

@@ -8,7 +8,8 @@
 
 #define FAILED "failed|declined|denied|rejected|canceled|cancelled"
 #define SURELY_BACK "refunded|reversed|returned|bounced|void|voided|chargeback"
-/* A failed attempt is not among these, since it often comes just before a payment that is good. */
+/* Words that say that money went back. FAILED is not among them, since a failed attempt often comes
+ * just before a good payment. */
 static const char back_words[] = SURELY_BACK
     "|refund|refunds|reversal|reversals|returns|bounce|nsf|chargebacks|charge back|charged back|"
     "dispute|disputes|disputed|voids|insufficient|dishonored|dishonoured|stop payment|stopped|"
@@ -61,7 +62,7 @@ bool import_says_back(const struct import_reading *reading, const struct import_
 
 /* ---- the payments that a row can be about ---- */
 
-/* Takes the text.  An empty one is no key. */
+/* Adds the key "<sort> <text>", unless the text is blank. Frees `text`. */
 static void add_key(GPtrArray *keys, const char *sort, char *text)
 {
     if (text[strspn(text, " ")])
@@ -156,7 +157,8 @@ static void ask(const struct import_reading *reading, struct import_row *paid,
         import_say(reading->list, TEXT_MAY_BE_BACK, {"row", wf_number(back->number)}));
 }
 
-/* A check can be deposited again after its return, and a refund can be reversed. */
+/* Whether `back` surely cancels `paid`: a later row with the same reference and amount, and just
+ * one cell that says so. Anything less is a question, since a refund can itself be reversed. */
 static bool is_certain(const struct import_reading *reading, const struct import_row *paid,
                        const struct import_row *back)
 {
@@ -167,7 +169,7 @@ static bool is_certain(const struct import_reading *reading, const struct import
            cells_that_say_back(reading, back->place) == 1;
 }
 
-/* Whatever a later row with the payment's own reference says, it may be the last word on it. */
+/* Whether `back` has the payment's reference and is later, or failed on the same day. */
 static bool may_undo(const struct import_reading *reading, const struct import_row *paid,
                      const struct import_row *back)
 {
@@ -182,7 +184,7 @@ static bool goes_back(const struct import_row *row)
     return row->says_back && (row->is_left_out || row->questions);
 }
 
-/* A bank may write "B. Sample" for the payer. */
+/* Asks about earlier payments with the same amount, last name, and initial: "B. Sample". */
 static void ask_namesakes(const struct import_reading *reading, GHashTable *index,
                           const struct import_row *back)
 {
@@ -198,7 +200,7 @@ static void ask_namesakes(const struct import_reading *reading, GHashTable *inde
     }
 }
 
-/* A line such as "Check 300 bounced" is no one's row. */
+/* Asks about each payment that a free-standing line, such as "Check 300 bounced", may refer to. */
 static void judge_footnote(const struct import_reading *reading, GHashTable *index, size_t place)
 {
     GPtrArray *keys = keys_of_references(reading, place);

@@ -14,7 +14,8 @@ static const char *holder_of(const struct import_row *row, const json_t *found, 
                       "person");
 }
 
-/* A row that only failed needs a word if that very payment is on record, since a good one often follows it. */
+/* Points the row to the account that may have the payment. A failed payment gets that only if it
+ * was itself imported, since a good one often follows it. */
 static void tell(struct import_list *list, struct import_row *row, const char *holder,
                  const json_t *found)
 {

@@ -26,7 +26,7 @@ static void judge_contact(const struct import_reading *reading, struct import_ro
                                    {"text", import_short(reading->list, row->email, 200)}));
 }
 
-/* An address that two names share: two people, or one whose name was written twice?  Two IDs say two. */
+/* Asks whether two names with one email address are one person, unless both rows have IDs. */
 static void judge_address(struct import_reading *reading, struct import_row *row)
 {
     char email[260];
@@ -119,7 +119,8 @@ static void read_endorsements(const struct import_reading *reading, struct impor
     named->count = is_clear ? named->count : 0;
 }
 
-/* The cell's own words come first, then the column for ages, the heading, the section, and the answer. */
+/* Finds the row's age line. The first source that names one wins: the endorsement's cell, the
+ * column for ages, the heading, the section, the answer. */
 static void read_ages(const struct import_reading *reading, struct import_row *row,
                       enum import_column column)
 {
@@ -146,8 +147,8 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
                                              import_cell(reading, row->place, column), 200)}));
 }
 
-/* Each Mentor can be of another kind, so the question is about one row.  The answer must not replace the rest of a
- * cell that says more. */
+/* Asks which kind of Mentor a row means. If the cell names nothing else (`is_alone`), the answer
+ * replaces the cell. Otherwise it is a choice, so that the rest of the cell stays. */
 static void ask_mentor(const struct import_reading *reading, struct import_row *row,
                        enum import_column column, bool is_alone)
 {
@@ -178,12 +179,15 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
 
 /* ---- the day of the last renewal ---- */
 
-/* The last day that a renewal can have lasted.  The two differ only where the rules have no renewal window. */
+/* The earliest and the latest day through which a renewal can have lasted. They differ only if the
+ * rules have no renewal window. */
 struct lasting {
     wf_date least, most;
 };
 
-/* A renewal in the grace period, or before the window opens, is for the due date that has passed. */
+/* Works out how long a renewal made on the day `on` lasts. With yearly due dates on December 31,
+ * one made late, in January 2026, lasts through 2026. One made in the window before December 31,
+ * 2026 lasts through 2027. */
 static struct lasting renewal_lasts(const struct wf_association *policy, wf_date on)
 {
     const struct wf_edition *edition = wf_policy_edition(policy, on);
@@ -197,7 +201,8 @@ static struct lasting renewal_lasts(const struct wf_association *policy, wf_date
     return (struct lasting){until, until};
 }
 
-/* 0 if the row has no such day.  Beside a renewal date it is only a check, so other text is a note. */
+/* Reads the day of the last renewal, or 0. If the row also has a renewal date, this cell is only a
+ * check, so a text that is no date counts as a note. */
 static wf_date read_renewed(const struct import_reading *reading, struct import_row *row,
                             bool has_until)
 {
@@ -217,7 +222,8 @@ static wf_date read_renewed(const struct import_reading *reading, struct import_
     return day;
 }
 
-/* False if the answer is not to go by the rules. */
+/* Derives the renewal date from the last renewal, and asks once whether to. False if the answer is
+ * no. */
 static bool work_out_until(const struct import_reading *reading, struct import_row *row,
                            wf_date renewed)
 {
@@ -234,7 +240,8 @@ static bool work_out_until(const struct import_reading *reading, struct import_r
     return g_strcmp0(answer, "no") != 0;
 }
 
-/* Rows with the same two dates share the question. */
+/* Asks which date is right if the listed renewal date does not follow from the last renewal. Rows
+ * with the same two dates share the question. */
 static void check_until(const struct import_reading *reading, struct import_row *row,
                         wf_date renewed)
 {
@@ -264,7 +271,8 @@ static void check_until(const struct import_reading *reading, struct import_row 
         row->until = lasts.least;
 }
 
-/* Returns whether the row itself gives the date.  A day that is not after the endorsement is no renewal of it. */
+/* Reads or derives the renewal date. Returns false if the row has no date to go by. A last renewal
+ * on or before the day of the endorsement is ignored. */
 static bool read_until(const struct import_reading *reading, struct import_row *row,
                        enum import_column column)
 {
@@ -288,7 +296,8 @@ static bool read_until(const struct import_reading *reading, struct import_row *
 
 /* ---- the days of an endorsement ---- */
 
-/* An active row is refused once no late renewal is possible, so only "lapsed" can bring it in. */
+/* If the grace period is over, asks whether to import the row as lapsed, since renewal would refuse
+ * it as active. Returns whether that applies. */
 static bool ask_if_over(const struct import_reading *reading, struct import_row *row,
                         const char *until)
 {
@@ -335,8 +344,9 @@ static void judge_days(const struct import_reading *reading, struct import_row *
                         import_say(reading->list, TEXT_PASSED, {"date", until}));
 }
 
-/* Where everyone renews together after several years, another date is often that of a membership.  A date that
- * has passed waits for the row's other questions, since it may come in as lapsed. */
+/* Checks a renewal date that is not one of the association's due dates. In a cycle of several years
+ * that is a question, since it is often a membership's date. A past date waits for the row's other
+ * questions, since the row may come in as lapsed. */
 static void judge_cycle(const struct import_reading *reading, struct import_row *row)
 {
     const struct wf_association *policy = reading->answers->policy;
@@ -366,7 +376,8 @@ static void judge_cycle(const struct import_reading *reading, struct import_row 
                        {"due", wf_day(import_locale_of(reading), due)}));
 }
 
-/* It can be held and renewed here, but nobody can apply for it, which a reinstatement may take. */
+/* Asks about a category that the association does not offer. It can be held and renewed, but no one
+ * can apply for it, which a reinstatement may require. */
 static void judge_offered(const struct import_reading *reading, struct import_row *row)
 {
     const struct import_answers *answers = reading->answers;
@@ -404,7 +415,7 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
         if (named.count) {
             one.category = named.all[i].category;
             one.age_line = named.all[i].age_line;
-            /* A row has one cell for ages, which cannot fit an endorsement on each line. */
+            /* The row's one cell for ages is checked only against its first endorsement. */
             if (!one.age_line || (i == 0 && source.category == IMPORT_CATEGORY))
                 read_ages(reading, &one, source.category);
         }

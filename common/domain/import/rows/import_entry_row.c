@@ -23,7 +23,7 @@ static void read_period(const struct import_reading *reading, struct import_row 
                         "day-implausible", TEXT_CORRECT_CELL, TEXT_FACT_IN_FUTURE);
 }
 
-/* Rules count some training and some supervision apart from the rest. */
+/* Whether the title suggests a kind of hours that the rules count separately, such as diversity. */
 static bool names_other_topic(const char *title, enum import_topic topic)
 {
     g_autofree char *words = import_words(title);
@@ -161,7 +161,7 @@ static void read_hours(const struct import_reading *reading, struct import_row *
     read_topic(reading, row);
 }
 
-/* A membership program exports its other contacts too. */
+/* Leaves out a row without an end date, since a membership program exports nonmembers too. */
 static void read_membership(const struct import_reading *reading, struct import_row *row)
 {
     if (!*import_cell(reading, row->place, IMPORT_UNTIL) && !reading->answers->until)

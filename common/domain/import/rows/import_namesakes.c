@@ -56,7 +56,7 @@ struct sorting {
     const struct import_reading *reading;
     GPtrArray *people;
     GHashTable *names; /* -> struct namesakes */
-    GHashTable *ties;  /* a name with an ID, an address, or a mark -> the one person, or NULL */
+    GHashTable *ties;  /* name plus ID, address, or mark -> the person, or NULL if ambiguous */
     GHashTable *held;  /* a person's endorsement -> the first row with it */
     int32_t town;      /* the place of that column, or -1 */
 };
@@ -117,7 +117,8 @@ static bool is_repeat(const struct import_row *one, const struct import_row *oth
            one->standing == other->standing;
 }
 
-/* For a line with nothing but a name.  Beside other namesakes, its phone number or street has to agree too. */
+/* Whether a line with only a name can be this person: nothing may differ, and if the name has
+ * several people (not `is_alone`), the phone number or street must agree too. */
 static bool fits(const struct sorting *at, const struct line *line, const struct person *person,
                  bool is_alone)
 {
@@ -155,7 +156,7 @@ static const char *about_row(struct import_list *list, const struct import_row *
     return import_say(list, "row {{row}} person", {"row", wf_number(row->number)});
 }
 
-/* The person whom an answer names, or NULL.  Without an answer, the line keeps whom it may be. */
+/* The person whom an answer names, or NULL. Without an answer, the candidates go to `namesakes`. */
 static struct person *find_said(const struct sorting *at, const struct line *line,
                                 const struct namesakes *same)
 {
@@ -206,7 +207,7 @@ static struct person *add_person(const struct sorting *at, const struct import_r
     return person;
 }
 
-/* What two people share ties no row to either. */
+/* Maps the key to the person. A key that two people share maps to NULL, and so matches neither. */
 static void tie(const struct sorting *at, const char *key, struct person *person)
 {
     bool is_shared =
@@ -240,7 +241,8 @@ static void ask_twice(struct import_list *list, struct import_row *row, unsigned
                     import_say(list, TEXT_TWICE, {"row", wf_number(other)}));
 }
 
-/* Either row may be the wrong one, so both wait. */
+/* Handles one endorsement listed twice. An exact repeat is left out. If the rows differ, either may
+ * be wrong, so both get a question. */
 static void judge_twice(const struct sorting *at, const struct person *person,
                         struct import_row *row)
 {
@@ -266,7 +268,7 @@ static bool is_left_out(const struct line *line)
     return is;
 }
 
-/* NULL if the line is left out. */
+/* Finds or adds the person whom a row of the file is about. NULL if the row is left out. */
 static struct person *sort_line(const struct sorting *at, struct import_row *rows, size_t count)
 {
     struct line line = {rows, count, NULL, NULL, NULL, NULL};

@@ -152,7 +152,8 @@ static void choose_watches(struct import_reading *reading)
     }
 }
 
-/* A status column may mark only the exceptions.  If it marks good rows too, an empty cell says neither. */
+/* If the status column marks any row as good, an empty cell there is a question. Otherwise the
+ * column marks only the exceptions. */
 void import_status_survey(struct import_reading *reading)
 {
     enum import_kind kind = reading->answers->kind;
@@ -171,7 +172,8 @@ void import_status_survey(struct import_reading *reading)
         import_file_name_warns(reading->answers) ? reading->answers->file_name : NULL;
 }
 
-/* A line of dashes begins nothing, and a footnote may be a heading.  "Early Childhood" gives the ages, and leaves the status as it is. */
+/* A line of dashes starts no section. A footnote is remembered, since it may be meant as a heading.
+ * A heading such as "Early Childhood" sets the age line and keeps the section's status. */
 void import_section_begin(struct import_reading *reading, const char *text)
 {
     struct import_named named;
@@ -217,7 +219,8 @@ static void offer(struct import_question *question, const char *answer, const ch
     question->choices[place] = (struct wf_value){answer, label};
 }
 
-/* A list brings no sanction and no death, and "lapsed" would be untrue of both. */
+/* Offers "deceased" or "sanctioned" as an answer where the row suggests it. An import records
+ * neither, but "lapsed" would be untrue. */
 static void offer_truth(const struct import_reading *reading, const struct import_row *row,
                         struct import_question *question)
 {
@@ -280,7 +283,8 @@ static void ask_title(const struct import_reading *reading, struct import_row *r
              import_say(reading->list, text, {"text", title}), TEXT_AS_LISTED);
 }
 
-/* A membership that is called lapsed is right as it is, if its last day has passed. */
+/* Applies a status: takes it, leaves the row out, or asks. A "lapsed" membership needs no question
+ * if its last day has passed. */
 static void judge(const struct import_reading *reading, struct import_row *row, const char *text,
                   const char *about, const char *seen)
 {
@@ -352,7 +356,7 @@ static bool is_good_anywhere(const char *text)
     return false;
 }
 
-/* The column of the purpose has a question of its own. */
+/* Whether a cell says "conference" or the like. The purpose column is checked elsewhere. */
 static bool names_other_purpose(const struct import_reading *reading, size_t place,
                                 const char *text)
 {
@@ -386,7 +390,7 @@ bool import_status_covers(const struct import_reading *reading, const struct imp
            names_other_purpose(reading, place, text);
 }
 
-/* One open question of these is enough for a row.  The next comes with its answer. */
+/* Asks about the row's first alarming cell. The next is asked about once that one is answered. */
 static void watch_cells(const struct import_reading *reading, struct import_row *row)
 {
     unsigned before = row->questions;
@@ -443,7 +447,8 @@ static bool names_death(const char *text)
     return strstr(text, "†") || import_has_any(words, DEATHS);
 }
 
-/* A name can be Rip, and a training can be about death. */
+/* Whether the row may say that the person has died. Names, titles, and topics are not searched: a
+ * name can be Rip, and a training can be about death. */
 static bool says_died(const struct import_reading *reading, const struct import_row *row)
 {
     const int32_t *at = reading->list->columns;
