@@ -1,5 +1,5 @@
-/* wf_address.h - who owns what: aggregates, partitions and the addresses of messages.
- * proto/SPEC.md section 2. */
+/* wf_address.h - who owns what: aggregates, partitions and the addresses of messages. See
+ * proto/SPEC.md, "Terms". */
 #ifndef WF_ADDRESS_H
 #define WF_ADDRESS_H
 

@@ -9,7 +9,8 @@
 
 #define WF_BULK_KEY "bulk:"
 
-/* A portal chooses its own keys, so they mean nothing. */
+/* Whether the act is a step of a bulk act. A portal's never is, even if its key looks like one,
+ * because portals choose their own keys. */
 static inline bool wf_is_bulk_step(const char *actor, const char *key)
 {
     return (wf_is_staff(actor) || strncmp(actor, "operator/", strlen("operator/")) == 0) &&
@@ -25,7 +26,8 @@ static inline const char *wf_bulk_import(const char *actor, const char *key)
     return import;
 }
 
-/* True if someone without a log of outcomes waits to hear what became of the act. */
+/* Whether the act's result must be stored for its sender, who has no log of outcomes to read it
+ * from. */
 static inline bool wf_awaits_result(const char *actor, const char *key)
 {
     return wf_is_staff(actor) || wf_is_bulk_step(actor, key);

@@ -20,7 +20,8 @@ struct wf_condition_row {
 const struct wf_condition_row *wf_condition_row(enum wf_condition condition);
 /* Removes a UTF-8 character that was cut off at the end of a full buffer. */
 void wf_condition_trim(char *detail);
-/* The number by which an account remembers that it was told.  It comes from the id, so it outlives a release. */
+/* A hash of the condition's ID, by which a staff account remembers that it was notified. Unlike the
+ * enum value, it stays the same in every release. */
 uint32_t wf_condition_line(enum wf_condition condition);
 /* False if no condition has this id. */
 bool wf_condition_find(const char *id, enum wf_condition *condition);

@@ -1,5 +1,5 @@
-/* wf_former.h - the IDs that an entry had on records that were joined into another.  An event that is sent to one of
- * those records finds its entry by them, whatever ID that has now.  Pure. */
+/* wf_former.h - the IDs that an entry had before its person's record was joined into another. A
+ * join may renumber entries, so an event sent to the old record finds its entry by these. Pure. */
 #ifndef WF_FORMER_H
 #define WF_FORMER_H
 
@@ -17,8 +17,8 @@ struct wf_former {
     struct wf_former_id ids[WF_FORMER_MAX];
 };
 
-/* The digest is FNV-1a.  It is stored, so it must never change.  With "" as the record, it is a second ID on the record
- * that continues: that of a duplicate which the join counted once. */
+/* The digest is FNV-1a. It is stored, so it must never change. If `record` is "", the digest stands
+ * for a duplicate's ID on the continuing record, which the join merged into this entry. */
 static inline struct wf_former_id wf_former_id(const char *record, const char *entry)
 {
     const char *const parts[] = {record, "/", entry};
@@ -48,7 +48,7 @@ static inline bool wf_former_has(const struct wf_former *former, struct wf_forme
     return false;
 }
 
-/* A full list takes no more, and an event under an ID that it lacks finds no entry. */
+/* Adds an ID. If the list is full, the ID is dropped, and an event that uses it finds no entry. */
 static inline void wf_former_add(struct wf_former *former, struct wf_former_id id)
 {
     for (int i = 0; i < WF_FORMER_MAX && !wf_former_has(former, id); i++) {

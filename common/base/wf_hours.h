@@ -7,7 +7,8 @@
 
 #include <stdint.h>
 
-/* A minute has five ticks, and a hundredth of an hour has three. */
+/* A sum of hours. It is counted in ticks of 12 seconds: 5 to a minute, and 3 to a hundredth of an
+ * hour. */
 struct wf_hours {
     int64_t hundredths, ticks;
 };
@@ -17,7 +18,8 @@ static inline int64_t wf_hundredths_of_minutes(int64_t minutes)
     return (minutes * 100 + 30) / 60;
 }
 
-/* Rounded minutes end in 2, 3, 7, or 8.  Any other figure means what it says. */
+/* Converts hundredths of an hour. A figure that ends in 2, 3, 7, or 8 is taken as a rounded number
+ * of minutes (33 is 20 minutes). Any other is exact. */
 static inline struct wf_hours wf_hours_of(int64_t hundredths)
 {
     return (struct wf_hours){hundredths,
@@ -30,8 +32,8 @@ static inline void wf_hours_add(struct wf_hours *sum, struct wf_hours more)
     sum->ticks += more.ticks;
 }
 
-/* In hundredths.  A sum that falls between two minutes had true decimals in it, such as 0.67, 0.67, and 0.66, so their
- * plain sum holds as far as it lies between those two. */
+/* The sum in hundredths. If it is no whole number of minutes, some figures were true decimals, such
+ * as 0.67, 0.67, and 0.66. Their plain sum is then used, clamped to the two nearest minutes. */
 static inline int64_t wf_hours_total(struct wf_hours sum)
 {
     int64_t least = wf_hundredths_of_minutes(sum.ticks / 5),

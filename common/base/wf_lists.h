@@ -40,7 +40,7 @@ static inline int64_t wf_most(int64_t a, int64_t b)
     return a > b ? a : b;
 }
 
-/* Of two dates or times, where 0 stands for none. */
+/* The earlier of two dates or times, where 0 stands for none. */
 static inline int64_t wf_earlier(int64_t a, int64_t b)
 {
     return a == 0 || (b != 0 && b < a) ? b : a;

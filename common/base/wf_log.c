@@ -106,7 +106,7 @@ void wf_log(enum wf_log_id id, const char *format, ...)
     (void)vsnprintf(pairs, sizeof pairs, format, arguments);
     va_end(arguments);
     (void)clock_gettime(CLOCK_REALTIME, &now);
-    if (id == WF_LOG_TURNED_AWAY) { /* a portal that floods us must not flood the log */
+    if (id == WF_LOG_TURNED_AWAY) { /* rate-limited, or a portal could flood the log */
         if (speaker.turned_away == now.tv_sec)
             return;
         speaker.turned_away = now.tv_sec;

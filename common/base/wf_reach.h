@@ -1,6 +1,6 @@
-/* wf_reach.h - how far webhooks may reach: what an address asks for, and what an installation allows.  Intake
- * refuses with it what will never be called; the client asks it again at the socket, after the name was resolved, so
- * that a name cannot be resolved to one address for a check and to another for the connection. */
+/* wf_reach.h - which addresses webhooks may call. Intake refuses a URL that could never be called.
+ * The HTTP client checks again at the socket, after DNS resolution, so that a name cannot resolve
+ * to one address for the check and to another for the connection. */
 #ifndef WF_REACH_H
 #define WF_REACH_H
 

@@ -54,8 +54,9 @@ static inline bool wf_removed_has(const struct wf_removed *list, const char *id)
     return has;
 }
 
-/* The entry of a joined record that had this ID on `record` ("": here), or NULL.  If it is sent again, it must get all its
- * IDs back, or what the join counted once would count twice. */
+/* Finds the removed entry that had this ID on the joined record `record` ("": this record), or
+ * NULL. If the entry is sent again, it must get all its former IDs back, or a duplicate that the
+ * join merged would count twice. */
 static inline const struct wf_removed_entry *wf_removed_joined(const struct wf_removed *list,
                                                                const char *record, const char *id)
 {

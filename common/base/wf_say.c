@@ -38,7 +38,8 @@ static const char *sentence_end(const char *at, const char *line_end)
     return line_end;
 }
 
-/* False, and nothing is written: one of its placeholders is empty. */
+/* Writes one sentence with its placeholders filled. If one has no value, it writes nothing and
+ * returns false. */
 static bool fill_sentence(const char *at, const char *until, const struct wf_value *values,
                           size_t count, struct wf_buffer *out)
 {
@@ -53,7 +54,7 @@ static bool fill_sentence(const char *at, const char *until, const struct wf_val
         }
         wf_buffer_append(out, at, (size_t)(begin - at));
         wf_buffer_text(out, value);
-        /* A name such as "Example, Inc." brings the sentence's period with it. */
+        /* After a value that ends in a period, such as "Example, Inc.", skip the sentence's own. */
         at = end + (*end == '.' && value[strlen(value) - 1] == '.');
     }
     wf_buffer_append(out, at, (size_t)(until - at));

@@ -27,7 +27,8 @@ struct wf_value {
     const char *value; /* NULL or "": there is none */
 };
 
-/* Appends the text.  A line of which no sentence is left goes with the empty line behind it. */
+/* Appends the filled text. A line that loses all its sentences is dropped, with the empty line
+ * after it. */
 void wf_say_values(struct wf_buffer *out, const char *text, const struct wf_value *values,
                    size_t count);
 #define wf_say(out, text, ...)                                                                     \

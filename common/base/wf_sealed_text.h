@@ -1,4 +1,4 @@
-/* wf_sealed_text.h - the outside of a sealed free text (wf_personal.h), for those who only carry it. */
+/* wf_sealed_text.h - the format of a sealed text (wf_personal.h), for code that cannot open it. */
 #ifndef WF_SEALED_TEXT_H
 #define WF_SEALED_TEXT_H
 
@@ -21,7 +21,8 @@ static inline size_t wf_sealed_head(const char *text)
     return head;
 }
 
-/* Texts that were sealed for different owners, or only one of them at all, may say the same. */
+/* Whether two texts certainly differ. Their bytes prove nothing if they were sealed for different
+ * owners, or if only one of them is sealed. */
 static inline bool wf_sealed_surely_differ(const char *one, const char *other)
 {
     size_t head = wf_sealed_head(one);

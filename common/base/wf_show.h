@@ -45,7 +45,7 @@ enum wf_audience {
 };
 
 typedef json_t *wf_show_f(void *showing, int32_t i);
-/* The list of those of `count` objects that the view makes. */
+/* Calls the view for each index below `count`, and returns a list of the objects that it makes. */
 json_t *wf_each(void *showing, wf_show_f *view, int32_t count);
 
 #define wf_put_json wf_put

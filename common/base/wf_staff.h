@@ -38,7 +38,8 @@ enum {
 
 /* With a sitting's day, the kind of the bulk act that imports its scores and essays. */
 #define STAFF_EXAM_IMPORT "exam-"
-enum { STAFF_REPORT_GROUP = 10 }; /* papers whose readers' agreement is only told together */
+/* readers' agreement is reported only for groups of this many papers. */
+enum { STAFF_REPORT_GROUP = 10 };
 
 /* Whether the exam office at `place` handles this association's exams. */
 static inline bool wf_office_serves(const char *place, const char *association)

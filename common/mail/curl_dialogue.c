@@ -17,8 +17,8 @@ static const struct {
     wf_time longest, noticed;
 } waits[] = {
     [RESTING] = {WF_NEVER, WF_NEVER},
-    [CONNECTING] = {10 * WF_SECOND, 10 * WF_SECOND}, /* three SYN */
-    [GREETING] = {5 * WF_MINUTE, 10 * WF_SECOND},    /* and TLS, and the login */
+    [CONNECTING] = {10 * WF_SECOND, 10 * WF_SECOND}, /* time for three SYN packets */
+    [GREETING] = {5 * WF_MINUTE, 10 * WF_SECOND},    /* includes TLS and the login */
     [SENDER] = {5 * WF_MINUTE, 10 * WF_SECOND},
     [RECIPIENT] = {5 * WF_MINUTE, 10 * WF_SECOND},
     [DATA] = {2 * WF_MINUTE, 10 * WF_SECOND},
@@ -34,7 +34,7 @@ struct curl_dialogue {
     const struct curl_mailer_settings *settings;
     struct curl_login *login;
     CURL *easy;
-    unsigned token; /* the serial of the one in `easy`; 0: none */
+    unsigned token; /* serial number of the OAuth token in `easy`; 0: none */
     struct connection {
         bool offers_utf8, offers_oauth, has_tried_login;
     } connection;
@@ -55,7 +55,7 @@ struct transfer {
     enum phase furthest;
     enum wf_mail_step step;
     unsigned steps;                 /* a bit for each that took place */
-    struct wf_mail_answer no_token; /* has a result if there is no token */
+    struct wf_mail_answer no_token; /* the failure, if no OAuth token could be had */
     bool needs_utf8, lacks_utf8;
     bool all_given, timed_out;
     struct wf_mail_reply reply; /* the last one before quitting */
@@ -122,7 +122,8 @@ bool curl_dialogue_is_open(const struct curl_dialogue *dialogue)
     return false;
 }
 
-/* libcurl calls this at least once a second, even while it waits after the final dot. */
+/* Enforces the timeout of the current phase. libcurl calls this at least once a second, even while
+ * it waits after the final dot. */
 static int keep_time(void *context, curl_off_t a, curl_off_t b, curl_off_t c, curl_off_t d)
 {
     (void)a, (void)b, (void)c, (void)d;
@@ -151,7 +152,7 @@ wf_time curl_dialogue_patience(struct curl_dialogue *dialogue)
     return left < 0 ? 0 : left;
 }
 
-/* ---- sockets: known, so that another thread can cut them ---- */
+/* ---- sockets, which are tracked so that another thread can shut them down ---- */
 
 static curl_socket_t open_socket(void *context, curlsocktype purpose, struct curl_sockaddr *address)
 {
@@ -200,7 +201,7 @@ void curl_dialogue_cut(struct curl_dialogue *dialogue)
     shut(dialogue, SHUT_RDWR);
 }
 
-/* ---- the talk ---- */
+/* ---- the SMTP conversation ---- */
 
 static size_t give_message(char *buffer, size_t size, size_t count, void *context)
 {
@@ -233,18 +234,18 @@ static void note_greeting(struct transfer *transfer, const char *line, size_t le
         connection->offers_oauth = memmem(line, length, "XOAUTH2", 7) != NULL;
 }
 
-/* Every line of the server. */
+/* libcurl calls this for each line that the server sends. */
 static size_t take_reply(char *line, size_t size, size_t count, void *context)
 {
     struct transfer *transfer = context;
     struct curl_dialogue *dialogue = transfer->dialogue;
     size_t length = size * count;
-    if (dialogue->phase == QUITTING) /* "221" must not hide what went wrong */
+    if (dialogue->phase == QUITTING) /* the "221" for QUIT must not replace an error */
         return length;
     wf_mail_reply_line(&transfer->reply, line, length);
     if (dialogue->phase <= GREETING)
         note_greeting(transfer, line, length);
-    /* libcurl would send the address anyway, against RFC 6531 3.2. */
+    /* Without SMTPUTF8, libcurl would still send a non-ASCII address, against RFC 6531 3.2. */
     transfer->lacks_utf8 =
         transfer->needs_utf8 && !dialogue->connection.offers_utf8 && dialogue->phase == SENDER;
     return transfer->lacks_utf8 ? 0 : length;
@@ -268,7 +269,8 @@ static void note_step(struct transfer *transfer, const char *command, size_t siz
         transfer->dialogue->connection.has_tried_login = true;
 }
 
-/* Passwords and tokens pass through here, so nothing of `data` may be kept. */
+/* libcurl's debug callback, which shows what command is sent. Passwords and tokens pass through
+ * here, so nothing of `data` may be kept. */
 static int follow_commands(CURL *easy, curl_infotype type, char *data, size_t size, void *context)
 {
     (void)easy;
@@ -392,7 +394,8 @@ static enum wf_login_fault fault_of(const struct transfer *transfer, CURLcode co
         return WF_FAULT_LOGIN_WITHHELD;
     if (is_token_rejected(transfer, code))
         return WF_FAULT_TOKEN_REFUSED;
-    /* Microsoft may offer a password login and then answer that it has ended. */
+    /* Microsoft may offer a password login, and then answer that it no longer supports
+     * passwords. */
     if (code == CURLE_LOGIN_DENIED && strcmp(transfer->reply.enhanced, "5.7.30") == 0)
         return WF_FAULT_OAUTH_NEEDED;
     if (dialogue->connection.has_tried_login)
@@ -446,7 +449,7 @@ static bool is_worn_out(const struct transfer *transfer, CURLcode code)
            !transfer->timed_out && !transfer->no_token.result;
 }
 
-/* Returns false if there is no token. */
+/* Sets up the transfer of one letter. Returns false if no OAuth token could be had. */
 static bool prepare(struct transfer *transfer, const struct wf_mail *mail, struct curl_slist *to)
 {
     struct curl_dialogue *dialogue = transfer->dialogue;

@@ -17,7 +17,7 @@ bool curl_imap_open(struct curl_imap *imap, struct wf_mailbox_scan *found);
 enum curl_imap_end curl_imap_ask(struct curl_imap *imap, const char *command,
                                  curl_imap_response_f *take, void *context);
 void curl_imap_close(struct curl_imap *imap);
-/* From another thread: ends all waiting, for good. */
+/* Called from another thread: aborts the current wait and all later ones. */
 void curl_imap_cut(struct curl_imap *imap);
 void curl_imap_destroy(struct curl_imap **imap);
 

@@ -115,7 +115,7 @@ static bool apply_token(struct curl_login *login, CURL *easy, unsigned *serial,
     pthread_mutex_lock(&login->lock);
     if (monotonic() >= token->ask_at)
         ask(login);
-    /* After a renewal has failed, the old token serves for as long as it lasts. */
+    /* If a renewal has failed, the old token is used until it expires. */
     bool has_token = !token->pause || monotonic() < token->expires_at;
     if (has_token) {
         curl_easy_setopt(easy, CURLOPT_LOGIN_OPTIONS, "AUTH=XOAUTH2");

@@ -22,7 +22,8 @@ bool curl_login_apply(struct curl_login *login, CURL *easy, unsigned *serial,
 bool curl_login_renew(struct curl_login *login, struct wf_mail_answer *failure) WF_MUST_CHECK;
 /* Call it after CURLE_LOGIN_DENIED.  Returns whether to apply the login again and try once more. */
 bool curl_login_reject(struct curl_login *login, unsigned serial);
-/* Ends all waiting for the token server, for good.  It never blocks: call it before joining the threads. */
+/* Aborts the current wait for the token server and all later ones. It never blocks; call it before
+ * joining the threads. */
 void curl_login_cut(struct curl_login *login);
 void curl_login_destroy(struct curl_login **login);
 

@@ -12,7 +12,8 @@
 #include <time.h>
 
 enum {
-    /* A restart reads these days again, so in any time zone they must be fewer than the 30 that keys of acts last. */
+    /* How far back a scan looks. A restart rereads these days, so in every time zone they must be
+     * fewer than the 30 for which idempotency keys stop a bounce from counting twice. */
     RECENT_DAYS = 28,
     HEADERS_AT_ONCE = 200,
     MESSAGES_MOST = 1000 * 1000
@@ -65,7 +66,7 @@ static void take_validity(void *context, const char *line, const struct wf_bytes
     (void)literal;
     if (!validity || validity == box->validity)
         return;
-    /* The server has numbered its messages anew. */
+    /* UIDVALIDITY has changed, so the known UIDs mean nothing. */
     box->validity = validity;
     g_array_set_size(box->messages, 0);
 }
@@ -89,7 +90,7 @@ static void take_headers(void *context, const char *line, const struct wf_bytes 
 {
     struct message *message = find(context, number_after(line, "UID "));
     const char *date = strcasestr(line, "INTERNALDATE ");
-    /* A server also tells of flags that someone else has changed. */
+    /* The server also sends unrequested FETCH responses when someone else changes flags. */
     if (!message || message->state != NEW || !literal)
         return;
     message->state = wf_mail_return_is_likely(*literal) ? REPORT : OVER;
@@ -166,7 +167,8 @@ static void read_headers(struct curl_mailbox *box, struct wf_mailbox_scan *found
     }
 }
 
-/* A report that the server withholds does not hold up the others. */
+/* Fetches each likely bounce report and offers it. One that the server refuses to send does not
+ * block the others. */
 static void offer_reports(struct curl_mailbox *box, wf_mailbox_offer_f *offer, void *context,
                           struct wf_mailbox_scan *found)
 {
@@ -188,7 +190,8 @@ static void offer_reports(struct curl_mailbox *box, wf_mailbox_offer_f *offer, v
     }
 }
 
-/* Mail programs show no UID, so the time of arrival leads a person to the message. */
+/* Counts the reports that could not be read. Mail programs show no UID, so the text gives a time of
+ * arrival, by which a person can find the message. */
 static void count_unread(const struct curl_mailbox *box, struct wf_mailbox_scan *found)
 {
     for (unsigned i = 0, count = 0; i < box->messages->len; i++) {

@@ -66,7 +66,8 @@ static void letter_free(struct letter *letter)
 
 /* ---- a sender's thread ---- */
 
-/* Relays count idle connections too, so a sender opens one only for a letter that no open one can take. */
+/* Whether this sender should take a letter. Relays count idle connections too, so it opens a
+ * connection only for a letter that no already open one can take. */
 static bool has_work(const struct sender *sender)
 {
     const struct curl_mailer *mailer = sender->mailer;
@@ -97,7 +98,7 @@ static void rest(struct sender *sender)
         pthread_cond_wait(&mailer->work, &mailer->lock);
 }
 
-/* NULL: the end. */
+/* Waits for the next letter. NULL: the mailer is shutting down. */
 static struct letter *next_letter(struct sender *sender)
 {
     struct curl_mailer *mailer = sender->mailer;
@@ -136,7 +137,7 @@ static void *run_sender(void *context)
     return NULL;
 }
 
-/* Signals are the loop's. */
+/* Starts a sender thread with signals blocked, since the main loop handles them. */
 static int start_sender(struct curl_mailer *mailer, struct wf_error *error)
 {
     struct sender *sender = &mailer->senders[mailer->sender_count];

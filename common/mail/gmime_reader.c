@@ -16,8 +16,9 @@ struct wf_mime_part {
     GMimeObject *object;
 };
 
-/* GMime parses the addresses of whatever it takes for a message, with unbounded recursion and in quadratic time.
- * So every message is read as a plain part.  GMime loses the four entries of its own that are replaced. */
+/* Initializes GMime to read every enclosed message as a plain part. Otherwise it parses the
+ * message's addresses, with unbounded recursion and in quadratic time. GMime leaks the four
+ * registrations that this replaces. */
 static void start_once(void)
 {
     static const char *const enclosed[] = {"rfc822", "rfc2822", "global", "news"};
@@ -73,7 +74,7 @@ void wf_mime_read(struct wf_bytes message, wf_mime_f *visit, void *context)
     g_clear_object(&object);
     g_object_unref(parser);
     g_object_unref(stream);
-    /* GMime would remember every name of a character set that a stranger makes up. */
+    /* Resets GMime's cache of character sets, which would grow with each name a sender invents. */
     g_mime_charset_map_shutdown();
     g_mime_charset_map_init();
 }

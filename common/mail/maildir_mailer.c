@@ -49,7 +49,8 @@ static int write_all(int file, struct wf_bytes bytes)
     return 0;
 }
 
-/* tmp, then new under the same name: a reader never sees half a mail, a repeat is one mail. */
+/* Writes the mail to tmp/, and then moves it to new/ under the same name. So a reader never sees
+ * half a mail, and a repeat does not make a second one. */
 static int deliver(const struct maildir_mailer *mailer, const struct wf_mail *mail)
 {
     int file = openat(mailer->tmp, mail->id, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);

@@ -1,5 +1,5 @@
-/* maildir_mailer.h - the sandbox's mailer: a maildir instead of a relay.
- * services/courier/SPEC.md 2.9. */
+/* maildir_mailer.h - the sandbox's mailer: a maildir instead of a relay. See
+ * services/courier/SPEC-mail.md, "The sandbox's mailbox". */
 #ifndef MAILDIR_MAILER_H
 #define MAILDIR_MAILER_H
 

@@ -14,7 +14,7 @@ static const enum wf_condition wf_mail_conditions[] = {
 };
 enum { WF_MAIL_CONDITIONS = sizeof wf_mail_conditions / sizeof wf_mail_conditions[0] };
 
-/* The one that explains an answer of WF_MAIL_REFUSED_US. */
+/* The condition that explains an answer of WF_MAIL_REFUSED_US. */
 static inline enum wf_condition wf_mail_condition(const struct wf_mail_answer *answer)
 {
     return answer->is_silence ? WF_CONDITION_MAIL_UNREACHABLE : wf_mail_conditions[answer->fault];

@@ -170,7 +170,8 @@ static bool begins_a_word(const char *text, const char *words)
     return false;
 }
 
-/* The earliest row counts, on whichever line of the reply its words are. */
+/* Finds the row of wf_mail_doubts.def whose words are in the text. Across all lines of a reply, the
+ * earliest row wins. */
 static void take_doubt(const char *text, struct wf_mail_reply *reply)
 {
     size_t count = reply->doubt ? reply->doubt - 1 : sizeof doubts / sizeof doubts[0];
@@ -211,7 +212,8 @@ void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t le
     reply->code =
         has_code ? (text[0] - '0') * 100 + (text[1] - '0') * 10 + (text[2] - '0') : reply->code;
     reply->is_whole = !has_code || text[3] != '-';
-    /* If the lines disagree, the last one counts, so that "try later" never blames an address for good. */
+    /* If the lines of a reply disagree, the last one counts, so that a "try later" never marks an
+     * address as dead. */
     if (reply->enhanced[0] != reply->code / 100 + '0')
         reply->enhanced[0] = '\0';
     if (!has_code || length <= 4)

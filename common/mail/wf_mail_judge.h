@@ -17,11 +17,11 @@ enum wf_mail_blame {
 struct wf_mail_reply {
     int code;                /* 0: none yet */
     char enhanced[10];       /* "5.1.1", or "" */
-    enum wf_mail_blame hint; /* what its words say */
+    enum wf_mail_blame hint; /* whose fault it is, going by its words */
     enum wf_mail_limit limit;
     unsigned doubt; /* the row of wf_mail_doubts.def that its words fit, from 1; 0: none */
     bool is_wide;   /* its words name a cause that many letters share */
-    bool is_whole;  /* the next line begins another answer */
+    bool is_whole;  /* the reply is complete; the next line begins another */
 };
 void wf_mail_reply_line(struct wf_mail_reply *reply, const char *line, size_t length);
 

@@ -16,13 +16,13 @@ struct reading {
     bool is_likely;           /* a mail server seems to have written it */
     bool names_limit;         /* its prose begins by naming our sending limit */
     bool has_letter;          /* it encloses a message that has a Message-ID */
-    char hint[WF_ID_MAX + 1]; /* a letter that it answers or quotes */
+    char hint[WF_ID_MAX + 1]; /* the ID of a letter that it answers or quotes */
     char *prose;              /* the opening of its first text, which is for people */
     char *to;                 /* of the enclosed message; NULL: there is none */
     char *failed; /* the recipients that the report names; NULL: it has no block for one */
 };
 
-/* ---- whose letter it is ---- */
+/* ---- which letter bounced ---- */
 
 static const char hex[] = "0123456789abcdefABCDEF";
 
@@ -61,7 +61,8 @@ static struct wf_mail_reply reply_of(const char *codes, const char *prose, size_
     return reply;
 }
 
-/* Judges the opening as if it were a reply.  Words like "sender" are in any report, so it must also name a limit. */
+/* Whether the report's opening says that we exceeded a sending limit. It is judged like an SMTP
+ * reply, but must also name a limit, because words like "sender" are in any report. */
 static bool names_our_limit(const char *prose, size_t length)
 {
     struct wf_mail_reply reply = reply_of("550 ", prose, length);
@@ -99,8 +100,9 @@ static void take_returned_letter(void *context, const struct wf_mime_part *lette
 
 /* ---- the report itself ---- */
 
-/* The last server's own code counts before the report's status, which Exim always gives as 5.0.0.  If no server
- * answered, the status and the reporter's words count. */
+/* Decides whose fault the bounce is. The remote server's own code takes precedence over the
+ * report's Status, which Exim always gives as 5.0.0. If no server answered, the Status and the
+ * report's words decide. */
 static void judge(const char *diagnosis, const char *status, const char *prose,
                   struct wf_mail_return *result)
 {
@@ -126,7 +128,8 @@ static void judge(const char *diagnosis, const char *status, const char *prose,
     }
     if (strcmp(reply.enhanced, "5.0.0") == 0)
         reply.enhanced[0] = '\0';
-    /* Some servers only defer an unknown user.  The reporter has then tried for days. */
+    /* Some servers only defer mail to an unknown user. A bounce means that delivery was retried for
+     * days, so it counts as permanent. */
     if (strcmp(reply.enhanced, "4.1.1") == 0 && reply.hint == WF_MAIL_BLAME_ADDRESS) {
         reply.code = 550;
         reply.enhanced[0] = '5';
@@ -158,8 +161,9 @@ static void take_block(void *context, const struct wf_mime_part *block, unsigned
     reading->failed = g_strconcat(first, " ", last, NULL);
 }
 
-/* A forwarded copy can fail although the letter has arrived.  Servers rewrite domains and encode other letters than
- * ASCII, so only a plain local part is compared. */
+/* Whether the report is about another recipient than the letter's, as when a forwarded copy failed
+ * although the letter arrived. Servers rewrite domains and encode non-ASCII characters, so only a
+ * plain local part is compared. */
 static bool blames_another(const struct reading *reading)
 {
     const char *at = reading->to ? strchr(reading->to, '@') : NULL;
@@ -210,7 +214,8 @@ static void make_key(struct wf_bytes bytes, struct wf_mail_return *result)
     (void)snprintf(result->key, sizeof result->key, "report-%.24s", sum);
 }
 
-/* A server need not give the same bytes for a message twice, so its name counts if it has one. */
+/* Derives the report's idempotency key from its Message-ID and Date, if it has a Message-ID. A
+ * server need not return the same bytes for a message twice. */
 static void take_key(const struct wf_mime_part *message, struct wf_mail_return *result)
 {
     g_autofree char *message_id = wf_mime_header(message, "Message-ID");

@@ -36,8 +36,8 @@ bool wf_mail_return_is_likely(struct wf_bytes headers);
 
 void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result);
 
-/* The detail that the courier is told: the codes, after words that say so if the address is not at fault.  The journal
- * thus holds the judgment, and replays the same after wf_mail_codes.def has changed. */
+/* Encodes the judgment for the courier: the codes, after a prefix if the address is not at fault.
+ * The journal thus holds the judgment, and replays the same after wf_mail_codes.def has changed. */
 void wf_mail_return_tell(const struct wf_mail_return *found, char told[static WF_MAIL_DETAIL]);
 /* Reads that judgment back: US, LETTER, LATER, or ADDRESS. */
 enum wf_mail_blame wf_mail_return_told(const char *told);

@@ -52,7 +52,8 @@ static void take_refusal(struct wf_mail_token *token, long status, const json_t 
             (void)snprintf(why, sizeof why, "%s", errors[i].error);
         }
     }
-    /* Microsoft's own code says more, and Microsoft has no refresh token of ours to revoke. */
+    /* Microsoft's AADSTS code is more exact. Endorse uses no refresh token with Microsoft, so the
+     * cause cannot be a revoked one. */
     if (code > 0) {
         (void)snprintf(why, sizeof why, "AADSTS%lld", (long long)code);
         fault = fault == WF_FAULT_GRANT_REVOKED ? WF_FAULT_NO_TOKEN : fault;
@@ -69,7 +70,8 @@ static bool is_token(const char *text)
     return length && length <= WF_MAIL_TOKEN_MOST && !text[length];
 }
 
-/* The lifetime is optional.  If an hour is too long, the relay's rejection renews the token. */
+/* The token's lifetime, or an hour if the answer gives none. If that is too long, the relay rejects
+ * the token, which renews it. */
 static wf_time lifetime_of(const json_t *answer)
 {
     const json_t *given = json_object_get(answer, "expires_in");
@@ -105,7 +107,8 @@ bool wf_mail_token_reject(struct wf_mail_token *token, unsigned serial, wf_time 
 {
     if (serial != token->serial || now >= token->expires_at)
         return true;
-    /* A relay that rejects every token must not cost a request for each letter. */
+    /* Rate-limited, so that a relay that rejects every token does not cause a token request for
+     * each letter. */
     if (now < token->kept_until)
         return false;
     token->kept_until = now + LONGEST_PAUSE;

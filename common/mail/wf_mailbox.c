@@ -1,4 +1,5 @@
-/* The thread hands over one message at a time and waits for its fate, so a mailbox never drops what is not stored. */
+/* The watching thread hands over one message at a time and waits until it is settled, so a bounce
+ * is never deleted before it is stored. */
 #include "wf_mailbox.h"
 
 #include "wf_error.h"
@@ -75,7 +76,7 @@ struct wf_mailbox_watch *wf_mailbox_watch_create(struct wf_mailbox *mailbox, wf_
     WF_ASSERT(watch->wake >= 0);
     g_mutex_init(&watch->lock);
     g_cond_init(&watch->changed);
-    /* Signals are the loop's. */
+    /* The thread starts with signals blocked, since the main loop handles them. */
     (void)sigfillset(&all);
     (void)pthread_sigmask(SIG_SETMASK, &all, &before);
     watch->thread = g_thread_new("mailbox", run, watch);

@@ -1,5 +1,6 @@
-/* wf_mailbox.h - a place where bounces arrive, and the thread that watches it.  Two adapters: maildir_mailbox and
- * curl_mailbox (IMAP).  services/courier/SPEC-mail.md 5.3. */
+/* wf_mailbox.h - a place where bounces arrive, and the thread that watches it. Two adapters:
+ * maildir_mailbox and curl_mailbox (IMAP). See services/courier/SPEC-relay.md, "Bounces that arrive
+ * by mail". */
 #ifndef WF_MAILBOX_H
 #define WF_MAILBOX_H
 

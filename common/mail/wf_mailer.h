@@ -1,5 +1,5 @@
-/* wf_mailer.h - sends one mail to one recipient.  Two adapters: curl_mailer (an SMTP relay) and
- * maildir_mailer (a folder, for the sandbox).  services/courier/SPEC.md 2. */
+/* wf_mailer.h - sends one mail to one recipient. Two adapters: curl_mailer (an SMTP relay) and
+ * maildir_mailer (a folder, for the sandbox). See services/courier/SPEC-mail.md, "Letters". */
 #ifndef WF_MAILER_H
 #define WF_MAILER_H
 
@@ -18,7 +18,7 @@ struct wf_mail {
     const char *to;          /* an address */
     struct wf_bytes message; /* headers and body, lines ended by CRLF */
     bool is_test;            /* it gets a new connection, and 30 seconds in all */
-    bool needs_new_token;    /* with OAuth, no earlier answer of the token server counts */
+    bool needs_new_token;    /* with OAuth: get a fresh token, not a cached answer */
 };
 
 enum wf_mail_result {
@@ -26,8 +26,8 @@ enum wf_mail_result {
     WF_MAIL_FAILED,    /* may succeed later */
     WF_MAIL_REJECTED,  /* this address or message will never be taken */
     WF_MAIL_UNCERTAIN, /* fully sent but unanswered: it may have arrived */
-    /* The relay refuses us, whoever the recipient is: nothing about this letter is known, and nothing is
-     * given up. */
+    /* The relay refuses all our mail, whoever the recipient is. That says nothing about this
+     * letter, so it is not given up. */
     WF_MAIL_REFUSED_US
 };
 

@@ -126,7 +126,8 @@ static int read_secrets(struct wf_config *config, struct wf_error *error)
 
 const char *wf_config_secret(const struct wf_config *config, const char *name)
 {
-    /* Operators append new mail secrets.  A key keeps its first line, because stored data depends on it. */
+    /* For a mail password, the last line counts, because operators append new ones. For any other
+     * secret, the first line counts, because stored data depends on it. */
     bool last_counts = g_str_has_prefix(name, "smtp-") || g_str_has_prefix(name, "imap-");
     const char *value = NULL;
     for (unsigned i = 0; i < config->secret_count; i++) {

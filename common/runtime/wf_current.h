@@ -11,8 +11,9 @@ int wf_current_read(struct wf_worker *worker, const struct wf_machine *machine, 
 /* Its fields, borrowed until the next step; NULL if this instance does not have it in memory. */
 const struct wf_fields *wf_current_fields(struct wf_worker *worker, const char *kind,
                                           const char *id);
-/* Lets a periodic look rest.  It changes with each commit of this instance, reload, loss of the store, and quarter hour of
- * business time, and so with each day of any time zone. */
+/* A number that tells a periodic check whether anything may have changed. It changes with each
+ * commit of this instance, reload, loss of the store, and quarter hour of business time, and so at
+ * midnight in any time zone. */
 uint64_t wf_current_mark(const struct wf_worker *worker);
 
 #endif

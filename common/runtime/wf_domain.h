@@ -23,7 +23,7 @@ struct wf_plan;
 /* ---- a state machine: one kind of aggregate ---- */
 struct wf_machine {
     const char *kind;
-    bool is_ruled;     /* decides by rules: a comparison of rules replays it (SPEC 9.3) */
+    bool is_ruled;     /* it decides by rules, so `policy dry-run` replays it */
     size_t state_size; /* of the plain structs the core works on */
     size_t event_size; /* begins with struct wf_event_meta */
     size_t effects_size;
@@ -111,14 +111,15 @@ struct wf_setting {
     const char *sentence; /* for --help and the README */
 };
 
-/* ---- rules that the worker holds for a service, reloads, and swaps for a replay (SPEC 9) ---- */
+/* ---- rules, which the worker loads, reloads, and swaps for a replay ---- */
 struct wf_rules {
     /* Reads a whole folder (NULL: the one in the settings) into one block, to be freed. */
     int (*open)(const struct wf_config *config, const char *folder, void **rules,
                 struct wf_error *error);
     const char *(*digest)(const void *rules);
-    /* Reads into the block what the store adds to the files.  Nothing is decided or answered before that, or
-     * more than a second after it.  NULL: the files are all. */
+    /* Adds rules that are kept in the store, such as fees, to those from the files. It runs before
+     * anything is decided or answered, unless it ran in the last second. NULL: the files hold all
+     * rules. */
     int (*amend)(struct wf_store *store, void *rules, struct wf_error *error);
 };
 
@@ -132,7 +133,7 @@ struct wf_watched {
     wf_time patience;      /* how long one may wait before it counts */
 };
 
-/* ---- a request of the workspace, before it is served or passed on (SPEC 4.6) ---- */
+/* ---- a request of the workspace, before it is served or passed on ---- */
 struct wf_staff_request {
     enum wf_message message;
     const char *actor, *key;
@@ -143,7 +144,7 @@ struct wf_staff_request {
     struct wf_buffer *passed; /* if filled, another program gets this in place of the payload */
 };
 
-/* ---- what holds free text (SPEC 6); the bytes of the first two end with a NUL, which does not count ---- */
+/* ---- forms that hold sealed text; the first two end with a NUL that their length omits ---- */
 enum wf_shown_as { WF_SHOWN_AS_TEXT, WF_SHOWN_AS_JSON, WF_SHOWN_AS_JUDGEMENT };
 
 /* ---- the whole of a service ---- */
@@ -180,39 +181,40 @@ struct wf_domain {
      * have been given: the machine's deadline must repair that. */
     void (*perform)(void *service, struct wf_worker *worker, const struct wf_address *aggregate,
                     const void *job, size_t size);
-    /* Turns an act away before anything of it is sealed or stored, by what other aggregates say.  With WF_DENIED,
-     * *reason is the code for the sender.  NULL: every act passes. */
+    /* Can refuse an act, based on other aggregates, before any of it is sealed or stored. With
+     * WF_DENIED, *reason is the code for the sender. NULL: every act passes. */
     int (*screen)(void *service, const struct wf_event_meta *meta, const ProtobufCMessage *payload,
                   const char **reason, struct wf_error *error);
-    /* Takes out of a message what decides nothing and no journal may keep, because it must not outlive
-     * its destruction (the key of a text); what is left is kept in the journal.  The plan has it
-     * (wf_plan_aside), and the list of what is parked, until it is decided.  Appends nothing where the
-     * message has none.  NULL: no message has any. */
+    /* Splits off the part of a message that must never be journaled because it has to be
+     * destroyable, such as the key of an exam text. No decision may depend on that part. The plan
+     * gets it from wf_plan_aside, and a parked message keeps it until it is decided. Appends
+     * nothing if the message has no such part. NULL: no message has one. */
     int (*aside)(void *service, enum wf_message message, ProtobufCMessage *payload,
                  struct wf_buffer *aside, struct wf_error *error);
-    /* Appends a field that fields.def calls SEALED as it is to be kept, after the handler's own seal.  Appends
-     * nothing for someone who was erased.  NULL: none of its messages has such a field. */
+    /* Appends the sealed form of a field that fields.def marks SEALED. It runs after the handler's
+     * own `seal`, and appends nothing for someone who was erased. NULL: the service has no such
+     * field. */
     int (*seal_text)(void *service, const struct wf_event_meta *meta,
                      const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
                      struct wf_error *error);
-    /* Appends what an aggregate has stored as a reader is to see it: sealed texts opened, and none of someone who
-     * was erased.  NULL: as it is stored. */
+    /* Appends a stored value as a reader may see it: sealed texts are opened, except those of
+     * someone who was erased. NULL: values are shown as stored. */
     int (*show)(void *service, const struct wf_address *aggregate, enum wf_shown_as form,
                 struct wf_bytes stored, struct wf_buffer *shown, struct wf_error *error);
     /* The same for a packed Outcome that wf_outcomes_read() gives. */
     int (*show_outcome)(void *service, struct wf_bytes stored, struct wf_buffer *shown,
                         struct wf_error *error);
-    /* Takes back what a handler's seal laid down beside the commit (the key of a paper): nobody is
-     * going to use this kept form, because the event was refused, was a repetition, or is decided
-     * anew.  Not called where a lost answer of the store leaves that open.  NULL: no seal lays
-     * anything down. */
+    /* Destroys what a handler's `seal` stored outside the commit, such as a paper's key. It is
+     * called when the sealed payload will not be used: the event was refused, was a repeat, or is
+     * decided again. It is not called if the commit's result is unknown. NULL: no `seal` stores
+     * anything. */
     void (*discard)(void *service, enum wf_message message, struct wf_bytes kept);
-    /* Whether jobs are out whose results have not come: a drain waits for them, so that a restart
-     * leaves nobody guessing what became of a mail.  NULL: never. */
+    /* Whether jobs are still running. A drain waits for their results, so that a restart does not
+     * leave it unknown whether an email was sent. NULL: never. */
     bool (*is_engaged)(void *service);
-    /* Whether an act judges what others know too: it then waits until what was accepted before it, and is
-     * on its way to its aggregate or from there within this program, has arrived.  SPEC 4.8.  NULL: none
-     * does. */
+    /* Whether the act depends on facts from other aggregates. It then waits until this program's
+     * earlier messages to or from its aggregate have arrived. NULL: no act does.
+     * See proto/SPEC.md, "Acts that judge". */
     bool (*judges)(enum wf_message message);
     /* Judges each act, dry run, and question of the workspace, also those about a case that another
      * program answers (intake only).  WF_DENIED refuses it; after any other failure it is asked again. */
@@ -234,8 +236,9 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
 /* Deterministic id of the n-th effect of this decision: 32 hexadecimal digits. */
 void wf_plan_effect_id(const struct wf_plan *plan, unsigned ordinal, char id[static 33]);
 void wf_plan_index(struct wf_plan *plan, const struct wf_index *index);
-/* From the business time `due` on this aggregate counts for the condition, which domain.watched names; WF_NEVER: not
- * at all.  `was_due` is what was said of its state before: when that is the same, nothing is written. */
+/* Counts this aggregate toward a condition of domain.watched from the business time `due` on;
+ * WF_NEVER stops counting it. `was_due` is the value for the previous state: if both are equal,
+ * nothing is written. */
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due);
 /* Copied; handed to domain.perform after the commit. */
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size);
@@ -247,13 +250,14 @@ void wf_plan_result(struct wf_plan *plan, const char *actor, const char *key,
 bool wf_plan_is_dry(const struct wf_plan *plan);
 /* Name of the policy edition that decided; kept in the journal line. */
 void wf_plan_edition(struct wf_plan *plan, const char *edition);
-/* A packed Judgement (journal.proto): what rules decided on the strength of what; kept in the journal
- * line. */
+/* Stores a Judgement (journal.proto), the account of which rules were met, in the journal line. */
 void wf_plan_judgement(struct wf_plan *plan, const ProtobufCMessage *judgement);
-/* The aggregate's life is over: its keys go with this commit, and with them the memory of what its
- * senders have sent.  Only for what nobody sends to again: the lane would have a gap for ever. */
+/* Ends the aggregate: this commit deletes its Redis keys, including the counters of its incoming
+ * lanes. Use it only if no one sends to the aggregate again, or that lane would have a gap
+ * forever. */
 void wf_plan_end(struct wf_plan *plan);
-/* This step erases something from the state, so the aggregate's checkpoint must lose it too (SPEC 4.10). */
+/* Declares that this step erases data from the state, so that the checkpoint is replaced too.
+ * See proto/SPEC.md, "Checkpoints". */
 void wf_plan_erase(struct wf_plan *plan);
 /* What domain.aside took out of this message; empty in a replay. */
 struct wf_bytes wf_plan_aside(const struct wf_plan *plan);

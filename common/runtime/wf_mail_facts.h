@@ -1,5 +1,6 @@
-/* wf_mail_facts.h - what an aggregate notes for its letters that have not arrived yet.  The courier reads it just before
- * a delayed letter leaves.  Courier SPEC 2.17. */
+/* wf_mail_facts.h - facts that an aggregate records so that its unsent letters can be checked. The
+ * courier reads them just before it sends a delayed letter.
+ * See services/courier/SPEC-delays.md, "Outdated letters". */
 #ifndef WF_MAIL_FACTS_H
 #define WF_MAIL_FACTS_H
 

@@ -21,7 +21,7 @@ static void notify(const char *text)
     int fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (fd < 0)
         return;
-    /* Nobody listening is the supervisor's affair. */
+    /* A failed send is ignored: a supervisor that does not listen is not this program's problem. */
     ssize_t sent = sendto(fd, text, strlen(text), MSG_NOSIGNAL, (struct sockaddr *)&address,
                           (socklen_t)(offsetof(struct sockaddr_un, sun_path) + strlen(path)));
     (void)sent;

@@ -5,7 +5,8 @@
 
 /* Writes "\n" to `fd` and closes it, unless it is -1; sends READY=1 to $NOTIFY_SOCKET if set. */
 void wf_ready_tell(int fd);
-/* The loop turns: a line to the descriptor, which is a pipe that is read or not; to systemd, if it watches. */
+/* A sign of life: writes a line to the pipe `fd`, whether or not anyone reads it, and notifies
+ * systemd's watchdog if there is one. */
 void wf_ready_tell_alive(int fd);
 /* STOPPING=1 to $NOTIFY_SOCKET if set. */
 void wf_ready_tell_stopping(void);

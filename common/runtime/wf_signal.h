@@ -12,8 +12,8 @@ struct wf_signals {
     bool is_reload; /* SIGHUP */
 };
 
-/* Blocks them and ignores SIGPIPE; before any thread is started, so that every thread inherits it.
- * *fd becomes readable when one has come. */
+/* Blocks those signals and ignores SIGPIPE. Call it before any thread starts, so that all threads
+ * inherit the mask. *fd becomes readable when a signal arrives. */
 int wf_signal_open(int *fd, struct wf_error *error) WF_MUST_CHECK;
 struct wf_signals wf_signal_read(int fd);
 

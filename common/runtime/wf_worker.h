@@ -18,8 +18,8 @@
 /* Exit codes a supervisor can tell apart (sysexits). */
 enum {
     WF_EXIT_OK = 0,
-    WF_EXIT_UNAVAILABLE = 75 /* restart me */,
-    WF_EXIT_CONFIG = 78 /* do not */
+    WF_EXIT_UNAVAILABLE = 75 /* temporary: restart the program */,
+    WF_EXIT_CONFIG = 78 /* a restart would not help */
 };
 
 struct wf_config; /* wf_config.h */
@@ -61,8 +61,7 @@ struct wf_outcome {
     const char *text;   /* one sentence for a person */
     uint32_t retry_after_ms;
     struct wf_bytes payload;
-    const char *receipt; /* SPEC 5.3: proof of custody, the same for every repetition of an act; ""
-                            when nothing was taken */
+    const char *receipt; /* the same for each repeat of an act; "" if nothing was stored */
 };
 typedef void wf_act_done_f(void *context, const struct wf_outcome *outcome);
 
@@ -106,7 +105,7 @@ struct wf_ask {
 void wf_worker_ask(struct wf_worker *worker, const struct wf_ask *ask);
 /* Reasons of WF_REPLY_BUSY that concern one aggregate, not the whole program. */
 #define WF_REASON_EARLY "early"     /* the event of `after_key` was not taken right before */
-#define WF_REASON_DAMAGED "damaged" /* it waits for its repair */
+#define WF_REASON_DAMAGED "damaged" /* the aggregate waits for its repair */
 
 /* A search for one applied message in an aggregate's journal. */
 struct wf_payload_search {
@@ -122,24 +121,26 @@ int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_sea
 
 /* Takes nothing new and finishes what is in hand. */
 bool wf_worker_is_draining(const struct wf_worker *worker);
-/* An operator has paused the queue: the service begins nothing of its own accord.  SPEC 11.3. */
+/* Whether an operator has paused the queue. The service then starts no work of its own.
+ * See proto/SPEC-operations.md, "Pause and drain". */
 bool wf_worker_is_paused(const struct wf_worker *worker);
 /* A ZSET index of portals, by the business time of their last event in that partition, to the minute. */
 #define WF_HEARD_INDEX "heard"
-/* The heartbeat row is written anew in this turn or the next: something in it has changed that a person
- * should see. */
+/* Has the heartbeat row rewritten in this turn or the next, because something in it has changed. */
 void wf_worker_report(struct wf_worker *worker);
-/* This program finds that a condition holds, with a detail of the case (no personal data; "": none), or with NULL
- * that it does not hold any more.  It stands in the heartbeat row from this turn on; told again, it changes nothing. */
+/* Raises a condition, with a detail ("" for none; never personal data), or clears it if `detail` is
+ * NULL. The heartbeat row shows it from this turn on. Repeating a call changes nothing. */
 void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, const char *detail);
 bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY */
 wf_time wf_worker_now(const struct wf_worker *worker);  /* business time of this turn */
-/* In a sandbox, a program at rest takes no work by an offset that it read this long ago.  SPEC 10. */
+/* In a sandbox, an idle program rereads the clock offset before it takes work if its last reading
+ * is this old. See proto/SPEC-operations.md, "The clock". */
 enum { WF_OFFSET_FRESH_MS = 10 };
 /* One more of a counter of wf_metrics.def: in the heartbeat row, and so on /metrics. */
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric);
 struct wf_store *wf_worker_store(struct wf_worker *worker); /* for reading only */
-/* For fresh keys (entropy): what a replay must find again comes with the event instead. */
+/* The clock, for the entropy of new keys. Randomness that a replay must reproduce comes from the
+ * event instead. */
 struct wf_clock *wf_worker_clock(struct wf_worker *worker);
 struct wf_bus *wf_worker_bus(struct wf_worker *worker);
 const struct wf_config *wf_worker_config(const struct wf_worker *worker);

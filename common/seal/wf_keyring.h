@@ -16,7 +16,7 @@ enum { WF_KEYRING_MAX = 32, WF_KEYRING_TEXT = WF_KEYRING_MAX * 65 };
 enum wf_key_use {
     WF_KEY_SIGNS, /* links, credentials, webhooks */
     WF_KEY_WRAPS, /* each person's own key */
-    WF_KEY_SEALS, /* what is in journals and cannot be sealed again, so no key ever leaves */
+    WF_KEY_SEALS, /* journaled data, which cannot be resealed, so old keys are never dropped */
     WF_KEY_USES
 };
 /* A ring's line in a secrets file is "<secret>.<use> <key>,<key>", in hexadecimal, newest first. */

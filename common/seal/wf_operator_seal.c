@@ -19,7 +19,8 @@ static void leave_out(ProtobufCMessage *copy, const char *name)
         memset((uint8_t *)copy + field->offset, 0, sizeof(ProtobufCMessage *));
 }
 
-/* A copy of the outer struct is enough: its members are only read. */
+/* Writes the text that is signed. A shallow copy of the act is enough to leave out its seal, since
+ * the members are only read. */
 static void write_text(const struct wf_operator_place *place, const ProtobufCMessage *act,
                        struct wf_buffer *text)
 {

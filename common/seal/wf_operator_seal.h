@@ -1,4 +1,5 @@
-/* wf_operator_seal.h - the signature under a human act on an exam.  services/exam/SPEC.md 5.6.
+/* wf_operator_seal.h - the signature under a human act on an exam.
+ * See services/exam/SPEC.md, "Operators".
  *
  * Ed25519 over   type NUL aggregate NUL time (8 bytes, big-endian) act
  * where `act` is the packed message without its member "seal", and without what only its owner

@@ -1,6 +1,6 @@
 /* wf_ops_pass.h - browser sign-in for the operations pages: a one-time link, and the cookie it is
- * exchanged for.  Each is a timestamp and its HMAC under the secret `ops-token`, so neither contains
- * the secret.  GATEWAY 5.1. */
+ * exchanged for. Each is a timestamp and its HMAC under the secret `ops-token`, so neither contains
+ * the secret. */
 #ifndef WF_OPS_PASS_H
 #define WF_OPS_PASS_H
 

@@ -9,7 +9,7 @@
 #include "wf_link.h"
 
 void wf_restored_key(int64_t restored_ms, const uint8_t secret[static 32], uint8_t key[static 32]);
-/* What is stored of a session's secret. */
+/* The digest under which a session's secret is stored. It changes with each restore. */
 void wf_restored_digest(int64_t restored_ms, struct wf_bytes secret, uint8_t digest[static 32]);
 /* wf_link_make() and wf_link_open() for a link that signs someone in. */
 void wf_restored_link_make(int64_t restored_ms, const uint8_t secret[static 32],

@@ -81,7 +81,8 @@ static bool unseal(const uint8_t webhook_key[static 32], const char *portal, con
     return opens;
 }
 
-/* Number 0 is what portals have had since the first release. */
+/* Secret number 0 is derived as in the first release, so that existing portals keep their
+ * secret. */
 void wf_webhook_derived_secret(const uint8_t ring_key[static 32], const char *portal,
                                uint32_t number, char text[static WF_WEBHOOK_SECRET_TEXT])
 {

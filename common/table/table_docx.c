@@ -21,11 +21,11 @@ struct document {
     XML_Parser parser;
     const char *fault;
     struct docx *docx;
-    struct flow at, outer; /* the second waits while an aside is read */
+    struct flow at, outer; /* `outer` is the flow to return to after a text box or note */
     unsigned depth, aside_at;
-    GString *asides; /* those of this paragraph */
+    GString *asides; /* the notes and text boxes of this paragraph */
     char *id;        /* of the style or the note that is being defined */
-    bool has_box;    /* of this choice, whose fallback then repeats it */
+    bool has_box;    /* this mc:Choice had a text box, which its mc:Fallback repeats */
 };
 
 static void spoil(struct document *document, const char *fault)
@@ -103,7 +103,7 @@ static void end_aside(struct document *document)
         add_aside(document, text);
 }
 
-/* Footnotes and endnotes are numbered apart. */
+/* A note's ID with a letter for its kind, since footnotes and endnotes are numbered separately. */
 static char *note_id(const char *name, const char **attributes)
 {
     return g_strdup_printf("%c%.20s", strstr(name, "footnote") ? 'f' : 'e',
@@ -310,7 +310,7 @@ const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_by
     GString *text = part == DOCX_BODY ? docx->text : part > DOCX_BODY ? docx->margins : unused;
     struct document document = {.docx = docx, .at.text = text, .asides = asides};
     unsigned left_out = docx->left_out;
-    /* The styles are most of a short document, and few of them hide anything. */
+    /* Skips parsing the styles unless one hides text, since they are most of a short document. */
     if (part != DOCX_BODY &&
         (!xml.length ||
          (part == DOCX_STYLES && !memmem(xml.data, xml.length, "vanish", strlen("vanish")))))

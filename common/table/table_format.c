@@ -58,7 +58,7 @@ static const char *read_section(const char *at, struct section *section)
             else
                 read_brackets(section, at + 1);
             length += at[length + 1] ? 2 : 1;
-        } else if (strchr("\\_*", *at) && at[1]) { /* the last two only make room */
+        } else if (strchr("\\_*", *at) && at[1]) { /* `_` and `*` only add padding */
             length = (size_t)(g_utf8_next_char(at + 1) - at);
             add_literal(section, at + 1, *at == '\\' ? length - 1 : 0);
         } else if (g_ascii_isalpha(*at) || strchr("0#?@%", *at) || (*at == '.' && at[1] == '0')) {
@@ -95,7 +95,8 @@ static void choose_section(const char *code, const double *number, struct sectio
     *section = (struct section){.signs = "@"};
 }
 
-/* Dollar signs, dashes, and parentheses change no value. */
+/* Whether a format's literal text has words that matter. Dollar signs, dashes, and parentheses do
+ * not. */
 static bool has_words(const char *text)
 {
     while (*text && !g_ascii_isalnum(*text) && !(*text & 0x80))
@@ -103,14 +104,15 @@ static bool has_words(const char *text)
     return *text != '\0';
 }
 
-/* A day is whole only if the format shows all of it.  Excel makes up the parts that were not typed. */
+/* Writes a date or time. It is a full date only if the format shows day, month, and year, because
+ * Excel invents the parts that were not typed. */
 static void write_moment(const char *signs, double days, bool has_1904, GString *out)
 {
     long minutes = (long)(days * 86400 + 0.5) / 60;
     bool has_time = strpbrk(signs, "hs["), has_year = strchr(signs, 'y'), has_day = false,
          has_month = strchr(signs, 'm') && (!has_time || strpbrk(signs, "dy"));
     for (const char *at = signs; (at = strchr(at, 'd')); at += strspn(at, "d"))
-        has_day |= strspn(at, "d") < 3; /* more make a weekday */
+        has_day |= strspn(at, "d") < 3; /* "ddd" and "dddd" are weekdays */
     if (has_time && !strpbrk(signs, "dy") && (days < 1 || strchr(signs, '['))) {
         g_string_append_printf(out, "%ld:%02ld", minutes / 60, minutes % 60);
         return;

@@ -10,7 +10,8 @@
 #include <string.h>
 
 enum { DEPTH_MAX = 32, PIECE = 64 * 1024, SHEETS_MAX = 200 };
-/* Expat reads an unfinished tag anew with each piece, which takes time by the square of its length. */
+/* Limits the size of one XML tag. Expat reparses an unfinished tag with each chunk of input, which
+ * takes quadratic time. */
 enum { ELEMENT_MAX = 1 << 20 };
 
 struct style {
@@ -26,7 +27,7 @@ struct book {
     XML_Parser parser;
     bool is_bad;
     unsigned depth;
-    size_t since_element; /* bytes that were parsed after the last piece in which one began */
+    size_t since_element; /* bytes parsed since the last chunk in which an element began */
     bool has_1904;
     GPtrArray *sheets;   /* the ID of each one's relation */
     char *folder;        /* that the relations start from */
@@ -46,7 +47,7 @@ struct book {
     unsigned row;
 };
 
-/* For a failure that has filled the error. */
+/* Stops the parser, after a failure that has already filled the error. */
 static void stop(struct book *book)
 {
     book->is_bad = true;
@@ -69,7 +70,8 @@ static bool is_set(const char **attributes, const char *name)
     return strcmp(value, "1") == 0 || strcmp(value, "true") == 0;
 }
 
-/* A new text.  Programs differ in capitals and slashes, and in how they spell the way to a part. */
+/* Returns a part's normalized name, which the caller frees. Programs differ in capitals, slashes,
+ * and relative paths. */
 static char *part_name(const char *folder, const char *path)
 {
     g_autofree char *lower = g_strdelimit(g_ascii_strdown(path, -1), "\\", '/');
@@ -153,7 +155,8 @@ static void end_other(void *context, const char *name)
 
 /* ---- the workbook: which sheets there are, and where ---- */
 
-/* Excel's extensions, deeper down, have elements of the same names. */
+/* Handles an element of the workbook. The depth is checked because Excel's extensions nest elements
+ * with the same names. */
 static void begin_workbook(void *context, const char *name, const char **attributes)
 {
     struct book *book = context;
@@ -212,7 +215,8 @@ static const char *target_of(const struct book *book, const char *relation, cons
 
 /* ---- styles: number formats, colors, and what is crossed out ---- */
 
-/* The built-in formats differ by locale in their order, but these show the same parts. */
+/* Returns the code of a number format. A built-in one varies by locale in the order of its parts,
+ * but the code given here shows the same parts. */
 static const char *format_of(const struct book *book, unsigned long format)
 {
     static const char *const built_in[] = {
@@ -311,7 +315,7 @@ static void end_shared(void *context, const char *name)
 
 /* ---- cells ---- */
 
-/* "BC12": column 54; false: no such place. */
+/* Reads the column of a cell reference: "BC12" gives 54. False if the reference is invalid. */
 static bool read_place(const char *place, size_t *column)
 {
     size_t number = 0;

@@ -155,7 +155,7 @@ static lxw_error write_book(const struct wf_sheet *sheet, const char *path)
     return written != LXW_NO_ERROR ? written : closed;
 }
 
-/* The library writes only to a path, so it gets that of a file in memory. */
+/* libxlsxwriter writes only to a path, so it is given the path of a file in memory. */
 static int write_xlsx(const struct wf_sheet *sheet, struct wf_buffer *file, struct wf_error *error)
 {
     char path[40], block[16 * 1024];

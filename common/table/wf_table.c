@@ -133,7 +133,7 @@ void table_color(struct wf_table *table, size_t column)
     last_row(table)->colors |= column < 64 ? UINT64_C(1) << column : 0;
 }
 
-/* Accents that are stored apart from their letters, and the parts of Korean syllables. */
+/* Counts combining characters: separate accents, and the parts of Korean syllables. */
 static size_t count_marks(const char *text)
 {
     size_t marks = 0;
@@ -144,8 +144,9 @@ static size_t count_marks(const char *text)
     return marks;
 }
 
-/* Replaces non-breaking spaces and composes accents.  Composing takes time by the square of their number, so it is
- * charged, and a heap of them stays as it is. */
+/* Stores a cell's text, with non-breaking spaces replaced and accents composed. Composing takes
+ * quadratic time, so it counts against the file's work limit, and is skipped above MARKS_MAX
+ * accents. */
 static int keep_text(struct wf_table *table, struct wf_bytes bytes, struct wf_error *error)
 {
     char *text = g_string_chunk_insert_len(table->texts, (const char *)bytes.data,
@@ -223,7 +224,8 @@ int table_comment(struct wf_table *table, size_t number, const char *text, struc
     return table_spend(table, strlen(all), error);
 }
 
-/* Such as "$50" or "90 minutes", but no date and no email address. */
+/* Whether the text is an amount, such as "$50" or "90 minutes", and not a date or an email
+ * address. */
 static bool is_quantity(const char *text)
 {
     const char *digit = strpbrk(text, "0123456789");
@@ -307,7 +309,8 @@ static int read_any(struct wf_bytes file, struct wf_table *table, struct wf_erro
     return fails ? -1 : 0;
 }
 
-/* A cover or a legend has a few lines, and no columns. */
+/* Whether the sheet looks like a table. A cover sheet or a legend has a few lines, and no
+ * columns. */
 static bool is_table(const struct wf_table *table)
 {
     size_t wide = 0;

@@ -114,7 +114,8 @@ static const char *take_document(struct wf_unpacking *unpacking, const char *nam
     return fault;
 }
 
-/* Folders, and what an operating system or Word puts into one unasked. */
+/* Whether an archive entry is a folder, or a file that an operating system or Word added by
+ * itself. */
 static bool is_clutter(const char *path)
 {
     const char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
@@ -194,7 +195,8 @@ static const char *other_format(struct wf_bytes file)
     return NULL;
 }
 
-/* Excel saves "Unicode Text" as .txt.  In prose, a tab indents a line or follows a label. */
+/* Whether a text file is really a table with tabs, as Excel saves "Unicode Text". In prose, a tab
+ * only indents a line or follows a label. */
 static bool has_columns(const char *text)
 {
     const char *end = text + strcspn(text, "\r\n"), *next = end + strspn(end, "\r\n");
@@ -218,7 +220,8 @@ static const char *take_text(struct wf_unpacking *unpacking, const char *name, s
     return fault;
 }
 
-/* Anything can be read as Windows-1252, so only its name makes a file a text. */
+/* Reads a file of any format. It counts as text only if its name says so, because any bytes are
+ * valid Windows-1252. */
 static const char *take_any(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file,
                             unsigned depth)
 {

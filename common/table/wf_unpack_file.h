@@ -30,7 +30,8 @@ enum wf_left_out {
     WF_LEFT_STRUCK = 64
 };
 
-/* It has a fault, a text, or a table, and lives for one call. */
+/* One file found in an upload. It has a fault, a text, or a table, and is valid during one
+ * callback. */
 struct wf_unpacked {
     const char *name;    /* within an archive, with its folders */
     const char *fault;   /* whole sentences that say what to do */

@@ -7,7 +7,7 @@
 #include "wf_time.h"
 #include "wf_validate.h"
 
-/* Copies of the attributes, within the bounds of the specification and SPEC 5.2. */
+/* Copies of an event's attributes. For their limits, see proto/SPEC-doors.md, "An event". */
 struct wf_cloudevent {
     char id[65];
     char source[257];
@@ -38,10 +38,10 @@ int wf_cloudevent_read_binary(wf_header_f *get, void *context, struct wf_cloudev
 /* Where outcomes come from, by webhook and by GET /v1/outcomes alike. */
 #define WF_OUTCOME_SOURCE "urn:endorse:outcomes"
 
-/* Validates a portal's event: a known portal type, a matching subject, JSON or protobuf data without
- * unknown fields, and every rule of fields.def (SPEC 5.2).  Fills in the message number, aggregate ID,
- * and canonical payload.  On failure, path is "type", "subject", "data", or "data.<path in the
- * message>".  The caller checks whether this portal may send the type. */
+/* Validates a portal's event: a known portal type, a matching subject, JSON or protobuf data
+ * without unknown fields, and every rule of fields.def. Fills in the message number, aggregate ID,
+ * and canonical payload. On failure, path is "type", "subject", "data", or "data.<path in the
+ * message>". The caller checks whether this portal may send the type. */
 struct wf_door_event {
     uint32_t message; /* enum wf_message */
     char kind[17];
@@ -54,8 +54,9 @@ int wf_door_event_from_json(const struct wf_cloudevent *event, struct wf_bytes d
 int wf_door_event_from_protobuf(const char *type, const char *subject, struct wf_bytes data,
                                 struct wf_door_event *result, char path[static WF_PATH_MAX],
                                 struct wf_error *error) WF_MUST_CHECK;
-/* Appends the error of one of those two and, if a name was wrong, the right ones: the fields of a message, the
- * values of a choice, or the most similar types.  Returns the reason for the portal. */
+/* Appends the text of a validation error. If a name was wrong, it adds the right ones: the fields
+ * of a message, the values of an enum, or the most similar types. Returns the reason code for the
+ * portal. */
 const char *wf_door_event_explain(const char *type, const char *path, const struct wf_error *error,
                                   struct wf_buffer *text);
 /* Checks with the callback that the sender may act for every association in the data, meaning each

@@ -1,4 +1,5 @@
-/* Validates what a portal sent and turns it into a canonical payload.  SPEC 5.2. */
+/* Validates what a portal sent and turns it into a canonical payload. See proto/SPEC-doors.md, "An
+ * event". */
 #include "wf_cloudevent.h"
 #include "wf_json.h"
 #include "wf_messages.h"

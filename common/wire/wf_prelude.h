@@ -1,4 +1,5 @@
-/* wf_prelude.h - the four bytes before every frame between programs.  SPEC 2. */
+/* wf_prelude.h - the four bytes before every frame between programs. See proto/SPEC.md, "Frames
+ * between programs". */
 #ifndef WF_PRELUDE_H
 #define WF_PRELUDE_H
 

@@ -1,9 +1,10 @@
-/* Both sides of a list in slices.  The cursor is [the next row, the list's mark, how often it began anew]. */
+/* Both sides of a list in slices. The cursor is [next row, checksum of the list, restarts so
+ * far]. */
 #include "wf_slice.h"
 
 #include <glib.h>
 
-enum { ANEW_MOST = 4 /* then a list that never rests is read on as it is */ };
+enum { ANEW_MOST = 4 /* after this many restarts, a changing list is read on as it is */ };
 
 uint32_t wf_slice_mark(uint32_t mark, const char *id)
 {
@@ -18,7 +19,8 @@ struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint
     struct wf_slice slice = {.answer = json_object(), .rows = json_array()};
     if (json_unpack(json_object_get(asked, "after"), "[III]", &from, &known, &anew) && page > 1)
         from = (json_int_t)(MIN((size_t)page - 1, count) * size);
-    /* The count also makes each question a new one, which a page needs, since it keeps its answers. */
+    /* The list has changed, so restart it. The count of restarts also makes each question differ
+     * from earlier ones, whose answers a page has cached. */
     if (known != mark && anew < ANEW_MOST) {
         from = 0;
         anew++;

@@ -17,18 +17,20 @@ struct wf_slice {
     size_t from, to;
     json_t *answer, *rows;
 };
-/* Of a list of `count` rows, of which `most` fit one answer.  `mark` tells whether it is still the same list: begin
- * with 0, and add each row's ID with wf_slice_mark(). */
+/* Chooses the slice of a list of `count` rows, of which `most` fit one answer. `mark` is a checksum
+ * that detects a changed list: begin with 0, and add each row's ID with wf_slice_mark(). */
 struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint32_t mark);
 uint32_t wf_slice_mark(uint32_t mark, const char *id);
 
-/* The parameter `page` of an address: 1 if it is "", and 0 if it is no page's number. */
+/* Parses a URL's parameter `page`: 1 if it is "", and 0 if it is no valid page number. */
 size_t wf_slice_page(const char *parameter);
 
-/* Asks a StaffQuestion, takes the arguments, and lends the answer.  NULL: it has not come. */
+/* Asks a StaffQuestion. Takes ownership of the arguments, and returns a borrowed answer, or NULL if
+ * that has not arrived. */
 typedef json_t *wf_ask_f(void *context, enum wf_message message, const char *to, json_t *arguments);
-/* Follows `next`, and takes the arguments.  A new object with the `rows` of all slices, and with each other member as
- * the last slice that had it.  NULL if an answer is missing. */
+/* Asks for every slice of a list, and takes ownership of the arguments. Returns a new object with
+ * the `rows` of all slices, and each other member from the last slice that had it. NULL if an
+ * answer is missing. */
 json_t *wf_slices_ask(wf_ask_f *ask, void *context, enum wf_message message, const char *to,
                       json_t *arguments);
 

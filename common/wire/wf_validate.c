@@ -221,7 +221,7 @@ static bool check_number(const struct value *value, struct fault *fault)
     if (!row || row->rule == WF_RULE_ANY)
         return true;
     int64_t number = number_of(value);
-    if (number == 0 && row->least > 0) { /* protobuf cannot tell the two apart */
+    if (number == 0 && row->least > 0) { /* protobuf cannot tell 0 from absent */
         char allowed[120];
         explain(row, allowed);
         (void)snprintf(fault->what, sizeof fault->what, "is missing or 0. It must be %s", allowed);

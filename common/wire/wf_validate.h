@@ -1,6 +1,6 @@
-/* wf_validate.h - the meaning of fields.  protobuf-c accepts NUL bytes, bad UTF-8, unknown enum
- * values and empty buffers; this does not.  Rules: proto/endorse/v1/fields.def, one row for every
- * field of every message that a portal, a rater or an operator can send. */
+/* wf_validate.h - validates the fields of a message. protobuf-c accepts NUL bytes, bad UTF-8,
+ * unknown enum values and empty buffers; this does not. Rules: proto/endorse/v1/fields.def, one row
+ * for every field of every message that a portal, a rater or an operator can send. */
 #ifndef WF_VALIDATE_H
 #define WF_VALIDATE_H
 

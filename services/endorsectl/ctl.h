@@ -32,7 +32,7 @@ struct ctl {
     const char *actor;               /* "operator/<user>": who acts, for the audit chain */
     struct ctl_client *client;       /* opened at the first question */
     json_t *installation;            /* <state>/installation.json, read when needed */
-    struct wf_policy_book *policies; /* these two: ctl_locale.h */
+    struct wf_policy_book *policies; /* this and the next are for ctl_locale.h */
     const struct wf_association *association;
     const char *to; /* address of the aggregate being asked, or NULL */
 };

@@ -100,7 +100,8 @@ static void fill_answer(const Endorse__V1__Reply *reply, struct ctl_answer *answ
     (void)snprintf(answer->reason, sizeof answer->reason, "%s", reply->reason);
     (void)snprintf(answer->text, sizeof answer->text, "%s", reply->text);
     answer->payload = (struct wf_bytes){.data = reply->payload.data, .length = reply->payload.len};
-    /* The owner answers OK because it has custody, but nothing has been decided. */
+    /* A parked act is answered OK because it is stored, but it was not applied, so it counts as a
+     * failure. */
     if (answer->ok && strcmp(reply->reason, "parked") == 0) {
         answer->ok = false;
         (void)g_strlcpy(answer->text, TEXT_ACT_PARKED, sizeof answer->text);

@@ -175,7 +175,8 @@ static bool is_help(const char *word)
     return strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0;
 }
 
-/* GOption alone would read "--yes=no" as "--yes", and the second word of "--reason --dry-run" as a reason. */
+/* Takes one option or word. It rechecks the raw arguments, because GOption would read "--yes=no" as
+ * "--yes", and the "--dry-run" in "--reason --dry-run" as the reason. */
 static gboolean take(const char *name, const char *value, gpointer data, GError **error)
 {
     struct reading *reading = data;

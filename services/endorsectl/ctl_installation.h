@@ -15,9 +15,10 @@ const char *ctl_shipped(const char *name);
 int ctl_signing_key(const struct ctl *ctl, const char *name, uint8_t key[static 32],
                     struct wf_error *error) WF_MUST_CHECK;
 
-/* Reads it once; the other calls need it. */
+/* Reads installation.json, once. Call it before the functions below. */
 int ctl_installation_read(struct ctl *ctl, struct wf_error *error) WF_MUST_CHECK;
-/* Also fails if this user may not use the programs' sockets, where they would all seem silent. */
+/* The same, but it also fails if this user may not use the programs' sockets. The programs would
+ * otherwise all seem silent. */
 int ctl_installation_reach(struct ctl *ctl, struct wf_error *error) WF_MUST_CHECK;
 /* "door", "door_public", "http", "run_dir"; "" if absent. */
 const char *ctl_installation_text(const struct ctl *ctl, const char *name);

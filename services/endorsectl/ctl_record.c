@@ -12,7 +12,8 @@
 
 enum { IDS_IN_ENTRY = 1500 }; /* as many of the longest IDs as one message takes */
 
-/* Commands that do not enter themselves.  Acts on exam papers are never entered: their times would tell too much. */
+/* Commands whose entry in the Record is made here, and not by the command itself. Acts on exam
+ * papers get no entry, because their times could reveal whose paper it is. */
 static const struct recorded {
     const char *command, *what;
     bool names_application;
@@ -82,7 +83,8 @@ void ctl_record_group(struct ctl *ctl, const char *association, const char *what
     } while (next < count);
 }
 
-/* So that its own coordinators see the entry.  NULL if intake does not say. */
+/* Finds an application's association, so that its coordinators see the entry. NULL if intake does
+ * not say. */
 static const char *association_of(struct ctl *ctl, const char *application)
 {
     json_auto_t *state =

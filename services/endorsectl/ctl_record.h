@@ -8,10 +8,11 @@
  * may be NULL.  A failure is said on standard error and does not fail the command. */
 void ctl_record(struct ctl *ctl, const char *association, const char *what, const char *about,
                 const char *reason);
-/* The same for what must not be shown unless its entry is stored. */
+/* The same, for a command that may show its data only after the entry is stored. */
 int ctl_record_first(struct ctl *ctl, const char *association, const char *what, const char *about,
                      const char *reason, struct wf_error *error) WF_MUST_CHECK;
-/* The same for a reason that may name whomever these people, applications, or standings belong to. */
+/* The same, for a reason that may name several people, given by their IDs or those of their
+ * applications or standings. */
 void ctl_record_group(struct ctl *ctl, const char *association, const char *what, const char *about,
                       const json_t *ids, const char *reason);
 /* Runs a command, and enters it if it succeeds and is one of those in ctl_record.c. */

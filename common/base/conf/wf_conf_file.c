@@ -46,7 +46,7 @@ int wf_conf_wrong(const cfg_t *section, struct wf_error *error, const char *form
     return wf_fail(error, WF_CONFIG, "%s:%d: %s", section->filename, section->line, reason);
 }
 
-/* Adds the end key to the options, which libconfuse copies. */
+/* Creates a libconfuse parser for this kind of file, with WF_CONF_END_KEY added to its options. */
 static cfg_t *open_file(const struct wf_conf_kind *kind, const char *name)
 {
     size_t count = 0;
@@ -67,7 +67,7 @@ static cfg_t *open_file(const struct wf_conf_kind *kind, const char *name)
     return file;
 }
 
-/* A stream and not cfg_parse_buf, which would call every text "[buf]". */
+/* Parses the text as a stream, because cfg_parse_buf would name the file "[buf]" in errors. */
 static int parse(cfg_t *file, const struct wf_buffer *text, void *context, struct wf_error *error)
 {
     struct reading now = {.context = context};

@@ -14,7 +14,7 @@ static bool is_wanted(const char *name, const char *ending)
     return name[0] != '.' && length > end && strcmp(name + length - end, ending) == 0;
 }
 
-/* A folder may have a colon in its name. */
+/* Splits a list of folders at its colons, unless the whole text names a folder that has a colon. */
 static GStrv split(const char *folders)
 {
     return g_strsplit(folders, ":", g_file_test(folders, G_FILE_TEST_IS_DIR) ? 1 : 0);

@@ -10,7 +10,8 @@
  *   aggregate that does not exist yet.
  * - A timer is not an effect: the shell asks next_deadline(policy, after) and raises a TICK event
  * then.
- * - A core knows only today's rules.  No journal line of another release is replayed to make a state (proto/SPEC.md 4.10).
+ * - A core knows only today's rules.  No journal line of another release is replayed to make
+ *   a state. See proto/SPEC.md, "Checkpoints".
  * - Effects are data, in the order they are to happen, and may be carried out twice. */
 #ifndef WF_STEP_H
 #define WF_STEP_H

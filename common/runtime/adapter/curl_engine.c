@@ -8,7 +8,7 @@
 
 struct engine_socket {
     curl_socket_t fd;
-    int ready; /* noted since the last turn */
+    int ready; /* events seen on the socket since the last turn */
 };
 
 struct curl_engine {
@@ -133,7 +133,8 @@ static void finish_transfers(struct curl_engine *engine)
     }
 }
 
-/* One at a time: libcurl may add and drop sockets meanwhile. */
+/* Reports one ready socket to libcurl; false if none is ready. Only one is reported per call,
+ * because libcurl may add and drop sockets while it handles the event. */
 static bool hand_over_one(struct curl_engine *engine)
 {
     for (size_t i = 0; i < engine->socket_count; i++) {
@@ -153,7 +154,7 @@ wf_time curl_engine_turn(struct curl_engine *engine, wf_time now)
     int running;
     while (hand_over_one(engine))
         continue;
-    /* Cheap when no timer of libcurl is due, and then no timer can be missed. */
+    /* Called in every turn, so that no timer of libcurl is missed. It is cheap when none is due. */
     curl_multi_socket_action(engine->multi, CURL_SOCKET_TIMEOUT, 0, &running);
     finish_transfers(engine);
     long wait = -1;

@@ -13,11 +13,11 @@ struct curl_engine;
 struct curl_transfer {
     CURL *easy;
     void (*done)(struct curl_transfer *transfer, CURLcode code);
-    void (*drop)(struct curl_transfer *transfer); /* the engine ends before the transfer */
+    void (*drop)(struct curl_transfer *transfer); /* called if the engine is destroyed first */
     struct curl_transfer *next, **link;
 };
 
-/* Borrows the bus.  `most` transfers at once, `per_host` connections to one host. */
+/* Borrows the bus. Allows `most` transfers at once, and `per_host` connections to one host. */
 struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned most, unsigned per_host);
 /* WF_LIMIT when `most` are in flight. */
 int curl_engine_begin(struct curl_engine *engine, struct curl_transfer *transfer,

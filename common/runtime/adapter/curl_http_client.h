@@ -9,8 +9,8 @@
 #include "wf_reach.h"
 
 struct curl_http_settings {
-    enum wf_reach reach; /* what is allowed */
-    unsigned most;       /* on the way at once */
+    enum wf_reach reach; /* which addresses may be called */
+    unsigned most;       /* requests in flight at once */
     wf_time timeout;     /* of the whole exchange */
 };
 

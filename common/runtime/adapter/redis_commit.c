@@ -1,22 +1,24 @@
-/* The commit: lays out what deploy/redis/endorse.lua takes, and reads its verdict. */
+/* Sends commits to Redis: encodes the arguments of deploy/redis/endorse.lua, and reads its
+ * results. */
 #include "redis_inner.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 
-/* While Redis runs one call, the program can go on with the results of the call before. */
+/* Limits of one function call. A batch is split into several calls, so that the program can process
+ * one call's results while Redis runs the next. */
 enum { CALL_COMMITS = 128, CALL_BYTES = 256 * 1024 };
-/* What is queued before its replies are read.  This bounds the buffers of both sides. */
+/* The most bytes that are queued before replies are read. This bounds both sides' buffers. */
 enum { BATCH_BYTES = 4 * 1024 * 1024 };
 enum { LANE_DIGEST = 12, TRIM_WORDS = 1000 };
 enum { MSGPACK_FIXSTR = 0xa0, MSGPACK_STR32 = 0xdb, MSGPACK_ARRAY32 = 0xdd };
 
-/* The size of one commit, which its header tells. */
+/* Which parts a commit has, and how many rows of each. The commit's header encodes this. */
 struct layout {
     bool lane, act, end, timer, dead, park;
     size_t lines;
-    size_t puts, drops; /* none when it ends */
+    size_t puts, drops; /* 0 if the commit ends the aggregate */
     size_t keys, args;
 };
 
@@ -149,8 +151,9 @@ static uint8_t *store_digits(uint8_t *at, uint64_t number)
     return store_text(at, first, (size_t)(digits + 20 - first));
 }
 
-/* A lane is counted under a digest of its name, because names took a tenth of an ended application's room.  It is the
- * beginning of the SHA-1, with six bits of each byte as an ASCII character. */
+/* Writes the digest under which a lane's sequence number is stored: the start of the SHA-1 of its
+ * name, with six bits of each byte as an ASCII character. Full names took a tenth of the memory of
+ * an ended application. */
 static uint8_t *store_lane_digest(uint8_t *at, const char *name, size_t length)
 {
     uint8_t digest[20];
@@ -215,7 +218,7 @@ static void put_header(struct wf_buffer *call, const struct wf_commit *commit,
     put_bytes(call, header, (size_t)(at - header));
 }
 
-/* "<score>", or "<score> <least that stays>" */
+/* Writes "<score>", or "<score> <lowest score to keep>" if the set is also trimmed. */
 static void put_score(struct wf_buffer *call, int64_t score, struct wf_bytes least)
 {
     char text[48];
@@ -287,7 +290,7 @@ static void put_args(struct wf_buffer *call, const struct wf_commit *commit,
         put(call, commit->park);
 }
 
-/* Returns the number of its words. */
+/* Encodes one commit, and returns the number of words that it takes. */
 static size_t put_commit(struct redis_store *redis, const struct wf_commit *commit)
 {
     struct layout layout = layout_of(commit);
@@ -305,8 +308,9 @@ static size_t put_commit(struct redis_store *redis, const struct wf_commit *comm
     return 1 + layout.keys + layout.args;
 }
 
-/* Queues one call with as many of the commits as belong together, and returns how many.  They are one argument, because
- * Redis reads a long argument at once, and many short ones 16 KiB a turn, with a flush after each turn. */
+/* Queues one function call with as many of the commits as fit, and returns how many. They travel as
+ * one argument, because Redis reads a long argument at once, but reads many short ones at 16 KiB
+ * per turn of its loop, with a disk flush after each turn. */
 static size_t put_call(struct redis_store *redis, struct wf_commit *commits, size_t count)
 {
     struct redis_link *link = &redis->links[0];

@@ -11,8 +11,9 @@
  * arguments, and its results.  Raise both together. */
 enum { REDIS_FUNCTIONS_VERSION = 8 };
 
-/* Redis reads about 20 KiB of short commands per connection in a turn, and a turn may wait for the disk.  So a large batch
- * of questions uses several connections.  Commits all use the first, which keeps them in order. */
+/* Redis reads about 20 KiB of short commands per connection in one turn of its loop, and a turn may
+ * wait for the disk. So a large batch of reads uses several connections. Commits all use the first,
+ * which keeps them in order. */
 enum { REDIS_LINKS = 8, REDIS_PER_LINK = 12, REDIS_SENT_MAX = 1024 };
 
 /* The commits of one function call. */
@@ -24,8 +25,8 @@ struct redis_call {
 struct redis_store {
     struct wf_store base;
     struct redis_link links[REDIS_LINKS];
-    int ready;                              /* epoll: a link has something to read */
-    unsigned spread;                        /* links in use by this batch of questions */
+    int ready;                              /* an epoll descriptor, readable when any link is */
+    unsigned spread;                        /* how many links this batch of reads uses */
     struct wf_buffer call;                  /* the words of the call that is being laid out */
     struct redis_call sent[REDIS_SENT_MAX]; /* in flight, in order */
     size_t sent_count;
@@ -37,7 +38,7 @@ static inline struct redis_link *redis_link_of(struct redis_store *redis, unsign
 {
     return &redis->links[partition % redis->spread];
 }
-/* Call before the first command of a batch, with its size. */
+/* Chooses how many links a batch of reads uses. Call it before the batch's first command. */
 static inline void redis_spread(struct redis_store *redis, size_t commands)
 {
     size_t wanted = commands / REDIS_PER_LINK + 1;

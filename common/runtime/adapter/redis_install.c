@@ -20,7 +20,7 @@ static int read_file(const char *path, struct wf_buffer *text, struct wf_error *
                : 0;
 }
 
-/* REPLACE exchanges the library in one step: no client ever meets none. */
+/* REPLACE swaps the library atomically, so no client ever finds it missing. */
 static int install(struct redis_link *link, struct wf_bytes text, struct wf_error *error)
 {
     redis_put_head(link, 4);

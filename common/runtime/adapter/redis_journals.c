@@ -12,7 +12,7 @@ struct redis_journals {
     struct redis_link link;
     struct wf_journals_entry *entries; /* of one reply */
     size_t capacity;
-    struct wf_buffer strange; /* text of entries that are not journal lines */
+    struct wf_buffer strange; /* text of foreign entries: those that are not journal lines */
 };
 
 static struct redis_journals *journals_of(struct wf_journals *journals)
@@ -63,7 +63,8 @@ static bool parse_id(const redisReply *reply, struct wf_journals_entry *entry)
     return true;
 }
 
-/* Appends field names and values, each with a line feed.  Keeps an offset, because the buffer may move. */
+/* Copies the field names and values of a foreign entry (one that is no journal line), each with a
+ * line feed. The entry is found by its offset, because the buffer may move. */
 static size_t keep_strange(struct redis_journals *journals, const redisReply *fields)
 {
     size_t begin = journals->strange.length;
@@ -240,7 +241,8 @@ static redisReply *read_info(struct wf_journals *base, const char *section, stru
     return redis_link_expect(link, REDIS_REPLY_STRING, false, "tell its size", error);
 }
 
-/* The append-only file grows before a write is answered, and shrinks only by a rewrite. */
+/* Returns a number that changes with every write to Redis, from the size of its append-only file.
+ * That file grows before a write is answered, and shrinks only by a rewrite. */
 static uint64_t read_mark(struct wf_journals *base)
 {
     redisReply *reply = read_info(base, "persistence", &(struct wf_error){0});

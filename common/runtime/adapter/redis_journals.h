@@ -7,7 +7,7 @@
 /* Connects at the first reading.  Texts are copied; `user` NULL: no sign-in, for tests. */
 struct wf_journals *redis_journals_open(const char *socket, const char *user, const char *password,
                                         int timeout_ms);
-/* Before the first reading: lines are read only once so many replicas have them. */
+/* Makes reads return only lines that this many replicas have. Call it before the first read. */
 void redis_journals_confirm(struct wf_journals *journals, unsigned replicas);
 
 #endif

@@ -20,7 +20,7 @@ static char *copy_text(const char *text)
     return copy;
 }
 
-/* A program that has its own handler keeps it. */
+/* Ignores SIGPIPE, unless the program has installed a handler of its own. */
 static void ignore_sigpipe(void)
 {
     struct sigaction action;
@@ -69,7 +69,7 @@ static int sign_in(struct redis_link *link, struct wf_error *error)
         redis_put_text(link, link->user);
         redis_put_text(link, link->password ? link->password : "");
         unsigned replicas = link->replicas;
-        link->replicas = 0; /* signing in tells nothing about the data */
+        link->replicas = 0; /* AUTH reads no data, so it needs no WAIT */
         redisReply *reply = redis_link_expect(link, REDIS_REPLY_STATUS, false, "sign in", error);
         link->replicas = replicas;
         /* The command held the password. */
@@ -202,7 +202,7 @@ static void end_batch(struct redis_link *link)
     link->unsent = 0;
 }
 
-/* Hands everything put so far to the connection, which writes it while it waits for the reply. */
+/* Passes the queued commands to hiredis, which writes them while it waits for a reply. */
 static bool hand_over(struct redis_link *link)
 {
     if (!link->context)
@@ -219,7 +219,8 @@ static bool hand_over(struct redis_link *link)
 void redis_link_send(struct redis_link *link)
 {
     int written = 0;
-    /* Redis runs nothing behind an unanswered WAIT, so what comes meanwhile shares the next one. */
+    /* Redis runs no command behind an unanswered WAIT. So new commands stay queued until it is
+     * answered, and then share one WAIT. */
     if (link->batches.length)
         return;
     if (!link->out.length || !hand_over(link))
@@ -228,7 +229,8 @@ void redis_link_send(struct redis_link *link)
     }
 }
 
-/* Takes over a reply: holds it, or, if it answers a WAIT, releases those before it. */
+/* Takes ownership of a reply, and holds it back until the replicas confirm its batch. The reply to
+ * a WAIT releases the replies before it. */
 static int hold(struct redis_link *link, redisReply *reply, struct wf_error *error)
 {
     if (link->held.length <= GPOINTER_TO_SIZE(g_queue_peek_head(&link->batches))) {

@@ -29,9 +29,9 @@ struct redis_link {
     size_t pending;       /* commands whose replies have not been read */
     unsigned replicas;
     size_t unsent;    /* commands in `out` */
-    GQueue batches;   /* sizes of those whose WAIT is not answered */
-    GQueue held;      /* replies */
-    size_t confirmed; /* the first so many of them may be given out */
+    GQueue batches;   /* number of commands in each batch whose WAIT is unanswered */
+    GQueue held;      /* replies that have not been returned to the caller yet */
+    size_t confirmed; /* how many of `held` the replicas have confirmed */
 };
 
 /* Copies the texts; opens nothing. */
@@ -47,7 +47,7 @@ void redis_put_head(struct redis_link *link, size_t words);
 void redis_put_bytes(struct redis_link *link, const void *data, size_t length);
 void redis_put_text(struct redis_link *link, const char *text);
 void redis_put_number(struct redis_link *link, int64_t number);
-/* One word from two parts. */
+/* Writes one argument that is the concatenation of the two parts. */
 void redis_put_pair(struct redis_link *link, struct wf_bytes first, struct wf_bytes second);
 static inline void redis_put(struct redis_link *link, struct wf_bytes bytes)
 {

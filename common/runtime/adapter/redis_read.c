@@ -21,7 +21,8 @@ static bool text_of(const redisReply *reply, char *text, size_t most)
     return strlen(text) == reply->len;
 }
 
-/* The reply to the one command that has been put.  In a walk, no WAIT follows it. */
+/* Returns the reply to the one queued command. During a walk (wf_store_begin_walk), it does not
+ * wait for the replicas. */
 static redisReply *expect_rows(struct redis_store *redis, unsigned partition, const char *doing,
                                struct wf_error *error)
 {
@@ -73,7 +74,7 @@ int redis_load(struct wf_store *store, struct wf_load *loads, size_t count, stru
     return 0;
 }
 
-/* ---- hashes, in pieces: a long one must not stop Redis for everyone ---- */
+/* ---- hashes, read in pages so that a long one does not block Redis ---- */
 
 /* One HSCAN reply: rows to `each`, the cursor for the next into `cursor`. */
 static int take_page(redisReply *reply, const char *doing, wf_store_hash_f *each, void *context,
@@ -125,7 +126,7 @@ static int scan_hash(struct redis_store *redis, unsigned partition, const char *
     return scan_from(redis, partition, letters, name, (char[24]){"0"}, doing, each, context, error);
 }
 
-/* Takes all the replies before any is looked at, since a callback may ask the store in its turn. */
+/* Reads all replies before any is processed, because a callback may send commands of its own. */
 static int expect_each(struct redis_store *redis, const bool *wanted,
                        redisReply *replies[static WF_PARTITIONS], struct wf_error *error)
 {
@@ -200,7 +201,7 @@ int redis_outbox(struct wf_store *store, unsigned partition, wf_store_outbox_f *
 }
 
 struct text_visit {
-    wf_store_dead_f *each; /* wf_store_beat_f is the same */
+    wf_store_dead_f *each; /* wf_store_beat_f has the same signature */
     void *context;
 };
 
@@ -369,7 +370,8 @@ static int broken_row(unsigned partition, struct wf_error *error)
                    partition);
 }
 
-/* Gives one page to the callback; *more: there may be another, after the last row's id. */
+/* Passes one page of journal lines to the callback. Sets *more if another page may follow
+ * `last`. */
 static int journal_page(const redisReply *page, unsigned partition, wf_store_journal_f *each,
                         void *context, struct stream_row *last, bool *more, struct wf_error *error)
 {
@@ -489,7 +491,8 @@ int redis_parked_first(struct wf_store *store, const char *kind, const char *id,
     return 0;
 }
 
-/* Every page asks this several times, and one command costs Redis a tenth of one for each partition. */
+/* Reads the counters of all partitions with one command. Every web page needs them several times,
+ * and 128 separate commands would cost Redis ten times as much. */
 int redis_counts(struct wf_store *store, const char *name, uint64_t *counts, struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);

@@ -117,7 +117,8 @@ redisReply *redis_expect(struct redis_store *redis, unsigned partition, int type
     return reply;
 }
 
-/* The confirmation behind any command covers all that was written before it, and so all that was read. */
+/* Waits for the replicas by sending one command. Its WAIT covers every earlier write, and so
+ * everything that was read before it. */
 static int redis_confirm(struct wf_store *store, struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
@@ -127,7 +128,7 @@ static int redis_confirm(struct wf_store *store, struct wf_error *error)
     return -1;
 }
 
-/* Closing a link takes it out of the set. */
+/* Connects a link and adds it to the epoll set. Closing the link removes it from the set. */
 static int connect_link(struct redis_store *redis, struct redis_link *link, struct wf_error *error)
 {
     struct epoll_event event = {.events = EPOLLIN, .data.ptr = link};

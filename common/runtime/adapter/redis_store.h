@@ -17,8 +17,9 @@ int redis_store_open(struct wf_store **store, enum wf_service service, const cha
                      const char *user, const char *password, int timeout_ms,
                      struct wf_error *error) WF_MUST_CHECK;
 
-/* From now on, nothing is written or read without so many replicas confirming it; calls fail with WF_AGAIN where they
- * do not, and on a Redis that is itself a replica.  If that is so already, the store is destroyed. */
+/* From now on, every read and write waits until this many replicas confirm it. Calls fail with
+ * WF_AGAIN if they do not, or if this Redis is itself a replica. If the first confirmation fails,
+ * the store is destroyed. */
 int redis_store_confirm(struct wf_store **store, unsigned replicas,
                         struct wf_error *error) WF_MUST_CHECK;
 

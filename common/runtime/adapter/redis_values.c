@@ -159,7 +159,8 @@ int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *e
 
 /* ---- the whole installation ---- */
 
-/* With replicas every row is durable, because their copies must show who lives, too. */
+/* Writes a heartbeat row. With replicas, every row is written durably, so that the replicas also
+ * show which programs are alive. */
 int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, bool is_durable,
                struct wf_error *error)
 {

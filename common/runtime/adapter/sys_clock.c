@@ -31,7 +31,7 @@ static void entropy(struct wf_clock *clock, void *bytes, size_t length)
     (void)clock;
     for (size_t done = 0; done < length;) {
         ssize_t more = getrandom((uint8_t *)bytes + done, length - done, 0);
-        if (more > 0) /* else: a signal came between */
+        if (more > 0) /* otherwise a signal interrupted the call */
             done += (size_t)more;
     }
 }

@@ -12,7 +12,7 @@ enum {
     LOCAL_FRAME_MAX =
         160 * 1024, /* WF_FRAME_MAX plus room, so the prelude reader refuses oversized frames */
     QUEUE_FRAMES = 2000, /* more than any credit; the durable outbox is the real queue */
-    GOODBYE_MS = 500,    /* for the last acknowledgements at a drain */
+    GOODBYE_MS = 500,    /* time to send the last acknowledgments at shutdown */
     RECONNECT_MS = 20,
     RECONNECT_MS_MAX = 500
 };
@@ -173,8 +173,8 @@ static bool take_answer(struct zmq_bus *bus, struct wf_frame *frame)
     return false;
 }
 
-/* The key that the handshake proved; from the body's metadata, because the first part loses it on prefetch in
- * libzmq 4.3.4. */
+/* Sets the frame's identity to the portal's key, as the CURVE handshake proved it. The key is read
+ * from the body's metadata, because libzmq 4.3.4 loses it from the first part on prefetch. */
 static bool identify(struct zmq_bus *bus, struct wf_frame *frame)
 {
     const char *user = zmq_msg_gets(&bus->current, "User-Id");

@@ -1,4 +1,5 @@
-/* zmq_bus.h - the bus over ZeroMQ: the only adapter that knows it, together with zmq_portal.  SPEC 2, 5.6.
+/* zmq_bus.h - the bus over ZeroMQ: only this and zmq_portal use the library.
+ * See proto/SPEC.md, "Frames between programs".
  *
  * Local hops are ipc sockets guarded by file permissions; the portals' door is TCP with CURVE.  ZMTP
  * heartbeats stay off: in libzmq 4.3.4 a stalled receiver aborts the process (libzmq #3937, #4229). */

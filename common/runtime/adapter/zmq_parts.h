@@ -8,7 +8,7 @@
 
 enum { ZMQ_BUS_INSTANCES = 16, ZMQ_BUS_WATCHES = 512 };
 
-/* One socket and whether it may have something: set by a wait, cleared when it ran dry. */
+/* A socket, and whether it may be readable: a wait sets the flag, and an empty read clears it. */
 struct zmq_end {
     void *socket;
     bool maybe;
@@ -32,7 +32,7 @@ struct zmq_bus {
     wf_door_allowed_f *allowed;
     void *allowed_context;
     struct zmq_end peers[WF_SERVICE_COUNT][ZMQ_BUS_INSTANCES];
-    zmq_msg_t current; /* what the last received frame borrows */
+    zmq_msg_t current; /* holds the bytes of the last received frame */
     struct zmq_watch watches[ZMQ_BUS_WATCHES];
     unsigned watch_count;
 };

@@ -5,7 +5,7 @@
 #include "wf_upkeep.h"
 
 /* ---- wf_story.c ---- */
-/* 1: the question was kept, and runs again. */
+/* Answers a Show with a Story. Returns 1 if the question was suspended until old lines arrive. */
 int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
                       const Endorse__V1__Show *show, struct wf_buffer *reply,
                       struct wf_error *error) WF_MUST_CHECK;
@@ -28,23 +28,24 @@ int wf_dead_cards(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
 /* The request's payload, validated, in worker->frames.  NULL: WF_INVALID. */
 const void *wf_operator_payload(struct wf_worker *worker, const struct wf_ask_in *ask,
                                 struct wf_error *error);
-/* Begins a batch of one work, which writes the request on the aggregate's chain. */
+/* Begins a batch with a single work, which records the operator's request in the aggregate's
+ * journal. */
 struct wf_work *wf_operator_begin(struct wf_worker *worker, const struct wf_ask_in *ask,
                                   const struct wf_address *aggregate);
-/* 1: its key was used for the same act before, and nothing was written. */
+/* Commits that work. Returns 1, and writes nothing, if the act repeats an earlier one. */
 int wf_operator_commit(struct wf_worker *worker, struct wf_work *work,
                        struct wf_error *error) WF_MUST_CHECK;
 int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
                          struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_mend.c ---- */
-/* Answers a DeadMend.  1: the question was kept, and runs again. */
+/* Answers a DeadMend. Returns 1 if the question was suspended until old lines arrive. */
 int wf_mend_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
                    struct wf_error *error) WF_MUST_CHECK;
 /* Retries or discards for a DeadAct, which fails if any message stays parked. */
 int wf_mend_plainly(struct wf_worker *worker, const struct wf_ask_in *ask,
                     struct wf_error *error) WF_MUST_CHECK;
-/* Goes on with retries that were cut short. */
+/* Resumes retries of parked messages that were interrupted, as by a crash or a full store. */
 int wf_mend_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_dry_run.c ---- */
@@ -56,7 +57,8 @@ bool wf_operator_answers(enum wf_message message);
 void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask);
 void wf_questions_run(struct wf_worker *worker);
 
-/* ---- wf_shown.c: each replaces what is stored by what a reader sees, which lives in the turn's pool ---- */
+/* ---- wf_shown.c: each opens the sealed texts in a stored value, for a reader. The result lives in
+ * the turn's pool ---- */
 int wf_shown_json(struct wf_worker *worker, const struct wf_address *aggregate, char **json,
                   struct wf_error *error) WF_MUST_CHECK;
 int wf_shown_judgement(struct wf_worker *worker, const struct wf_address *aggregate,

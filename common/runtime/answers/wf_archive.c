@@ -78,7 +78,7 @@ static bool keeps(const struct wf_archive_kept *kept, const ProtobufCBinaryData 
 
 /* ---- asking ---- */
 
-/* The secret by which endorse-audit knows this program; false: it has none. */
+/* Reads the secret that proves this program's identity to endorse-audit. False if it has none. */
 static bool read_proof(const struct wf_worker *worker, uint8_t proof[static 32])
 {
     char name[WF_SERVICE_MAX + 12];
@@ -264,9 +264,9 @@ static void wait_for_candidates(struct wf_worker *worker, struct searching *sear
     ask_page(kept);
 }
 
-/* Redis comes first, so recent lines never depend on endorse-audit.  A line that is not there any more is in
- * the copy: only signed lines are trimmed.  Unproved lines are searched too, because the caller knows the digest of
- * what it looks for. */
+/* Searches Redis first, so that recent lines never depend on endorse-audit. A line that has left
+ * Redis is in the audit copy, because only signed lines are trimmed. Lines that no signed
+ * checkpoint covers are searched too, since the caller knows the digest of the payload it wants. */
 int wf_worker_find_payload(struct wf_worker *worker, const struct wf_payload_search *search,
                            struct wf_error *error)
 {

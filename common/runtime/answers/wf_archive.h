@@ -1,5 +1,6 @@
-/* wf_archive.h - fetches trimmed lines from endorse-audit (services/audit/SPEC.md 5).  Nothing blocks: a
- * question that needs old lines is suspended, and runs again when they arrive. */
+/* wf_archive.h - fetches trimmed lines from endorse-audit. Nothing blocks: a question that needs
+ * old lines is suspended, and runs again when they arrive. See services/audit/SPEC.md, "What it
+ * serves". */
 #ifndef WF_ARCHIVE_H
 #define WF_ARCHIVE_H
 
@@ -10,10 +11,10 @@
 /* Lines in the order received. */
 struct wf_archived {
     struct wf_buffer bytes;
-    size_t *ends;      /* of each line in them */
+    size_t *ends;      /* the offset at which each line ends */
     bool *is_unproved; /* of each line (wf_trail.h) */
     size_t count, capacity;
-    bool is_away;    /* nobody answered */
+    bool is_away;    /* endorse-audit did not answer */
     bool is_refused; /* the audit does not serve this kind of aggregate */
     bool has_gaps;   /* the copy is damaged somewhere */
     bool has_next;
@@ -41,7 +42,7 @@ void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,
 /* Queues the suspended questions whose lines have arrived for this turn. */
 void wf_archive_resume(struct wf_worker *worker);
 bool wf_archive_is_ready(const struct wf_worker *worker);
-/* The question was answered. */
+/* Frees a suspended question's memory once it has been answered. */
 void wf_archive_release(const struct wf_ask_in *ask);
 void wf_archive_close(struct wf_worker *worker);
 

@@ -1,4 +1,4 @@
-/* The list of dead letters, for the terminal.  SPEC 4.5. */
+/* Lists dead letters for endorsectl. See proto/SPEC.md, "Parking". */
 #include "wf_answers.h"
 
 #include <stdlib.h>
@@ -74,7 +74,7 @@ static int list_partition(struct wf_worker *worker, struct letters *letters,
     for (size_t i = 0; i < count && page->n_letters < limit; i++) {
         if (count_behind(worker, rows[i], error))
             return -1;
-        if (limit > 1) /* a single letter is asked for to be looked into */
+        if (limit > 1) /* only a request for a single letter gets its message */
             rows[i]->frame = (ProtobufCBinaryData){0};
         page->letters[page->n_letters++] = rows[i];
     }

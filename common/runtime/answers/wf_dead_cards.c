@@ -1,4 +1,5 @@
-/* Dead letters as staff may see them.  Of confidential ones, only a rough count leaves this program.  SPEC 11.1. */
+/* Lists dead letters for staff. Of confidential ones, only a rough count leaves this program.
+ * See proto/SPEC-operations.md, "Dead letters for staff". */
 #include "wf_letter.h"
 
 #include "wf_member.h"
@@ -27,7 +28,8 @@ static json_t *valid_text(const char *text)
     return json_string(valid);
 }
 
-/* A damaged email does not show whether it goes to an exam reader, so no email tells its ID or its time. */
+/* A dead letter as JSON. That of an email omits the ID and the time, because a damaged email does
+ * not show whether it was for an exam reader. */
 static json_t *row_of(const struct wf_letter *letter)
 {
     const struct wf_address *record = &letter->aggregate;

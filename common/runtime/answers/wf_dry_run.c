@@ -1,5 +1,6 @@
-/* Judges an act as the commit path would, and changes neither the store nor the cached aggregate.  No commit is
- * drafted, the plan is made on a scratch entity, and the store keeps no key that sealing makes.  SPEC 5.7. */
+/* Judges an act as the commit path would, and changes neither the store nor the cached aggregate.
+ * No commit is drafted, the plan is made on a scratch entity, and the store keeps no key that
+ * sealing makes. See proto/SPEC-doors.md, "Dry runs". */
 #include "wf_answers.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -53,7 +54,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_erro
     return 0;
 }
 
-/* Ends the work if its key was used before. */
+/* Ends the work as a duplicate or a conflict if its idempotency key was used before. */
 static int look_back(struct wf_worker *worker, struct wf_work *work, struct wf_error *error)
 {
     char key[WF_ACT_KEY];

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- who may know of it ---- */
+/* ---- which dead letters are confidential ---- */
 
 static bool is_of_exam(const char *type)
 {

@@ -1,4 +1,5 @@
-/* wf_letter.h - one dead letter, and the record that it holds up.  SPEC 4.5, 11.  For this folder alone. */
+/* wf_letter.h - a dead letter, and the aggregate that it blocks. In this folder, "letter" means a
+ * dead letter and never an email. See proto/SPEC-operations.md, "Mending". */
 #ifndef WF_LETTER_H
 #define WF_LETTER_H
 
@@ -16,13 +17,14 @@ struct wf_letter {
     struct wf_address aggregate;
     wf_time since; /* wall clock */
     struct wf_bytes frame;
-    bool is_confidential; /* it could tell of a paper or its readers */
+    bool is_confidential; /* it could reveal something about an exam paper or its readers */
 };
 
 /* ---- wf_letter.c ---- */
 /* Appends the letters of this instance to an array of struct wf_letter. */
 int wf_letters_all(struct wf_worker *worker, GArray *letters, struct wf_error *error) WF_MUST_CHECK;
-/* WF_INVALID: that is no id.  WF_NOT_FOUND: there is none, or its copy has expired. */
+/* WF_INVALID: the ID is malformed. WF_NOT_FOUND: there is no such dead letter, or the copy of the
+ * discarded one has expired. */
 int wf_letter_find(struct wf_worker *worker, const char *id, bool is_discarded,
                    struct wf_letter *letter, struct wf_error *error) WF_MUST_CHECK;
 struct wf_bytes wf_letter_pack(struct wf_worker *worker, const struct wf_letter *letter);
@@ -37,7 +39,7 @@ enum wf_mend_reason {
 #include "mend_reasons.def"
 #undef MEND_REASON
 };
-/* Why a letter does not go through; zeroed if it does. */
+/* Why a dead letter's message cannot be applied; zeroed if it can. */
 struct wf_obstacle {
     enum wf_mend_reason code;
     const char *detail;
@@ -45,11 +47,12 @@ struct wf_obstacle {
 /* Whether the stored record cannot be read, or breaks its machine's invariants. */
 int wf_repair_is_needed(struct wf_worker *worker, const struct wf_address *aggregate,
                         bool *is_damaged, struct wf_error *error) WF_MUST_CHECK;
-/* Suspends the question until the aggregate's old lines have come.  False: there are none to wait for. */
+/* Suspends the question until endorse-audit has sent the aggregate's old journal lines. False if
+ * there is nothing to wait for. */
 bool wf_repair_awaits_lines(struct wf_worker *worker, const struct wf_ask_in *ask,
                             const struct wf_address *aggregate);
-/* Makes the state anew from the journal, or names the obstacle.  `old` may be NULL.  Writes nothing; the caller
- * frees the state's fields. */
+/* Rebuilds the state from the journal, or names the obstacle. `old` may be NULL. Writes nothing;
+ * the caller frees the state's fields. */
 int wf_repair_rebuild(struct wf_worker *worker, const struct wf_address *aggregate,
                       const struct wf_archived *old, struct wf_replayed *state,
                       struct wf_obstacle *obstacle, struct wf_error *error) WF_MUST_CHECK;

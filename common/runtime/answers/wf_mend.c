@@ -1,4 +1,5 @@
-/* Operators' acts on dead letters: trial, retry, repair, discard, and bringing back.  SPEC 4.5, 11.2. */
+/* Operators' acts on dead letters: trial, retry, repair, discard, and restore.
+ * See proto/SPEC-operations.md, "Mending". */
 #include "wf_letter.h"
 
 #include <string.h>
@@ -8,22 +9,22 @@
 enum { STEPS_MOST = 10000 /* parked messages in one turn */, INDEXES_MOST = 3 };
 static const wf_time go_on_after = WF_SECOND;
 
-/* One act on one letter, and how far it has come. */
+/* One operator's act on one dead letter, and its progress. */
 struct mend {
     struct wf_worker *worker;
     const struct wf_ask_in *ask;
     Endorse__V1__MendStep step;
     struct wf_letter letter;
-    bool is_first, is_last; /* of the parked list; if not the first, it is in no list */
+    bool is_first, is_last; /* in the parked list; a dead letter that is not first is in no list */
     bool is_repaired;
     struct wf_replayed rebuilt;
-    unsigned taken;              /* messages that are done with, this one first */
-    struct wf_obstacle obstacle; /* of the next */
+    unsigned taken;              /* parked messages handled so far, counting this one */
+    struct wf_obstacle obstacle; /* why the next one cannot be applied */
 };
 
 /* ---- the parked list ---- */
 
-/* Begins a batch with the first of the aggregate's list; *work is NULL if the list is empty. */
+/* Begins a batch with the aggregate's first parked message. *work is NULL if none is parked. */
 static int take_first(struct wf_worker *worker, const struct wf_address *aggregate,
                       struct wf_work **work, struct wf_error *error)
 {
@@ -44,7 +45,8 @@ static int take_first(struct wf_worker *worker, const struct wf_address *aggrega
     return 0;
 }
 
-/* The id that the letter of the list's first message has or would have; "" if the list is empty. */
+/* Gives the dead letter ID of the first parked message, whether or not that letter exists yet. ""
+ * if none is parked. */
 static int peek(struct mend *mend, char id[static WF_DEAD_ID], struct wf_error *error)
 {
     struct wf_work *work = NULL;
@@ -72,8 +74,8 @@ static int step_one(struct mend *mend, struct wf_work *work, struct wf_error *er
     return 0;
 }
 
-/* Steps the list in order until it is empty or one cannot be applied.  If anything else ends it, wf_mend_turn
- * goes on. */
+/* Retries the parked messages in order, until none is left or one fails. If an error or STEPS_MOST
+ * stops the loop first, wf_mend_turn resumes it later. */
 static int step_list(struct mend *mend, struct wf_error *error)
 {
     struct wf_worker *worker = mend->worker;
@@ -103,7 +105,7 @@ static int step_buried(struct mend *mend, struct wf_error *error)
     return step_one(mend, work, error);
 }
 
-/* ---- the act itself, on the aggregate's chain ---- */
+/* ---- recording the operator's act in the aggregate's journal ---- */
 
 static void list_for_a_while(struct wf_worker *worker, struct wf_work *work, const char *index,
                              const char *member)
@@ -127,7 +129,8 @@ static void put_copy(struct mend *mend, struct wf_work *work, struct wf_bytes co
                           .score = life / WF_SECOND};
 }
 
-/* A confidential letter leaves no copy: it may hold a key that must not outlive it. */
+/* Prepares the commit that discards a dead letter and keeps a copy. A confidential one gets no
+ * copy, because it may hold a key that has to be destroyable. */
 static void prepare_discard(struct mend *mend, struct wf_work *work)
 {
     struct wf_worker *worker = mend->worker;
@@ -144,7 +147,8 @@ static void prepare_discard(struct mend *mend, struct wf_work *work)
     list_for_a_while(worker, work, WF_DISCARDED_INDEX, mend->letter.id);
 }
 
-/* The letter comes back into no list, so it holds nothing up. */
+/* Prepares the commit that restores a discarded dead letter. It does not rejoin the parked list, so
+ * it blocks no other message. */
 static void prepare_restore(struct mend *mend, struct wf_work *work)
 {
     mend->letter.cause = WF_CAUSE_RESTORED;
@@ -152,7 +156,8 @@ static void prepare_restore(struct mend *mend, struct wf_work *work)
     put_copy(mend, work, wf_bytes_of(""), WF_SECOND);
 }
 
-/* The line goes on the chain of someone's record, so it leaves out the operator's reason.  The Record has that. */
+/* Returns the request without the operator's reason, which must not enter a person's journal. The
+ * Record keeps the reason. */
 static struct wf_bytes without_reason(struct wf_worker *worker, const struct wf_ask_in *ask)
 {
     void *act = wf_unpack(wf_message_row(ask->message)->descriptor, ask->payload, &worker->frames);
@@ -164,7 +169,7 @@ static struct wf_bytes without_reason(struct wf_worker *worker, const struct wf_
     return wf_pool_pack(&worker->pool, act);
 }
 
-/* 1: it was done before. */
+/* Commits the operator's act. Returns 1 if it repeats an earlier one. */
 static int note_act(struct mend *mend, struct wf_error *error)
 {
     struct wf_worker *worker = mend->worker;
@@ -202,7 +207,7 @@ static int act(struct mend *mend, struct wf_error *error)
     return mend->is_first ? step_list(mend, error) : step_buried(mend, error);
 }
 
-/* 1: the question waits for old lines, and runs again. */
+/* Returns 1 if the question was suspended until old journal lines arrive. */
 static int rebuild_if_damaged(struct mend *mend, bool may_wait, struct wf_error *error)
 {
     const struct wf_address *aggregate = &mend->letter.aggregate;
@@ -253,7 +258,8 @@ int wf_mend_plainly(struct wf_worker *worker, const struct wf_ask_in *ask, struc
     return wf_fail(error, WF_BROKEN, "it still cannot be applied: %s", mend.obstacle.detail);
 }
 
-/* The answer says whether any went through and whether any did not, but not how many. */
+/* Mends all confidential dead letters. The answer says whether any succeeded and whether any
+ * failed, but not how many. */
 static int mend_confidential(const struct mend *model, struct wf_buffer *reply,
                              struct wf_error *error)
 {
@@ -315,7 +321,7 @@ int wf_mend_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct
     return result;
 }
 
-/* ---- a retry that was cut short: its letter is gone, and messages still wait ---- */
+/* ---- an interrupted retry: its dead letter is gone, but messages are still parked ---- */
 
 static void take_address(void *addresses, struct wf_bytes member, int64_t score)
 {

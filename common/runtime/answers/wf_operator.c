@@ -1,4 +1,4 @@
-/* An operator's act that no machine steps: a line on an aggregate's chain, with what it changes. */
+/* Commits an operator's act without running a machine: a journal line, and the changes it makes. */
 #include "wf_answers.h"
 
 const void *wf_operator_payload(struct wf_worker *worker, const struct wf_ask_in *ask,
@@ -71,6 +71,7 @@ int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
     work->fields = &fields;
     int result = wf_operator_commit(worker, work, error);
     wf_fields_fini(&fields);
-    /* The heartbeat comes before the answer, so the asker's next look shows the change. */
+    /* The heartbeat row is written before the answer, so that the operator's next `status` shows
+     * the change. */
     return result < 0 || wf_flow_load(worker, error) ? -1 : wf_beat_turn(worker, error);
 }

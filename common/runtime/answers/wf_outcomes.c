@@ -26,7 +26,8 @@ struct reading {
     struct wf_buffer memory; /* holds the values; rows point into it once complete */
     struct wf_outcome_rows rows;
     size_t capacity;
-    /* Outcomes of the log, by which the copy numbers those behind a gap (audit SPEC 5.5). */
+    /* Outcomes that Redis still holds. After a gap in its copy, audit numbers the others from
+     * these. */
     Endorse__V1__OutcomeAnchor anchors[ANCHORS];
     uint8_t hashes[ANCHORS][32];
     size_t anchor_count;
@@ -47,7 +48,7 @@ static bool has_room(const struct reading *reading, size_t more)
            (!reading->rows.count || reading->memory.length + more <= reading->bytes);
 }
 
-/* False: it is not the next, or there is no room. */
+/* Adds an outcome to the rows. False if its sequence is not the next one, or the rows are full. */
 static bool add(struct reading *reading, uint64_t sequence, struct wf_bytes value)
 {
     struct wf_outcome_rows *rows = &reading->rows;
@@ -63,7 +64,7 @@ static bool add(struct reading *reading, uint64_t sequence, struct wf_bytes valu
     return true;
 }
 
-/* Replaces the rows by what their reader is to see. */
+/* Opens the sealed texts in the rows for their reader. */
 static int show_rows(struct reading *reading, struct wf_error *error)
 {
     const struct wf_worker *worker = reading->worker;
@@ -107,7 +108,7 @@ static void finish(struct reading *reading, const struct wf_error *error)
 
 struct look {
     struct reading *reading;
-    uint64_t first; /* 0: the log has none behind */
+    uint64_t first; /* 0: the log has no later outcome */
 };
 
 static void take_entry(void *context, uint64_t sequence, struct wf_bytes value)
@@ -132,7 +133,7 @@ static int read_log(struct reading *reading, bool *is_gap, struct wf_error *erro
     return 0;
 }
 
-/* ---- the copy ---- */
+/* ---- older outcomes, from the audit copy ---- */
 
 static void go_on(struct reading *reading, bool is_answered);
 static void ask_copy(struct reading *reading);
@@ -155,8 +156,8 @@ static void take_anchor(void *context, uint64_t sequence, struct wf_bytes value)
     endorse__v1__outcome__free_unpacked(outcome, NULL);
 }
 
-/* The copy lacks the next outcome.  It goes on with `next`, or has no more if that is 0.  False: it may only be
- * behind. */
+/* Handles an outcome that the audit copy lacks. `next` is the next one that it has, or 0 if it has
+ * no more. Returns false if the outcome may not be lost, because the copy may merely be lagging. */
 static bool meet_gap(struct reading *reading, uint64_t next)
 {
     struct wf_error error = {0};
@@ -208,7 +209,7 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
         go_on(reading, true);
         return;
     }
-    if (has_any && reading->rows.count) { /* the next request meets the gap */
+    if (has_any && reading->rows.count) { /* return these rows; the next request reports the gap */
         finish(reading, NULL);
         return;
     }

@@ -1,5 +1,5 @@
-/* wf_outcomes.h - reads a portal's outcomes by number.  The newest are in its log (proto/SPEC.md 5.4);
- * older ones come from endorse-audit. */
+/* wf_outcomes.h - reads a portal's outcomes by number. The newest are in its log in Redis, and
+ * older ones come from endorse-audit. See proto/SPEC-doors.md, "Outcomes". */
 #ifndef WF_OUTCOMES_H
 #define WF_OUTCOMES_H
 
@@ -14,10 +14,10 @@ struct wf_outcome_rows {
     size_t count;
     uint64_t last;       /* highest number that there is */
     bool is_copy_away;   /* the error comes from endorse-audit, not the store */
-    bool is_lost;        /* its copy lacks the next outcomes; the error tells the portal which */
-    uint64_t after_lost; /* the first number behind them */
+    bool is_lost;        /* the audit copy lacks the next outcomes; the error says which */
+    uint64_t after_lost; /* the first sequence after the lost ones */
 };
-/* A webhook's last answer while it stands before lost outcomes.  `after_lost` follows. */
+/* Shown as a webhook's last answer while its next outcomes are lost. `after_lost` is appended. */
 #define WF_OUTCOMES_LOST "lost from our archive; next: "
 /* Called once: inside wf_outcomes_read if the log has all rows, otherwise in a later turn.  Everything
  * is borrowed for the call.  Without an `error`, the rows follow the requested number with no gap. */

@@ -112,7 +112,7 @@ static int tell_status(struct wf_worker *worker, struct wf_buffer *reply)
     return 0;
 }
 
-/* The answer is the row, so that whoever asks sees which rules are in force now. */
+/* Reloads the rules, and answers with the heartbeat row, which shows the rules now in force. */
 static int reload(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
                   struct wf_error *error)
 {
@@ -158,12 +158,12 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
         result = wf_operator_set_flow(worker, ask, &error);
     else
         result = wf_mend_plainly(worker, ask, &error);
-    /* One that was kept has no answer yet. */
+    /* A suspended question (result 1) has no answer yet, so a failed walk does not fail it. */
     if (wf_store_end_walk(worker->store, result, &error) < 0 && result <= 0)
         result = -1;
     if (result == 0)
         error = (struct wf_error){0};
-    if (result <= 0) /* else it was kept, and runs again */
+    if (result <= 0) /* otherwise it is suspended, and runs again later */
         send_reply(worker, ask, wf_buffer_bytes(&reply), &error);
     wf_archive_release(ask);
     wf_buffer_fini(&reply);

@@ -1,4 +1,5 @@
-/* Makes a damaged record anew from its newest checkpoint and the lines behind it, and tries a letter against it.  SPEC 11.2. */
+/* Rebuilds a damaged aggregate from its newest checkpoint and the journal lines after it, and tries
+ * a dead letter against the result. See proto/SPEC-operations.md, "Mending". */
 #include "wf_letter.h"
 
 #include <string.h>
@@ -48,7 +49,7 @@ struct rebuilding {
     const struct wf_entity *entity;
     struct wf_buffer pieces; /* of a checkpoint */
     enum wf_mend_reason obstacle;
-    GPtrArray *recent; /* of GBytes: its lines in the store */
+    GPtrArray *recent; /* of GBytes: the aggregate's lines that are still in the store */
 };
 
 static bool agrees(const Endorse__V1__JournalLine *line, const struct wf_replay_result *again)
@@ -62,7 +63,8 @@ static bool agrees(const Endorse__V1__JournalLine *line, const struct wf_replay_
             (!length || memcmp(line->judgement.data, again->judgement.data, length) == 0));
 }
 
-/* Whatever stood in the way before a checkpoint no longer does. */
+/* Applies one journal line to the state, and returns what prevents the repair so far. A checkpoint
+ * replaces the state, so it clears any obstacle found before it. */
 static enum wf_mend_reason follow(struct rebuilding *rebuilding,
                                   const Endorse__V1__JournalLine *line)
 {
@@ -82,8 +84,9 @@ static enum wf_mend_reason follow(struct rebuilding *rebuilding,
     return state->has_gap || agrees(line, &again) ? MEND_NONE : MEND_DECIDES_OTHERWISE;
 }
 
-/* A line that does not continue the chain is one that both sources have, or it comes behind a gap.  The
- * comparison of heads at the end tells which.  A checkpoint needs no line before it. */
+/* Takes a line from the audit copy or from Redis. One that does not continue the hash chain is
+ * skipped: either both sources have it, or lines before it are missing, which the final comparison
+ * with the stored head detects. A checkpoint is accepted even after missing lines. */
 static void take_line(struct rebuilding *rebuilding, struct wf_bytes bytes)
 {
     struct wf_replayed *state = rebuilding->state;
@@ -106,7 +109,8 @@ static void take_line(struct rebuilding *rebuilding, struct wf_bytes bytes)
     rebuilding->obstacle = MEND_NONE;
 }
 
-/* Lines are stepped later, because a machine's decoder may read the store too. */
+/* Only collects the line. It is replayed after the scan, because a machine's decoder may read the
+ * store too. */
 static bool keep_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
 {
     struct rebuilding *rebuilding = context;

@@ -13,8 +13,8 @@
 
 struct old_lines {
     struct wf_archived page;
-    size_t at;    /* of the page, the next line */
-    bool is_done; /* the journal has the rest */
+    size_t at;    /* index of the page's next line */
+    bool is_done; /* the remaining lines are in Redis */
 };
 
 static bool old_lines_wants(const struct old_lines *old)
@@ -22,7 +22,8 @@ static bool old_lines_wants(const struct old_lines *old)
     return !old->is_done && old->at == old->page.count;
 }
 
-/* Keeps the question until the next page has come, of one aggregate or (kind "") of the whole partition. */
+/* Suspends the question until endorse-audit sends the next page of old lines: those of one
+ * aggregate, or of the whole partition if its kind is "". */
 static void old_lines_ask(struct wf_worker *worker, const struct wf_ask_in *ask,
                           const struct old_lines *old, const struct wf_address *one,
                           unsigned partition)
@@ -61,18 +62,18 @@ static int old_lines_take(struct old_lines *old, struct wf_archived *page, struc
 
 enum {
     SLICE_STEPS = 64,        /* decisions of a slice: some milliseconds */
-    SLICE_LINES = 1000,      /* lines looked at, most of them another's */
+    SLICE_LINES = 1000,      /* lines scanned, most of them of other aggregates */
     PAGE_BYTES = 48 * 1024,  /* of a frame's 128 KiB, before a last line that is large */
     MEMORY_MOST = 256 << 20, /* states of one partition */
     TICKS_MOST = 40,         /* deadlines in a row of one aggregate */
     SESSION_TEXT = 17,
     FOLDER_MOST = 1001
 };
-static const wf_time idle_until = 30 * WF_SECOND; /* then another may begin */
-static const wf_time tick_lag =
-    WF_HOUR; /* a deadline that did not come is taken as due after that */
+static const wf_time idle_until = 30 * WF_SECOND; /* then another replay may begin */
+static const wf_time tick_lag = WF_HOUR; /* an unfired deadline this late shows an outage */
 
-/* One aggregate on its two ways: under the rules in force, and under the others. */
+/* One aggregate in a replay. It has two states, called ways: ways[0] under the rules in force, and
+ * ways[1] under the proposed rules. */
 struct replay_case {
     struct wf_address self;
     const struct wf_machine *machine;
@@ -80,7 +81,7 @@ struct replay_case {
     uint8_t head[WF_CHAIN_SIZE];
     struct wf_trail trail;
     bool has_differed;
-    bool has_strayed; /* the rules in force did not repeat a line of the journal */
+    bool has_strayed; /* under the rules in force, a line came out differently than recorded */
     bool lacks_lines;
     bool builds_on_earlier;  /* another build decided a line, and no checkpoint has come since */
     struct wf_buffer pieces; /* of a checkpoint */
@@ -89,23 +90,23 @@ struct replay_case {
 struct wf_replay {
     char session[SESSION_TEXT];
     wf_time used;
-    void *rules; /* the others; NULL: none */
+    void *rules; /* the proposed rules; NULL: none */
     char association[WF_ID_MAX + 1];
     struct wf_address one; /* kind "": all aggregates */
     unsigned partition;
     bool has_archive;
     bool has_gaps;        /* the audit copy is damaged somewhere */
-    struct old_lines old; /* lines, before those of the journal */
+    struct old_lines old; /* lines from the audit copy, which come before those in Redis */
     uint64_t ms, n;       /* the last line that was taken */
     bool is_read;         /* the partition's journal is at its end */
     GHashTable *cases;
-    GPtrArray *order; /* owns them */
-    guint ended;      /* those that were brought to an end */
+    GPtrArray *order; /* owns the cases */
+    guint ended;      /* how many cases end_case has finished */
     uint64_t lines, aggregates;
     size_t bytes;
 };
 
-/* A slice under way. */
+/* The part of a replay that answers one question. */
 struct slice {
     struct wf_worker *worker;
     struct wf_replay *replay;
@@ -212,15 +213,16 @@ static int begin(struct wf_worker *worker, const Endorse__V1__Replay *wanted,
     return result;
 }
 
-/* ---- telling ---- */
+/* ---- reporting ---- */
 
-/* NULL: it is none, or cannot be read. */
+/* NULL if the bytes are empty or malformed. */
 static Endorse__V1__Judgement *unpack_judgement(struct wf_bytes packed)
 {
     return packed.length ? endorse__v1__judgement__unpack(NULL, packed.length, packed.data) : NULL;
 }
 
-/* "accepted", "refused: incomplete", "nothing": in the words of the rules where they have some. */
+/* Describes a result, such as "accepted", "refused: incomplete", or "nothing". A judgement's own
+ * words are used if there is one. */
 static const char *say(struct wf_worker *worker, const struct wf_replay_result *result)
 {
     Endorse__V1__Judgement *judgement = unpack_judgement(result->judgement);
@@ -270,7 +272,8 @@ static void count_bytes(struct slice *slice, const Endorse__V1__ReplayedLine *ro
     slice->page_bytes += protobuf_c_message_get_packed_size(&row->base);
 }
 
-/* The asker takes back the aggregate's rows from this version on, and trusts no decision made again behind it. */
+/* Reports missing journal lines. The asker then drops the aggregate's rows from that version on,
+ * and does not trust later replayed decisions. */
 static void tell_gap(struct slice *slice, struct replay_case *replayed, struct wf_gap gap)
 {
     if (!gap.count && !gap.untrusted)
@@ -282,7 +285,7 @@ static void tell_gap(struct slice *slice, struct replay_case *replayed, struct w
     count_bytes(slice, row);
 }
 
-/* NULL: it cannot be loaded. */
+/* Loads the case's aggregate as it is stored now; NULL on failure. */
 static const struct wf_entity *stored(struct slice *slice, const struct replay_case *replayed)
 {
     struct wf_entity *entity = NULL;
@@ -347,7 +350,8 @@ static void tell_again(struct slice *slice, struct replay_case *replayed,
     count_bytes(slice, row);
 }
 
-/* The lines behind the newest checkpoint are decided again on the state that they really met. */
+/* Resets the state to the newest checkpoint, so that the lines after it are decided again on the
+ * state that they originally met. */
 static void take_checkpoint(struct slice *slice, struct replay_case *replayed,
                             const Endorse__V1__JournalLine *line)
 {
@@ -358,14 +362,14 @@ static void take_checkpoint(struct slice *slice, struct replay_case *replayed,
 
 /* ---- all aggregates: two sets of rules ---- */
 
-/* Swaps in the rules of a way; a second call swaps them back. */
+/* Swaps in the rules of a way (0: in force, 1: proposed). A second call swaps them back. */
 static void turn_to(struct slice *slice, unsigned way)
 {
     if (way == 1)
         wf_rules_swap(slice->worker, &slice->replay->rules);
 }
 
-/* Deadlines that came before `until`, with their consequences. */
+/* Fires the case's deadlines that fall before `until`, under the rules of one way. */
 static void tick_until(struct slice *slice, struct replay_case *replayed, unsigned way,
                        wf_time until)
 {
@@ -387,7 +391,8 @@ static bool is_tick(const Endorse__V1__JournalLine *line)
     return strcmp(line->type, wf_message_row(WF_MESSAGE_TICK)->type) == 0;
 }
 
-/* A deadline that the journal has not fired by `now` shows an outage, which holds later ones on both ways. */
+/* Returns the time up to which deadlines fire before a line of time `now`. If a deadline was over
+ * an hour overdue by then, the service must have been down, so both ways stop just before it. */
 static wf_time ran_until(struct slice *slice, const struct replay_case *replayed, wf_time now)
 {
     wf_time due = wf_replay_deadline(slice->worker, replayed->machine, &replayed->ways[0]);
@@ -410,7 +415,7 @@ static void step_way(struct slice *slice, struct replay_case *replayed, unsigned
     slice->steps++;
 }
 
-/* Whether a case is of the association that was asked for, if one was. */
+/* Whether the case belongs to the requested association; true if none was requested. */
 static bool is_wanted(const struct slice *slice, struct replay_case *replayed, const char *shown)
 {
     const char *association = slice->replay->association;
@@ -471,7 +476,7 @@ static void tell_if_strayed(struct slice *slice, struct replay_case *replayed)
     count_bytes(slice, row);
 }
 
-/* What the aggregate is by now, on both ways. */
+/* Brings both ways of a case up to the present, and reports if their final states differ. */
 static void end_case(struct slice *slice, struct replay_case *replayed)
 {
     struct wf_worker *worker = slice->worker;
@@ -556,15 +561,16 @@ static void take(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
     struct wf_gap gap = wf_trail_take(&replayed->trail, bytes, line, is_unproved);
     tell_gap(slice, replayed, gap);
     if ((gap.count || gap.untrusted) && line->previous.len == WF_CHAIN_SIZE)
-        memcpy(replayed->head, line->previous.data, WF_CHAIN_SIZE); /* this line is not to blame */
+        /* So the gap does not fail this line too. */
+        memcpy(replayed->head, line->previous.data, WF_CHAIN_SIZE);
     static const uint8_t beginning[WF_CHAIN_SIZE];
     if (line->previous.len == WF_CHAIN_SIZE &&
         memcmp(line->previous.data, beginning, WF_CHAIN_SIZE) == 0)
-        memset(replayed->head, 0, sizeof replayed->head); /* another life of the same id */
+        memset(replayed->head, 0, sizeof replayed->head); /* a new aggregate with the same ID */
     bool is_whole = wf_journal_follows(bytes, line, replayed->head);
     if (!is_whole && line->chain.len == WF_CHAIN_SIZE)
         memcpy(replayed->head, line->chain.data,
-               WF_CHAIN_SIZE); /* told once, not of all behind it */
+               WF_CHAIN_SIZE); /* so later lines do not fail too */
     /* A comparison of rules needs every line, since the other rules would have led to another checkpoint. */
     bool is_checkpoint = line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT;
     if (is_checkpoint && replay->one.kind[0])
@@ -580,7 +586,8 @@ static void take(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
     replay->bytes += memory_of(replayed) - before;
 }
 
-/* False: the next slice begins with it. */
+/* Replays one line if it is wanted. False if the slice is full; the next slice starts with this
+ * line. */
 static bool look_at(struct slice *slice, struct wf_bytes bytes, bool is_unproved)
 {
     struct wf_replay *replay = slice->replay;
@@ -601,7 +608,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     struct slice *slice = context;
     struct wf_replay *replay = slice->replay;
     if (ms < replay->ms || (ms == replay->ms && n <= replay->n))
-        return true; /* the slice before ended with it, or it was among the old ones */
+        return true; /* already taken, in the previous slice or from the audit copy */
     if (!look_at(slice, bytes, false))
         return false;
     replay->ms = ms;
@@ -618,11 +625,12 @@ static void read_old(struct slice *slice)
         old->at++;
     replay->has_gaps = replay->has_gaps || old->page.has_gaps;
     old->is_done = old->at == old->page.count && !old->page.has_next;
-    replay->ms = old->page.through_ms; /* the journal goes on behind it */
+    replay->ms = old->page.through_ms; /* reading continues in Redis from here */
     replay->n = old->page.through_n;
 }
 
-/* Finds last lines that are missing.  It must run in the turn that has read the journal to its end. */
+/* Finds aggregates whose last journal lines are missing. It must run in the same turn that reached
+ * the end of the journal, or a newer commit would look like a missing line. */
 static int check_ends(struct slice *slice, struct wf_error *error)
 {
     struct wf_replay *replay = slice->replay;
@@ -655,7 +663,7 @@ static void end_cases(struct slice *slice)
     }
 }
 
-/* True: the replay is at its end. */
+/* Moves on to the next partition. True if the replay is finished. */
 static bool next_partition(const struct wf_worker *worker, struct wf_replay *replay)
 {
     unsigned next = replay->partition + worker->instances;
@@ -672,11 +680,11 @@ static int run_slice(struct slice *slice, bool *is_done, struct wf_error *error)
     *is_done = false;
     while (!*is_done && slice->steps < SLICE_STEPS && slice->seen < SLICE_LINES &&
            slice->page_bytes < PAGE_BYTES) {
-        slice->seen++; /* an empty partition costs a question too */
+        slice->seen++; /* an empty partition still costs a round trip */
         if (!replay->old.is_done) {
             read_old(slice);
             if (old_lines_wants(&replay->old))
-                return 0; /* the next question gets them */
+                return 0; /* the next question fetches the old lines */
         } else if (!replay->is_read) {
             slice->is_full = false;
             if (wf_store_journal(worker->store, replay->partition, replay->ms, take_line, slice,
@@ -754,7 +762,8 @@ int wf_replay_answer(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return -1;
     }
     const struct wf_replay *replay = worker->replay;
-    /* An aggregate that has lost all its lines was never met. */
+    /* Warns of gaps in general, because an aggregate that has lost all its lines has no row of its
+     * own. */
     if (is_done && replay->has_gaps && !replay->one.kind[0])
         add_row(&slice, &replay->one)->problem = (char *)"gaps";
     slice.page.session = is_done ? (char *)"" : (char *)replay->session;

@@ -1,5 +1,6 @@
-/* wf_replay.h - the journal once more through the same machines, under the rules in force or under others;
- * nothing is written.  SPEC 9.3.  For this folder alone. */
+/* wf_replay.h - runs journal lines through the machines again, under the rules in force or proposed
+ * ones, and writes nothing. Private to this folder. See proto/SPEC-operations.md, "Deciding
+ * again". */
 #ifndef WF_REPLAY_H
 #define WF_REPLAY_H
 
@@ -7,7 +8,8 @@
 #include "wf_archive.h"
 #include "wf_journal.h"
 
-/* A state between two lines, as its fields: most are small, a state struct is not. */
+/* An aggregate's state between two lines. It is kept as stored fields, which are usually much
+ * smaller than the state struct. */
 struct wf_replayed {
     struct wf_fields fields; /* count 0: does not exist */
     uint64_t version;
@@ -20,8 +22,8 @@ struct wf_replay_result {
     const char *reason;        /* refused: its code; else "" */
     const char *edition;       /* that decided, or "" */
     struct wf_bytes judgement; /* packed Judgement, or empty */
-    bool is_end;               /* its life is over */
-    bool is_due;               /* false: a deadline that comes at another time on this way */
+    bool is_end;               /* the event ended the aggregate */
+    bool is_due;               /* false: under these rules, the deadline falls at another time */
     const char *problem;       /* why it could not be decided at all; NULL: it was */
 };
 

@@ -5,7 +5,7 @@
 
 static const uint8_t no_entropy[32];
 
-/* A line as the work that it was. */
+/* Reconstructs from a journal line the work that wrote it. */
 static bool restore(struct wf_worker *worker, const struct wf_address *self,
                     const Endorse__V1__JournalLine *line, struct wf_work *work)
 {
@@ -50,7 +50,7 @@ static void write_state(struct wf_worker *worker, const struct wf_machine *machi
     wf_fields_sort(&state->fields);
 }
 
-/* The plan says which edition decided, and why; what it would send is dropped. */
+/* Runs the machine's plan to get the edition and the judgement. Its messages are dropped. */
 static int make_plan(struct wf_worker *worker, struct wf_work *work, struct wf_verdict verdict,
                      wf_time now, const struct wf_replayed *state, struct wf_replay_result *result,
                      struct wf_error *error)

@@ -24,7 +24,7 @@ Endorse__V1__EventResult *wf_result_of(const struct wf_outcome *outcome, struct 
     Endorse__V1__EventResult *result = unpack(outcome->payload, arena);
     if (!result || outcome->payload.length)
         return result;
-    /* No plan gave one, so the runtime's own reason tells. */
+    /* The machine's plan set no result, so it is derived from the runtime's own reason. */
     if (strcmp(outcome->reason, "ignored") == 0) {
         result->kind = ENDORSE__V1__RESULT_KIND__RESULT_KIND_UNCHANGED;
     } else if (strcmp(outcome->reason, "parked") == 0) {
@@ -110,7 +110,7 @@ int wf_result_read(struct wf_store *store, const char *portal,
     wf_buffer_fini(&search.value);
     if (has_failed)
         return -1;
-    /* The end of an event that was held for 30 days outlives its receipt. */
+    /* A result can outlive its receipt, as when the event was held for 30 days before it ended. */
     if (!receipt->receipt[0] && !receipt->result)
         return wf_fail(error, WF_NOT_FOUND, "%s", TEXT_RESULT_NOT_FOUND);
     receipt->id = event->id;

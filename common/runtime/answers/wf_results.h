@@ -1,4 +1,5 @@
-/* wf_results.h - what became of a portal's event, for both doors.  proto/SPEC.md 5.3. */
+/* wf_results.h - what became of a portal's event, for both doors. See proto/SPEC-doors.md,
+ * "Receipts". */
 #ifndef WF_RESULTS_H
 #define WF_RESULTS_H
 

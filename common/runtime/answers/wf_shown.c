@@ -1,4 +1,5 @@
-/* Stored free text as readers get it, by the service's `show`.  SPEC 6. */
+/* Opens sealed texts in stored values for readers, with the service's `show` function.
+ * See proto/SPEC-doors.md, "Personal data". */
 #include "wf_answers.h"
 #include "wf_sealed_fields.h"
 

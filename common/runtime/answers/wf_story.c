@@ -18,11 +18,11 @@ struct story {
     char id[WF_ID_MAX + 1];
     GPtrArray *lines; /* of StoryLine, in the turn's pool */
     size_t limit;
-    const struct wf_archived *archived; /* NULL: old lines cannot be had, so none are missed */
+    const struct wf_archived *archived; /* NULL: no audit copy serves it, so no gap is reported */
     struct wf_trail trail;
-    bool is_unproved; /* the line at hand */
+    bool is_unproved; /* the current line is not covered by a signed checkpoint */
     const char *locale;
-    uint64_t after_ms, after_n; /* of the journal, only what is behind */
+    uint64_t after_ms, after_n; /* only later entries are read from Redis */
     struct wf_error failure;    /* of opening a text */
 };
 
@@ -60,7 +60,7 @@ static const char *describe_mend(struct wf_worker *worker, const Endorse__V1__Jo
     return line->reason[0] ? TEXT_REPAIRED : TEXT_RETRIED;
 }
 
-/* The machine's sentence about the event; `type`, its type's name, where there is none. */
+/* Returns the machine's sentence about the event, or `type` if it has none. */
 static const char *describe(struct story *story, const Endorse__V1__JournalLine *line,
                             const char *type)
 {
@@ -103,7 +103,7 @@ static const char *describe(struct story *story, const Endorse__V1__JournalLine 
     return worker->kept.length ? take_text(worker) : type;
 }
 
-/* A machine that keeps its story to itself. */
+/* Whether the aggregate's machine is discreet, which means that no one is shown its story. */
 static bool is_discreet(const struct story *story, const char *aggregate)
 {
     const struct wf_domain *domain = story->worker->domain;
@@ -131,7 +131,8 @@ static Endorse__V1__StoryLine *last_line(const struct story *story)
     return story->lines->len ? story->lines->pdata[story->lines->len - 1] : NULL;
 }
 
-/* Adds a line that stands for the missing ones.  `next` is when the story goes on. */
+/* Adds a story line that says that journal lines are missing. `next` is the time of the line after
+ * the gap. */
 static void tell_gap(struct story *story, struct wf_gap gap, wf_time next)
 {
     struct wf_worker *worker = story->worker;
@@ -195,7 +196,7 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     return !wf_shown_judgement(worker, &self, &told->judgement, &story->failure);
 }
 
-/* The state is in worker->before. */
+/* Fills in the reply from a readable state, which is in worker->before. */
 static int tell_whole(struct story *story, const struct wf_machine *machine,
                       Endorse__V1__Story *reply, struct wf_error *error)
 {
@@ -327,7 +328,7 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
     told.lines = lines;
     told.n_lines = count;
     while (told.n_lines > 1 && protobuf_c_message_get_packed_size(&told.base) > REPLY_MOST) {
-        told.lines++; /* the oldest go first */
+        told.lines++; /* too long: drop the oldest line */
         told.n_lines--;
     }
     bool is_known = count > 0 || told.state_json[0] || told.waiting[0];

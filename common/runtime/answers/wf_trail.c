@@ -17,7 +17,8 @@ struct wf_gap wf_trail_take(struct wf_trail *trail, struct wf_bytes bytes,
         trail->waiting = 0;
         if (line->previous.len == WF_CHAIN_SIZE)
             memcpy(trail->head, line->previous.data, WF_CHAIN_SIZE);
-        /* A changed line may still carry the right hash, and nothing may vouch for it then. */
+        /* A line that was altered may still carry its original hash. The head is spoiled, so that
+         * the next line cannot vouch for the altered one. */
         if (!wf_journal_follows(bytes, line, trail->head))
             memset(trail->head, 0xff, WF_CHAIN_SIZE);
     }

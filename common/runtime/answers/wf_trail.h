@@ -1,5 +1,6 @@
-/* wf_trail.h - follows one aggregate's lines, oldest first, and finds where some are missing.  A line that no checkpoint
- * proves counts only if its chain leads to a line that is proved, or to the stored head.  services/audit/SPEC.md 5.5. */
+/* wf_trail.h - follows one aggregate's journal lines, oldest first, and finds where some are
+ * missing. A line that no signed checkpoint proves counts only if its hash chain leads to a proved
+ * line, or to the stored head. See services/audit/SPEC.md, "What it serves". */
 #ifndef WF_TRAIL_H
 #define WF_TRAIL_H
 
@@ -11,11 +12,11 @@ struct wf_trail {
     uint8_t head[WF_CHAIN_SIZE];
     uint64_t version; /* of the last line */
     uint64_t sure;    /* of the last line that counts for certain */
-    size_t waiting;   /* lines since then */
+    size_t waiting;   /* unproved lines since then */
 };
 struct wf_gap {
     uint64_t first, count; /* versions that are missing */
-    size_t untrusted;      /* so many of the last lines must be taken back */
+    size_t untrusted;      /* how many of the preceding lines cannot be trusted after all */
 };
 
 /* Returns what is missing before this line. */

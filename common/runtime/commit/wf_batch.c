@@ -5,8 +5,9 @@
 
 #include <stdlib.h>
 
-/* Nothing can be committed to such a record, not even a dead letter.  The condition does not name it, since it may be an
- * exam's paper or reader. */
+/* Raises record-lost for an aggregate whose runtime fields are unreadable. Nothing can be committed
+ * to it, not even a dead letter. The condition does not name it, since it may be an exam's paper or
+ * reader. */
 static void report_lost(struct wf_worker *worker, struct wf_entity *entity, const char *cause)
 {
     wf_entity_forget(entity);
@@ -51,8 +52,8 @@ static int load_missing(struct wf_worker *worker, struct wf_error *error)
     return count ? load(worker, missing, count, error) : 0;
 }
 
-/* The result of an unanswered commit is unknown, so everyone hears BUSY.  They retry, and the gates then
- * show whether it was written. */
+/* Ends the batch after the store was lost. The result of an unanswered commit is unknown, so every
+ * sender is answered BUSY. When they retry, the gates show whether the commit was written. */
 static void lose(struct wf_worker *worker)
 {
     for (size_t i = 0; i < worker->commit_count; i++) {
@@ -106,7 +107,8 @@ static int foresee_keys(struct wf_worker *worker, struct wf_error *error)
     return count > 1 ? wf_store_foresee(worker->store, reads, count, error) : 0;
 }
 
-/* Another instance could make or destroy a key in the middle of a round. */
+/* Decides the batch, within a store round (wf_store_round.h) if this is the service's only
+ * instance. Another instance could make or destroy a key while the round has it cached. */
 static int step_in_round(struct wf_worker *worker, struct wf_error *error)
 {
     if (worker->instances > 1) {
@@ -163,7 +165,8 @@ static int decide_open(struct wf_worker *worker, struct wf_error *error)
     return 0;
 }
 
-/* Commits what is decided and waits for the results.  What a gate sends back is decided again, a few times. */
+/* Commits what was decided, and waits for the results. A work whose commit a gate rejects is
+ * decided again, up to WF_ROUNDS_MAX times. */
 static int commit_now(struct wf_worker *worker, struct wf_error *error)
 {
     for (unsigned round = 1;; round++) {
@@ -183,7 +186,8 @@ static int commit_now(struct wf_worker *worker, struct wf_error *error)
 /* ---- batches in flight ----
  *
  * The loop goes on reading, deciding, and sending while the store writes, and settles the batches in order as
- * their results come.  SPEC 4.7.
+ * their results come.
+ * See proto/SPEC.md, "Commits in flight".
  *
  * A batch keeps its turn's memory.  That is swapped with the worker's own while the batch is worked on, so the
  * code above knows of one batch only. */
@@ -261,7 +265,8 @@ static bool is_sendable(const struct wf_worker *worker)
     return open == worker->commit_count;
 }
 
-/* False: the batch must be committed here and now. */
+/* Sends the batch's commits without waiting for their results. False if that is not possible, and
+ * the caller must commit synchronously. */
 static bool take_off(struct wf_worker *worker)
 {
     /* Questions and retries must see this turn's commits, and a draining worker must finish them. */
@@ -290,7 +295,7 @@ static int collect(struct wf_worker *worker, enum wf_flight_wait wait, struct wf
     return wf_store_collect(worker->store, until, error);
 }
 
-/* Settles what has arrived, in order; gives how many batches. */
+/* Settles, in order, the batches whose results have arrived, and returns how many. */
 static size_t settle_arrived(struct wf_worker *worker, size_t first, bool *is_open)
 {
     size_t landed = first;
@@ -316,8 +321,9 @@ int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait, struct wf
     if (collect(worker, wait, error))
         return -1;
     size_t landed = settle_arrived(worker, 0, &is_open);
-    /* A rejected commit is decided again only after all later batches have landed.  Even a duplicate waits for them:
-     * what they built on it will be rejected, and new work must not get in ahead of that. */
+    /* A rejected commit is decided again only after the results of all later batches have arrived.
+     * That holds even for a duplicate: later commits that built on it will be rejected too, and new
+     * work must not overtake them. */
     if (is_open && landed < worker->flight_count) {
         if (collect(worker, WF_FLIGHT_ALL, error))
             return -1;

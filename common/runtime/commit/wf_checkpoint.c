@@ -1,4 +1,5 @@
-/* A checkpoint: journal lines that hold an aggregate's stored fields, so that no older line needs a replay.  SPEC 4.10. */
+/* A checkpoint: journal lines that hold an aggregate's stored fields, so that no older line needs a
+ * replay. See proto/SPEC.md, "Checkpoints". */
 #include "wf_commit_path.h"
 #include "wf_seal.h"
 

@@ -7,7 +7,8 @@
 
 /* ---- wf_event.c ---- */
 void wf_event_fingerprint(struct wf_worker *worker, struct wf_work *work);
-/* The payload as it may be kept; worker->event has its meta.  WF_INVALID names the field in path. */
+/* Validates and seals the payload into the form that the journal keeps, and fills in the meta of
+ * worker->event. On WF_INVALID, `path` names the field. */
 int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t entropy[32],
                   struct wf_bytes *kept, char path[static WF_PATH_MAX],
                   struct wf_error *error) WF_MUST_CHECK;
@@ -20,15 +21,15 @@ enum { WF_DEAD_ID = 27 }; /* two hexadecimal digits of the partition, 24 of the 
 void wf_draft_dead_id(const struct wf_work *work, char id[static WF_DEAD_ID]);
 /* The next free commit, begun with the aggregate's name and version and the work's lane. */
 struct wf_commit *wf_draft_begin(struct wf_worker *worker, struct wf_work *work);
-/* `after`: the fields of the new state, which become the entity's; NULL: they stay. */
+/* Adds the changed fields to the commit, and makes `after` the entity's fields. NULL: no change. */
 void wf_draft_fields(struct wf_worker *worker, struct wf_entity *entity, struct wf_commit *commit,
                      struct wf_fields *after);
 void wf_draft_copy_fields(const struct wf_fields *from, struct wf_fields *to);
-/* The journal line; it moves the entity's chain on. */
+/* Adds the journal line to the commit, and advances the entity's hash chain. */
 void wf_draft_line(struct wf_worker *worker, struct wf_work *work, struct wf_commit *commit,
                    Endorse__V1__JournalStep step, const char *reason, struct wf_bytes payload,
                    const uint8_t entropy[32]);
-/* After the journal line: the answer that repetitions of the act get. */
+/* Adds the stored answer that repeats of the act will get. Call it after wf_draft_line. */
 void wf_draft_act_record(struct wf_worker *worker, struct wf_work *work, enum wf_reply reply);
 const char *wf_draft_receipt(struct wf_worker *worker, const struct wf_entity *entity);
 
@@ -40,37 +41,39 @@ bool wf_checkpoint_is_due(const struct wf_worker *worker, const struct wf_entity
 /* Adds the lines of a checkpoint to the commit, after wf_draft_line and before wf_draft_fields. */
 void wf_checkpoint_draft(struct wf_worker *worker, struct wf_entity *entity,
                          const struct wf_fields *fields, struct wf_commit *commit);
-/* Takes a checkpoint's line into `pieces`.  True if it completes the entity's newest one: `fields` are then its. */
+/* Appends a checkpoint line to `pieces`. True if that completes the entity's newest checkpoint,
+ * whose contents are then in `fields`. */
 bool wf_checkpoint_read(const struct wf_entity *entity, const Endorse__V1__JournalLine *line,
                         struct wf_buffer *pieces, struct wf_fields *fields);
 
 /* ---- wf_parking.c ---- */
-/* Makes the work's commit one that parks it, with its cause.  `kept`: the payload as it may be
- * kept; NULL: it could not be made so. */
+/* Makes the work's commit one that parks its message, with a dead letter for `cause`. `kept` is the
+ * sealed payload, or NULL if sealing failed. */
 void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
                      const char *cause);
-/* A stray: a dead letter, nothing parked. */
+/* Stores a dead letter for a message that no handler takes. Nothing is parked or blocked. */
 void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char *cause);
-/* Behind a parked one: to the end of the aggregate's list. */
+/* Appends the message to the parked list of an aggregate that is already blocked. */
 void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept);
-/* The work that a parked message was; its bytes must live as long.  False: unreadable. */
+/* Reconstructs a work from a parked message, whose bytes must outlive it. False if unreadable. */
 bool wf_parking_restore(struct wf_worker *worker, struct wf_bytes frame, struct wf_work *work);
 
 /* ---- wf_order.c ---- */
-/* False: the work has ended, or waits for the next round. */
+/* Whether a portal's event is next in its order. If not, the work has been answered BUSY, or waits
+ * for the next round. */
 bool wf_order_admits(struct wf_worker *worker, struct wf_work *work);
 void wf_order_note_end(const struct wf_work *work);
 
 /* ---- wf_settle.c ---- */
-/* Whether the commit keeps the payload for later: applied or parked. */
+/* Whether the commit stores the sealed payload, because the message is applied or parked. */
 bool wf_settle_uses_kept(const struct wf_work *work);
-/* Nobody is going to use the kept payload: what was sealed for it alone goes. */
+/* Destroys any key that was made to seal the work's payload, which will not be stored. */
 void wf_settle_discard(struct wf_worker *worker, struct wf_work *work);
 void wf_settle_commit(struct wf_worker *worker, struct wf_work *work);
 /* Ends an act whose key was used before, as a duplicate or a conflict.  `prior` is the stored ActRecord. */
 void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_bytes prior);
 struct wf_outcome wf_settle_outcome(const struct wf_work *work);
-/* Tells whoever waits. */
+/* Tells the work's sender how it ended. */
 void wf_settle_tell(struct wf_worker *worker, struct wf_work *work);
 void wf_settle_acks(struct wf_worker *worker);
 void wf_settle_reply(struct wf_worker *worker, const struct wf_peer *peer, uint64_t request,
@@ -103,13 +106,14 @@ void wf_flight_open(struct wf_worker *worker);
 void wf_flight_close(struct wf_worker *worker);
 
 enum wf_flight_wait { WF_FLIGHT_ARRIVED, WF_FLIGHT_FIRST, WF_FLIGHT_ALL };
-/* Settles the batches that have their results; waits for the first, or for all.  -1 as
- * wf_batch_run. */
+/* Settles the batches in flight whose results have arrived. `wait` says whether to wait for the
+ * first, or for all. -1 as in wf_batch_run. */
 int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait,
                    struct wf_error *error) WF_MUST_CHECK;
-/* At the beginning of a turn: as much as what it is going to do needs. */
+/* At the start of a turn, settles batches in flight. It waits for them only if the turn needs
+ * that. */
 int wf_flight_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* The store stopped answering. */
+/* Ends all batches in flight with BUSY, because the store stopped answering. */
 void wf_flight_lose(struct wf_worker *worker);
 wf_time wf_flight_wake(const struct wf_worker *worker);
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The same work gives the same id, so that deciding twice parks once. */
+/* Derives a dead letter's ID from the work, so that a work that is decided twice is parked once. */
 void wf_draft_dead_id(const struct wf_work *work, char id[static WF_DEAD_ID])
 {
     char self[WF_ADDRESS_MAX + 1];
@@ -75,7 +75,7 @@ static struct wf_bytes pool_number(struct wf_worker *worker, uint64_t number)
     return wf_bytes_of(text);
 }
 
-/* The runtime's own fields that a new version brings along. */
+/* Adds the runtime's own fields, such as the version and the chain head, to a commit's rows. */
 static void put_own_fields(struct wf_worker *worker, struct wf_entity *entity, bool has_checkpoint,
                            struct wf_field *rows, size_t *count)
 {

@@ -5,7 +5,8 @@
 
 #include <string.h>
 
-/* Only decoding needs the rest of the event, which is slow to clear for a person. */
+/* Clears and fills in only the event's meta. The rest is cleared when it is decoded, because a
+ * person's event is large and slow to clear. */
 static struct wf_event_meta *begin_event(struct wf_worker *worker, const struct wf_work *work,
                                          const uint8_t entropy[32])
 {
@@ -49,7 +50,8 @@ static int lay_aside(struct wf_worker *worker, struct wf_work *work, ProtobufCMe
     return 0;
 }
 
-/* The path carries the code of a denial, as it carries the field of an invalid act. */
+/* Lets the service deny an act before anything is sealed. On a denial, `path` gets the reason
+ * code. */
 static int screen(struct wf_worker *worker, const struct wf_work *work, const uint8_t entropy[32],
                   const ProtobufCMessage *message, char path[static WF_PATH_MAX],
                   struct wf_error *error)
@@ -79,7 +81,7 @@ static int seal_field(void *context, const ProtobufCMessage *message, const char
     return domain->seal_text(sealing->worker->service, sealing->meta, message, text, sealed, error);
 }
 
-/* SPEC 6. */
+/* Seals the fields that fields.def marks SEALED. See proto/SPEC-doors.md, "Personal data". */
 static int seal_fields(struct wf_worker *worker, const struct wf_work *work,
                        const uint8_t entropy[32], struct wf_bytes *kept, struct wf_error *error)
 {
@@ -132,7 +134,7 @@ int wf_event_decode(struct wf_worker *worker, const struct wf_work *work, struct
     memset(worker->event, 0, work->machine->event_size);
     (void)begin_event(worker, work, entropy);
     if (!work->handler)
-        return 0; /* a deadline says nothing but its time */
+        return 0; /* a deadline has no payload to decode */
     wf_arena_clear(&worker->payload);
     const ProtobufCMessage *message =
         wf_unpack(wf_message_row(work->handler->message)->descriptor, kept, &worker->payload);

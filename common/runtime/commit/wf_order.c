@@ -1,5 +1,6 @@
-/* A portal's events about one aggregate keep their order, though several are on their way and any may be answered
- * BUSY.  Each names the one before it, and goes ahead only right behind that one.  SPEC 4.9. */
+/* Keeps a portal's events about one aggregate in order, although several are in flight and any may
+ * be answered BUSY. Each event names its predecessor (after_key), and is admitted only directly
+ * after it. See proto/SPEC.md, "The order of a batch". */
 #include "wf_commit_path.h"
 
 #include <string.h>
@@ -8,7 +9,9 @@ static bool is_next(const struct wf_work *work)
 {
     if (!work->after_key || !work->after_key[0])
         return true;
-    if (work->has_place) /* It is decided again, and later ones have taken their places since. */
+    /* An event that is decided a second time was admitted already, and last_key has moved on. It
+     * stays admitted unless an admitted event has been answered BUSY since. */
+    if (work->has_place)
         return work->breaks == work->entity->breaks;
     return strcmp(work->after_key, work->entity->last_key) == 0;
 }
@@ -18,13 +21,15 @@ bool wf_order_admits(struct wf_worker *worker, struct wf_work *work)
     if (work->source != WF_WORK_ACT || work->is_from_parked || !wf_actor_portal(work->actor))
         return true;
     if (work->has_waited || !is_next(work)) {
-        /* It may be a repetition, whose answer must not overtake that of the original.  So it waits for one round, but
-         * gets no second chance: a predecessor that came meanwhile stands behind it in the batch. */
+        /* An event that is out of order may be a resend, whose BUSY must not overtake the answer to
+         * the original. So it waits for one round. It is then refused even if its predecessor has
+         * arrived, since that stands later in the batch. */
         if (work->has_waited)
             wf_work_end(worker, work, WF_END_BUSY, WF_REASON_EARLY,
                         "an earlier event has not been taken");
         work->has_waited = true;
-        /* Whatever names this one must not get in behind an earlier sending of it. */
+        /* If an earlier send of this event was the last one admitted, forget that, so that its
+         * successor is not admitted ahead of this send. */
         if (strcmp(work->key, work->entity->last_key) == 0)
             work->entity->last_key[0] = '\0';
         return false;

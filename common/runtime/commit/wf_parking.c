@@ -1,4 +1,5 @@
-/* What cannot be applied is kept, with its cause, and only its aggregate waits.  SPEC 4.5. */
+/* Parks a message that cannot be applied: it is stored with its cause, and only its own aggregate
+ * is blocked. See proto/SPEC.md, "Parking". */
 #include "wf_commit_path.h"
 
 #include "endorse/v1/journal.pb-c.h"
@@ -32,7 +33,8 @@ static struct wf_bytes pack_parked(struct wf_worker *worker, const struct wf_wor
     return wf_pool_pack(&worker->pool, &parked.base);
 }
 
-/* Without a kept form a payload that a handler would have sealed may hold a name: it is left out. */
+/* Packs the work as a ParkedMessage. If a payload needs sealing and that failed (`kept` is NULL),
+ * the payload is left out, because it may hold a name. */
 static struct wf_bytes frame_of(struct wf_worker *worker, const struct wf_work *work,
                                 const struct wf_bytes *kept)
 {
@@ -104,7 +106,7 @@ void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char 
 
 void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept)
 {
-    if (work->source == WF_WORK_TICK) { /* the state decides when it is un-parked */
+    if (work->source == WF_WORK_TICK) { /* the deadline is set again after the retry */
         wf_work_hold_tick(worker, work);
         wf_work_end(worker, work, WF_END_IGNORED, "parked", "");
         return;

@@ -33,7 +33,8 @@ static uint8_t *put_big_endian(uint8_t *at, uint64_t number)
     return at;
 }
 
-/* exam SPEC 5.1: what crosses the border of the blind exam, either way, brings no trace along. */
+/* Whether a message enters or leaves the blind exam. Such a message carries no trace IDs, which
+ * could link a paper to its writer. See services/exam/SPEC.md, "Who may know what". */
 static bool crosses_blind_border(enum wf_service from, enum wf_service to)
 {
     static const bool is_blind[WF_SERVICE_COUNT] = {[WF_EXAM] = true, [WF_DESK] = true};
@@ -158,7 +159,8 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
 
 void wf_plan_effect_id(const struct wf_plan *plan, unsigned ordinal, char id[static 33])
 {
-    /* Versions come again after a restore, and receivers drop a webhook or an email whose ID they know. */
+    /* After a restore, version numbers repeat, and receivers drop a webhook or an email whose ID
+     * they have seen. So the ID also depends on the time of the restore. */
     uint64_t life = plan->entity->incarnation ^ plan->restored_ms;
     struct wf_entry entry =
         wf_plan_entry(plan->from_text, "effect", life ^ (uint64_t)ordinal << 52, plan->version);

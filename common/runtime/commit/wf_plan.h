@@ -1,4 +1,4 @@
-/* wf_plan.h - what a decision wants done, while it is being collected. */
+/* wf_plan.h - collects the messages, index changes, and jobs that follow from one decision. */
 #ifndef WF_PLAN_H
 #define WF_PLAN_H
 
@@ -25,7 +25,7 @@ struct wf_plan {
     const char *from_text; /* address of the aggregate itself */
     wf_time now;
     uint64_t version, incarnation;
-    uint64_t restored_ms; /* the setting */
+    uint64_t restored_ms; /* the time of the last restore, from the settings */
 
     struct wf_plan_send *sends;
     size_t send_count, send_capacity;
@@ -36,7 +36,7 @@ struct wf_plan {
     const char *edition;
     struct wf_bytes judgement;
     struct wf_bytes result; /* of the act in hand */
-    struct wf_index *ends;  /* results of earlier acts */
+    struct wf_index *ends;  /* later results of earlier acts */
     size_t end_count, end_capacity;
     bool is_ending, is_erasing;
 };
@@ -46,9 +46,9 @@ struct wf_plan *wf_plan_begin(struct wf_pool *pool, const struct wf_work *work,
 /* The index row that stores a result which came later than the act's answer. */
 struct wf_index wf_plan_later_result(struct wf_pool *pool, const char *act_key,
                                      const ProtobufCMessage *result);
-/* True for aggregates that take one message in their life (SPEC 3.5). */
+/* True for aggregates that get only one message per lane, so that senders keep no counter. */
 bool wf_plan_is_one_shot(enum wf_service service, const char *kind);
-/* SPEC 3.7. */
+/* Names an outbox entry by its lane and sequence. See proto/SPEC.md, "Lanes and the relay". */
 struct wf_entry wf_plan_entry(const char *from, const char *to, uint64_t incarnation,
                               uint64_t sequence);
 enum { WF_ENTRY_TEXT = 33 };

@@ -126,7 +126,7 @@ static void full(struct wf_worker *worker, struct wf_work *work)
     wf_work_busy(worker, work, WF_FULL_MS);
 }
 
-/* ---- what was sealed for nothing ---- */
+/* ---- keys of payloads that were sealed but not stored ---- */
 
 bool wf_settle_uses_kept(const struct wf_work *work)
 {
@@ -318,7 +318,7 @@ static bool is_same_peer(const struct wf_peer *one, const struct wf_peer *other)
     return one->length == other->length && memcmp(one->bytes, other->bytes, one->length) == 0;
 }
 
-/* One frame for a peer: its items move to the end of the array and are gone. */
+/* Sends all of one peer's acknowledgments in one frame, and removes them from the array. */
 static void send_acks(struct wf_worker *worker, struct wf_peer peer)
 {
     size_t kept = 0;

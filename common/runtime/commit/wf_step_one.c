@@ -65,7 +65,8 @@ static void add_index(struct wf_worker *worker, struct wf_commit *commit, struct
     commit->indexes = indexes;
 }
 
-/* Ends a parked act that no plan speaks for. */
+/* Stores the result of a parked act for which no plan gave one: refused if an operator discarded
+ * it, and otherwise unchanged. */
 static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const char *act_key,
                        bool is_discarded)
 {
@@ -101,7 +102,8 @@ static void ignored(struct wf_worker *worker, struct wf_work *work)
     wf_draft_act_record(worker, work, WF_REPLY_OK);
 }
 
-/* Once a minute is exact enough, and costs a busy portal nothing. */
+/* Records when the portal last sent an event. It writes at most once a minute, which is exact
+ * enough and adds no cost for a busy portal. */
 static void note_heard(struct wf_worker *worker, const struct wf_work *work)
 {
     const char *portal = work->is_from_parked ? NULL : wf_actor_portal(work->actor);
@@ -135,8 +137,8 @@ static void write_plan(struct wf_worker *worker, struct wf_work *work, struct wf
 
 static void need_incarnation(struct wf_worker *worker, struct wf_entity *entity)
 {
-    /* Milliseconds and ten random bits: a later life of the same id has another number, and both
-     * fit a double. */
+    /* The incarnation is the creation time in milliseconds plus ten random bits. So a later
+     * aggregate with the same ID gets another number, and the number still fits a double. */
     uint16_t random = 0;
     if (entity->incarnation)
         return;
@@ -291,7 +293,8 @@ bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const cha
     return true;
 }
 
-/* `kept` is empty of data where the payload could not be kept. */
+/* Handles a work whose decision failed: returns it to its sender, or parks it. `kept` has no data
+ * if the payload could not be sealed. */
 static void failed(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
                    const char *path, const struct wf_error *error)
 {
@@ -300,11 +303,12 @@ static void failed(struct wf_worker *worker, struct wf_work *work, const struct 
     if (!wf_step_turn_away(worker, work, path, error))
         wf_parking_park(worker, work, kept, error->text);
     if (is_planned)
-        wf_entity_forget(work->entity); /* the plan has counted its lanes on */
+        wf_entity_forget(work->entity); /* the plan has advanced its lane counters */
 }
 
-/* The commit of our own keyless act had no answer.  We are the only writer, so it was written if the
- * version has reached the one it would have set. */
+/* Whether an earlier commit of this act, which got no answer, was written. The program's own acts
+ * have no idempotency key. But only the owner writes, so the commit was written if the aggregate
+ * has reached the version that it would have set. */
 static bool was_done_before(const struct wf_work *work)
 {
     return work->slot && !work->key[0] && work->slot->tried_version &&
@@ -341,7 +345,8 @@ static void note_operator(struct wf_worker *worker, struct wf_work *work)
         work->entity->is_parked = false;
 }
 
-/* A damaged record gets no checkpoint.  It gets the dead letter of a deadline, by which operators hear of it. */
+/* Writes an aggregate's checkpoint after an upgrade. A damaged aggregate gets none. It gets a
+ * deadline instead, which fails and becomes a dead letter that operators see. */
 static void upgrade(struct wf_worker *worker, struct wf_work *work)
 {
     struct wf_entity *entity = work->entity;
@@ -369,8 +374,8 @@ static void upgrade(struct wf_worker *worker, struct wf_work *work)
                                 .member = wf_bytes_of(member)});
 }
 
-/* Sealing may need the record.  Parked without its payload the message would be lost, so its sender keeps it until
- * the record is repaired. */
+/* Whether a message must stay with its sender until a damaged aggregate is repaired. Sealing may
+ * need the aggregate's state, and a message that was parked without its payload would be lost. */
 static bool waits_for_repair(struct wf_worker *worker, struct wf_work *work,
                              const struct wf_error *error)
 {

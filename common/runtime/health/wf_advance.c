@@ -22,7 +22,7 @@ bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall)
     return quiet->is_quiet && quiet->offset == offset && quiet->next_due > wall + offset;
 }
 
-/* Asking often would slow down programs that have much to do. */
+/* The pause grows with the wait, because frequent polling would slow down busy programs. */
 wf_time wf_quiet_pause(wf_time waited)
 {
     return WF_OFFSET_FRESH_MS + waited / 100;

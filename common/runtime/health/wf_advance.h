@@ -16,13 +16,14 @@ struct wf_quiet {
 };
 #define WF_QUIET_START ((struct wf_quiet){true, WF_NEVER, WF_NEVER})
 
-/* Quiet must hold twice in a row, because a message may be between two programs when they are asked. */
+/* All programs must be idle in two polls in a row, because one poll can miss a message in
+ * transit. */
 enum { WF_QUIET_ROUNDS = 2 };
 
 void wf_quiet_add(struct wf_quiet *quiet, const json_t *row);
 /* True if all programs use `offset` and are idle. */
 bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall);
-/* The pause before the next look, `waited` after the clock was set. */
+/* How long to pause before the next poll, when `waited` has passed since the clock was set. */
 wf_time wf_quiet_pause(wf_time waited);
 /* The distance from `now` to the next stop on the way to `target`. */
 wf_time wf_advance_step(const struct wf_quiet *quiet, wf_time now, wf_time target);

@@ -8,7 +8,7 @@
 
 enum { PLOT_WIDTH = 150, PLOT_FLOOR = 28, PLOT_HEIGHT = 26 };
 
-/* Words end at minutes. */
+/* Units of a duration. Spelled-out durations use nothing smaller than minutes. */
 static const struct unit {
     wf_time length;
     const char *sign, *one, *many;
@@ -50,7 +50,7 @@ void wf_history_note(struct wf_history *history, wf_time span, wf_time monotonic
     *most = is_new ? figure : MAX(*most, figure);
 }
 
-/* The content policy allows no style attribute. */
+/* The SVG has no style attribute, because the pages' Content Security Policy forbids it. */
 json_t *wf_history_plot(const struct wf_history *history)
 {
     int64_t most = 0;

@@ -80,7 +80,8 @@ static void sum_program(struct wf_health *health, enum wf_service service)
         program->backlog += wf_number_in(queue, "ready") + wf_number_in(queue, "in_flight");
         program->backlog_age = MAX(program->backlog_age, wf_number_in(queue, "oldest_ms"));
     }
-    /* The instance that keeps a program's pause is the first to tell of it. */
+    /* A pause is read from the instance that owns queue/all, because the others learn of it
+     * later. */
     unsigned keeper = wf_partition("all") % MAX(program->own.instances, 1);
     program->halt = json_object_get(wf_health_live_row(health, service, keeper), "halt");
 }
@@ -126,7 +127,7 @@ static void find_count(struct wf_health *health, enum wf_condition condition, wf
         find(health, condition, since, noun)->count += count;
 }
 
-/* ---- what programs and their supervisor tell themselves ---- */
+/* ---- conditions that the programs and their supervisor report ---- */
 
 static void take_told(struct wf_health *health, const json_t *row)
 {
@@ -139,7 +140,7 @@ static void take_told(struct wf_health *health, const json_t *row)
     }
 }
 
-/* ---- what the rows show ---- */
+/* ---- conditions that follow from the heartbeat rows ---- */
 
 static bool is_told_of(const struct wf_health *health, const char *name)
 {
@@ -182,7 +183,7 @@ static void judge_row(struct wf_health *health, const json_t *row)
     wf_time stuck = wf_number_in(row, "stuck_ms");
     if (json_is_false(healthy))
         (void)find(health, WF_CONDITION_STORE_AWAY, wf_number_in(row, "progress_ms"), "");
-    /* A dead letter is itself parked, unless it holds nothing up. */
+    /* Takes the larger count, not the sum, because most dead letters are also parked messages. */
     find_count(health, WF_CONDITION_PARKED, stuck,
                MAX(wf_number_in(row, "parked"), wf_number_in(row, "dead")), "message");
     health->is_sandbox |= wf_flag_in(row, "sandbox");
@@ -212,9 +213,10 @@ static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *hea
     }
 }
 
-/* ---- what the reader sees ---- */
+/* ---- conditions that the caller observed ---- */
 
-/* Once the audit has seen its damage itself, the files are not named twice. */
+/* Raises conditions for damaged files that the checks found. Damage that audit already reports is
+ * not reported twice. */
 static void judge_damage(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     struct wf_finding own = health->findings[WF_CONDITION_AUDIT_DAMAGED];
@@ -298,7 +300,8 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container)
                                                    : wf_condition_row(condition)->remedy;
 }
 
-/* The general mail-refused follows the trouble that names its cause. */
+/* The order of the list: trouble, then the general mail-refused (after the condition that names its
+ * cause), then watch. */
 enum place { TROUBLE, GENERAL_TROUBLE, WATCH, PLACES };
 
 static enum place place_of(enum wf_condition condition)

@@ -1,6 +1,7 @@
-/* wf_health.h - the one model of operations: programs, queues, halts, and conditions, from the heartbeat rows
- * (SPEC 8) and the caller's own observations.  The workspace, /ops, /metrics, /readyz, and endorsectl only show it.
- * The sentences are in wf_conditions.def. */
+/* wf_health.h - judges the installation's health (programs, queues, pauses, and conditions) from
+ * the heartbeat rows and the caller's own observations. The workspace, /ops, /metrics, /readyz, and
+ * endorsectl only display the result. The sentences are in wf_conditions.def.
+ * See proto/SPEC-operations.md, "Heartbeat rows". */
 #ifndef WF_HEALTH_H
 #define WF_HEALTH_H
 
@@ -52,7 +53,8 @@ struct wf_sums {
 
 struct wf_program_health {
     struct wf_sums own;
-    /* What others have for it, and the age of the oldest.  Messages from or for the exam are never counted. */
+    /* Messages that wait for this program in others' outboxes, and the age of the oldest. Those to
+     * or from the exam are never counted. */
     int64_t backlog;
     wf_time backlog_age;
     const json_t *halt; /* {"mode", "since"} while an operator has stopped it */
@@ -86,11 +88,12 @@ bool wf_health_is_running(const struct wf_health *health, enum wf_service servic
 json_t *wf_health_list(const struct wf_health *health);
 const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 
-/* ---- wf_snapshot.c: looking, for those who run beside the programs ---- */
+/* ---- wf_snapshot.c: gathers the observations, on the machine where the programs run ---- */
 
 /* Appends the rows for struct wf_snapshot.  False: the store does not answer. */
 bool wf_snapshot_read(struct wf_store *store, const struct wf_config *config, json_t *rows);
-/* Puts a heartbeat in the place of the row with its name.  Those of removed instances stay in Redis and find none. */
+/* Replaces the row of the same name with this heartbeat. The heartbeat of an instance that was
+ * removed stays in Redis, matches no row, and is ignored. */
 void wf_snapshot_take(void *rows, const char *field, struct wf_bytes json);
 bool wf_snapshot_is_container(void);
 /* Adds the supervisor's report and the free disk space, and judges. */

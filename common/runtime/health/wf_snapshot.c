@@ -46,16 +46,16 @@ static json_t *read_report(const char *run_dir, const char *name)
     return json_load_file(path, JSON_REJECT_DUPLICATES, NULL);
 }
 
-/* A report is stale once its writer is gone.  EPERM means it runs as another user.  In a new
- * container, the reader itself may have the number that the writer had. */
+/* Whether the process that wrote the report still runs. EPERM means that it runs as another user.
+ * In a new container, this process may have got the writer's old PID, which does not count. */
 static bool is_current(const json_t *report)
 {
     json_int_t pid = wf_number_in(report, "pid");
     return pid > 0 && pid != getpid() && (kill((pid_t)pid, 0) == 0 || errno == EPERM);
 }
 
-/* What the supervisor, and the agent of one machine of several, left.  NULL: there is no agent, and no supervisor
- * that runs. */
+/* Reads the status files of the supervisor and, on three machines, of this machine's agent. NULL if
+ * there is no agent and no running supervisor. */
 static json_t *read_supervisor(const char *run_dir)
 {
     json_auto_t *said = read_report(run_dir, "supervisor.json");
@@ -72,7 +72,8 @@ static json_t *read_supervisor(const char *run_dir)
     return both;
 }
 
-/* Whoever ends something that hangs leaves a file (proto/SPEC.md 8.2). */
+/* Notes when `name` was last restarted for a hang, from the file that the supervisor leaves.
+ * See proto/SPEC-operations.md, "Signs of life". */
 static void add_hang(json_t *hangs, const char *run_dir, const char *name)
 {
     char path[512];

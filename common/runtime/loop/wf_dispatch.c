@@ -1,4 +1,5 @@
-/* From what arrives to work: every check that needs no state.  SPEC 2. */
+/* Turns incoming frames, queued acts, and due deadlines into work, with every check that needs no
+ * state. See proto/SPEC.md, "Frames between programs". */
 #include "wf_loop.h"
 #include "wf_prelude.h"
 
@@ -6,10 +7,10 @@
 #include <string.h>
 
 enum {
-    ACTS_FIRST = 160, /* of a batch, before anybody else: the door must not starve the lanes */
+    ACTS_FIRST = 160, /* acts taken before any frame; capped so that they cannot starve the lanes */
     LOCALS_FIRST = 64,
     TICKS_FIRST = 64,
-    FRAMES_MAX = 1024, /* of a turn: acknowledgements are no work but take time */
+    FRAMES_MAX = 1024, /* per turn: acknowledgments take no place in a batch, but take time */
     ARENA_RESERVE = 4 * WF_FRAME_MAX
 };
 
@@ -196,7 +197,7 @@ static void take_ticks(struct wf_worker *worker, size_t most)
 static void bad_frame(struct wf_worker *worker, const char *why)
 {
     wf_count(&worker->metrics, WF_METRIC_FRAMES_BAD);
-    /* Whoever floods us must not flood the log. */
+    /* Rate-limited, so that a flood of bad frames does not flood the log. */
     if (worker->monotonic < worker->next_bad_log)
         return;
     worker->next_bad_log = worker->monotonic + WF_SECOND;

@@ -1,5 +1,5 @@
-/* Requests of gateway and endorsectl: an act becomes work, a question waits for the end of the turn.
- * SPEC 4.6. */
+/* Requests of gateway and endorsectl: an act becomes work, a question waits for the end of the
+ * turn. See proto/SPEC.md, "Acts". */
 #include "wf_applicant.h"
 #include "wf_bulk_key.h"
 #include "wf_loop.h"
@@ -36,8 +36,8 @@ static bool is_shaped(const Endorse__V1__Request *request)
            strlen(request->traceparent) <= 64;
 }
 
-/* A portal's event comes through a program that has a door: the gateway, or the instance of intake
- * that holds the ZeroMQ one.  SPEC 5.2. */
+/* Whether the request is a portal's event. Those come only through a door: the gateway, or the
+ * instance of intake that has the ZeroMQ socket. See proto/SPEC-doors.md, "An event". */
 static bool is_of_portal(const Endorse__V1__Request *request, const struct wf_message_row *row,
                          enum wf_service from)
 {
@@ -53,8 +53,8 @@ static bool is_bulk_step(const Endorse__V1__Request *request)
            wf_is_bulk_step(request->actor, request->key);
 }
 
-/* Staff enter by hand what a portal would publish, and so does an operator's list.  Exam readers never pass
- * through them. */
+/* Whether the request is a portal's type of event that staff entered by hand, or that an operator
+ * imported from a list. Events about exam readers cannot be sent that way. */
 static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_message_row *row,
                         enum wf_service from)
 {
@@ -63,13 +63,15 @@ static bool is_of_staff(const Endorse__V1__Request *request, const struct wf_mes
            row != wf_message_row(WF_MESSAGE_EXAM_READER_ENROLLED);
 }
 
-/* No association's staff may end a record that another shares, so an operator sends that join. */
+/* Whether an operator is joining two records of a person. Staff may not end a record that another
+ * association shares, so such a join has to come from endorsectl. */
 static bool is_of_operator(const struct wf_message_row *row, enum wf_service from)
 {
     return from == WF_ENDORSECTL && row == wf_message_row(WF_MESSAGE_PERSON_JOINED);
 }
 
-/* An applicant's pages send what a portal would publish, but nothing that someone else must vouch for. */
+/* Whether the request is an event that applicants may send from their own pages. That excludes
+ * facts that someone else must vouch for. */
 static bool is_of_applicant(const Endorse__V1__Request *request, const struct wf_message_row *row,
                             enum wf_service from)
 {
@@ -88,7 +90,7 @@ static bool passes_intake(const Endorse__V1__Request *request, const struct wf_m
     return wf_address_parse(request->to, &to) && wf_requests_pass_intake(row, &to);
 }
 
-/* Why a request is not for us; NULL: it is. */
+/* Returns why this program refuses the request, or NULL if it accepts it. */
 static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request *request,
                            const struct wf_message_row *row, enum wf_reply *status)
 {
@@ -121,7 +123,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
     return NULL;
 }
 
-/* SPEC 7: every token that leads nowhere is answered alike. */
+/* Finds the aggregate that a link's token leads to. Every invalid token gets the same answer.
+ * See proto/SPEC-doors.md, "Secure links". */
 static bool resolve(struct wf_worker *worker, const struct wf_message_row *row,
                     int (*resolver)(void *, const ProtobufCMessage *, char *, struct wf_error *),
                     struct wf_bytes payload, char id[static WF_ID_MAX + 1])
@@ -149,7 +152,7 @@ static bool find_aggregate(struct wf_worker *worker, const Endorse__V1__Request 
            strcmp(address->kind, machine->kind) == 0;
 }
 
-/* Waits among the questions, and so never enters a batch. */
+/* Queues a dry run with the questions, so that it never enters a batch of commits. */
 static void take_dry_run(struct wf_worker *worker, const struct wf_frame *frame,
                          const Endorse__V1__Request *request, enum wf_message message,
                          const struct wf_address *to)
@@ -234,7 +237,7 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
         .payload = wf_pool_copy(&worker->pool, (struct wf_bytes){.data = request->payload.data,
                                                                  .length = request->payload.len})};
     (void)wf_service_find(request->from, &ask.from);
-    if (message == WF_MESSAGE_STATUS) { /* how it is when it is not well, too */
+    if (message == WF_MESSAGE_STATUS) { /* answered even while draining or without the store */
         wf_operator_run(worker, &ask);
         return;
     }
@@ -255,7 +258,7 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
 
 /* ---- requests of the workspace ---- */
 
-/* Answers the request unless the service lets it in. */
+/* Asks the service whether to admit a request from the workspace. If not, it sends the refusal. */
 static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
                         const Endorse__V1__Request *request, enum wf_message message,
                         struct wf_buffer *passed)
@@ -300,7 +303,8 @@ static void pass_back(void *context, const struct wf_outcome *outcome)
     wf_settle_reply(relay->worker, &relay->peer, relay->request, outcome);
 }
 
-/* The workspace asks again by itself, so one try is short. */
+/* Forwards a staff request to the program that owns the case. The timeout is short, because the
+ * workspace retries by itself. */
 static void pass_on(struct wf_worker *worker, const struct wf_frame *frame,
                     const Endorse__V1__Request *request, enum wf_message message)
 {

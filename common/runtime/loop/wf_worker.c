@@ -1,4 +1,4 @@
-/* The turn, and the life of a worker around it. */
+/* The worker's loop: creating it, one turn, draining, and shutdown. */
 #include "wf_archive.h"
 #include "wf_commit_path.h"
 #include "wf_loop.h"
@@ -9,7 +9,7 @@
 static const wf_time offset_every = 200;
 static const wf_time pulse_every = WF_SECOND;
 static const wf_time longest_wait = 10 * WF_SECOND;
-static const wf_time door_held_ms = 5; /* then it is looked at again */
+static const wf_time door_held_ms = 5; /* how often a held door is checked again */
 
 /* ---- creating ---- */
 
@@ -44,7 +44,7 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     made->domain = domain;
     made->config = config;
     made->clock = clock;
-    made->build = WF_VERSION; /* until a program's main() names its sources */
+    made->build = WF_VERSION; /* until main() sets the build ID */
     made->last_act = &made->first_act;
     made->watched_fd = -1;
     made->works = calloc(WF_BATCH_MAX, sizeof *made->works);
@@ -78,8 +78,9 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     return 0;
 }
 
-/* A deadline would find nothing wrong with a copy in memory that can be read, so none is set for it.  A step may be
- * under way, which is why worker->before is not used. */
+/* Called when a reader finds a damaged aggregate in the store. Sets a deadline that will fail and
+ * become a dead letter, unless the cached copy is readable, in which case the deadline would find
+ * no fault. It decodes into its own buffer, because a step may be using worker->before. */
 static void on_damage(void *context, const char *kind, const char *id)
 {
     struct wf_worker *worker = context;
@@ -195,7 +196,8 @@ static wf_time acts_wake(const struct wf_worker *worker)
     return wake;
 }
 
-/* How long it may sleep: until the first thing that no frame will announce. */
+/* How long the loop may sleep: until the next timer, resend, or other job that no frame
+ * announces. */
 static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
 {
     wf_time wake = wf_archive_is_ready(worker) ? 0 : worker->domain_wake;
@@ -218,8 +220,9 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
     return sooner(sooner(wait, patience), longest_wait);
 }
 
-/* Whoever moves a sandbox's clock waits for every program, so one that is woken looks at once.  With commits in flight it
- * looks less often, because a reading would wait for them. */
+/* Rereads a sandbox's clock offset. Advancing the clock waits for every program, so an idle one
+ * rereads it whenever it wakes. With commits in flight it does so less often, because the read
+ * would wait for them. */
 static int read_offset(struct wf_worker *worker, struct wf_error *error)
 {
     wf_time good_for = worker->flight_count ? offset_every : WF_OFFSET_FRESH_MS;
@@ -233,7 +236,8 @@ static int read_offset(struct wf_worker *worker, struct wf_error *error)
     return 0;
 }
 
-/* What has arrived goes on at once, before new work is taken. */
+/* Settles the commits whose results have arrived and passes on what they release, before new work
+ * is taken. */
 static int land(struct wf_worker *worker, struct wf_error *error)
 {
     if (!worker->flight_count)
@@ -262,7 +266,7 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     return wf_beat_turn(worker, error);
 }
 
-/* The supervisor restarts a program whose loop does not turn. */
+/* Sends the supervisor a sign of life. It restarts a program that stops sending them. */
 static void pulse(struct wf_worker *worker)
 {
     if (!worker->config || worker->monotonic < worker->next_pulse)
@@ -320,7 +324,8 @@ static bool is_finished(const struct wf_worker *worker)
     return is_sent && !worker->act_count && !worker->flight_count && !wf_requests_count(worker);
 }
 
-/* Entries in flight are durable already; waiting for their acknowledgement only saves a resend. */
+/* Finishes the work in hand before a shutdown. Outbox entries in flight are already on disk, so
+ * waiting for their acknowledgments only saves a resend. */
 static int drain(struct wf_worker *worker, struct wf_error *error)
 {
     static const wf_time usual = 5 * WF_SECOND;
@@ -339,7 +344,7 @@ static int drain(struct wf_worker *worker, struct wf_error *error)
         size_t count = 0;
         const struct wf_entry *rows = wf_outbox_trims(&worker->outbox, p, &count);
         if (rows && wf_store_trim(worker->store, p, rows, count, error))
-            break; /* repeated after the next start, and known there */
+            break; /* they are resent after the restart, and found to be duplicates */
     }
     return 0;
 }
@@ -349,7 +354,7 @@ int wf_worker_run(struct wf_worker *worker, struct wf_error *error)
     while (!worker->is_stopping) {
         struct wf_error kept = {0};
         if (worker->is_reload_wanted)
-            (void)wf_worker_reload(worker, &kept); /* the log and the row say how it went */
+            (void)wf_worker_reload(worker, &kept); /* the log and the heartbeat show failure */
         worker->is_reload_wanted = false;
         if (wf_worker_turn(worker, WF_NEVER, error))
             return -1;

@@ -17,7 +17,7 @@ struct wf_mirror {
     void *context;
     struct wf_store *store; /* borrowed during a refresh */
     GHashTable *stamps;     /* ID -> the stamp that the view has */
-    GHashTable *doubted;    /* IDs, with the stamp "damaged" or an empty one */
+    GHashTable *doubted;    /* IDs to reload whatever their stamp; the value is "damaged" or "" */
     uint64_t marks[WF_PARTITIONS];
     unsigned seeded; /* how many partitions have been read once */
     bool is_large;
@@ -173,7 +173,8 @@ static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, str
     return -1;
 }
 
-/* The first partition tells how large the view is. */
+/* Loads one more partition of a gradual view, and then rests for half the time that it took. A
+ * large partition marks the whole view as large, so that loading goes on in such steps. */
 static int seed_one(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     g_autoptr(GHashTable) found = stamps_create();

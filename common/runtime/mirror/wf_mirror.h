@@ -10,7 +10,7 @@
 
 struct wf_mirror_source {
     const char *kind;
-    const char *index;    /* the name of the stamps */
+    const char *index;    /* name of the hash index that holds the stamps */
     const char *seeds[3]; /* hash indexes that list aggregates without a stamp; ends with NULL */
     /* Replaces what the view holds of these aggregates.  After a failure they are given again. */
     int (*take)(void *context, const struct wf_load *loads, size_t count, struct wf_error *error);
@@ -27,14 +27,16 @@ void wf_mirror_destroy(struct wf_mirror **mirror);
 
 /* Within a plan: the view of this aggregate changes. */
 void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source, const char *id);
-/* Within `take`: this aggregate is damaged.  It gets a dead letter, and is doubted, since a repair leaves no stamp. */
+/* Within `take`: reports that this aggregate is damaged. It gets a dead letter, and every refresh
+ * reloads it, because a repair does not change its stamp. */
 void wf_mirror_damaged(struct wf_mirror *mirror, const char *id);
-/* The next refresh gives this aggregate, whatever its stamp. */
+/* Makes the next refresh reload this aggregate, even if its stamp is unchanged. */
 void wf_mirror_doubt(struct wf_mirror *mirror, const char *id);
 /* Brings the view up to what is committed.  WF_AGAIN: there is too much for one call, and the next goes on. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,
                       struct wf_error *error) WF_MUST_CHECK;
-/* After a refresh, for an answer that must be whole.  WF_BROKEN: an aggregate that matters to it is damaged. */
+/* After a refresh, for an answer that must be complete: fails with WF_BROKEN if an aggregate is
+ * damaged for which the callback returns true. */
 typedef bool wf_mirror_matters(const void *context, const char *id);
 int wf_mirror_require(const struct wf_mirror *mirror, wf_mirror_matters *matters,
                       const void *context, struct wf_error *error) WF_MUST_CHECK;

@@ -7,7 +7,7 @@
 #include <glib.h>
 #include <string.h>
 
-/* The member "folded:<version>" has entries, one on each line, squeezed. */
+/* The member "folded:<version>" holds many entries, one on each line, compressed. */
 static const char folded_prefix[] = "folded:";
 
 static void write_member(struct wf_plan *plan, const char *name, struct wf_bytes member,

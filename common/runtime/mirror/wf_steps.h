@@ -7,12 +7,14 @@
 
 #include <jansson.h>
 
-/* Adds "at" and "version".  Without a `member`, the entry is overwritten `most` steps later at the earliest.  With one,
- * it stays until another has the same. */
+/* Stores an entry, and adds "at" and "version" to it. Without a `member`, it goes into a ring of
+ * `most` places, chosen by the version. With one, it stays until another entry has the same
+ * member. */
 void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
                   unsigned most, json_t *entry);
-/* Compresses the stored entries into one member, where none is overwritten any more.  Those whose member begins with
- * `spared` stay as they are, and so do all if the store fails.  Call it before the step's own wf_steps_put(). */
+/* Compresses the stored entries into one member, in which the ring no longer overwrites them.
+ * Entries whose member begins with `spared` are left alone, and so are all if the store fails. Call
+ * it before the step's own wf_steps_put(). */
 void wf_steps_fold(struct wf_plan *plan, struct wf_store *store, const char *kind, const char *id,
                    const char *spared);
 /* Adds the entries to an array, newest first. */

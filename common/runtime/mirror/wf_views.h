@@ -24,8 +24,9 @@ int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error)
 
 /* A slice (wf_slice.h) whose rows are as many of the IDs as fit a frame. */
 json_t *wf_view_ids(const json_t *asked, const char *const *ids, size_t count);
-/* Adds to an answer's {removed} the entries that share a day with an import's row {on, until}, and are of its sort of
- * hours {isSupervision}, or else payments of its {amount}. */
+/* Appends to the answer's "removed" the removed entries that may be the same as an import's row.
+ * They overlap the row's days ("on" to "until"), and are the same kind of hours ("isSupervision")
+ * or a payment of the same "amount". */
 void wf_view_removed(json_t *answer, const struct wf_removed *list, const json_t *row,
                      bool is_hours);
 

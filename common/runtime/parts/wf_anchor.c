@@ -8,7 +8,7 @@ static void tell(struct wf_belief *belief, const char *what, wf_time length)
 {
     bool is_days = length >= 2 * WF_DAY;
     wf_time unit = is_days ? WF_DAY : WF_HOUR;
-    wf_time count = (length + unit / 2) / unit; /* all programs say the same, some ms apart */
+    wf_time count = (length + unit / 2) / unit; /* rounded, so all programs agree */
     (void)snprintf(belief->detail, sizeof belief->detail, "%s %" PRId64 " %s%s", what, count,
                    is_days ? "day" : "hour", count == 1 ? "" : "s");
     belief->is_held = true;

@@ -94,7 +94,8 @@ static bool fill_own(struct wf_entity *entity, const struct wf_field *row)
         memcpy(entity->head, row->value.data, WF_CHAIN_SIZE);
         return true;
     }
-    /* Damage to these two costs only a checkpoint, so it does not make the record unreadable. */
+    /* Damage to the build ID (_b) or the checkpoint's key (_k) costs only a checkpoint, so it does
+     * not make the record unreadable. */
     if (length == 2 && name[1] == 'b') {
         if (row->value.length && row->value.length <= WF_BUILD_MAX)
             memcpy(entity->build, row->value.data, row->value.length);

@@ -28,7 +28,7 @@ struct wf_entity {
     uint64_t incarnation;  /* 0: not created yet */
     unsigned tick_repeats; /* deadlines in a row that led to the same deadline */
     uint8_t head[WF_CHAIN_SIZE];
-    char build[WF_BUILD_MAX + 1]; /* under which it began, or got its newest checkpoint */
+    char build[WF_BUILD_MAX + 1]; /* the build that created it, or wrote its newest checkpoint */
     uint8_t checkpoint_key[32];
     bool has_checkpoint;
     bool is_parked;
@@ -39,8 +39,8 @@ struct wf_entity {
     size_t lane_count, lane_capacity;
 
     /* For wf_order.c.  They stay when the state is loaded again. */
-    char last_key[WF_ID_MAX + 1]; /* of the last portal's event; "" after a break */
-    unsigned breaks;              /* how often such an event was then answered BUSY */
+    char last_key[WF_ID_MAX + 1]; /* key of the last portal's event admitted; "" after a BUSY */
+    unsigned breaks;              /* how many admitted events were then answered BUSY */
 
     size_t cost;
     struct wf_entity *newer, *older;
@@ -72,7 +72,7 @@ int wf_entity_fill(struct wf_entity *entity, const struct wf_fields *stored,
 void wf_entity_forget(struct wf_entity *entity);
 /* The lane to an address, made with sequence 0 if there is none; valid until the next call. */
 struct wf_lane_out *wf_entity_lane(struct wf_entity *entity, const char *to);
-/* Counts its bytes anew, after a use. */
+/* Recomputes the entity's size in the cache, after it was used. */
 void wf_cache_account(struct wf_cache *cache, struct wf_entity *entity);
 /* Drops the oldest beyond the budget: between turns only. */
 void wf_cache_trim(struct wf_cache *cache);

@@ -1,4 +1,4 @@
-/* wf_journal.h - lines of the journal and their chain.  SPEC 4.3. */
+/* wf_journal.h - journal lines and their hash chain. See proto/SPEC.md, "The journal line". */
 #ifndef WF_JOURNAL_H
 #define WF_JOURNAL_H
 

@@ -31,7 +31,7 @@ void wf_outbox_init(struct wf_outbox *outbox, size_t budget, uint64_t seed)
     }
 }
 
-/* ---- who is quiet ---- */
+/* ---- which aggregates have no message in transit ---- */
 
 static void count_end(struct wf_outbox *outbox, const char *address, int change)
 {
@@ -45,7 +45,7 @@ static void count_end(struct wf_outbox *outbox, const char *address, int change)
         (void)g_hash_table_insert(outbox->restless, strdup(address), GINT_TO_POINTER(lanes));
 }
 
-/* A lane lives while it has entries. */
+/* Counts a lane for both of its aggregates. A lane exists only while it has entries. */
 static void count_lane(struct wf_outbox *outbox, const struct wf_lane *lane, int change)
 {
     if (!outbox->is_watched || lane->remote->service != outbox->service)
@@ -59,7 +59,7 @@ bool wf_outbox_is_quiet(const struct wf_outbox *outbox, const char *address)
     return !g_hash_table_contains(outbox->restless, address);
 }
 
-/* ---- what is known ---- */
+/* ---- lanes and their entries ---- */
 
 static struct wf_lane *find_lane(struct wf_outbox *outbox,
                                  const struct wf_outgoing_message *message)
@@ -199,7 +199,7 @@ enum { AT_WORK_MS = 20 };
 bool wf_outbox_is_behind(const struct wf_outbox *outbox, wf_time now)
 {
     size_t ready = 0;
-    /* A receiver that takes nothing is away, and its absence must not close the doors. */
+    /* A receiver that has acknowledged nothing lately is down, and that must not slow portals. */
     if (now - outbox->taken_at > AT_WORK_MS)
         return false;
     for (unsigned service = 0; service < WF_ANY; service++) {

@@ -1,8 +1,7 @@
-/* wf_outbox.h - the relay: what decisions have sent and no receiver has taken into custody yet.
- * SPEC 3.
- *
- * The truth is in the store; this is the owner's memory of it: of every lane the names of all
- * entries, in order, and the bytes of the first ones as far as the budget goes. */
+/* wf_outbox.h - the relay: delivers committed messages until their receivers acknowledge them.
+ * See proto/SPEC.md, "Lanes and the relay".
+ * The store holds the real outbox. This is the owner's cache of it: the names of all entries of
+ * each lane, in order, and the bytes of the first ones, as far as the memory budget allows. */
 #ifndef WF_OUTBOX_H
 #define WF_OUTBOX_H
 
@@ -57,14 +56,14 @@ struct wf_outbox {
     struct wf_metrics *metrics;
 
     GHashTable *lanes;
-    bool is_watched; /* somebody asks whether an aggregate is quiet */
+    bool is_watched; /* the service uses wf_outbox_is_quiet */
     GHashTable
         *restless; /* address -> lanes with entries that begin or end there, within this service */
     struct wf_remote remotes[WF_ANY][WF_INSTANCES_MAX];
     struct wf_slot *slots;
     uint32_t *free_slots;
     size_t slot_count, free_count;
-    struct wf_lane **waiting; /* asked to come again later */
+    struct wf_lane **waiting; /* lanes that were answered BUSY */
     size_t waiting_count, waiting_capacity;
     size_t bytes, budget;
     size_t known[WF_PARTITIONS];
@@ -78,26 +77,29 @@ struct wf_outbox {
 };
 
 void wf_outbox_init(struct wf_outbox *outbox, size_t budget, uint64_t seed);
-/* Nothing is on its way between the aggregate and others of this service.  Only where is_watched. */
+/* Whether no message is in transit between the aggregate and others of this service. Needs
+ * is_watched. */
 bool wf_outbox_is_quiet(const struct wf_outbox *outbox, const char *address);
-/* For a known entry it only fills in missing bytes. */
+/* Adds an entry. If the entry is known already, this only fills in its missing bytes. */
 void wf_outbox_add(struct wf_outbox *outbox, const struct wf_outgoing_message *message);
 /* An acknowledgement.  `wait` ms: BUSY, the entry stays; -1: taken into custody. */
 void wf_outbox_acknowledge(struct wf_outbox *outbox, uint64_t delivery, wf_time wait, wf_time now);
 /* The next message to an aggregate of our own; false: none.  It is acknowledged by its delivery. */
 bool wf_outbox_take_local(struct wf_outbox *outbox, uint64_t *delivery, struct wf_bytes *envelope);
-/* Something came from an instance; incarnation 0: not said. */
+/* Notes that a frame came from that instance. `incarnation` is 0 if the frame did not give it. */
 void wf_outbox_heard(struct wf_outbox *outbox, enum wf_service service, unsigned instance,
                      uint64_t incarnation, uint32_t credit, wf_time now);
 /* Sends what may be sent and is due to be sent again. */
 void wf_outbox_relay(struct wf_outbox *outbox, wf_time now);
-/* Receivers are at work but behind: what comes in at the doors should wait a little (SPEC 3.7). */
+/* Whether receivers are running but falling behind, so that the doors should stop reading for a
+ * moment. See proto/SPEC.md, "Lanes and the relay". */
 bool wf_outbox_is_behind(const struct wf_outbox *outbox, wf_time now);
 /* When it wants to be called again at the latest; WF_NEVER: on an acknowledgement only. */
 wf_time wf_outbox_wake(const struct wf_outbox *outbox, wf_time now);
 
-/* Entries of a partition to be trimmed, for one commit to carry; what it took is dropped by
- * wf_outbox_trimmed(true) and offered again after (false). */
+/* Returns a partition's acknowledged entries, for the next commit to delete from the store.
+ * Afterward wf_outbox_trimmed(true) forgets them, and wf_outbox_trimmed(false) offers them
+ * again. */
 const struct wf_entry *wf_outbox_trims(struct wf_outbox *outbox, unsigned partition, size_t *count);
 void wf_outbox_trimmed(struct wf_outbox *outbox, unsigned partition, bool done);
 

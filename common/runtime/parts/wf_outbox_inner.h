@@ -5,12 +5,12 @@
 #include "wf_outbox.h"
 
 enum { WF_SLOT_BITS = 20 /* of a delivery; above them the slot's generation */ };
-#define WF_LONGEST_RESEND (30 * WF_SECOND) /* the limit of the backoff; SPEC 3.2 */
+#define WF_LONGEST_RESEND (30 * WF_SECOND) /* the limit of the backoff */
 
 struct wf_known_entry {
     struct wf_entry entry;
     uint64_t incarnation, sequence;
-    uint8_t *bytes; /* NULL: beyond the budget */
+    uint8_t *bytes; /* NULL: not cached, for lack of memory */
     size_t length;
     wf_time since;
 };
@@ -39,7 +39,7 @@ static inline struct wf_known_entry *wf_lane_head(const struct wf_lane *lane)
 
 /* Queues a lane for sending, unless it is under way, waits, or has nothing. */
 void wf_lane_make_ready(struct wf_lane *lane, bool at_front);
-/* What is under way has a slot, which names the delivery. */
+/* Gives a lane a slot for its message in flight. The slot's number is part of the delivery tag. */
 void wf_lane_give_slot(struct wf_outbox *outbox, struct wf_lane *lane);
 uint64_t wf_lane_delivery(const struct wf_outbox *outbox, const struct wf_lane *lane);
 

@@ -1,4 +1,5 @@
-/* Sends entries, retries them, and pings a silent peer.  SPEC 3.1, 3.2. */
+/* Sends entries, retries them, and pings a silent peer. See proto/SPEC.md, "Lanes and the
+ * relay". */
 #include "wf_outbox_inner.h"
 
 #include "wf_arena.h"
@@ -8,7 +9,7 @@
 
 #include <stdlib.h>
 
-/* SPEC 3.2 and the pace of asking a silent peer (SPEC 2). */
+/* The backoff of resends, and how often a silent peer is pinged. */
 static const wf_time first_resend = WF_SECOND;
 static const wf_time longest_resend = WF_LONGEST_RESEND;
 static const wf_time scan_every = 100;
@@ -56,7 +57,7 @@ static struct wf_lane *pop_ready(struct wf_remote *remote)
     return lane;
 }
 
-/* ---- slots: the names of what is under way ---- */
+/* ---- slots, which match an acknowledgment to its message in flight ---- */
 
 static void take_slot(struct wf_outbox *outbox, struct wf_lane *lane)
 {
@@ -154,7 +155,7 @@ static void relay_remote(struct wf_outbox *outbox, struct wf_remote *remote, wf_
            remote->blocked_until <= now) {
         struct wf_lane *lane = pop_ready(remote);
         if (!wf_lane_head(lane)->bytes) {
-            outbox->lacks_bytes[lane->partition] = true; /* comes back when they are known */
+            outbox->lacks_bytes[lane->partition] = true; /* sent once they are reloaded */
             continue;
         }
         take_slot(outbox, lane);

@@ -1,5 +1,5 @@
-/* wf_timers.h - due times of the owned partitions, the earliest of each in memory: idle costs
- * nothing, and the store's list can be as long as it likes. */
+/* wf_timers.h - the deadlines of the owned partitions. Only the earliest of each partition are in
+ * memory, so an idle program need not poll the store, however many deadlines that holds. */
 #ifndef WF_TIMERS_H
 #define WF_TIMERS_H
 
@@ -35,16 +35,16 @@ struct wf_timers {
 };
 
 void wf_timers_init(struct wf_timers *timers);
-/* WF_NEVER takes it away. */
+/* Sets the aggregate's timer. WF_NEVER removes it. */
 void wf_timers_set(struct wf_timers *timers, const char *kind, const char *id, wf_time due);
-/* Not to be tried again before a monotonic time: what it would do cannot be done now. */
+/* Holds a timer back until a monotonic time, because its work cannot be done now. */
 void wf_timers_hold(struct wf_timers *timers, const char *kind, const char *id, wf_time due,
                     wf_time not_before);
-/* What held it is over. */
+/* Ends such a hold early. */
 void wf_timers_unhold(struct wf_timers *timers, const char *kind, const char *id);
 /* Removes and gives the earliest due timer; false: there is none.  The caller sets the next one. */
 bool wf_timers_pop(struct wf_timers *timers, wf_time business, struct wf_timer *timer);
-/* Puts those that were held long enough back. */
+/* Returns the timers whose hold has expired to the heap. */
 void wf_timers_release(struct wf_timers *timers, wf_time monotonic);
 wf_time wf_timers_next(const struct wf_timers *timers); /* business; WF_NEVER: none */
 /* Adds a timer loaded from the store, unless the table has one for that aggregate. */

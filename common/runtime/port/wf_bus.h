@@ -1,8 +1,8 @@
 /* wf_bus.h - frames between programs, and the one blocking call of a process.  Two adapters:
- * zmq_bus (common/runtime/adapter) and fake_bus (tests/kit), one conformance suite.  proto/SPEC.md
- * section 3.
+ * zmq_bus (common/runtime/adapter) and fake_bus (tests/kit), one conformance suite.
+ * See proto/SPEC.md, "Frames between programs".
  *
- * The bus loses, repeats and reorders as it likes; the outbox repairs that.  It never blocks except
+ * The bus may lose, repeat, or reorder frames; the outbox repairs that.  It never blocks except
  * in wf_bus_wait, and never queues without bound: a full peer is WF_LIMIT and the caller keeps the
  * frame. */
 #ifndef WF_BUS_H

@@ -10,7 +10,7 @@
 struct wf_moment {
     wf_time wall;       /* as below */
     wf_time since_boot; /* ms since boot, including suspend; cannot be set */
-    char boot[37];      /* which start that was */
+    char boot[37];      /* the kernel's boot ID */
 };
 
 struct wf_clock {

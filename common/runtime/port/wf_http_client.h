@@ -1,5 +1,5 @@
-/* wf_http_client.h - posts to untrusted receivers.  One adapter: curl_http_client.
- * services/courier/SPEC.md 3.2. */
+/* wf_http_client.h - posts to untrusted receivers. One adapter: curl_http_client. See
+ * services/courier/SPEC-webhooks.md, "A request". */
 #ifndef WF_HTTP_CLIENT_H
 #define WF_HTTP_CLIENT_H
 

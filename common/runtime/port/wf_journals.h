@@ -1,5 +1,5 @@
-/* wf_journals.h - reads and trims the journals of every service, for the audit copy
- * (services/audit/SPEC.md 3). */
+/* wf_journals.h - reads and trims the journals of every service, for the audit copy. See
+ * services/audit/SPEC.md, "Following the journals". */
 #ifndef WF_JOURNALS_H
 #define WF_JOURNALS_H
 

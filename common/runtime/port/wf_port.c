@@ -400,7 +400,7 @@ int wf_store_end_walk(struct wf_store *store, int result, struct wf_error *error
         return result;
     store->has_unconfirmed = false;
     if (result < 0 && error->code == WF_AGAIN)
-        return result; /* any other failure, such as "not found", tells of the data too */
+        return result; /* even "not found" reveals data, so it must be confirmed too */
     return store->ops->confirm(store, error) ? -1 : result;
 }
 

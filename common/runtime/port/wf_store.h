@@ -1,10 +1,10 @@
-/* wf_store.h - the durable store, as the runtime sees it.  Two adapters pass the same conformance
- * suite: redis_store (common/runtime/adapter) and mem_store (tests/kit).  proto/SPEC.md section 4 is the
- * protocol; deploy/redis/endorse.lua carries it out.
- *
- * Everything here is batched: n requests, one round trip, one flush.  A call returns 0 when every
- * request has its own result, or -1 with WF_AGAIN when the store did not answer; then each commit's
- * result is WF_COMMIT_UNKNOWN and the caller loads and decides again - the gates make that safe. */
+/* wf_store.h - the durable store, as the runtime sees it. Two adapters pass the same conformance
+ * suite: redis_store (common/runtime/adapter) and mem_store (tests/kit). For the protocol, which
+ * deploy/redis/endorse.lua carries out, see proto/SPEC.md, "The commit".
+ * Everything here is batched: n requests, one round trip, one flush. A call returns 0 when every
+ * request has its own result, or -1 with WF_AGAIN when the store did not answer. Each commit's
+ * result is then WF_COMMIT_UNKNOWN, and the caller reloads and decides again, which the gates make
+ * safe. */
 #ifndef WF_STORE_H
 #define WF_STORE_H
 
@@ -22,7 +22,7 @@ struct wf_store; /* one per process, one service, one thread */
  *   a:<kind>:<id>   hash    aggregate: _v version, _h head, _p parked mark, _><address> lane sequences
  *                           out, _b build, _k key of its checkpoint, and the machine's own fields (never beginning with '_')
  *   l:<kind>:<id>   hash    lanes in: digest of "<from address> <incarnation>" -> sequence of the last taken
- *   j               stream  journal of the partition: m=<bytes> (SPEC 4.3); old lines leave (AUDIT 3.5)
+ *   j               stream  journal of the partition: m=<bytes>; audit trims old lines
  *   o               hash    outbox: <entry id, 16 bytes> -> packed Envelope
  *   t               zset    timers: member "<kind>:<id>", score due time in ms
  *   k:<kind>:<id>   list    parked messages of an aggregate, in order
@@ -100,7 +100,7 @@ struct wf_index {
 enum wf_timer_op { WF_TIMER_KEEP = 0, WF_TIMER_SET, WF_TIMER_CLEAR };
 
 /* Name of an outbox entry: the first 16 bytes of SHA-256 over from, to, incarnation and sequence,
- * so that the same decision made twice writes the same entry (SPEC 4.4). */
+ * so that the same decision made twice writes the same entry. */
 struct wf_entry {
     uint8_t bytes[16];
 };
@@ -143,9 +143,9 @@ struct wf_commit {
     const struct wf_index *indexes;
     size_t index_count;
 
-    /* Parking (SPEC 4.5).  dead_id: put dead_letter (not empty) under it, or with dead_drop take it
-     * away; park: append this frame to the parked list and set the mark; unpark: drop the first
-     * parked frame; unmark: clear the mark. */
+    /* Parking. dead_id: put dead_letter (not empty) under it, or with dead_drop take it away; park:
+     * append this frame to the parked list and set the mark; unpark: drop the first parked frame;
+     * unmark: clear the mark. See proto/SPEC.md, "Parking". */
     const char *dead_id;
     struct wf_bytes dead_letter;
     bool dead_drop;
@@ -186,9 +186,10 @@ int wf_store_trims(struct wf_store *store, const struct wf_trim trims[static WF_
                    struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- walking through the partitions ----
- * On three machines, each read waits for a second one, and a walk would wait 128 times.  Between these calls, reads of
- * outboxes, timers, dead letters, hashes and sorted sets do not wait; the end waits once for all of them.  Tell nobody
- * what was read before that.  It returns `result`, which is the walk's own, or -1 with WF_AGAIN.  Walks may nest. */
+ * On three machines, each read waits for a replica's confirmation, so a walk through all partitions
+ * would wait 128 times. Between these two calls, reads of outboxes, timers, dead letters, hashes,
+ * and sorted sets do not wait; the end waits once for all of them. Reveal nothing that was read
+ * until then. The end returns the walk's own `result`, or -1 with WF_AGAIN. Walks may nest. */
 void wf_store_begin_walk(struct wf_store *store);
 int wf_store_end_walk(struct wf_store *store, int result, struct wf_error *error) WF_MUST_CHECK;
 
@@ -234,8 +235,8 @@ typedef void wf_store_zset_f(void *context, struct wf_bytes member, int64_t scor
 int wf_store_zset(struct wf_store *store, unsigned partition, const char *name, int64_t from,
                   size_t limit, wf_store_zset_f *each, void *context,
                   struct wf_error *error) WF_MUST_CHECK;
-/* As wf_store_hash and wf_store_zset for each partition that is `wanted` (NULL: all), in their order, but in one round
- * trip.  Each of 128 might wait for another program's commit to reach the disk. */
+/* Like wf_store_hash and wf_store_zset for each partition that is `wanted` (NULL: all), in order,
+ * but in one round trip. Each of 128 separate reads might wait for another program's disk write. */
 int wf_store_hashes(struct wf_store *store, const bool *wanted, const char *name,
                     wf_store_hash_f *each, void *context, struct wf_error *error) WF_MUST_CHECK;
 int wf_store_zsets(struct wf_store *store, const bool *wanted, const char *name, int64_t from,
@@ -374,7 +375,7 @@ struct wf_store {
     enum wf_service service;
     bool is_dry;          /* during a dry run: a fresh key is given back without being stored */
     unsigned walks;       /* begun and not ended */
-    bool has_unconfirmed; /* a read of the walk has not waited */
+    bool has_unconfirmed; /* a read in this walk still awaits the replicas' confirmation */
     /* Whoever loads a damaged aggregate tells the store's worker through this.  NULL without a worker. */
     void (*on_damage)(void *worker, const char *kind, const char *id);
     void *worker;

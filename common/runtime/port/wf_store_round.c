@@ -1,4 +1,4 @@
-/* A round stands in for four of the adapter's functions, and gives them back at its end. */
+/* A round temporarily replaces four of the adapter's functions with versions that cache. */
 #include "wf_store_round.h"
 
 #include <glib.h>
@@ -10,7 +10,7 @@ struct round {
     GHashTable *keys;  /* a set of struct wf_secret_read; an empty value means that there is none */
     GArray *unwritten; /* struct wf_secret_read, whose memory belongs to `keys` */
     GHashTable *marks; /* name -> a count for each partition */
-    bool has_room;     /* the store has taken a key that had to fit */
+    bool has_room;     /* the store was not full when a new key was last written */
     bool has_failed;
     struct wf_error failure;
 };
@@ -20,7 +20,7 @@ static struct round *round_of(const struct wf_store *store)
     return (struct round *)store->ops;
 }
 
-/* ---- what is known ---- */
+/* ---- the cache of keys ---- */
 
 static guint hash_key(const void *key)
 {
@@ -79,7 +79,8 @@ static int read_unknown(struct wf_store *store, const struct wf_secret_read *rea
     return status;
 }
 
-/* A failure lasts until the round ends, because texts were already sealed with these keys. */
+/* Writes the keys that were made in this round. A failure is remembered until the round ends,
+ * because texts were already sealed with these keys. */
 static int write_new(struct wf_store *store, struct wf_error *error)
 {
     struct round *round = round_of(store);
@@ -105,8 +106,9 @@ static int round_secrets(struct wf_store *store, struct wf_secret_read *reads, s
     return 0;
 }
 
-/* A key waits only if its place is known to be free.  The first that has to fit is written at once, so that a full store
- * refuses its event alone, and not the whole batch. */
+/* Gets or creates a key. A new key is written later, with the others, only if the cache shows that
+ * its name is unused. The first key with `must_fit` is written at once, so that a full store
+ * refuses that one event, and not the whole batch. */
 static int round_secret(struct wf_store *store, unsigned partition, const char *name,
                         struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
                         struct wf_error *error)
@@ -130,7 +132,8 @@ static int round_secret(struct wf_store *store, unsigned partition, const char *
     return 0;
 }
 
-/* The mark of an erasure has to be on disk before its key goes. */
+/* Destroys a key. The deferred keys are written first, because one may be the marker of this
+ * erasure, which must be on disk before the key is gone. */
 static int round_forget(struct wf_store *store, unsigned partition, const char *name,
                         struct wf_error *error)
 {

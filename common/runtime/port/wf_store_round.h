@@ -1,4 +1,5 @@
-/* wf_store_round.h - saves round trips while a batch is decided.  proto/SPEC.md 4.7.
+/* wf_store_round.h - saves round trips while a batch is decided.
+ * See proto/SPEC.md, "Commits in flight".
  *
  * Within a round, each key and each row of change marks is read once, and new keys wait to share one write.  So only a
  * service's sole instance may have rounds, and it must not commit during one. */

@@ -16,7 +16,7 @@
 
 enum {
     READER_TIMEOUT_MS = 2000,
-    STORE_TIMEOUT_MS = 5000, /* a commit waits for the disk; longer is no answer */
+    STORE_TIMEOUT_MS = 5000, /* a commit waits for the disk; after this, the store counts as lost */
     OPEN_EVERY_MS = 100,
     OPEN_TRIES = 150 /* 15 s: then the supervisor decides */
 };
@@ -143,7 +143,8 @@ int wf_program_main(const struct wf_domain *domain, int argc, char **argv)
 {
     struct program program = {.domain = domain, .signal_fd = -1};
     struct wf_error error = {0};
-    /* These two options serve an upgrade's scripts, and are no settings.  proto/SPEC.md 4.10. */
+    /* These two options serve an upgrade's scripts, and are no settings. See proto/SPEC.md,
+     * "Checkpoints". */
     program.checks_records = strcmp(argv[argc - 1], "--check-records") == 0;
     argc -= program.checks_records;
     if (argc == 2 && strcmp(argv[1], "--build-id") == 0)

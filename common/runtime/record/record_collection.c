@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* It has this, squeezed, for each item: the name of its list if it is the first, a NUL, the size of its record, and the
- * record. */
+/* The field that holds folded lists. It is compressed, and has for each item: the list's name (for
+ * its first item only), a NUL, the size of the record, and the record. */
 static const char folded_name[] = "folded";
 
 static int32_t count_of(const struct record_collection *collection, const void *state)

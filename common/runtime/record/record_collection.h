@@ -36,7 +36,8 @@ void record_fold_collections(const struct record_collection *collections, size_t
 int record_read_collections(const struct record_collection *collections, size_t count,
                             const struct wf_fields *fields, void *state,
                             struct wf_error *error) WF_MUST_CHECK;
-/* For an aggregate without a head.  It is new, unless it has fields other than the runtime's: that is WF_BROKEN. */
+/* Checks an aggregate that has no head field. It must be new: any field other than the runtime's
+ * own makes it WF_BROKEN. */
 int record_read_headless(const struct wf_fields *fields, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -48,7 +48,8 @@ static void move(struct wf_buffer *columns, enum column to, size_t run, struct w
     *rest = (struct wf_bytes){rest->data + run, rest->length - run};
 }
 
-/* A wrong guess only costs room. */
+/* Moves the next bytes to the column that they seem to belong to. A wrong guess only compresses
+ * less well. */
 static void move_next(struct wf_buffer *columns, struct wf_bytes *rest)
 {
     size_t high = run_of(is_high, *rest), hex = run_of(is_hex, *rest);
@@ -78,7 +79,7 @@ void record_squeeze(struct wf_bytes plain, struct wf_buffer *squeezed)
     for (size_t c = 0; c < COLUMNS; c++) {
         stream.next_in = columns[c].data;
         stream.avail_in = (uInt)columns[c].length;
-        do { /* Each column ends a block, and so gets a code of its own. */
+        do { /* One zlib block per column gives each its own Huffman code. */
             stream.next_out = piece;
             stream.avail_out = sizeof piece;
             status = deflate(&stream, c == SHAPE ? Z_FINISH : Z_BLOCK);

@@ -1,11 +1,9 @@
 /* The queue of acts that wait for a turn.
- *
- * An act that judges waits until what was accepted before it has arrived at its aggregate: a portal sends a
- * membership to the person and the form to the application, and the form must not overtake the membership on
- * its way through the outbox.  SPEC 4.8.
- *
- * Later acts of the same aggregate stay behind the one that waits.  Each aggregate with waiting acts has a
- * line of its own, with tickets. */
+ * An act that depends on other aggregates waits until earlier events have reached its own. For
+ * example, a portal sends a membership to the person and then a submission to the application. The
+ * submission must not overtake the membership, which travels through the outbox.
+ * See proto/SPEC.md, "Acts that judge".
+ * Later acts on the same aggregate queue behind the waiting one, in the order of their tickets. */
 #include "wf_worker_state.h"
 
 #include <stdlib.h>
@@ -54,7 +52,8 @@ static bool fits(const char *text)
 
 bool wf_worker_submit(struct wf_worker *worker, const struct wf_act *act)
 {
-    /* Results of our own jobs have no door that could hold them back. */
+    /* A full queue refuses only acts whose sender waits and can retry. The results of the program's
+     * own jobs are always queued, since no one would resend them. */
     bool is_full = worker->act_count >= WF_ACTS_MAX || worker->act_bytes >= WF_ACT_BYTES_MAX;
     if ((is_full && act->done) || !fits(act->actor) || !fits(act->key) || !fits(act->message_id))
         return false;
@@ -166,7 +165,7 @@ bool wf_await_holds(struct wf_worker *worker, struct wf_act_slot *slot)
 bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work)
 {
     char address[WF_ADDRESS_MAX + 1];
-    size_t before = worker->work_count - 1; /* it is the last one itself */
+    size_t before = worker->work_count - 1; /* this work is the batch's last */
     wf_address_format(&work->self, address);
     if (!work->handler || !must_wait(worker, work->handler->message, address, before))
         return false;

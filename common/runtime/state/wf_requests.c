@@ -1,4 +1,5 @@
-/* The asking side of requests: gateway and endorsectl.  SPEC 2. */
+/* Sends requests to other programs, and matches their replies.
+ * See proto/SPEC.md, "Frames between programs". */
 #include "wf_prelude.h"
 #include "wf_worker_state.h"
 
@@ -177,7 +178,8 @@ void wf_requests_turn(struct wf_worker *worker)
     struct wf_requests *requests = worker->requests;
     if (worker->monotonic < requests->wake)
         return;
-    /* done() may ask again, and must not overtake those that wait: first the numbers, then the calls. */
+    /* Collects the timed-out requests first and calls done() afterward, because done() may send a
+     * new request, which must not overtake those that still wait. */
     size_t count = 0;
     gint64 *late = wf_pool_take(&worker->pool, (wf_requests_count(worker) + 1) * sizeof *late);
     requests->wake = WF_NEVER;

@@ -22,7 +22,7 @@ enum wf_tell {
     WF_TELL_CALLER      /* done(context, ...) of wf_worker_submit */
 };
 
-/* How a work ended, in this order of the loop: WORK_OPEN until it is settled. */
+/* How a work ended. It is WF_END_OPEN until it is settled. */
 enum wf_end {
     WF_END_OPEN = 0,
     WF_END_APPLIED,
@@ -62,10 +62,10 @@ struct wf_work {
     bool is_kept;          /* the payload is sealed already (a parked message) */
     bool is_from_parked;   /* retried by an operator: steps although the aggregate is parked */
     bool is_last_parked;   /* nothing is behind it in the list */
-    bool is_buried;        /* it is in no list: only the dead letter goes */
-    bool is_dry;           /* wf_dry_run.c */
-    bool is_upgrade;       /* wf_checkpoint_sweep.c: no message, only a checkpoint */
-    const char *stray;     /* why nobody handles it; NULL: somebody does */
+    bool is_buried;    /* a dead letter that is in no parked list, so only the letter is removed */
+    bool is_dry;       /* wf_dry_run.c */
+    bool is_upgrade;   /* wf_checkpoint_sweep.c: no message, only a checkpoint */
+    const char *stray; /* why nobody handles it; NULL: somebody does */
 
     enum wf_operator {
         WF_OPERATOR_NONE = 0,
@@ -87,13 +87,13 @@ struct wf_work {
     void *context;
     struct wf_act_slot *slot; /* WF_TELL_CALLER and our own acts */
 
-    /* what the turn makes of it */
+    /* the rest is filled in as the work is decided */
     struct wf_entity *entity;
     struct wf_plan *plan;
     struct wf_commit *commit; /* NULL: nothing to write */
     uint8_t fingerprint[32];
     struct wf_bytes kept; /* what may be journalled, if the handler sealed it; else no data */
-    enum wf_end intent;   /* what it is if its commit succeeds */
+    enum wf_end intent;   /* how it ends if its commit succeeds */
     enum wf_end end;
     bool is_written;   /* its commit is on disk */
     wf_time due_after; /* tick: what the deadline is now */
@@ -103,7 +103,7 @@ struct wf_work {
     const char *park_cause; /* the store said that its commit never fits */
     uint32_t retry_after_ms;
     bool has_place, has_waited; /* in the order of a portal's events: wf_order.c */
-    unsigned breaks;            /* of the entity, when it got that place */
+    unsigned breaks;            /* entity->breaks at the time when it was admitted */
 };
 
 /* All of its texts are empty. */

@@ -20,15 +20,16 @@
 enum {
     WF_BATCH_MAX = 256,          /* works of one turn: one pipeline, one flush */
     WF_FLIGHTS = 8,              /* batches whose commits are under way */
-    WF_ACT_BYTES_MAX = 64 << 20, /* the same in bytes */
+    WF_ACT_BYTES_MAX = 64 << 20, /* bytes of all acts that wait for a turn */
     WF_QUESTIONS_MAX = 64,       /* questions of one turn */
-    WF_ACTS_MAX = 4096,          /* acts that wait for a turn; three quarters: busy */
-    WF_ROUNDS_MAX = 5,           /* decisions on one work within a turn */
-    WF_BUSY_MS = 1000,           /* what BUSY says when nothing better is known */
-    WF_FULL_MS = 5000,           /* the same when the store is full */
-    WF_ACT_TTL_S = 30 * 86400,   /* SPEC 4.6 */
-    WF_ARENA_FRAMES = 8 << 20,   /* unpacked frames of a turn */
-    WF_ARENA_PAYLOAD = 1 << 20,  /* one payload */
+    /* Acts that wait for a turn; from three quarters on, the doors answer BUSY. */
+    WF_ACTS_MAX = 4096,
+    WF_ROUNDS_MAX = 5,          /* decisions on one work within a turn */
+    WF_BUSY_MS = 1000,          /* what BUSY says when nothing better is known */
+    WF_FULL_MS = 5000,          /* the same when the store is full */
+    WF_ACT_TTL_S = 30 * 86400,  /* how long an idempotency key is remembered */
+    WF_ARENA_FRAMES = 8 << 20,  /* unpacked frames of a turn */
+    WF_ARENA_PAYLOAD = 1 << 20, /* one payload */
     WF_CACHE_BYTES = 16 << 20,
     WF_OUTBOX_BYTES = 32 << 20
 };
@@ -37,12 +38,12 @@ enum {
 struct wf_act_slot {
     struct wf_act_slot *next;
     struct wf_act act;
-    wf_time not_before;     /* monotonic: a full machine asked to come again then */
+    wf_time not_before;     /* monotonic: the retry time after a WF_LATER */
     uint64_t tried_version; /* stamp of a commit that had no answer; 0: none */
-    uint64_t ticket;        /* in the line of its aggregate (wf_acts.c); 0: waits for nothing */
-    uint64_t batch;         /* that must have landed before */
+    uint64_t ticket;        /* its place in its aggregate's queue (wf_acts.c); 0: not waiting */
+    uint64_t batch;         /* the batch that must be on disk before the act is decided */
     wf_time wait_until;
-    bool is_request; /* these answer it */
+    bool is_request; /* it came as a Request, which the next members answer */
     struct wf_peer peer;
     uint64_t tag;
     char traceparent[65];
@@ -57,7 +58,7 @@ struct wf_ack {
     const char *reason;
 };
 
-/* A question, or an operator's act that works on parked messages: after the batch is settled. */
+/* A question, or an operator's act on parked messages. It runs after the batch is settled. */
 struct wf_ask_in {
     struct wf_peer peer;
     uint64_t request;
@@ -96,14 +97,14 @@ struct wf_worker {
     void *service;
     unsigned instance, instances;
     uint64_t incarnation; /* of this process */
-    const char *build;    /* SPEC 4.10 */
+    const char *build;    /* the build ID, a digest of the sources */
     uint8_t fingerprint_key[32];
 
     /* time */
     wf_time monotonic, business, offset, offset_read_at;
     bool is_sandbox;
-    bool is_held;            /* the machine's clock jumped: no deadline fires (SPEC 10) */
-    struct wf_moment anchor; /* when it was last believed */
+    bool is_held;            /* the machine's clock jumped, so no deadline fires */
+    struct wf_moment anchor; /* when the clock was last trusted */
     wf_time next_anchor, next_pulse;
 
     /* states of the whole */
@@ -125,7 +126,7 @@ struct wf_worker {
     /* acts that wait */
     struct wf_act_slot *first_act, **last_act;
     size_t act_count, act_bytes;
-    GHashTable *awaited; /* address -> line of the acts that wait for its quiet */
+    GHashTable *awaited; /* address -> the acts that wait for messages in transit */
     uint64_t batches;    /* begun, ever */
 
     /* the turn's memory and batch */
@@ -174,7 +175,7 @@ struct wf_worker {
         bool waits_for_room;
     } upgrade;
 
-    /* operators: SPEC 11 */
+    /* what operators have ordered */
     Endorse__V1__Flow *halt; /* owned; NULL: the queue runs */
     wf_time next_flow;
     wf_time deadlines_from;         /* monotonic: none fires before */
@@ -222,9 +223,11 @@ void wf_work_hold_tick(struct wf_worker *worker, struct wf_work *work);
 void wf_acts_release(struct wf_work *work);
 void wf_await_open(struct wf_worker *worker);
 void wf_await_close(struct wf_worker *worker);
-/* The act stays in the queue for now. */
+/* Whether the act must stay in the queue, because earlier messages have not reached its
+ * aggregate. */
 bool wf_await_holds(struct wf_worker *worker, struct wf_act_slot *slot);
-/* Takes a request that has to wait into the queue; the work, the last of the batch, is then nobody's. */
+/* Moves a request that has to wait from the end of the batch into the queue. True if it did; the
+ * work then answers no one. */
 bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work);
 /* When an act of the queue wants a turn at the latest; monotonic. */
 wf_time wf_await_wake(const struct wf_worker *worker, const struct wf_act_slot *slot);
@@ -232,7 +235,8 @@ wf_time wf_await_wake(const struct wf_worker *worker, const struct wf_act_slot *
 /* ---- wf_requests.c ---- */
 struct wf_requests *wf_requests_create(void);
 void wf_requests_destroy(struct wf_requests **requests);
-/* True for what the workspace asks of one case at reference or renewal: intake judges it first.  SPEC 4.6. */
+/* True for the workspace's requests about one case at reference or renewal, which must go through
+ * intake to be checked. See proto/SPEC.md, "Acts". */
 bool wf_requests_pass_intake(const struct wf_message_row *row, const struct wf_address *to);
 void wf_requests_reply(struct wf_worker *worker, const Endorse__V1__Reply *reply);
 void wf_requests_turn(struct wf_worker *worker);

@@ -1,4 +1,4 @@
-/* The heartbeat row: SPEC 8. */
+/* Writes this instance's heartbeat row. See proto/SPEC-operations.md, "Heartbeat rows". */
 #include "wf_upkeep.h"
 
 #include "wf_member.h"
@@ -61,7 +61,8 @@ static void write_conditions(const struct wf_worker *worker, struct wf_buffer *j
     json_decref(list);
 }
 
-/* Passes on the ages that this process has not judged yet, in case it is restarted too. */
+/* Writes the start times of conditions that were recalled from the previous process and are not
+ * judged yet, so that they survive another restart. */
 static void write_earlier(const struct wf_worker *worker, struct wf_buffer *json)
 {
     unsigned count = 0;
@@ -157,7 +158,8 @@ static void recall_row(void *context, const char *field, struct wf_bytes json)
     if (strcmp(field, own_field(worker)) != 0)
         return;
     json_auto_t *row = json_loadb((const char *)json.data, json.length, 0, NULL);
-    /* What held when a backup was saved may have ended since. */
+    /* A row from before a restore is ignored, since its conditions may have ended after the
+     * backup. */
     if (worker->config && wf_number_in(row, "at") < wf_config_number(worker->config, "restored_ms"))
         return;
     recall_ages(worker, json_object_get(row, "conditions"));
@@ -180,8 +182,9 @@ static uint64_t activity(const struct wf_worker *worker)
            worker->metrics.counts[WF_METRIC_ACTS];
 }
 
-/* A row that only shows life stays out of the store's log.  All programs make their exceptions at the same times of day,
- * because each write makes the audit read every journal. */
+/* Stores the heartbeat row. A row without news stays in memory, except once in each
+ * `durable_every`. All programs make that disk write at the same times of day, because each write
+ * makes audit read every journal. */
 static int store_row(struct wf_worker *worker, bool has_news, struct wf_error *error)
 {
     wf_time wall = worker->clock->wall(worker->clock);
@@ -202,7 +205,8 @@ int wf_beat_turn(struct wf_worker *worker, struct wf_error *error)
     if (!has_news && worker->monotonic < worker->latest_beat + idle_every)
         return 0;
     wf_buffer_clear(&worker->kept);
-    worker->progress_at = worker->monotonic; /* the row itself proves it, once it is written */
+    /* A row that gets written proves that the store works. */
+    worker->progress_at = worker->monotonic;
     wf_beat_write(worker, &worker->kept);
     if (store_row(worker, has_news, error))
         return -1;

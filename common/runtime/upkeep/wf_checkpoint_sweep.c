@@ -1,5 +1,5 @@
-/* After an upgrade, gives a checkpoint to each aggregate that no message reaches.  Its only memory is the list in the
- * store, so it goes on after a crash.  SPEC 4.10. */
+/* After an upgrade, gives a checkpoint to each aggregate that no message reaches. Its only memory
+ * is the list in the store, so it goes on after a crash. See proto/SPEC.md, "Checkpoints". */
 #include "wf_member.h"
 #include "wf_share.h"
 #include "wf_upkeep.h"

@@ -1,8 +1,10 @@
-/* Whether an operator has paused this program's queue.  SPEC 11.3. */
+/* Whether an operator has paused this program's queue. See proto/SPEC-operations.md, "Pause and
+ * drain". */
 #include "wf_upkeep.h"
 
 static const wf_time look_every = 2 * WF_SECOND;
-/* Messages that waited came in time, so their senders get to repeat them before any deadline fires. */
+/* After a pause, deadlines wait this long. Messages that were sent in time during the pause are
+ * then resent before a deadline can fire. */
 static const wf_time head_start = 2 * WF_BUSY_MS;
 
 static void follow(struct wf_worker *worker, Endorse__V1__Flow *flow)

@@ -1,4 +1,5 @@
-/* The business clock, and the hold when the machine's clock has jumped.  SPEC 10. */
+/* Business time, and holding deadlines when the machine's clock has jumped.
+ * See proto/SPEC-operations.md, "The clock". */
 #include "wf_upkeep.h"
 
 static const wf_time note_every = WF_MINUTE;
@@ -28,7 +29,7 @@ void wf_hold_read(struct wf_worker *worker)
     if (belief.is_held || worker->is_held)
         hold(worker, &belief);
     if (!belief.is_held && worker->anchor.wall)
-        worker->anchor = now; /* a clock that is corrected little by little stays right */
+        worker->anchor = now; /* so small corrections never add up to a jump */
     worker->business = belief.wall + worker->offset;
 }
 

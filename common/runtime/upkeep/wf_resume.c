@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-static const wf_time trim_after = 200; /* linger time of a trim; SPEC 3.3 */
+static const wf_time trim_after = 200; /* ms that a trim waits for a commit to carry it */
 static const wf_time slow_every = 50;
 static const wf_time sweep_every = 10 * WF_SECOND;
 static const wf_time reload_after = WF_SECOND;
@@ -48,7 +48,7 @@ static int trim_partition(struct wf_worker *worker, unsigned partition, struct w
     return 0;
 }
 
-/* Trims first: what was acknowledged must not come back. */
+/* Reloads a partition's outbox. Acknowledged entries are deleted first, or they would be resent. */
 static int load_outbox(struct wf_worker *worker, unsigned partition, struct wf_error *error)
 {
     if (trim_partition(worker, partition, error))
@@ -100,7 +100,7 @@ static void take_dead(void *context, const char *dead_id, struct wf_bytes bytes)
     Endorse__V1__DeadLetter *letter = (Endorse__V1__DeadLetter *)wf_unpack(
         &endorse__v1__dead_letter__descriptor, bytes, &worker->payload);
     bool is_new = letter && wf_address_parse(letter->aggregate, &aggregate);
-    /* Letters go by the machine's clock, which may have been set back since. */
+    /* A dead letter's time is from the machine's clock, which may have been set back since. */
     if (letter && letter->time_ms > 0) {
         wf_time since = MIN(letter->time_ms, worker->clock->wall(worker->clock));
         if (!worker->stuck_since || since < worker->stuck_since)
@@ -185,7 +185,7 @@ static void store_is_readable(void *context, int fd, int ready)
     (void)fd;
     (void)ready;
     if (worker->flight_count)
-        return; /* results, or wf_flight_turn finds out */
+        return; /* commit results arrived; wf_flight_turn notices a failure */
     struct wf_error error = {.code = WF_AGAIN, .text = "the connection was closed"};
     wf_resume_lost(context, &error);
 }
@@ -282,7 +282,8 @@ static int slow_partition(struct wf_worker *worker, unsigned partition, struct w
     return lacks_timers(worker, partition) ? load_timers(worker, partition, error) : 0;
 }
 
-/* Nothing should ever be found here; if it is, it was lost from memory and not from the store. */
+/* A safety net: rereads one partition's outbox and timers if memory holds none. It should find
+ * nothing, but recovers work that a bug has dropped from memory. */
 static int sweep_one(struct wf_worker *worker, struct wf_error *error)
 {
     unsigned partition = worker->sweep_partition;

@@ -1,4 +1,4 @@
-/* The rules in force.  SPEC 9. */
+/* Loads and reloads the rules. See proto/SPEC-operations.md, "Reloading". */
 #include "wf_upkeep.h"
 
 #include <stdio.h>
@@ -53,7 +53,7 @@ int wf_worker_reload(struct wf_worker *worker, struct wf_error *error)
     const struct wf_domain *domain = worker->domain;
     if (!domain->reload && !domain->rules)
         return 0;
-    worker->next_beat = 0; /* the row says how it went */
+    worker->next_beat = 0; /* the next heartbeat reports the result */
     if (read_files(worker, domain->reload != NULL, error)) {
         wf_count(&worker->metrics, WF_METRIC_RELOADS_REFUSED);
         if (!worker->rules_error[0])

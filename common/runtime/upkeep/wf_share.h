@@ -1,5 +1,6 @@
-/* wf_share.h - holds back a portal that fills more than its share of the store.  endorse-audit decides
- * this from the journals (services/audit/SPEC.md 3.6) and reports it in its heartbeat row. */
+/* wf_share.h - holds back a portal that fills more than its share of the store. endorse-audit
+ * decides this from the journals and reports it in its heartbeat row. See services/audit/SPEC.md,
+ * "How full the store is". */
 #ifndef WF_SHARE_H
 #define WF_SHARE_H
 

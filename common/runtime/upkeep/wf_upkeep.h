@@ -4,14 +4,15 @@
 
 #include "wf_commit_path.h"
 
-/* ---- wf_hold.c: SPEC 10 ---- */
+/* ---- wf_hold.c ---- */
 /* Reads all clocks: worker->monotonic, ->business, ->is_held. */
 void wf_hold_read(struct wf_worker *worker);
-/* At the start: what was believed before. */
+/* At startup, reads the anchor: the last moment at which the clock was trusted. */
 int wf_hold_load(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* Notes that the clock is right; while it is held, looks whether a person has said so. */
+/* Stores the anchor from time to time. While deadlines are held, it checks instead whether an
+ * operator has accepted the clock. */
 int wf_hold_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* A person says that the clock is right. */
+/* Accepts the machine's clock after a jump, for `endorsectl clock accept`. */
 int wf_hold_accept(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_rules.c ---- */
@@ -20,9 +21,9 @@ int wf_rules_open(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHEC
 int wf_rules_amend(struct wf_worker *worker, void *rules, struct wf_error *error) WF_MUST_CHECK;
 /* Before a turn's work: amends the rules in force again if that is due. */
 int wf_rules_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* Puts these in force, and gives those that were. */
+/* Puts *rules in force, and leaves the previous rules in *rules. */
 void wf_rules_swap(struct wf_worker *worker, void **rules);
-/* Reads anew what may change without a restart; -1: what was in force stays so. */
+/* Rereads the files that may change without a restart. On -1, the old ones stay in force. */
 int wf_worker_reload(struct wf_worker *worker, struct wf_error *error);
 
 /* ---- wf_flow.c ---- */
@@ -38,14 +39,15 @@ int wf_flow_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK
 /* A ZSET index of the aggregates on whose dead letters an operator has acted lately. */
 #define WF_MENDED_INDEX "mended"
 int wf_resume_all(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* The store stopped answering: everything known of it is forgotten. */
+/* Drops the cached state after the store stopped answering, and schedules a reconnect. */
 void wf_resume_lost(struct wf_worker *worker, const struct wf_error *error);
 /* Watches the store's descriptor, so that its death is seen at once. */
 void wf_resume_watch(struct wf_worker *worker);
 wf_time wf_resume_wake(const struct wf_worker *worker);
-/* Tries to get the store back when it is time.  -1: it refuses us. */
+/* Reconnects to the store if a retry is due. -1: the store refuses this program's credential. */
 int wf_resume_try(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* Loads timers and lacking bytes, trims what no commit carried, looks slowly through the rest. */
+/* Background work: loads timers and uncached outbox entries, deletes acknowledged entries that no
+ * commit carried, and slowly rechecks each partition. */
 int wf_resume_sweep(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_checkpoint_sweep.c ---- */
@@ -59,7 +61,8 @@ int wf_watch_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHEC
 
 /* ---- wf_beat.c ---- */
 void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json);
-/* Takes the ages of conditions from the last row of the previous process, once.  SPEC 8.1. */
+/* Takes the ages of conditions from the last row of the previous process, once. See
+ * proto/SPEC-operations.md, "Conditions". */
 int wf_beat_recall(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 int wf_beat_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 

@@ -21,7 +21,8 @@ static void tell(struct wf_worker *worker, enum wf_condition condition, int64_t 
     wf_worker_condition(worker, condition, detail);
 }
 
-/* Only traffic shows a refusal, so the lack of one proves nothing just after a restart. */
+/* Raises or clears a condition about refused events. One that held before a restart is not cleared
+ * in the first minute, because no event may have arrived yet to be refused. */
 static void tell_refusal(struct wf_worker *worker, enum wf_condition condition, bool holds)
 {
     if (holds || !worker->conditions[condition].earlier ||
@@ -100,8 +101,9 @@ static uint64_t recount_bit(enum wf_condition condition)
     return UINT64_C(1) << ((unsigned)condition % 64);
 }
 
-/* Keeps the status in step with the lists that it points to, at most once a second.  A secret count waits
- * for its turn, because the moment of a change can reveal whose it is. */
+/* Recounts the conditions that a commit has changed, at most once a second, so that `status` agrees
+ * with the lists. A secret count is left to the periodic check, because the moment of a change
+ * could reveal whose case it is. */
 static int recount(struct wf_worker *worker, struct wf_error *error)
 {
     if (!worker->recount || worker->monotonic < worker->next_recount)
@@ -117,8 +119,8 @@ static int recount(struct wf_worker *worker, struct wf_error *error)
     return 0;
 }
 
-/* All are counted in each new hour of business time, so the status follows a sandbox's clock at once.  At the
- * start, those are counted that held before it. */
+/* Recounts all watched conditions in each new hour of business time, so that `status` follows a
+ * sandbox's clock at once. At startup, it recounts only those that held before the restart. */
 static int count_hourly(struct wf_worker *worker, struct wf_error *error)
 {
     wf_time before = worker->watched_hour;

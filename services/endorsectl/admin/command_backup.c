@@ -1,4 +1,5 @@
-/* endorsectl backup: services/admin/backup handles the files, and comes back here for its messages to intake. */
+/* endorsectl backup. The scripts in services/admin/backup handle the files, and call this command
+ * to send their messages to intake. */
 #include "audit_erasure_list.h"
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
@@ -36,7 +37,8 @@ static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *e
     return 0;
 }
 
-/* Returns 1 if they were erased now.  Someone who is erased in the backup needs nothing. */
+/* Repeats an erasure after a restore. Returns 1 if it erased someone, and 0 if the backup already
+ * had them erased. */
 static int erase_again(struct ctl *ctl, const char *id, char *detail, struct wf_error *error)
 {
     Endorse__V1__ErasureScheduled erasure = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
@@ -59,7 +61,9 @@ static int erase_again(struct ctl *ctl, const char *id, char *detail, struct wf_
     return answer.ok;
 }
 
-/* Adds those who were erased to `erased`.  "P-1/MassAIMH" is an erasure at one association; an account has its time there. */
+/* Repeats the erasures that a restore undid, and adds those that took effect to `erased`. An entry
+ * "P-1/MassAIMH" is an erasure at one association. For a staff account, the part after the slash is
+ * the time of the erasure. */
 static int repeat_erasures(struct ctl *ctl, const json_t *people, json_t *erased,
                            struct wf_error *error)
 {
@@ -96,7 +100,8 @@ static int send_json(struct ctl *ctl, enum wf_message message, const char *id, c
     return result;
 }
 
-/* Each ending is {kind, id, data}, and gets an answer {ok, reason, text}. */
+/* Repeats the revocations that a restore undid. Each is {kind, id, data}, and gets an answer {ok,
+ * reason, text}. */
 static int end_again(struct ctl *ctl, const json_t *endings, json_t *answers,
                      struct wf_error *error)
 {
@@ -122,7 +127,8 @@ static int end_again(struct ctl *ctl, const json_t *endings, json_t *answers,
     return 0;
 }
 
-/* A part of the list that intake refuses must not stop the restore.  The page then says that its list is not complete. */
+/* Tells an association of the restore and of its lost work. If intake refuses part of the list, the
+ * restore goes on, and the page says that the list is incomplete. */
 static int tell_place(struct ctl *ctl, const json_t *order, const char *place, const json_t *notice,
                       struct wf_error *error)
 {

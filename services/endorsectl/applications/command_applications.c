@@ -1,4 +1,5 @@
-/* endorsectl applications: the list, and figures by sector.  services/intake/application/SPEC.md 2.17. */
+/* endorsectl applications: the list, and figures by sector. See
+ * services/intake/application/SPEC.md, "Sectors and the list of applications". */
 #include "ctl.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,5 @@
-/* endorsectl confirm: emails a proof of registration.  services/intake/application/SPEC.md 2.11. */
+/* endorsectl confirm: emails a proof of registration. See services/intake/application/SPEC.md,
+ * "Proof of registration". */
 #include "ctl.h"
 
 #include "endorse/v1/events.pb-c.h"

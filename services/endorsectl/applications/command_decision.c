@@ -53,7 +53,7 @@ static bool is_erased(const json_t *row)
     return strcmp(wf_text_in(row, "now"), "erased") == 0;
 }
 
-/* What deciding again has shown. */
+/* Prints whether the replay agrees with the recorded decision. */
 static void print_check(const struct ctl *ctl, const json_t *row, const char *rules)
 {
     const char *digest = wf_text_in(row, "rulesWas");
@@ -118,7 +118,7 @@ static bool is_shown(const json_t *row, int64_t version)
 struct explanation {
     json_t *rows, *shown, *total;
     size_t disagreeing, recorded_only;
-    json_t *missing; /* the first version that is, or NULL; borrowed */
+    json_t *missing; /* the first missing version, or NULL; borrowed */
 };
 
 /* A tampered entry is always reported, whichever release wrote it. */
@@ -171,7 +171,7 @@ static void print_all(struct ctl *ctl, const char *id, const struct explanation 
         ctl_say(TEXT_ENTRIES_MISSING, {"version", wf_number(json_integer_value(all->missing))});
 }
 
-/* "application/A-1", or an id by itself: that of a standing has a tilde. */
+/* Parses "application/A-1" or a bare ID. A bare ID with a tilde is a standing's. */
 static bool read_case(const char *text, enum wf_service *service, char *kind, size_t size,
                       const char **id)
 {

@@ -140,7 +140,7 @@ static int show_link(struct ctl *ctl, const char *to, uint32_t number, struct wf
     return link ? ctl_public_link(ctl, "/rate/", link->token) : -1;
 }
 
-/* With a reason it takes the link, and without one it shows the ratings. */
+/* With a `reason`, it fetches a rater's link. Without one, it shows the ratings. */
 static int read_ratings(struct ctl *ctl, const char *reason, struct wf_error *error)
 {
     long number = ctl->words[1] ? strtol(ctl->words[1], NULL, 10) : 0;

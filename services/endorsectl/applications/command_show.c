@@ -60,7 +60,7 @@ static void add_story(json_t *stories, json_t *lines, const char *address,
     }
 }
 
-/* Renewal has no key, so intake opens the reasons in what it says. */
+/* Asks intake to open the sealed reasons in the JSON, because renewal has no key for them. */
 static int open_reasons(struct ctl *ctl, char **json, struct wf_error *error)
 {
     Endorse__V1__StaffQuestion question = ENDORSE__V1__STAFF_QUESTION__INIT;

@@ -116,7 +116,7 @@ int ctl_exam_correct(struct ctl *ctl, struct wf_error *error)
             : "The reader may now correct their scores, unless the result is already released.");
 }
 
-/* ---- hold and resume: services/intake/exam/paper/SPEC.md 11.2 ---- */
+/* ---- hold and resume; see services/intake/exam/paper/SPEC.md, "States" ---- */
 
 static int order(struct ctl *ctl, bool held, struct wf_error *error)
 {
@@ -147,7 +147,8 @@ int ctl_exam_resume(struct ctl *ctl, struct wf_error *error)
     return order(ctl, false, error);
 }
 
-/* ---- unblind: two operators, one paper, one hour; services/intake/exam/paper/SPEC.md 11.3 ---- */
+/* ---- unblind: two operators, one paper, one hour ----
+ * See services/intake/exam/paper/SPEC.md, "Unblinding". */
 
 static int request(struct ctl *ctl, const struct ctl_operator *who, const char *handle,
                    struct wf_error *error)

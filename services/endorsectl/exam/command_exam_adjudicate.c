@@ -53,7 +53,7 @@ static const char *const path_texts[PATHS] = {TEXT_PATH_INCOMPLETE,  TEXT_PATH_P
                                               TEXT_PATH_PAIR_STANDS, TEXT_PATH_THIRD_WANTED,
                                               TEXT_PATH_THIRD,       TEXT_PATH_COMMITTEE};
 
-/* Why the path was taken. */
+/* Says in words why the rules decided the exam in this way. */
 static const char *explain(const struct adjudicate_pack *pack,
                            const struct adjudicate_result *result)
 {

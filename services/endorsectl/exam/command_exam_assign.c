@@ -1,4 +1,5 @@
-/* endorsectl exam assign: a plan, its quality, or why there is none. */
+/* endorsectl exam assign: assigns readers to exams, and reports the plan's quality or why no plan
+ * exists. */
 #include "command_exam.h"
 
 #include "assignment_problem.h"
@@ -68,7 +69,7 @@ static json_t *certificate_json(const struct assignment_problem *problem,
                      "exams", exams, "reviewers", reviewers);
 }
 
-/* Whether every exam of a certificate is marked; marks them. */
+/* Marks the exams that a certificate of shortage names. Returns whether all were marked already. */
 static bool take_marks(const struct assignment_certificate *certificate, uint8_t *marked)
 {
     bool all = true;
@@ -128,7 +129,8 @@ static json_t *assignment_json(const struct assignment_plan *plan,
     return lines;
 }
 
-/* The mean absolute severity of a pair, in points, before and after balancing.  SPEC 4.7. */
+/* The mean absolute severity of a pair, in points, before and after balancing. See
+ * services/exam/SPEC-files.md, "Assignment". */
 struct lottery {
     double before, after;
     uint64_t swaps;

@@ -170,7 +170,7 @@ static double widest(const json_t *lines)
     return most;
 }
 
-/* A number in a file, a random name in a running installation. */
+/* Labels a reader: by number in a score file, and by random name in a running installation. */
 static void name_reader(json_t *row, const json_t *line)
 {
     const json_t *reader = json_object_get(line, "reader");

@@ -1,4 +1,5 @@
-/* endorsectl exam reader and exam addresses: the people who work at the exam desk.  Intake SPEC 12.2, 12.3. */
+/* endorsectl exam reader and exam addresses: the people who work at the exam desk. See
+ * services/intake/exam/reader/SPEC.md, "Whose reader it is" and "Who cannot sign in". */
 #include "command_exam.h"
 #include "ctl_operator.h"
 #include "ctl_portals.h"
@@ -79,7 +80,8 @@ int ctl_exam_addresses(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-/* Leaves `said` alone unless the person is a redactor, who is then no reader. */
+/* Confirms the address if the person is a redactor, and sets `said`. For anyone else, it leaves
+ * `said` alone. */
 static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, const char *person,
                             const char **said, struct wf_error *error)
 {
@@ -101,7 +103,8 @@ static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, con
     return rows ? 0 : -1;
 }
 
-/* The question makes intake look again, so that `status` does not ask for what was just done. */
+/* Prints the result. It first asks intake for the desk's people, which makes intake recheck them,
+ * so that `status` stops asking for the confirmation that was just given. */
 static int end_wait(struct ctl *ctl, const char *said)
 {
     json_decref(ctl_desk_people(ctl, "", &(struct wf_error){0}));

@@ -1,4 +1,5 @@
-/* endorsectl exam redact: a person judges what the redactor was not sure of (services/intake/exam/redact/SPEC.md 10). */
+/* endorsectl exam redact: a person decides the passages that the automatic redaction was unsure of.
+ * See services/intake/exam/redact/SPEC.md, "Redaction". */
 #include "ctl_operator.h"
 
 #include "endorse/v1/exam.pb-c.h"

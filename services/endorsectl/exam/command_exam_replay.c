@@ -1,4 +1,5 @@
-/* endorsectl exam replay: checks from the audit copy alone that no one steered a paper to a reader.  Exam SPEC 6.8. */
+/* endorsectl exam replay: checks from the audit copy alone that no one steered a paper to a reader.
+ * See services/exam/pool/SPEC.md, "The auditor's replay". */
 #include "ctl.h"
 
 #include "audit_verify.h"
@@ -369,7 +370,7 @@ static GHashTable *read_announced(const char *path, struct wf_error *error)
 struct reading {
     struct pool_replay *replay;
     char streams[AUDIT_STREAM_NAME]; /* the prefix of endorse-exam's streams */
-    bool tells;                      /* progress */
+    bool tells;                      /* prints its progress */
     uint64_t lines;                  /* of the whole copy: most are of other programs */
 };
 

@@ -1,4 +1,4 @@
-/* ctl_operator.h - acts under an operator's signature (services/exam/SPEC.md 5.6). */
+/* ctl_operator.h - acts under an operator's signature. See services/exam/SPEC.md, "Operators". */
 #ifndef CTL_OPERATOR_H
 #define CTL_OPERATOR_H
 

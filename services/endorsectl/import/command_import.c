@@ -23,7 +23,8 @@ static GPtrArray *take_all(const struct ctl *ctl, const char *name)
     return values;
 }
 
-/* 0: not given; 1 or 2: the first or the second word; -1: neither. */
+/* Reads an option with two choices. Returns 1 or 2 for the first or second, 0 if it is absent, and
+ * -1 for any other value. */
 static int take_choice(const struct ctl *ctl, const char *name, const char *first,
                        const char *second)
 {
@@ -159,7 +160,8 @@ static json_t *unused_of(struct import_list *list)
     return all;
 }
 
-/* A new array.  Of the questions that one answer settles it has the first, with the rows of all. */
+/* Returns a new array in which questions that one answer settles are merged: the first stays, with
+ * the row numbers of all. */
 static json_t *questions_once(const json_t *questions)
 {
     json_t *all = json_array();
@@ -259,7 +261,8 @@ struct job {
     struct import_list list;
 };
 
-/* The same file has the same id, until it is undone. */
+/* Derives the import's ID from the file's contents, so that importing the same file again gives the
+ * same ID. If that import was undone, it derives a new one. */
 static int name_import(struct job *job)
 {
     g_autoptr(GString) text = g_string_new(NULL);
@@ -276,7 +279,8 @@ static int name_import(struct job *job)
     }
 }
 
-/* A row may still be refused after the trial: someone was faster, or the policy could not be read here. */
+/* Imports the rows. One that passed the dry run may still be refused: its record may have changed
+ * since, or the dry run could not read the policy. */
 static int send_rows(struct job *job)
 {
     struct import_run *run = &job->run;

@@ -36,7 +36,8 @@ static json_t *ask_histories(struct import_run *run)
     return histories;
 }
 
-/* Earlier releases kept a file for each import of the terminal.  Only it has the time, and what was undone then. */
+/* Reads the file that earlier releases kept for each import from the terminal, or returns NULL.
+ * Only that file has such an import's time, and whether it was undone. */
 static json_t *read_old_record(const struct import_run *run)
 {
     json_auto_t *record =
@@ -108,7 +109,8 @@ static const char *state_of(const json_t *import, const json_t *history)
     return is_undone(import) ? "undone" : "nothing left";
 }
 
-/* Of an import that brought no endorsement.  Only its rows are counted, so the table shows no number of people. */
+/* The list's row for an import that brought no endorsements, such as one of payments. Only its rows
+ * are counted, so the table shows no number of people. */
 static json_t *row_of_entries(const struct import_run *run, const json_t *history)
 {
     if (!wf_number_in(history, "at"))
@@ -132,7 +134,7 @@ static json_t *row_of(struct import_run *run, const json_t *history)
             count = held ? held : wf_number_in(import, "undone");
     if (!wf_number_in(import, "at"))
         return row_of_entries(run, history);
-    /* An old record has its people in the order of their list. */
+    /* Prefer an earlier release's file, which has the people in the order of the imported list. */
     bool is_old = old && (count == 0 || count == wf_number_in(old, "endorsements"));
     json_auto_t *people =
         is_old ? json_incref(json_object_get(old, "people"))
@@ -259,7 +261,8 @@ static void say_letters(const struct import_run *run, json_t *letters)
     }
 }
 
-/* "e-12ab (Ana Sample)", or only the ID.  The act is done by now, so a failed question is no failure of the run. */
+/* Returns "e-12ab (Ana Sample)", or only the ID if the name cannot be had. That failure is ignored,
+ * because the command's work is already done. */
 static const char *named(const struct import_run *run, const char *id)
 {
     struct import_run aside = *run;
@@ -306,7 +309,7 @@ static void say_kept(const struct import_run *run, const struct import_undo *und
     }
 }
 
-/* Fails unless it went through for everyone. */
+/* Fails unless the bulk act succeeded for every person. */
 static int judge_results(struct import_run *run, const json_t *items)
 {
     const json_t *last = NULL;
@@ -332,7 +335,8 @@ static int judge_results(struct import_run *run, const json_t *items)
                             {"reason", wf_text_in(last, "text")}));
 }
 
-/* It asks before the release, so that no email is counted twice.  The release does not need the courier. */
+/* Says how long the release's emails will take to send. Call it before the release, or the courier
+ * would count them twice. If the courier does not answer, nothing is said. */
 static void say_pace(struct ctl *ctl, size_t people)
 {
     Endorse__V1__MailPace question = ENDORSE__V1__MAIL_PACE__INIT;
@@ -360,7 +364,8 @@ static const char *how_undone(const struct import_undo *undo, const json_t *item
     return TEXT_NOTHING_UNDONE;
 }
 
-/* `reason` is NULL for a release.  *done is replaced if it would say too much. */
+/* Undoes the import, or releases it if `reason` is NULL. It changes the closing message *done if
+ * that would claim more than was done. */
 static int tell_people(struct import_run *run, const char *reason, const char **done)
 {
     struct wf_bulk_port port = import_port(run);

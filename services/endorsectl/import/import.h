@@ -41,7 +41,7 @@ int import_people_find(struct import_run *run, const struct import_answers *answ
 bool import_is_undone(struct import_run *run);
 /* Whether anything of it is on the registry. */
 bool import_is_held(struct import_run *run);
-/* When the days for its Undo begin, if rows come in `now`. */
+/* The time from which the period for undoing the import counts, if rows are imported `now`. */
 wf_time import_begun_at(struct import_run *run, wf_time now);
 
 #endif

@@ -1,5 +1,6 @@
-/* Whose each row is.  The terminal asks what the workspace asks, and then what only an operator may know: the people
- * of other associations.  Intake's person/SPEC.md, 3.9. */
+/* Finds the person of each row. The terminal matches as the workspace does, and then also among the
+ * people of other associations, whom only an operator may see.
+ * See services/intake/person/SPEC-identity.md, "Finding existing people". */
 #include "import.h"
 
 #include "wf_seal.h"
@@ -19,7 +20,8 @@ void import_key_name(const struct import_run *run, const char *before, const cha
     (void)sodium_bin2hex(name + length, WF_ID_MAX + 1 - length, digest, bytes);
 }
 
-/* The terminal has always made IDs under a key of its own.  They stay, so that a list finds its people again. */
+/* Derives a person's ID from association, email address, and name, under the terminal's own key.
+ * This must not change, so that a list that is imported again finds the same people. */
 static void derive_id(const struct import_run *run, struct import_row *row)
 {
     char name[300], email[300];
@@ -29,7 +31,8 @@ static void derive_id(const struct import_run *run, struct import_row *row)
     import_key_name(run, "e-", text, 10, row->id);
 }
 
-/* Gives the row the ID that it has as someone new, and asks about each ID that it may get. */
+/* Gives the row the ID that it would have as a new person. Returns the question for intake about
+ * each ID that the row might get instead. */
 static json_t *question_of(const struct import_run *run, const struct import_answers *answers,
                            struct import_row *row, const json_t *found)
 {
@@ -46,7 +49,7 @@ static json_t *question_of(const struct import_run *run, const struct import_ans
     return question;
 }
 
-/* NULL for one of the association's own. */
+/* Names the associations that the person belongs to; NULL if that includes the importing one. */
 static const char *whose_is(const json_t *person)
 {
     if (wf_flag_in(person, "isOwn"))
@@ -89,7 +92,8 @@ int import_people_find(struct import_run *run, const struct import_answers *answ
                        struct import_list *list)
 {
     const struct import_source source = {.ask = import_ask, .context = run};
-    if (answers->kind != IMPORT_ENDORSEMENTS) /* it makes no record, and goes to no stranger */
+    /* Other lists create no person, and match only the association's own. */
+    if (answers->kind != IMPORT_ENDORSEMENTS)
         return import_judge_people(&source, answers, list) ? 0 : -1;
     json_auto_t *found = import_ask_matches(&source, list);
     if (!found)

@@ -62,7 +62,8 @@ static void print_damage(const json_t *rows)
     }
 }
 
-/* With another key, all of a good copy would look damaged. */
+/* Reads the audit's signing key, and checks that it belongs to this copy. With another key, an
+ * intact copy would look entirely damaged. */
 static int read_own_key(const struct ctl *ctl, struct audit_key *key, struct wf_error *error)
 {
     char text[2 * AUDIT_HEX];
@@ -421,7 +422,7 @@ static int print_answer(struct ctl *ctl, const struct ctl_answer *answer, struct
     if (!state)
         return -1;
     json_auto_t *value = state_value(state);
-    add_known_damage(ctl, value); /* its question ends the life of `state` */
+    add_known_damage(ctl, value); /* this asks a question, which frees `state` */
     bool is_well = !json_array_size(json_object_get(value, "alarms")) &&
                    !*wf_text_in(value, "error") && !*wf_text_in(value, "damaged");
     if (ctl->json)

@@ -242,7 +242,8 @@ static const json_t *find_now(const json_t *now, const char *id)
     return replacement ? replacement : wf_list_find(now, "id", id);
 }
 
-/* Only the email itself knows why it left the list.  Its row keeps a final answer.  "" means that there is none yet. */
+/* Asks the courier for the state of an email that has left the list of undelivered ones. A final
+ * state is cached in its row. Returns "" if the state is not known. */
 static const char *end_of(struct ctl *ctl, json_t *was, struct wf_error *error)
 {
     if (strcmp(wf_text_in(was, "end"), "sent") != 0 &&
@@ -393,7 +394,8 @@ static int send_again(struct ctl *ctl, const json_t *rows, bool all, struct wf_e
     return outcome.code_count > 0 || outcome.is_refusing ? CTL_NO : CTL_OK;
 }
 
-/* The operator reports what the courier could not read.  The letter then goes the way of any that came back. */
+/* Reports a sent letter as bounced, for a bounce that the courier could not read. The letter is
+ * then handled like any other that bounced. */
 static int repeat_sent(struct ctl *ctl, const char *header, struct wf_error *error)
 {
     Endorse__V1__MailReturned payload = ENDORSE__V1__MAIL_RETURNED__INIT;

@@ -1,4 +1,5 @@
-/* endorsectl mails test: has the running courier send one email, and prints its report.  services/courier/SPEC-mail.md 6. */
+/* endorsectl mails test: has the running courier send one email, and prints its report. See
+ * services/courier/SPEC-mail.md, "Test emails". */
 #include "ctl_record.h"
 #include "wf_validate.h"
 

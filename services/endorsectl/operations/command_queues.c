@@ -1,4 +1,4 @@
-/* endorsectl queues pause, drain, and resume.  proto/SPEC.md 11.3. */
+/* endorsectl queues pause, drain, and resume. See proto/SPEC-operations.md, "Pause and drain". */
 #include "ctl_installation.h"
 #include "ctl_record.h"
 
@@ -37,7 +37,7 @@ static const char *first_unknown(int count, char **names)
     return NULL;
 }
 
-/* One program that does not answer keeps no other from changing. */
+/* Sends the change to each program. One that does not answer does not stop the others. */
 static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1__FlowSet *set,
                      json_t *changed, struct wf_error *error)
 {

@@ -1,4 +1,5 @@
-/* endorsectl status, queues and workers: asks each program for its heartbeat row (proto/SPEC.md 8). */
+/* endorsectl status, queues and workers: asks each program for its heartbeat row. See
+ * proto/SPEC-operations.md, "Heartbeat rows". */
 #include "ctl_installation.h"
 
 #include "ctl_rows.h"
@@ -94,7 +95,8 @@ static const char *audit_without_trouble(const struct wf_health *health)
     return strcmp(wf_text_in(audit, "files"), "gaps") == 0 ? TEXT_AUDIT_GAPS : TEXT_AUDIT_WELL;
 }
 
-/* Programs also seem silent if installation.json leads elsewhere.  Its spare copy tells (admin/repair/small_files.py). */
+/* If no program answers, checks whether installation.json is damaged and leads to the wrong
+ * sockets. It is compared with the spare copy that admin/repair/small_files.py keeps. */
 static void doubt_description(const struct ctl *ctl, struct wf_health *health)
 {
     struct wf_finding *finding = &health->findings[WF_CONDITION_FILES_DAMAGED];

@@ -1,4 +1,5 @@
-/* endorsectl people mixed, confirm, and separate: one ID, and perhaps two people.  services/intake/person/SPEC.md 3.13. */
+/* endorsectl people mixed, confirm, and separate: one ID, and perhaps two people. See
+ * services/intake/person/SPEC-identity.md, "One ID, two people". */
 #include "ctl.h"
 #include "ctl_record.h"
 #include "wf_staff.h"

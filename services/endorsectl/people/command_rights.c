@@ -55,7 +55,7 @@ static const json_t *read_person(struct request *request, const char *id)
     return view(request, json_pack("{s:s s:s}", "view", "one", "person", id));
 }
 
-/* Returns what a command does. */
+/* Sets up the request. Returns an exit code, or -1 with an error, as a command does. */
 static int begin(struct request *request, struct ctl *ctl, struct wf_error *error)
 {
     *request = (struct request){
@@ -189,7 +189,8 @@ int ctl_people_export(struct ctl *ctl, struct wf_error *error)
 
 /* ---- a join that no single association may make ---- */
 
-/* The record that continues only passes the act on, so the other one says whether it has ended. */
+/* Polls until the other record shows that it was joined. The continuing record only forwards the
+ * act, so its answer does not prove that. */
 static bool has_ended(struct request *request, const char *id)
 {
     for (int look = 0; look < JOIN_LOOKS; look++) {
@@ -209,7 +210,7 @@ static const json_t *try_join(struct request *request, bool is_standing, const c
                          other, is_standing ? "samePayments" : "sameHours", are_same));
 }
 
-/* These are the questions that the workspace would ask. */
+/* Warns of the join's side effects, which the workspace would ask staff to confirm. */
 static void warn_of_result(struct request *request, const char *other,
                            const Endorse__V1__PersonJoined *act)
 {
@@ -307,7 +308,8 @@ static int order(struct request *request, bool is_undone)
                     ctl_address(WF_INTAKE, "person", request->person), &act.base, request->error);
 }
 
-/* The record that continues holds the order, and only it can say whether it took it. */
+/* If the person's record was joined, switches to the record that continues. That one holds an
+ * erasure order, and only it can say whether it accepted one. */
 static void follow_join(struct request *request)
 {
     const json_t *one = read_person(request, request->person);
@@ -363,7 +365,7 @@ int ctl_people_erasures(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-/* The list is cut off, so it is read until it is empty. */
+/* Cancels all waiting erasures. One answer lists only some, so it asks until the list is empty. */
 static int drop_erasures(struct request *request, json_t *dropped)
 {
     for (;;) {

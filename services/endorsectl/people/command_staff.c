@@ -1,4 +1,5 @@
-/* endorsectl staff: the first person of the workspace, the way in when no email leaves, and what no colleague can do. */
+/* endorsectl staff: adds the workspace's first account, gives a sign-in link when email does not
+ * work, and makes the changes that no colleague can. */
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
 #include "ctl_record.h"
@@ -146,7 +147,7 @@ static int send_tie(struct ctl *ctl, const struct member *member, Endorse__V1__A
     return ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member->address, &act.base, error);
 }
 
-/* Once in the Record of each place of these roles. */
+/* Writes one entry to the Record of each association at which the member has one of these roles. */
 static void record_at_each(struct ctl *ctl, const json_t *roles, const char *what,
                            const struct member *member, const json_t *people, const char *reason)
 {
@@ -226,7 +227,8 @@ int ctl_staff_records(struct ctl *ctl, struct wf_error *error)
 
 /* ---- roles ---- */
 
-/* A script is not asked, so it never waits. */
+/* Asks at the terminal for the ID of the member's own record. Without a terminal it does not ask,
+ * so that a script never blocks. */
 static char *ask_for_record(const struct ctl *ctl, const char *email)
 {
     char line[2 * WF_ID_MAX];

@@ -213,7 +213,8 @@ static void print_change(const json_t *changes, size_t index, bool folders)
                  wf_text_in(change, "before_at"), source[0] ? "   " : "", source);
 }
 
-/* All that concerns the same associations as one change, in the words of the last of them. */
+/* Prints all changes that concern the same set of associations as changes[first]. Each is printed
+ * once, as it is worded for the last association of the set. */
 static void print_concerned(const json_t *changes, size_t first, bool folders)
 {
     const json_t *change = json_array_get(changes, first);

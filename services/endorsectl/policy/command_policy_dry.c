@@ -76,8 +76,8 @@ static json_t *changes_at_the_end(const json_t *row)
 
 /* ---- cases ---- */
 
-/* One rule can give several requirements, such as a rating from each role, so its name does not tell which is meant. */
-/* The rules by which two judgements of one event differ, in words. */
+/* Lists in words the rules in which two judgements of one event differ. Whole rules are compared,
+ * not names, since one rule can give several requirements, such as a rating from each role. */
 static json_t *rules_behind(const json_t *was, const json_t *now)
 {
     json_t *words = json_array();
@@ -85,7 +85,7 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
     const json_t *shown = json_is_object(now) ? now : was;
     const json_t *other = shown == now ? was : now;
     FOR_EACH_IN (rule, json_object_get(shown, "rules")) {
-        /* If one of the two decides nothing, all that the other needed is behind it. */
+        /* If only one side has a judgement, all its rules count as differences. */
         if (wf_list_has_value(json_object_get(other, "rules"), rule))
             continue;
         ctl_judged_rule_words(rule, text, sizeof text);

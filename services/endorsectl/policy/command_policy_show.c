@@ -108,7 +108,8 @@ static bool is_category(const char *name)
     return false;
 }
 
-/* Without an installation the files are all there is.  One that does not answer may know other fees. */
+/* Adds the fees that were set in the workspace. Without an installation there are none. If the
+ * installation does not answer, it warns that the fees may differ. */
 static void add_fees(struct ctl *ctl, struct wf_policy_files *files, const char *association)
 {
     struct wf_error error = {0};

@@ -566,7 +566,7 @@ static int add(struct ctl *ctl, const char *portal, struct wf_error *error)
         changes.prefix = wf_text_in(row, "id_prefix");
     if (!there)
         return put_new(ctl, portal, &changes, public_key, error);
-    if (public_key) /* new keys would cut off the program that runs with the old ones */
+    if (public_key) /* replacing the keys would lock out the running portal */
         return wf_fail(error, WF_CONFIG,
                        "Portal %s already exists. To change its key, run `endorsectl portals "
                        "rotate %s --public-key Z85`.",

@@ -2,7 +2,8 @@
  *
  * It keeps as many events in flight as the door allows.  It resends a BUSY event after the given delay, and
  * an unanswered one after five seconds.  The ID stays the same, so nothing is applied twice.  The events about
- * one subject keep their order (proto/SPEC.md 4.9). */
+ * one subject keep their order.
+ * See proto/SPEC.md, "The order of a batch". */
 #include "ctl_installation.h"
 
 #include "wf_cloudevent.h"
@@ -97,7 +98,8 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
         land(publisher, flight);
         return;
     }
-    /* The ID would not say which of the two this one follows, so it waits for their receipts. */
+    /* If the preceding event has the same ID as another unanswered one, after_id would be
+     * ambiguous. So wait for their receipts. */
     if (flight->before && repeats_unanswered(flight->before))
         return;
     publish.id = flight->id;
