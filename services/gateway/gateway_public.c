@@ -201,9 +201,7 @@ void serve_site_privacy(struct page *page)
     if (json_array_size(served) == 1)
         show_privacy_of(page, wf_text_in(json_array_get(served, 0), "id"));
     else
-        show_privacy(page, "",
-                     json_pack("{s:O s:b}", "associations", served, "has_associations",
-                               json_array_size(served) > 0));
+        show_privacy(page, "", json_pack("{s:O}", "associations", served));
 }
 
 /* ---- files and health ---- */

@@ -30,10 +30,10 @@ void staff_place_name(struct page *page, const char *name)
 static json_t *menu_of(struct page *page)
 {
     json_t *menu = staff_links(page, STAFF_MENU), *current = NULL;
-    for (size_t i = 0; i < json_array_size(menu); i++) {
-        const char *url = wf_text_in(json_array_get(menu, i), "url");
+    FOR_EACH_IN (one, menu) {
+        const char *url = wf_text_in(one, "url");
         if (g_str_has_prefix(page->web.path, url) || (!current && g_str_has_suffix(url, "/more")))
-            current = json_array_get(menu, i);
+            current = one;
     }
     if (current)
         wf_put_flag(current, "is_current", true);
@@ -110,7 +110,6 @@ void staff_show_again(struct page *page, unsigned status, const char *title, con
     if (page->web.is_post && !page->web.is_from_elsewhere &&
         g_str_has_prefix(page->web.path, "/staff")) {
         wf_put(model, "words", typed_words(page));
-        wf_put_flag(model, "has_words", json_array_size(json_object_get(model, "words")) > 0);
         wf_put_flag(model, "has_file", g_hash_table_size(page->web.uploads) > 0);
         wf_put_optional(model, "carried", status == 403 ? NULL : page_carry_form(page));
     }

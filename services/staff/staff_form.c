@@ -268,8 +268,8 @@ static struct staff_sending *open_sending(const struct staff_bulk *bulk)
         return NULL;
     }
     struct staff_sending *sending = staff_sending_create(page, form->row->did);
-    for (size_t i = 0; i < json_array_size(bulk->in); i++) {
-        wf_bulk_add_item(sending->bulk, wf_text_in(json_array_get(bulk->in, i), "id"), 0);
+    FOR_EACH_IN (one, bulk->in) {
+        wf_bulk_add_item(sending->bulk, wf_text_in(one, "id"), 0);
         wf_bulk_add_step(sending->bulk,
                          &(struct wf_bulk_step){call.message, .packed = wf_buffer_bytes(&packed)});
     }

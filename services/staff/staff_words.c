@@ -120,7 +120,7 @@ json_t *staff_models(struct page *page, const json_t *rows,
                      json_t *(*model_of)(struct page *page, const json_t *row))
 {
     json_t *models = json_array();
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        wf_append(models, model_of(page, json_array_get(rows, i)));
+    FOR_EACH_IN (one, rows)
+        wf_append(models, model_of(page, one));
     return models;
 }

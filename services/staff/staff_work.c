@@ -159,9 +159,7 @@ bool staff_work_settle(struct page *page, struct staff_work *work)
     }
     /* The Record counts the items, and not the acts that stored them. */
     if (work->results && work->acts) {
-        page->web.acts_failed = 0;
-        for (size_t i = 0; i < json_array_size(work->results); i++)
-            page->web.acts_failed += wf_flag_in(json_array_get(work->results, i), "isRefused");
+        page->web.acts_failed = (unsigned)SUM_IN(one, work->results, wf_flag_in(one, "isRefused"));
         page->web.acts_ok = (unsigned)json_array_size(work->results) - page->web.acts_failed;
     }
     return true;

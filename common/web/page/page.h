@@ -222,9 +222,29 @@ const char *page_error_of(struct page *page, const char *field);
 const char *page_invalid_of(struct page *page, const char *field);
 const char *page_escape(struct page *page, const char *text);
 
+/* ---- questions about a JSON array, beside FIRST_IN and ANY_IN of wf_member.h ---- */
+
+/* clang-format off */
+/* The sum and the highest of a value over all elements.  An empty array gives 0, and the sum of a test is a count. */
+#define FOLD_IN(one, array, next) __extension__({                                                  \
+    int64_t one##_result = 0;                                                                      \
+    FOR_EACH_IN(one, array) one##_result = (next);                                                 \
+    one##_result; })
+#define SUM_IN(one, array, value) FOLD_IN(one, array, one##_result + (value))
+#define MOST_IN(one, array, value) FOLD_IN(one, array, MAX(one##_result, value))
+/* A new array of the elements that pass the test. */
+#define THOSE_IN(one, array, test) __extension__({                                                 \
+    json_t *one##_passed = json_array();                                                           \
+    FOR_EACH_IN(one, array) if (test) wf_append(one##_passed, json_incref(one));                   \
+    one##_passed; })
+/* clang-format on */
+
 /* ---- texts and memory ---- */
 
 const char *page_format(struct page *page, const char *format, ...) PAGE_PRINTF(2);
+/* Both texts, with the separator between them if neither is empty. */
+const char *page_join(struct page *page, const char *first, const char *separator,
+                      const char *second);
 const char *page_say_values(struct page *page, const char *text, const struct wf_value *values,
                             size_t count);
 #define page_say(page, text, ...)                                                                  \

@@ -58,7 +58,7 @@ static void add_names(struct page *page, const char *template_text, json_t *mode
     const struct page_base *web = page_base(page);
     for (const char *at = strstr(template_text, "{{"); at; at = strstr(at, "{{")) {
         char name[WF_TEMPLATE_NAME_MAX + 1];
-        at += strspn(at, "{&#^");
+        at += strspn(at, "{&#?^");
         size_t length = strcspn(at, "}");
         if (*at == '/' || length >= sizeof name)
             continue;
@@ -155,8 +155,8 @@ static const json_t *chosen_of(struct page *page, json_t *sets, const char *fiel
     const json_t *values = json_object_get(page_base(page)->fields, field);
     if (values && !json_object_get(sets, field)) {
         json_t *set = json_object();
-        for (size_t i = 0; i < json_array_size(values); i++)
-            wf_put_flag(set, page_escape(page, json_string_value(json_array_get(values, i))), true);
+        FOR_EACH_IN (value, values)
+            wf_put_flag(set, page_escape(page, json_string_value(value)), true);
         wf_put(sets, field, set);
     }
     return json_object_get(sets, field);

@@ -261,9 +261,9 @@ const char *page_carry_form(struct page *page)
     struct wf_buffer html = {0};
     for (void *at = json_object_iter(fields); at; at = json_object_iter_next(fields, at)) {
         const json_t *values = json_object_iter_value(at);
-        for (size_t i = 0; i < json_array_size(values); i++)
-            wf_buffer_text(&html, page_hidden(page, json_object_iter_key(at),
-                                              json_string_value(json_array_get(values, i))));
+        FOR_EACH_IN (value, values)
+            wf_buffer_text(&html,
+                           page_hidden(page, json_object_iter_key(at), json_string_value(value)));
     }
     for (const GList *upload = uploads; upload; upload = upload->next)
         wf_buffer_text(&html, page_carry_upload(page, upload->data));

@@ -16,8 +16,8 @@ static uint32_t digest_of(const json_t *value)
     uint32_t digest[8] = {0};
     if (text && text[0])
         wf_sha256(wf_bytes_of(text), (uint8_t *)digest);
-    for (size_t i = 0; i < json_array_size(value); i++)
-        digest[0] += digest_of(json_array_get(value, i));
+    FOR_EACH_IN (element, value)
+        digest[0] += digest_of(element);
     return digest[0];
 }
 

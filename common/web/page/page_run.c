@@ -184,6 +184,12 @@ const char *page_format(struct page *page, const char *format, ...)
     return page_own(page, text);
 }
 
+const char *page_join(struct page *page, const char *first, const char *separator,
+                      const char *second)
+{
+    return page_format(page, "%s%s%s", first, first[0] && second[0] ? separator : "", second);
+}
+
 const char *page_say_values(struct page *page, const char *text, const struct wf_value *values,
                             size_t count)
 {

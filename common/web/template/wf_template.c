@@ -17,7 +17,7 @@ struct render {
 
 /* One tag, and where the text continues after it. */
 struct tag {
-    char kind; /* 'v' variable, or one of & # ^ / ! */
+    char kind; /* 'v' variable, or one of & # ? ^ / ! */
     char name[WF_TEMPLATE_NAME_MAX + 1];
     const char *begin, *end;
 };
@@ -55,7 +55,7 @@ static enum found next_tag(const char *from, const char *limit, struct tag *tag)
     const char *inner = open + 2;
     tag->begin = open;
     tag->end = close + 2;
-    tag->kind = inner < close && strchr("&#^/!", *inner) ? *inner++ : 'v';
+    tag->kind = inner < close && strchr("&#?^/!", *inner) ? *inner++ : 'v';
     size_t length = (size_t)(close - inner);
     if (tag->kind == '!')
         return FOUND_TAG;
@@ -119,7 +119,7 @@ static enum found find_end(const struct tag *open, const char *limit, struct tag
         bool same = close->kind != '!' && strcmp(close->name, open->name) == 0;
         if (same && close->kind == '/' && nested-- == 0)
             return FOUND_TAG;
-        if (same && (close->kind == '#' || close->kind == '^'))
+        if (same && strchr("#?^", close->kind))
             nested++;
         at = close->end;
     }
@@ -145,10 +145,10 @@ static int render_section(struct render *render, const struct tag *open, const s
     const json_t *value = look_up(&render->scope, open->name);
     if ((open->kind == '^') == is_shown(value))
         return 0;
-    if (open->kind == '^' || !json_is_array(value))
-        return render_within(render,
-                             open->kind == '^' ? render->scope.values[render->scope.depth] : value,
-                             open->end, close->begin);
+    if (open->kind != '#')
+        return render_run(render, open->end, close->begin);
+    if (!json_is_array(value))
+        return render_within(render, value, open->end, close->begin);
     for (size_t i = 0; i < json_array_size(value); i++) {
         if (render_within(render, json_array_get(value, i), open->end, close->begin) != 0)
             return -1;
@@ -165,6 +165,7 @@ static int render_tag(struct render *render, const struct tag *tag, const char *
     case '!':
         return 0;
     case '#':
+    case '?':
     case '^':
         if (find_end(tag, limit, &close) != FOUND_TAG)
             return wf_fail(render->error, WF_BROKEN, "a template does not close '%s'", tag->name);

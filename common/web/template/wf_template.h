@@ -5,6 +5,7 @@
  *   {{#name}}...{{/name}}  for each element of an array; once, inside it, for an object; once for
  *                       true, a number or a non-empty text
  *   {{^name}}...{{/name}}  where the section above would give nothing
+ *   {{?name}}...{{/name}}  once where it would give something: a heading or a table around a list
  *   {{.}}               the element itself
  *   {{! comment }}
  *

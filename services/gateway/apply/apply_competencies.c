@@ -31,7 +31,6 @@ json_t *apply_add_competencies(struct visit *visit, bool is_counted)
     bool is_unsure = wf_number_in(list, "entriesLost") > 0;
     wf_put(visit->model, "areas", areas);
     wf_put(visit->model, "gaps", gaps);
-    wf_put_flag(visit->model, "has_areas", total > 0);
     wf_put_flag(visit->model, "has_gaps", lacking > 0 && !is_unsure);
     wf_put_flag(visit->model, "is_unsure", is_unsure);
     wf_put_number(visit->model, "total", (int64_t)total);

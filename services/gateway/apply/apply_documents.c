@@ -42,14 +42,13 @@ bool apply_add_documents(struct visit *visit)
     if (shelf.failure.status && !visit->page->web.run.failure)
         visit->page->web.run.failure =
             shelf.failure.status == 404 ? PAGE_NOTHING : PAGE_UNAVAILABLE;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t *row = json_deep_copy(json_array_get(rows, i));
+    FOR_EACH_IN (one, rows) {
+        json_t *row = json_deep_copy(one);
         wf_put_text(row, "kind_words",
                     apply_in(visit, wf_label("document", wf_text_in(row, "kind"), "")));
         wf_append(wf_flag_in(row, "removed") ? removed : kept, row);
     }
     wf_put_flag(visit->model, "takes_more", wf_flag_in(list, "takes_more"));
-    wf_put_flag(visit->model, "has_removed", json_array_size(removed) > 0);
     wf_put(visit->model, "documents", kept);
     wf_put(visit->model, "removed_documents", removed);
     return list != NULL;
@@ -66,12 +65,10 @@ static bool is_last_transcript(const struct visit *visit, const json_t *document
     const json_t *all = json_object_get(visit->model, "documents");
     const json_t *degree = wf_list_find(json_object_get(visit->model, "degrees"), "entryId",
                                         wf_text_in(document, "entryId"));
-    bool is = is_transcript(document) && wf_flag_in(degree, "unofficial");
-    FOR_EACH_IN (other, all) {
-        is &= other == document || !is_transcript(other) ||
-              strcmp(wf_text_in(other, "entryId"), wf_text_in(document, "entryId")) != 0;
-    }
-    return is;
+    return is_transcript(document) && wf_flag_in(degree, "unofficial") &&
+           !ANY_IN(other, all,
+                   other != document && is_transcript(other) &&
+                       strcmp(wf_text_in(other, "entryId"), wf_text_in(document, "entryId")) == 0);
 }
 
 static bool change(struct visit *visit, struct wf_document_visit *shelf)
@@ -156,13 +153,9 @@ static void say_failure(struct visit *visit, const struct wf_document_visit *she
 static bool add_degrees(struct visit *visit)
 {
     const json_t *all = apply_some_entries(visit, "education", "");
-    json_t *degrees = json_array();
-    FOR_EACH_IN (entry, all) {
-        if (strcmp(wf_text_in(entry, "kind_of_entry"), "education") == 0 &&
-            !wf_flag_in(entry, "dropped"))
-            (void)json_array_append(degrees, entry);
-    }
-    wf_put_flag(visit->model, "has_degrees", json_array_size(degrees) > 0);
+    json_t *degrees = THOSE_IN(entry, all,
+                               strcmp(wf_text_in(entry, "kind_of_entry"), "education") == 0 &&
+                                   !wf_flag_in(entry, "dropped"));
     wf_put(visit->model, "degrees", degrees);
     wf_put_flag(visit->model, "wants_official", visit->edition->transcripts_official);
     apply_add_section(visit, "documents");

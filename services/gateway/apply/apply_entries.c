@@ -52,11 +52,8 @@ json_t *apply_some_entries(struct visit *visit, const char *kind, const char *id
         g_free(same);
         wf_put_text(entry, "doubt", wf_text_in(entry, "doubt"));
         wf_put(entry, "facts", apply_facts(visit, entry));
-        wf_put(
-            entry, "covers",
-            json_array_size(json_object_get(entry, "competencies"))
-                ? json_integer((json_int_t)json_array_size(json_object_get(entry, "competencies")))
-                : json_false());
+        wf_put_number(entry, "covers",
+                      (int64_t)json_array_size(json_object_get(entry, "competencies")));
     }
     return rows;
 }
@@ -282,7 +279,6 @@ void apply_entries(struct page *page)
         if (strcmp(wf_text_in(entry, "kind_of_entry"), kind->name) == 0)
             (void)json_array_append(wf_flag_in(entry, "dropped") ? removed : kept, entry);
     }
-    wf_put_flag(visit.model, "has_removed", json_array_size(removed) > 0);
     wf_put(visit.model, "kept", kept);
     wf_put(visit.model, "removed", removed);
     apply_show(&visit, "apply_entries.html", wf_text_in(visit.model, "heading"));
@@ -292,9 +288,8 @@ static void mark_chosen(struct page *page, const json_t *areas)
 {
     const json_t *chosen = page_fields(page, "competencies");
     FOR_EACH_IN (area, areas) {
-        for (size_t i = 0; i < json_array_size(chosen); i++) {
-            if (wf_list_find(json_object_get(area, "items"), "code",
-                             json_string_value(json_array_get(chosen, i))))
+        FOR_EACH_IN (value, chosen) {
+            if (wf_list_find(json_object_get(area, "items"), "code", json_string_value(value)))
                 wf_put_flag(area, "has_chosen", true);
         }
     }

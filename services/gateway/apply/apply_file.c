@@ -172,7 +172,7 @@ static void add_status(struct visit *visit, size_t asking, json_t *row)
 static void add_coverage(struct visit *visit, json_t *row)
 {
     const json_t *model = visit->model, *gap = json_array_get(json_object_get(model, "gaps"), 0);
-    if (wf_flag_in(model, "is_unsure") || !wf_flag_in(model, "has_areas"))
+    if (wf_flag_in(model, "is_unsure") || !wf_number_in(model, "total"))
         return;
     wf_put_said(row, "status", apply_in(visit, TEXT_COVERED),
                 {"covered", wf_number(wf_number_in(model, "covered"))},
@@ -203,8 +203,8 @@ void apply_add_tasks(struct visit *visit)
         wf_put_text(row, "href",
                     one->path ? page_format(page, "%s%s", visit->url, one->path)
                               : page_format(page, "%s/details", visit->home));
-        int64_t entered = wf_number_in(json_object_get(visit->model, "entered"), one->name);
-        wf_put(row, "count", entered ? json_integer(entered) : json_false());
+        wf_put_number(row, "count",
+                      wf_number_in(json_object_get(visit->model, "entered"), one->name));
         /* Of several transcripts, the applicant may have reported only one. */
         wf_put_flag(row, "is_left_to_coordinator",
                     wf_flag_in(row, "is_reported") &&
@@ -231,9 +231,7 @@ static void mail_proof(struct visit *visit)
                                                          (long long)(page->web.now / WF_HOUR))}))
         return;
     const char *delay = page_mail_letter_delay(page, "registration-confirmation");
-    page_done(
-        page, visit->url,
-        page_format(page, "%s%s%s", apply_in(visit, TEXT_PROOF_SENT), delay[0] ? " " : "", delay));
+    page_done(page, visit->url, page_join(page, apply_in(visit, TEXT_PROOF_SENT), " ", delay));
 }
 
 void apply_file(struct page *page)

@@ -297,8 +297,8 @@ static void put_form(struct page *page, const struct wf_edition *edition, const 
 static json_t *titles_of(const struct wf_edition *edition, const json_t *codes, int line)
 {
     json_t *titles = json_array_size(codes) ? json_array() : NULL;
-    for (size_t i = 0; i < json_array_size(codes); i++) {
-        int category = wf_category_find(json_string_value(json_array_get(codes, i)));
+    FOR_EACH_IN (code, codes) {
+        int category = wf_category_find(json_string_value(code));
         wf_append(titles, json_string(wf_category_title(edition, category, line)));
     }
     return titles ? json_pack("{s:o}", "titles", titles) : NULL;
@@ -345,15 +345,12 @@ static json_t *answer_model(struct page *page, const struct wf_edition *edition,
                     !is_theirs && json_array_size(json_object_get(told, "missing")) > NEAR_MISSING);
         wf_append(theirs && !is_theirs ? rest : wf_flag_in(told, "fits") ? fitting : lacking, card);
     }
-    json_t *model = json_pack("{s:b s:b s:o s:o s:b}", "has_fitting", json_array_size(fitting) > 0,
-                              "has_lacking", json_array_size(lacking) > 0, "fitting", fitting,
-                              "lacking", lacking, "needs_cohort", edition->cohorts);
+    json_t *model =
+        json_pack("{s:o s:o s:o}", "fitting", fitting, "lacking", lacking, "rest", rest);
+    wf_put_flag(model, "needs_cohort", edition->cohorts);
     wf_put_flag(model, "knows_work", theirs);
-    wf_put_flag(model, "has_rest", json_array_size(rest) > 0);
-    wf_put(model, "rest", rest);
-    for (size_t i = 0; i < json_array_size(others); i++) {
-        const char *flag =
-            page_format(page, "needs_%s", wf_text_in(json_array_get(others, i), "requirement"));
+    FOR_EACH_IN (other, others) {
+        const char *flag = page_format(page, "needs_%s", wf_text_in(other, "requirement"));
         wf_put_flag(model, g_strdelimit((char *)flag, "-", '_'), true);
     }
     return model;

@@ -47,8 +47,6 @@ void apply_home(struct page *page)
     wf_put_flag(visit.model, "must_choose", !visit.person && json_array_size(visit.people) > 1);
     wf_put_flag(visit.model, "is_known", visit.person);
     wf_put(visit.model, "applications", json_incref(with_titles(&visit, "applications")));
-    wf_put_flag(visit.model, "has_applications",
-                json_array_size(json_object_get(visit.person, "applications")) > 0);
     apply_add_standings(&visit, with_titles(&visit, "standings"));
     apply_show(&visit, "apply_home.html", TEXT_MY_PAGE);
 }

@@ -58,8 +58,8 @@ static json_t *entries_among(struct page *page, const char *source, const json_t
                              const struct apply_kind *kind)
 {
     json_t *entries = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_auto_t *row = json_copy(json_array_get(rows, i));
+    FOR_EACH_IN (one, rows) {
+        json_auto_t *row = json_copy(one);
         wf_put_text(row, "id", lasting_id(page, source, wf_text_in(row, "entryId")));
         if (kind == TRAININGS ? json_object_get(row, "topic") != NULL
                               : kind == apply_kind_named(wf_text_in(row, "kind_of_entry")))
@@ -158,9 +158,7 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
             (void)json_array_append(offers, row);
         }
     }
-    wf_put(visit->model, "offered",
-           json_array_size(offers) ? json_integer((json_int_t)json_array_size(offers))
-                                   : json_false());
+    wf_put_number(visit->model, "offered", (int64_t)json_array_size(offers));
     wf_put_flag(visit->model, "offers_all", plain > 1);
     return page_is_waiting(visit->page) ? NULL : offers;
 }
@@ -193,10 +191,10 @@ static json_t *open_copies(struct visit *visit)
         bool is_open = !other || (wf_flag_in(other, "is_open") &&
                                   strcmp(source, wf_text_in(visit->model, "id")) != 0);
         const json_t *rows = is_open ? entries_of(visit, source, TRAININGS) : NULL;
-        for (size_t i = 0; i < json_array_size(rows); i++) {
-            wf_put_text(json_array_get(rows, i), "source", source);
-            if (!wf_flag_in(json_array_get(rows, i), "dropped"))
-                (void)json_array_append(copies, json_array_get(rows, i));
+        FOR_EACH_IN (row, rows) {
+            wf_put_text(row, "source", source);
+            if (!wf_flag_in(row, "dropped"))
+                (void)json_array_append(copies, row);
         }
     }
     return copies;
@@ -231,14 +229,12 @@ void apply_compare_copies(struct visit *visit, const json_t *entries)
 static json_t *chosen_of(struct page *page, const json_t *offers)
 {
     const char *wanted = page_field(page, "add");
-    json_t *chosen = page_keep(page, json_array());
-    FOR_EACH_IN (one, offers) {
-        if (!wf_flag_in(one, "needs_days") &&
-            (strcmp(wanted, "all") == 0 ? !wf_flag_in(one, "is_alike")
-                                        : strcmp(wanted, wf_text_in(one, "id")) == 0))
-            (void)json_array_append(chosen, one);
-    }
-    return chosen;
+    bool wants_all = strcmp(wanted, "all") == 0;
+    json_t *chosen = THOSE_IN(one, offers,
+                              !wf_flag_in(one, "needs_days") &&
+                                  (wants_all ? !wf_flag_in(one, "is_alike")
+                                             : strcmp(wanted, wf_text_in(one, "id")) == 0));
+    return page_keep(page, chosen);
 }
 
 /* A copy has only what the person said.  What staff confirmed of a supervisor is on that supervisor's record, and a
@@ -331,8 +327,8 @@ bool apply_correct_copies(struct visit *visit, const json_t *was, const json_t *
 static const char *copy(struct visit *visit, const json_t *chosen, bool is_for_renewal)
 {
     bool is_saved = true;
-    for (size_t i = 0; i < json_array_size(chosen); i++) {
-        struct page_call call = copy_of(visit, json_array_get(chosen, i), is_for_renewal);
+    FOR_EACH_IN (entry, chosen) {
+        struct page_call call = copy_of(visit, entry, is_for_renewal);
         is_saved &= page_act(visit->page, &call)->is_ok;
     }
     if (json_array_size(chosen) == 0)

@@ -202,8 +202,8 @@ void apply_add_days(const struct visit *visit, json_t *value)
     const char *name = NULL;
     json_t *member = NULL;
     wf_date date = WF_NO_DATE;
-    for (size_t i = 0; i < json_array_size(value); i++)
-        apply_add_days(visit, json_array_get(value, i));
+    FOR_EACH_IN (element, value)
+        apply_add_days(visit, element);
     json_object_foreach(value, name, member)
     {
         if (json_is_array(member) || json_is_object(member))

@@ -66,8 +66,8 @@ static void survey_dates(struct paste *paste, const json_t *numbers)
 {
     const char *answer = page_field(paste->visit->page, "dates");
     bool seen[IMPORT_DAY_FIRST + 1] = {false};
-    for (size_t i = 0; i < json_array_size(numbers); i++) {
-        paste->number = json_string_value(json_array_get(numbers, i));
+    FOR_EACH_IN (number, numbers) {
+        paste->number = json_string_value(number);
         seen[import_day_order(cell_of(paste, "day"))] = true;
     }
     if (answer[0])

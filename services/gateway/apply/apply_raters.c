@@ -40,7 +40,7 @@ static void add_rules(struct visit *visit)
             if (!(wf_number_in(one, "roles") >> role->value & 1))
                 continue;
             wf_append(choices, json_string(words));
-            joined = page_format(visit->page, "%s%s%s", joined, joined[0] ? " / " : "", words);
+            joined = page_join(visit->page, joined, " / ", words);
         }
         if (joined[0])
             wf_put_said(one, "missing", apply_in(visit, TEXT_LACKS_ROLE), {"roles", joined});
@@ -74,7 +74,6 @@ void apply_add_raters(struct visit *visit)
                     strcmp(wf_text_in(rater, "state"), "RATING_COMPLETED") == 0);
     }
     wf_put_flag(visit->model, "awaits_rating", wf_list_find(raters, "tone", "waits"));
-    wf_put_flag(visit->model, "has_raters", json_array_size(raters) > 0);
 }
 
 static bool open_raters(struct page *page, struct visit *visit)
@@ -134,14 +133,11 @@ static bool is_asked(struct visit *visit, const char *name, const char *email,
                      const json_t *replaced)
 {
     const json_t *raters = json_object_get(visit->model, "raters");
-    bool is = false;
-    FOR_EACH_IN (rater, raters) {
-        is |= rater != replaced &&
-              (wf_flag_in(rater, "is_awaited") || wf_flag_in(rater, "has_answered")) &&
-              (email ? is_same_mailbox(visit->page, email, wf_text_in(rater, "address"))
-                     : wf_names_differ_only_in_titles(name, wf_text_in(rater, "rater")));
-    }
-    return is;
+    return ANY_IN(rater, raters,
+                  rater != replaced &&
+                      (wf_flag_in(rater, "is_awaited") || wf_flag_in(rater, "has_answered")) &&
+                      (email ? is_same_mailbox(visit->page, email, wf_text_in(rater, "address"))
+                             : wf_names_differ_only_in_titles(name, wf_text_in(rater, "rater"))));
 }
 
 /* Someone with that name and address keeps their record, since their endorsements count.  "" is no one; NULL: not yet. */

@@ -55,13 +55,11 @@ static void add_entry(struct visit *visit, json_t *row)
 static bool is_of_renewal(const json_t *renewal, const json_t *row)
 {
     const json_t *all = json_object_get(renewal, "endorsements");
-    bool is = false;
-    FOR_EACH_IN (one, all) {
-        is |= wf_flag_in(one, "isDue") &&
-              wf_number_in(one, "category") == wf_number_in(row, "category") &&
-              wf_number_in(one, "ageLine") == wf_number_in(row, "age_line");
-    }
-    return is && wf_number_in(renewal, "due");
+    return wf_number_in(renewal, "due") &&
+           ANY_IN(one, all,
+                  wf_flag_in(one, "isDue") &&
+                      wf_number_in(one, "category") == wf_number_in(row, "category") &&
+                      wf_number_in(one, "ageLine") == wf_number_in(row, "age_line"));
 }
 
 /* A late renewal leaves no break, and costs the least.  A request and an application each ask for their own fee, so only one of them is offered. */

@@ -155,12 +155,9 @@ static json_t *by_kind(struct visit *visit, const json_t *entries)
                                             {"rsc", TEXT_TASK_RSC}};
     json_t *groups = json_array();
     for (size_t n = 0; n < G_N_ELEMENTS(kinds); n++) {
-        json_t *kept = json_array();
-        FOR_EACH_IN (entry, entries) {
-            if (!wf_flag_in(entry, "dropped") &&
-                strcmp(wf_text_in(entry, "kind_of_entry"), kinds[n].name) == 0)
-                (void)json_array_append(kept, entry);
-        }
+        json_t *kept = THOSE_IN(entry, entries,
+                                !wf_flag_in(entry, "dropped") &&
+                                    strcmp(wf_text_in(entry, "kind_of_entry"), kinds[n].name) == 0);
         /* A long list is folded before submitting, unless one of its entries needs a look. */
         bool folds = json_array_size(kept) > UNFOLDED_MOST &&
                      wf_flag_in(visit->model, "can_edit") &&

@@ -101,8 +101,8 @@ static void audit(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "audit_alarms", "gauge",
          "Alarms about journals or their copy that nobody has acknowledged.");
-    for (size_t i = 0; i < json_array_size(health->rows); i++) {
-        const json_t *row = json_array_get(health->rows, i), *copy = json_object_get(row, "audit");
+    FOR_EACH_IN (row, health->rows) {
+        const json_t *copy = json_object_get(row, "audit");
         if (json_is_object(copy))
             of_worker(text, "audit_alarms", row, wf_number_in(copy, "alarms"));
     }
@@ -111,8 +111,8 @@ static void audit(const struct wf_health *health, struct wf_buffer *text)
 /* Whole percents: exact bytes would show when a reader hands in scores. */
 static void store(const struct wf_health *health, struct wf_buffer *text)
 {
-    for (size_t i = 0; i < json_array_size(health->rows); i++) {
-        const json_t *memory = json_object_get(json_array_get(health->rows, i), "store");
+    FOR_EACH_IN (row, health->rows) {
+        const json_t *memory = json_object_get(row, "store");
         double most = json_number_value(json_object_get(memory, "most"));
         if (most <= 0)
             continue;

@@ -77,8 +77,8 @@ json_t *ops_page_model(const struct wf_health *health,
 {
     char now[WF_TIME_TEXT];
     json_t *conditions = wf_health_list(health), *queues = json_array(), *workers = json_array();
-    for (size_t i = 0; i < json_array_size(conditions); i++)
-        explain(json_array_get(conditions, i), health->now);
+    FOR_EACH_IN (condition, conditions)
+        explain(condition, health->now);
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         if (health->programs[service].own.reported)
             wf_append(queues, queue_model(health, service, &waiting[service]));

@@ -255,7 +255,6 @@ static void add_typed_words(json_t *model, json_t *post)
             json_string_length(value))
             (void)json_array_append(words, value);
     }
-    wf_put_flag(model, "has_words", json_array_size(words) > 0);
     wf_put(model, "words", words);
 }
 

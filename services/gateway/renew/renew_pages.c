@@ -183,14 +183,12 @@ static void put_entries(const struct renewal *renewal, json_t *model)
 {
     const json_t *hours = renewal->hours;
     json_t *entries = json_array();
-    for (size_t i = 0; i < json_array_size(hours); i++) {
-        if (wf_number_in(json_array_get(hours, i), "until") >=
-            wf_number_in(renewal->standing, "hoursFrom"))
-            wf_append(entries, entry_model(renewal, json_array_get(hours, i)));
+    FOR_EACH_IN (entry, hours) {
+        if (wf_number_in(entry, "until") >= wf_number_in(renewal->standing, "hoursFrom"))
+            wf_append(entries, entry_model(renewal, entry));
     }
     int64_t from = wf_number_in(renewal->standing, "hoursFrom");
     wf_put_flag(model, "has_period", from != 0 && from <= renewal->today);
-    wf_put_flag(model, "has_entries", json_array_size(entries) > 0);
     wf_put(model, "entries", entries);
 }
 
@@ -209,7 +207,6 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
                                                     (int)wf_number_in(one, "ageLine"))));
     }
     wf_put(model, "endorsements", titles);
-    wf_put_flag(model, "has_lapsed", json_array_size(lapsed) > 0);
     wf_put(model, "lapsed", lapsed);
 }
 
@@ -309,11 +306,10 @@ static void put_alike(const struct renewal *renewal, json_t *model)
     if (!alike)
         return;
     json_t *entries = json_array();
-    for (size_t i = 0; i < json_array_size(hours); i++) {
-        for (size_t k = 0; k < json_array_size(alike); k++) {
-            if (json_equal(json_object_get(json_array_get(hours, i), "id"),
-                           json_object_get(json_array_get(alike, k), "id")))
-                wf_append(entries, entry_model(renewal, json_array_get(hours, i)));
+    FOR_EACH_IN (entry, hours) {
+        FOR_EACH_IN (other, alike) {
+            if (json_equal(json_object_get(entry, "id"), json_object_get(other, "id")))
+                wf_append(entries, entry_model(renewal, entry));
         }
     }
     const char *answer = wf_text_in(renewal->again, "answer");

@@ -451,9 +451,7 @@ static void remove_hours(struct renewal *renewal, const char *id)
 static void add_fact(const struct renewal *renewal, json_t *facts, enum wf_message message,
                      const char *dated, json_t *data)
 {
-    char today[WF_DATE_TEXT];
-    wf_date_format(renewal->today, today);
-    wf_put_text(data, dated, today);
+    wf_put(data, dated, json_date(renewal->today));
     wf_put_text(data, "association", renewal->association->id);
     wf_append(facts, json_pack("{s:i s:o}", "message", (int)message, "data", data));
 }

@@ -184,8 +184,8 @@ static unsigned roles_held(const json_t *account)
 {
     const json_t *grants = json_object_get(account, "grants");
     unsigned roles = 0;
-    for (size_t i = 0; i < json_array_size(grants); i++)
-        roles |= (unsigned)wf_number_in(json_array_get(grants, i), "role");
+    FOR_EACH_IN (grant, grants)
+        roles |= (unsigned)wf_number_in(grant, "role");
     return roles;
 }
 
@@ -203,9 +203,9 @@ static void add_place(struct page *page, json_t *places, const char *association
 static json_t *places_of(struct page *page, const json_t *grants)
 {
     json_t *places = json_array();
-    for (size_t i = 0; i < json_array_size(grants); i++) {
-        const char *association = wf_text_in(json_array_get(grants, i), "association");
-        unsigned role = (unsigned)wf_number_in(json_array_get(grants, i), "role");
+    FOR_EACH_IN (grant, grants) {
+        const char *association = wf_text_in(grant, "association");
+        unsigned role = (unsigned)wf_number_in(grant, "role");
         bool audits_all = role == STAFF_AUDITOR && strcmp(association, STAFF_OPS) == 0;
         add_place(page, places, association, role);
         for (int32_t k = 0; audits_all && k < page->book->count; k++)

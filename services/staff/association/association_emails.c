@@ -26,8 +26,8 @@ void emails_list(struct page *page)
     json_t *letters = page_ask(page, WF_MESSAGE_LETTERS_ASKED, "courier", NULL);
     json_t *groups = json_array(), *part = NULL;
     const char *group = "";
-    for (size_t i = 0; i < json_array_size(letters); i++) {
-        json_t *row = json_copy(json_array_get(letters, i));
+    FOR_EACH_IN (letter, letters) {
+        json_t *row = json_copy(letter);
         if (!staff_is(row, "group", group)) {
             group = wf_text_in(row, "group");
             part = json_pack("{ss s[] s[]}", "group", group, "en", "es");

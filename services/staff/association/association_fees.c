@@ -27,8 +27,8 @@ json_t *fees_ask(struct page *page, struct wf_fees *fees)
 {
     json_t *kept = page_ask(page, WF_MESSAGE_FEES_ASKED, address(page), NULL);
     const json_t *changes = json_object_get(kept, "changes");
-    for (size_t i = 0; i < json_array_size(changes); i++)
-        (void)wf_fees_take(fees, wf_text_in(json_array_get(changes, i), "line"));
+    FOR_EACH_IN (change, changes)
+        (void)wf_fees_take(fees, wf_text_in(change, "line"));
     return kept;
 }
 

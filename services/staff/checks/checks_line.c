@@ -137,12 +137,12 @@ static bool open_fees(struct check *at)
         return false;
     }
     at->fees = page_keep(at->page, json_array());
-    for (size_t i = 0; i < json_array_size(fees); i++) {
-        json_t *fee = page_keep(at->page, json_copy(json_array_get(fees, i)));
+    FOR_EACH_IN (one, fees) {
+        json_t *fee = page_keep(at->page, json_copy(one));
         const json_t *paid = paid_above(at, wf_text_in(fee, "application"));
-        for (size_t k = 0; k < json_array_size(paid); k++) {
-            if (wf_number_in(json_array_get(paid, k), "kind") == wf_number_in(fee, "kind"))
-                wf_put_more(fee, "owed", -wf_number_in(json_array_get(paid, k), "amount"));
+        FOR_EACH_IN (payment, paid) {
+            if (wf_number_in(payment, "kind") == wf_number_in(fee, "kind"))
+                wf_put_more(fee, "owed", -wf_number_in(payment, "amount"));
         }
         if (wf_number_in(fee, "owed") > 0 && !wf_flag_in(fee, "isClosed"))
             (void)json_array_append(at->fees, fee);
@@ -340,8 +340,8 @@ static bool is_meant(const struct check *at, int64_t owed)
     checks_doubt_slip(page, &at->row, owed, doubts);
     if (json_array_size(doubts) == 0)
         return true;
-    for (size_t i = 0; i < json_array_size(doubts); i++)
-        g_string_append_printf(question, "%s ", json_string_value(json_array_get(doubts, i)));
+    FOR_EACH_IN (doubt, doubts)
+        g_string_append_printf(question, "%s ", json_string_value(doubt));
     const char *yes = checks_mark(page, page_keep(page, json_pack("[s O]", at->row.id, doubts)));
     json_t *choices = json_array();
     staff_add_choice(choices, yes, TEXT_CHECK_YES);

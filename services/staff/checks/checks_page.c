@@ -44,11 +44,8 @@ static const char *refusal_of(const json_t *results, const json_t *line)
 /* "6 checks, $285" of the lines that are ready; "" if none is. */
 static const char *total_of(struct page *page, const json_t *lines, json_t *model)
 {
-    int64_t count = 0, sum = 0;
-    for (size_t i = 0; i < json_array_size(lines); i++) {
-        count += json_object_get(json_array_get(lines, i), "payments") != NULL;
-        sum += wf_number_in(json_array_get(lines, i), "sum");
-    }
+    int64_t count = SUM_IN(line, lines, json_object_get(line, "payments") != NULL);
+    int64_t sum = SUM_IN(line, lines, wf_number_in(line, "sum"));
     const char *checks = page_format(page, "%s", wf_counted(count, TEXT_CHECK, TEXT_CHECKS));
     if (count > 0 && model)
         wf_put(model, "total",
@@ -65,8 +62,8 @@ static json_t *save(struct page *page, const json_t *lines, json_t *model)
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_CHECKS});
     if (!saving) {
         saving = staff_sending_create(page, TEXT_RECORD_CHECKS);
-        for (size_t i = 0; i < json_array_size(lines); i++)
-            add_item(page, saving->bulk, json_array_get(lines, i));
+        FOR_EACH_IN (line, lines)
+            add_item(page, saving->bulk, line);
     }
     if (!staff_sending_await(page, saving))
         return NULL;
@@ -99,11 +96,7 @@ static json_t *save(struct page *page, const json_t *lines, json_t *model)
 /* What Save must find unchanged: the payments, and what the preview said about them. */
 static const char *mark_of(struct page *page, const json_t *lines)
 {
-    json_t *typed = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(lines); i++) {
-        if (json_object_get(json_array_get(lines, i), "payments"))
-            (void)json_array_append(typed, json_array_get(lines, i));
-    }
+    json_t *typed = page_keep(page, THOSE_IN(line, lines, json_object_get(line, "payments")));
     return checks_mark(page, typed);
 }
 

@@ -184,11 +184,11 @@ bool paper_send_hours(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
     const json_t *lines = json_object_get(page_keep(page, call.data), "lines");
-    for (size_t i = 0; i < json_array_size(lines); i++) {
-        int line = people_int(json_array_get(lines, i), "line");
+    FOR_EACH_IN (one, lines) {
+        int line = people_int(one, "line");
         call.number = (unsigned)line;
         call.field = field(page, "from", line);
-        call.data = json_copy(json_object_get(json_array_get(lines, i), "event"));
+        call.data = json_copy(json_object_get(one, "event"));
         if (!send_part(form, call,
                        page_say(page, TEXT_PAPER_HOURS_LINE, {"line", wf_number(line)})))
             return false;
@@ -220,8 +220,8 @@ static void tell_saved(const struct staff_form *form)
     const json_t *saved = json_object_get(form->facts, "saved");
     g_autoptr(GPtrArray) parts = g_ptr_array_new();
     struct wf_buffer list = {0};
-    for (size_t i = 0; i < json_array_size(saved); i++)
-        g_ptr_array_add(parts, (char *)json_string_value(json_array_get(saved, i)));
+    FOR_EACH_IN (sentence, saved)
+        g_ptr_array_add(parts, (char *)json_string_value(sentence));
     if (form->act->message == WF_MESSAGE_STANDING_FEE_PAID && page_field(page, "endorsement")[0])
         g_ptr_array_add(parts, (char *)TEXT_PAPER_FORM);
     if (parts->len == 0)

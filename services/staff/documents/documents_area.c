@@ -118,16 +118,14 @@ static bool add_rows(struct page *page, json_t *model)
            *removed = staff_put_list(model, "removed_documents");
     if (visit.failure.status && !page->web.run.failure)
         page->web.run.failure = visit.failure.status == 404 ? PAGE_NOTHING : PAGE_UNAVAILABLE;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        wf_append(wf_flag_in(json_array_get(rows, i), "removed") ? removed : kept,
-                  row_of(page, model, json_array_get(rows, i)));
+    FOR_EACH_IN (row, rows)
+        wf_append(wf_flag_in(row, "removed") ? removed : kept, row_of(page, model, row));
     json_t *gone = staff_put_list(model, "gone_papers");
     FOR_EACH_IN (one, json_object_get(list, "removals")) {
         if (files_is_new(model, wf_number_in(one, "removed_at")) &&
             !files_is_new(model, wf_number_in(one, "added_at")))
             wf_append(gone, json_string(wf_label("document", wf_text_in(one, "kind"), "")));
     }
-    wf_put_flag(model, "has_removed_documents", json_array_size(removed) > 0);
     wf_put_text(model, "documents_url", list_url(page));
     wf_put_flag(model, "takes_documents", wf_flag_in(list, "takes_more"));
     wf_put_flag(model, "can_download", page->role != STAFF_AUDITOR);
@@ -147,14 +145,11 @@ bool documents_add_part(struct page *page, json_t *file)
         (void)json_array_append(entry ? json_object_get(entry, "papers") : loose, row);
         wf_put_flag(row, "is_placed", entry);
         wf_put_flag(row, "is_new_paper", files_is_new(file, wf_number_in(row, "added_at")));
-        if (entry)
-            wf_put_flag(entry, "has_papers", true);
         if (entry && wf_flag_in(row, "is_new_paper"))
             wf_put_flag(entry, "has_new_paper", true);
     }
     size_t count = json_array_size(json_object_get(file, "documents")),
            placed = count - json_array_size(loose);
-    wf_put_flag(file, "has_documents", count > 0);
     wf_put_text(file, "placed_count",
                 placed ? wf_counted(placed, TEXT_DOCUMENT_IS_PLACED, TEXT_DOCUMENTS_ARE_PLACED)
                        : "");
@@ -168,7 +163,8 @@ static json_t *open_person(struct page *page)
     json_t *model = page_keep(page, json_pack("{s:b}", "is_person", true));
     if (!add_rows(page, model))
         return NULL;
-    if (wf_flag_in(model, "takes_documents") || wf_flag_in(model, "has_removed_documents") ||
+    if (wf_flag_in(model, "takes_documents") ||
+        json_array_size(json_object_get(model, "removed_documents")) ||
         json_array_size(json_object_get(model, "documents")))
         return model;
     page_not_found(page);
@@ -191,7 +187,6 @@ static void show(struct page *page, json_t *model)
                                    : wf_text_in(model, "applicant_name"));
     wf_put_text(model, "owner_url", owner_url(page));
     wf_put(model, "kinds", files_choices("document", ""));
-    wf_put_flag(model, "has_entries", json_array_size(json_object_get(model, "entries")) > 0);
     page_show(page, "documents.html", TEXT_DOCUMENTS, json_incref(model));
 }
 
@@ -326,11 +321,7 @@ static void todo_lost(struct page *page, const json_t *lost)
     const json_t *rows = rows_for_today(
         page, application[0] ? (struct wf_documents_of){application, "", ""}
                              : (struct wf_documents_of){"", person, page->policy->id});
-    bool waits = false;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        waits |= wf_flag_in(json_array_get(rows, i), "fileLost") &&
-                 !wf_flag_in(json_array_get(rows, i), "removed");
-    if (waits)
+    if (ANY_IN(row, rows, wf_flag_in(row, "fileLost") && !wf_flag_in(row, "removed")))
         staff_todo(page, &(struct staff_todo){
                              .key = page_format(page, "lost/%s", wf_text_in(lost, "name")),
                              .title = page_say(page, TEXT_TODO_DOCUMENT_LOST,
@@ -390,8 +381,8 @@ static void documents_today(struct page *page)
 {
     g_autoptr(GPtrArray) ids = people_list(page, "audited");
     const json_t *audited = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
-    for (size_t i = 0; i < json_array_size(audited); i++)
-        todo_proof(page, json_array_get(audited, i));
+    FOR_EACH_IN (person, audited)
+        todo_proof(page, person);
     todo_all_lost(page);
 }
 

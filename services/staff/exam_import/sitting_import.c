@@ -121,7 +121,6 @@ static void show_start(struct page *page, const struct sitting_roster *roster)
                                          staff_clock(page, begun), "by",
                                          staff_actor_name(page, wf_text_in(bulk, "actor"))));
     }
-    wf_put_flag(model, "has_earlier", json_array_size(earlier) > 0);
     wf_put(model, "earlier", earlier);
     page_show(page, "sitting_import.html", TEXT_SITTING_IMPORT, model);
 }
@@ -149,14 +148,13 @@ static void sort_questions(json_t *model)
 static void shorten_essays(const json_t *essays)
 {
     size_t shown = 0;
-    for (size_t i = 0; i < json_array_size(essays); i++) {
-        const json_t *answers = json_object_get(json_array_get(essays, i), "answers");
-        for (size_t k = 0; k < json_array_size(answers); k++) {
-            const char *text = wf_text_in(json_array_get(answers, k), "text");
+    FOR_EACH_IN (essay, essays) {
+        const json_t *answers = json_object_get(essay, "answers");
+        FOR_EACH_IN (answer, answers) {
+            const char *text = wf_text_in(answer, "text");
             size_t length = strlen(text);
             if ((shown += length) > TEXT_SHOWN && length > ENDING_BYTES)
-                wf_put_text(json_array_get(answers, k), "ending",
-                            g_utf8_prev_char(text + length - ENDING_BYTES));
+                wf_put_text(answer, "ending", g_utf8_prev_char(text + length - ENDING_BYTES));
         }
     }
 }

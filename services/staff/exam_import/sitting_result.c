@@ -10,12 +10,7 @@ struct undoing {
 
 const json_t *sitting_undos_of(struct page *page, const json_t *bulks, const char *import)
 {
-    json_t *undos = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(bulks); i++) {
-        if (strcmp(wf_text_in(json_array_get(bulks, i), "import"), import) == 0)
-            (void)json_array_append(undos, json_array_get(bulks, i));
-    }
-    return undos;
+    return page_keep(page, THOSE_IN(bulk, bulks, staff_is(bulk, "import", import)));
 }
 
 /* It takes over `asked`. */
@@ -76,9 +71,9 @@ static json_t *entries_of(struct page *page, const json_t *bulk, const json_t *u
     const json_t *items = rows_of(page, page->second_id, "items",
                                   json_pack("{s:b}", "onlyNoted", !page->web.is_post));
     json_t *undone = page_keep(page, json_array()), *entries = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(undos); i++)
-        (void)json_array_extend(undone, rows_of(page, wf_text_in(json_array_get(undos, i), "id"),
-                                                "items", json_object()));
+    FOR_EACH_IN (one, undos)
+        (void)json_array_extend(undone,
+                                rows_of(page, wf_text_in(one, "id"), "items", json_object()));
     if (page_is_waiting(page))
         return NULL;
     if (!page->web.is_post && page_stashed(page))
@@ -95,22 +90,19 @@ static json_t *entries_of(struct page *page, const json_t *bulk, const json_t *u
 static bool describe(struct page *page, const json_t *entries, struct sitting_roster *roster)
 {
     json_t *by_id = page_keep(page, json_object());
-    json_int_t last = 1;
-    for (size_t i = 0; i < json_array_size(entries); i++)
-        last = MAX(last, wf_number_in(json_array_get(entries, i), "row"));
+    json_int_t last = MOST_IN(entry, entries, wf_number_in(entry, "row"));
     const json_t *shared = rows_of(page, page->second_id, "shared",
-                                   json_pack("{s:b s:I}", "onlyWhat", true, "limit", last));
+                                   json_pack("{s:b s:I}", "onlyWhat", true, "limit", MAX(last, 1)));
     json_t *among = page->web.is_post ? NULL : page_keep(page, json_object());
     for (size_t i = 0; among && i < json_array_size(entries); i++)
         wf_put_flag(among, wf_text_in(entry_for(shared, json_array_get(entries, i)), "id"), true);
     if (page_is_waiting(page) ||
         !sitting_roster_read(page, among ? ROSTER_BRIEF : ROSTER_WHOLE, among, roster))
         return false;
-    for (size_t i = 0; i < json_array_size(roster->examinees); i++)
-        (void)json_object_set(by_id, wf_text_in(json_array_get(roster->examinees, i), "id"),
-                              json_array_get(roster->examinees, i));
-    for (size_t i = 0; i < json_array_size(entries); i++) {
-        json_t *entry = json_array_get(entries, i), *row = entry_for(shared, entry);
+    FOR_EACH_IN (examinee, roster->examinees)
+        (void)json_object_set(by_id, wf_text_in(examinee, "id"), examinee);
+    FOR_EACH_IN (entry, entries) {
+        json_t *row = entry_for(shared, entry);
         (void)json_object_update_new(entry,
                                      entry_of(row, json_object_get(by_id, wf_text_in(row, "id"))));
     }
@@ -191,9 +183,8 @@ static void open_undoing(struct page *page, const json_t *entries, wf_date on, c
     staff_work_open(&undoing->work, page);
     undoing->work.record = record;
     undoing->work.context = undoing;
-    for (size_t i = 0; i < json_array_size(entries); i++) {
-        const json_t *entry = json_array_get(entries, i),
-                     *examinee = json_object_get(entry, "examinee");
+    FOR_EACH_IN (entry, entries) {
+        const json_t *examinee = json_object_get(entry, "examinee");
         if (!can_go(entry))
             continue;
         wf_bulk_add_item(undoing->bulk, wf_text_in(examinee, "id"),
@@ -298,8 +289,8 @@ static void show_result(struct page *page, const json_t *bulk, const json_t *und
         if (json_object_get(entry, "name") ? can_go(entry) : is_left(entry))
             wf_put_flag(model, "can_undo", true);
     }
-    for (size_t i = 0; i < json_array_size(shown); i++)
-        list_entry(page, model, json_array_get(shown, i), undone != NULL);
+    FOR_EACH_IN (one, shown)
+        list_entry(page, model, one, undone != NULL);
     if (undone)
         wf_put(model, "undo",
                json_pack("{s:s s:s s:s}", "taken", wf_number(taken), "date",

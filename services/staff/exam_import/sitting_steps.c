@@ -79,9 +79,9 @@ struct wf_bulk *sitting_bulk_of(const json_t *trial)
     struct wf_bulk *bulk = wf_bulk_create();
     const json_t *essays = json_object_get(trial, "essays"),
                  *scores = json_object_get(trial, "scores");
-    for (size_t i = 0; i < json_array_size(essays); i++)
-        add_item(bulk, json_array_get(essays, i), SITTING_ESSAYS);
-    for (size_t i = 0; i < json_array_size(scores); i++)
-        add_item(bulk, json_array_get(scores, i), SITTING_SCORE);
+    FOR_EACH_IN (essay, essays)
+        add_item(bulk, essay, SITTING_ESSAYS);
+    FOR_EACH_IN (score, scores)
+        add_item(bulk, score, SITTING_SCORE);
     return bulk;
 }

@@ -93,9 +93,8 @@ static const char *days_said(struct page *page, int64_t hundredths)
 static const json_t *waits_since(struct page *page, const json_t *attempts, const char *since)
 {
     json_t *waits = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(attempts); i++) {
-        wf_date from = day_in(json_array_get(attempts, i), since),
-                result = day_in(json_array_get(attempts, i), "firstResultOn");
+    FOR_EACH_IN (attempt, attempts) {
+        wf_date from = day_in(attempt, since), result = day_in(attempt, "firstResultOn");
         if (from && result)
             wf_append(waits, json_pack("{s:i}", "days", MAX(result - from, 0)));
     }
@@ -163,7 +162,7 @@ static const char *title_of(struct page *page, const json_t *forms, const json_t
         const char *title = wf_text_in(json_object_get(form, "criteria"), criterion);
         if (wf_flag_in(json_object_get(rubric, "forms"), wf_text_in(form, "name")) &&
             !strstr(titles, title))
-            titles = page_format(page, "%s%s%s", titles, titles[0] ? " / " : "", title);
+            titles = page_join(page, titles, " / ", title);
     }
     return titles[0] ? titles : criterion;
 }
@@ -198,7 +197,6 @@ static void add_agreement(struct page *page, json_t *model, const struct period 
         }
     }
     wf_put(model, "criteria", rows);
-    wf_put_flag(model, "has_criteria", json_array_size(rows) > 0);
     wf_put_flag(model, "is_silent", !answer);
     put_count(model, "others", wf_number_in(answer, "papers") - wf_number_in(answer, "counted"));
     put_count(model, "waiting", wf_number_in(answer, "waiting"));

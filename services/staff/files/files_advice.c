@@ -10,8 +10,7 @@ void files_advising(struct page *page)
     json_t *rows = json_object_get(files_ask_list(page, json_object()), "rows");
     if (rows)
         page_show(page, "files_advising.html", TEXT_MY_APPLICANTS,
-                  json_pack("{s:O s:b}", "drafts", staff_sorted(page, rows, "applicant_name"),
-                            "has_drafts", json_array_size(rows) > 0));
+                  json_pack("{s:O}", "drafts", staff_sorted(page, rows, "applicant_name")));
 }
 
 /* The page's own sections have the codes as their anchors, so the fields have other names. */
@@ -47,11 +46,8 @@ void files_add_advice(struct page *page, json_t *file)
     if (!advisor)
         return;
     json_t *sections = sections_of(page);
-    bool has_advice = false;
-    for (size_t i = 0; i < json_array_size(sections); i++)
-        has_advice |= wf_text_in(json_array_get(sections, i), "comment")[0] != '\0';
     wf_put(file, "sections", json_incref(sections));
-    wf_put_flag(file, "has_advice", has_advice);
+    wf_put_flag(file, "has_advice", ANY_IN(one, sections, wf_text_in(one, "comment")[0]));
     wf_put_flag(file, "advisor_reads",
                 staff_find(staff_colleagues(page, STAFF_ADVISOR), "person", advisor));
 }
@@ -89,12 +85,11 @@ static bool save(struct page *page, json_t *sections)
     }
     if (json_array_size(acts) > 0)
         files_log(page, (struct staff_record_entry){.what = TEXT_DID_ADVISE});
-    for (size_t i = 0; i < json_array_size(acts); i++) {
+    FOR_EACH_IN (act, acts) {
         if (!page_act(page, &(struct page_call){.message = WF_MESSAGE_FILE_ACT,
                                                 .to = files_address(page, page->id),
-                                                .data = json_incref(json_array_get(acts, i)),
-                                                .number = g_str_hash(
-                                                    wf_text_in(json_array_get(acts, i), "itemId"))})
+                                                .data = json_incref(act),
+                                                .number = g_str_hash(wf_text_in(act, "itemId"))})
                  ->is_ok)
             return false;
     }

@@ -17,11 +17,8 @@ static const json_t *conflict_of(struct page *page, const json_t *file, const js
 
 static bool is_involved(struct page *page, const json_t *file, const json_t *colleague)
 {
-    const json_t *people = json_object_get(file, "involved");
-    bool found = wf_flag_in(conflict_of(page, file, colleague), "isInvolved");
-    for (size_t i = 0; i < json_array_size(people); i++)
-        found |= staff_is(colleague, "person", json_string_value(json_array_get(people, i)));
-    return found;
+    return wf_flag_in(conflict_of(page, file, colleague), "isInvolved") ||
+           wf_list_has(json_object_get(file, "involved"), wf_text_in(colleague, "person"));
 }
 
 /* The name of someone in the file who may be this reviewer; "" if there is none. */
@@ -46,8 +43,8 @@ void files_reviewers(struct page *page)
         return;
     const json_t *colleagues = staff_colleagues(page, STAFF_REVIEWER);
     json_t *candidates = staff_put_list(file, "candidates");
-    for (size_t i = 0; i < json_array_size(colleagues); i++) {
-        json_t *candidate = page_keep(page, json_copy(json_array_get(colleagues, i)));
+    FOR_EACH_IN (colleague, colleagues) {
+        json_t *candidate = page_keep(page, json_copy(colleague));
         wf_put_flag(candidate, "is_involved", is_involved(page, file, candidate));
         wf_put_text(candidate, "namesake",
                     wf_flag_in(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
@@ -55,7 +52,6 @@ void files_reviewers(struct page *page)
                         json_object_get(candidate, "person")))
             wf_append(candidates, json_incref(candidate));
     }
-    wf_put_flag(file, "has_candidates", json_array_size(candidates) > 0);
     wf_put_flag(file, "can_assign",
                 wf_flag_in(file, "is_open") && json_object_get(file, "submitted_on"));
     wf_put_flag(file, "can_remind", json_array_size(json_object_get(file, "reminded")) > 0);
@@ -140,11 +136,9 @@ static json_t *row_of(struct page *page, const json_t *file)
     const json_t *people = json_object_get(file, "reminded");
     wf_date last = (wf_date)wf_number_in(file, "last_on");
     json_t *reminded = json_array();
-    for (size_t i = 0; i < json_array_size(people); i++)
-        wf_append(
-            reminded,
-            json_pack("{s:O s:b}", "person_id", json_array_get(people, i), "has_address",
-                      staff_email(page, json_string_value(json_array_get(people, i)))[0] != '\0'));
+    FOR_EACH_IN (person, people)
+        wf_append(reminded, json_pack("{s:O s:b}", "person_id", person, "has_address",
+                                      staff_email(page, json_string_value(person))[0] != '\0'));
     json_t *row = json_pack("{s:s s:s s:o}", "id", wf_text_in(file, "id"), "applicant_id",
                             wf_text_in(file, "applicant_id"), "reminded", reminded);
     wf_put_flag(row, "at_once", last && staff_date_of(page, page->web.now + FILES_HOLD) > last);
@@ -236,8 +230,8 @@ void files_chosen(struct page *page)
     }
     bool assigns = wf_flag_in(model, "is_assign");
     const json_t *reviewer = colleague_named(page, page_field(page, "reviewer"));
-    for (size_t i = 0; i < json_array_size(ids); i++)
-        choose(&bulk, json_string_value(json_array_get(ids, i)), assigns ? reviewer : NULL);
+    FOR_EACH_IN (id, ids)
+        choose(&bulk, json_string_value(id), assigns ? reviewer : NULL);
     if (page_is_waiting(page))
         return;
     if (assigns && !reviewer) {

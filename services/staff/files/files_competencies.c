@@ -122,7 +122,7 @@ const char *files_say_requests(struct page *page, const json_t *items, const jso
         const char *marks = wf_text_in(review, "marks"), *words = wf_text_in(review, "asks");
         if (!wf_flag_in(review, "objects"))
             continue;
-        said = page_format(page, "%s%s%s", said, said[0] && words[0] ? "\n\n" : "", words);
+        said = page_join(page, said, "\n\n", words);
         if (!has_marks(review) || strstr(words, TEXT_UNMET))
             continue;
         agreed = agreed ? agreed : (char *)page_format(page, "%s", marks);
@@ -132,8 +132,7 @@ const char *files_say_requests(struct page *page, const json_t *items, const jso
     /* A list that a reviewer has worded stays as it is. */
     const char *list =
         files_say_unmet(page, items, agreed ? agreed : "", strstr(said, TEXT_UNMET) ? "" : said);
-    return strstr(said, TEXT_UNMET) ? page_format(page, "%s%s%s", said, list[0] ? "\n\n" : "", list)
-                                    : list;
+    return strstr(said, TEXT_UNMET) ? page_join(page, said, "\n\n", list) : list;
 }
 
 /* ---- the section ---- */
@@ -141,14 +140,13 @@ const char *files_say_requests(struct page *page, const json_t *items, const jso
 static void add_entries(json_t *items, const json_t *entries)
 {
     json_auto_t *by_code = json_object();
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        json_t *item = json_array_get(items, i), *covering = json_array();
+    FOR_EACH_IN (item, items) {
+        json_t *covering = json_array();
         wf_put(item, "covered_by", covering);
         wf_put(by_code, wf_text_in(item, "code"), json_incref(covering));
     }
-    for (size_t i = 0; i < json_array_size(entries); i++) {
-        const json_t *entry = json_array_get(entries, i),
-                     *codes = json_object_get(entry, "competencies");
+    FOR_EACH_IN (entry, entries) {
+        const json_t *codes = json_object_get(entry, "competencies");
         const char *name = files_entry_name(entry);
         for (size_t n = 0; !wf_flag_in(entry, "dropped") && n < json_array_size(codes); n++)
             wf_append(json_object_get(by_code, json_string_value(json_array_get(codes, n))),
@@ -170,11 +168,8 @@ static json_t *verdicts_on(const json_t *reviews, size_t place)
 
 static bool has_lost_details(const json_t *entries)
 {
-    bool has = false;
-    for (size_t i = 0; i < json_array_size(entries); i++)
-        has |= wf_flag_in(json_array_get(entries, i), "detailsLost") &&
-               !wf_flag_in(json_array_get(entries, i), "dropped");
-    return has;
+    return ANY_IN(entry, entries,
+                  wf_flag_in(entry, "detailsLost") && !wf_flag_in(entry, "dropped"));
 }
 
 bool files_add_competencies(struct page *page, json_t *file, const char *own_marks)

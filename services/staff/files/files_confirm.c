@@ -19,8 +19,8 @@ static const struct staff_row official_rows[] = {
 
 struct choice {
     struct staff_form form;
-    struct staff_row
-        rows[ROWS_MOST]; /* the form's, with names that no other field of the page has */
+    /* The form's rows, with field names that no other field of the page has. */
+    struct staff_row rows[ROWS_MOST];
     json_t *part, *shown;
 };
 
@@ -152,8 +152,8 @@ static void add_question(struct sheet *sheet, json_t *question)
         wf_put_text(json_object_get(facts, "as_entered"), "endorsedId",
                     wf_text_in(json_array_get(suggested, 0), "name"));
     }
-    if (page->web
-            .is_post) /* What the application says only fills the fields, and replaces nothing. */
+    /* What the application says only fills the fields, and replaces nothing. */
+    if (page->web.is_post)
         (void)json_object_del(facts, "as_entered");
     if (json_array_size(suggested) > 0)
         offer(sheet, "link", TEXT_CHOICE_LINK, facts);
@@ -162,11 +162,6 @@ static void add_question(struct sheet *sheet, json_t *question)
 }
 
 /* ---- saving ---- */
-
-static const char *with(struct page *page, const char *list, const char *more)
-{
-    return page_format(page, "%s%s%s", list, list[0] ? "; " : "", more);
-}
 
 bool files_gather_letters(struct page *page)
 {
@@ -185,7 +180,7 @@ static void save(struct sheet *sheet)
     for (guint i = 0; i < sheet->chosen->len; i++) {
         struct staff_form *form = sheet->chosen->pdata[i];
         (void)staff_form_read(form);
-        did = with(page, did, form->row->did);
+        did = page_join(page, did, "; ", form->row->did);
         reason = form->reason ? form->reason : reason;
     }
     files_log(page, (struct staff_record_entry){.what = did, .reason = reason});
@@ -196,7 +191,8 @@ static void save(struct sheet *sheet)
         struct choice *choice = sheet->chosen->pdata[i];
         const char *title = wf_text_in(choice->part, "part_title");
         if (!staff_form_send(&choice->form)) {
-            saved = wf_number_in(choice->part, "acts") ? with(page, saved, TEXT_PART_BEGUN) : saved;
+            if (wf_number_in(choice->part, "acts"))
+                saved = page_join(page, saved, "; ", TEXT_PART_BEGUN);
             saved = page_say(page, TEXT_PARTS_STOPPED, {"part", title},
                              {"parts", saved[0] ? saved : TEXT_NO_PARTS});
             page_problem(page, wf_text_in(choice->part, "key"), saved);
@@ -204,7 +200,7 @@ static void save(struct sheet *sheet)
             return;
         }
         wf_put_flag(choice->part, "is_saved", true);
-        saved = with(page, saved, title);
+        saved = page_join(page, saved, "; ", title);
     }
     page_done(page, files_url(page, ""),
               page_say(page, TEXT_PARTS_SAVED, {"parts", saved},
@@ -241,8 +237,6 @@ void files_confirm(struct page *page)
         wf_put_text(choice->shown, "fields_part",
                     page_render(page, "fields.html", choice->form.facts));
     }
-    wf_put_flag(sheet.file, "has_parts", choices->len > 0);
-    wf_put_flag(sheet.file, "has_questions", json_array_size(questions) > 0);
     wf_put_flag(sheet.file, "narrow", true);
     files_show(page, "files_confirm.html", TEXT_CONFIRM_TITLE, sheet.file);
 }

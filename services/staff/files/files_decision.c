@@ -36,8 +36,8 @@ static json_t *as_offered(const json_t *code)
 static json_t *reasons_among(const json_t *codes)
 {
     json_t *reasons = files_choices("about", "");
-    for (size_t i = 0; i < json_array_size(codes); i++) {
-        json_auto_t *code = as_offered(json_array_get(codes, i));
+    FOR_EACH_IN (one, codes) {
+        json_auto_t *code = as_offered(one);
         json_t *reason = staff_find(reasons, "value", code);
         if (reason)
             wf_put_flag(reason, "chosen", true);

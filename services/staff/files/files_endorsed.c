@@ -118,8 +118,8 @@ bool files_add_named(struct page *page, json_t *facts, const char *person, const
     wf_put_text(facts, "named_id", person);
     add_words(page, named);
     add_words(page, json_object_get(named, "linked"));
-    for (size_t i = 0; i < json_array_size(suggested); i++)
-        add_words(page, json_array_get(suggested, i));
+    FOR_EACH_IN (suggestion, suggested)
+        add_words(page, suggestion);
     (void)json_object_update(
         facts, json_object_get(staff_find(json_object_get(named, "periods"), "key", item), "held"));
     wf_put(named, "chosen", chosen ? json_incref(chosen) : json_false());

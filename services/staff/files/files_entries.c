@@ -75,11 +75,10 @@ static const char *say_changes(struct page *page, const json_t *entries)
         {"is_added", TEXT_ADDED}, {"is_edited", TEXT_EDITED}, {"is_taken_out", TEXT_TAKEN_OUT}};
     const char *said = "";
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
-        int count = 0;
-        FOR_EACH_IN (entry, entries)
-            count += wf_flag_in(entry, words[i].name);
+        int64_t count = SUM_IN(entry, entries, wf_flag_in(entry, words[i].name));
         if (count)
-            said = page_format(page, "%s%s%d %s", said, said[0] ? ", " : "", count, words[i].value);
+            said =
+                page_join(page, said, ", ", page_format(page, "%d %s", (int)count, words[i].value));
     }
     return said;
 }
@@ -87,7 +86,7 @@ static const char *say_changes(struct page *page, const json_t *entries)
 /* Every entry with a mark is in sight, and the newest of the others fill the room that is left. */
 static json_t *group_of(struct page *page, const struct kind *kind, const json_t *oldest_first)
 {
-    json_t *shown = json_array(), *folded = json_array();
+    json_t *shown = json_array(), *folded = page_keep(page, json_array());
     int64_t count = 0, hundredths = 0, room = ROWS_IN_SIGHT, plain = 0;
     FOR_EACH_IN (entry, oldest_first) {
         room -= is_marked(entry);
@@ -109,7 +108,6 @@ static json_t *group_of(struct page *page, const struct kind *kind, const json_t
     if (json_array_size(folded) > 0)
         wf_append(json_object_get(group, "tables"),
                   json_pack("{s:O s:i}", "rows", folded, "fold", (int)json_array_size(folded)));
-    json_decref(folded);
     if (kind->adds_up)
         wf_put_text(group, "sum",
                     wf_hundredths(hundredths, files_name("one", "hour-hundredths"),
@@ -120,10 +118,10 @@ static json_t *group_of(struct page *page, const struct kind *kind, const json_t
 /* Adds the lines about what is no entry.  A new document is found with its entry, if it has one. */
 static void add_other_changes(struct page *page, json_t *file)
 {
-    size_t papers = 0, ratings = 0, shifted = 0;
+    size_t papers = 0, ratings = 0;
+    int64_t shifted =
+        SUM_IN(item, json_object_get(file, "competency_items"), files_has_shifted(file, item));
     const char *place = "documents";
-    FOR_EACH_IN (item, json_object_get(file, "competency_items"))
-        shifted += files_has_shifted(file, item);
     FOR_EACH_IN (paper, json_object_get(file, "documents")) {
         papers += wf_flag_in(paper, "is_new_paper");
         if (wf_flag_in(paper, "is_new_paper") && wf_flag_in(paper, "is_placed"))
@@ -134,9 +132,8 @@ static void add_other_changes(struct page *page, json_t *file)
                    files_is_new(file, wf_number_in(rater, "changed_at"));
     size_t gone = json_array_size(json_object_get(file, "gone_papers"));
     add_change(file, gone ? "documents" : place, files_name("section", "documents"),
-               page_format(page, "%s%s%s", papers ? wf_counted(papers, TEXT_ADDED, TEXT_ADDED) : "",
-                           papers && gone ? ", " : "",
-                           gone ? wf_counted(gone, TEXT_TAKEN_OUT, TEXT_TAKEN_OUT) : ""));
+               page_join(page, papers ? wf_counted(papers, TEXT_ADDED, TEXT_ADDED) : "", ", ",
+                         gone ? wf_counted(gone, TEXT_TAKEN_OUT, TEXT_TAKEN_OUT) : ""));
     add_change(file, "competencies", files_name("section", "competencies"),
                shifted ? wf_counted(shifted, TEXT_SHIFTED, TEXT_SHIFTED) : "");
     add_change(file, "ratings", files_name("requirement", "ratings"),
@@ -149,11 +146,7 @@ void files_group_entries(struct page *page, json_t *file)
     json_t *groups = staff_put_list(file, "groups");
     (void)staff_put_list(file, "changes");
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
-        json_auto_t *entries = json_array();
-        FOR_EACH_IN (entry, sorted) {
-            if (staff_is(entry, "section", kinds[i].code))
-                (void)json_array_append(entries, entry);
-        }
+        json_auto_t *entries = THOSE_IN(entry, sorted, staff_is(entry, "section", kinds[i].code));
         if (json_array_size(entries) > 0)
             wf_append(groups, group_of(page, &kinds[i], entries));
         add_change(file, kinds[i].code, files_name("section", kinds[i].code),

@@ -79,16 +79,13 @@ static void add_words(struct page *page, const json_t *file, json_t *requirement
                 (staff_is(requirement, "code", "ratings") ||
                  staff_is(requirement, "code", "new-ratings")) &&
                     wf_flag_in(file, "has_against"));
-    if (waiver)
-        wf_put(requirement, "waiver", json_incref(waiver));
+    wf_put(requirement, "waiver", json_incref(waiver));
 }
 
 /* Money that carries over is shown once, with the fee that it pays.  No other surplus pays for a fee that is missing. */
 static void explain_fees(struct page *page, const json_t *file, const json_t *requirements)
 {
-    int64_t carried = 0, surplus = 0;
-    for (size_t i = 0; i < json_array_size(requirements); i++)
-        carried += wf_number_in(json_array_get(requirements, i), "carried");
+    int64_t carried = SUM_IN(one, requirements, wf_number_in(one, "carried")), surplus = 0;
     FOR_EACH_IN (one, requirements) {
         if (staff_is(one, "code", "reinstatement-fee"))
             wf_put_number(one, "have", wf_number_in(one, "have") - carried);
@@ -249,11 +246,10 @@ bool files_add_evidence(struct page *page, json_t *file)
     json_t *missing = json_array();
     mark_repeats(page, file, entries);
     explain_fees(page, file, requirements);
-    for (size_t i = 0; i < json_array_size(exceptions); i++)
-        name_exception(file, json_array_get(exceptions, i));
-    for (size_t i = 0; i < json_array_size(requirements); i++) {
-        json_t *requirement = json_array_get(requirements, i),
-               *code = json_object_get(requirement, "code");
+    FOR_EACH_IN (exception, exceptions)
+        name_exception(file, exception);
+    FOR_EACH_IN (requirement, requirements) {
+        json_t *code = json_object_get(requirement, "code");
         add_words(page, file, requirement);
         if (!wf_flag_in(requirement, "met") && !wf_flag_in(requirement, "is_binding") &&
             (wf_flag_in(file, "is_open") || wf_flag_in(requirement, "can_waive_late")) &&
@@ -263,7 +259,6 @@ bool files_add_evidence(struct page *page, json_t *file)
     files_group_entries(page, file);
     add_tables(page, file, requirements);
     wf_put_flag(file, "is_reviewer", page->role == STAFF_REVIEWER);
-    wf_put_flag(file, "has_fees", json_array_size(json_object_get(file, "fees")) > 0);
     wf_put_flag(file, "has_history", has_history(page, file));
     wf_put_flag(file, "can_waive", json_array_size(missing) > 0);
     wf_put(file, "missing", missing);

@@ -60,9 +60,8 @@ static void add_namesakes(struct page *page, const json_t *file, json_t *points)
     for (size_t i = 0; wf_flag_in(file, "is_open") && i < json_array_size(reviews); i++) {
         const char *name = wf_text_in(json_array_get(reviews, i), "reviewer_name");
         bool is_alike = false;
-        for (size_t n = 0; n < json_array_size(involved); n++)
-            is_alike |= wf_names_are_alike(
-                name, staff_name(page, json_string_value(json_array_get(involved, n))));
+        FOR_EACH_IN (person_id, involved)
+            is_alike |= wf_names_are_alike(name, staff_name(page, json_string_value(person_id)));
         if (is_alike)
             add_point(points, "reviews", page_say(page, TEXT_POINT_NAMESAKE, {"person", name}));
     }

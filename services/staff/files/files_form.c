@@ -182,14 +182,10 @@ static void read_rater_address(struct staff_form *form, const struct staff_row *
 static json_t *earlier_ratings(const struct staff_form *form, const char *id, const char *name)
 {
     const json_t *raters = json_object_get(form->facts, "raters");
-    json_t *earlier = json_array();
-    FOR_EACH_IN (rater, raters) {
-        if (wf_flag_in(rater, "is_answered") && !wf_flag_in(rater, "gave_way") &&
-            (staff_is(rater, "rater_id", id) ||
-             wf_names_are_alike(name, wf_text_in(rater, "rater_name"))))
-            (void)json_array_append(earlier, rater);
-    }
-    return earlier;
+    return THOSE_IN(rater, raters,
+                    wf_flag_in(rater, "is_answered") && !wf_flag_in(rater, "gave_way") &&
+                        (staff_is(rater, "rater_id", id) ||
+                         wf_names_are_alike(name, wf_text_in(rater, "rater_name"))));
 }
 
 /* A second rating under one name replaces the first, or is someone else's.  Only the coordinator can tell. */
@@ -298,9 +294,7 @@ static json_t *fees_owed(struct page *page, const json_t *file)
 const char *files_say_owed(struct page *page, const json_t *file)
 {
     const json_t *owed = fees_owed(page, file);
-    int64_t sum = 0;
-    for (size_t i = 0; i < json_array_size(owed); i++)
-        sum += wf_number_in(json_array_get(owed, i), "amountMinor");
+    int64_t sum = SUM_IN(fee, owed, wf_number_in(fee, "amountMinor"));
     return page_format(page, "%s", wf_money(page->locale, wf_text_in(file, "currency"), sum));
 }
 
@@ -513,11 +507,7 @@ static const char *other_open(const struct staff_form *form, const char *applica
         files_ask_list(form->page, json_pack("{s:s s:s s:s}", "view", "list", "person", applicant,
                                              "endorsement", code)),
         "rows");
-    for (size_t i = 0; i < json_array_size(open); i++) {
-        if (!staff_is(json_array_get(open, i), "id", form->id))
-            return wf_text_in(json_array_get(open, i), "id");
-    }
-    return "";
+    return wf_text_in(FIRST_IN(other, open, !staff_is(other, "id", form->id)), "id");
 }
 
 static bool reopens(const json_t *facts)
@@ -723,9 +713,8 @@ static bool add_advisors(struct page *page, json_t *file)
 {
     const json_t *team = staff_colleagues(page, STAFF_ADVISOR);
     json_t *advisors = staff_put_list(file, "advisors");
-    for (size_t i = 0; i < json_array_size(team); i++)
-        staff_add_choice(advisors, wf_text_in(json_array_get(team, i), "person"),
-                         wf_text_in(json_array_get(team, i), "name"));
+    FOR_EACH_IN (member, team)
+        staff_add_choice(advisors, wf_text_in(member, "person"), wf_text_in(member, "name"));
     return team != NULL;
 }
 

@@ -80,13 +80,13 @@ static void download(struct page *page, bool is_csv)
     if (page_is_waiting(page))
         return;
     struct wf_sheet *sheet = wf_sheet_create(TEXT_APPLICATIONS);
-    for (size_t i = 0; i < json_array_size(headings); i++)
-        wf_sheet_text(sheet, wf_text_in(json_array_get(headings, i), "label"));
+    FOR_EACH_IN (heading, headings)
+        wf_sheet_text(sheet, wf_text_in(heading, "label"));
     if (shows_fees(page))
         wf_sheet_text(sheet, TEXT_PAID_COLUMN);
     wf_sheet_end_row(sheet);
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        write_row(page, sheet, json_array_get(rows, i));
+    FOR_EACH_IN (row, rows)
+        write_row(page, sheet, row);
     if (wf_sheet_write(sheet, format, &bytes, &error) == 0)
         staff_download(page,
                        page_format(page, "applications-%s.%s", staff_iso(page, page->today),
@@ -140,9 +140,8 @@ void files_list(struct page *page)
     if (!list || page_is_waiting(page) ||
         (is_search && staff_open_only(page, rows, "applications", "id")))
         return;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        add_words(page, json_array_get(rows, i));
-    wf_put_flag(list, "has_rows", json_array_size(rows) > 0);
+    FOR_EACH_IN (row, rows)
+        add_words(page, row);
     wf_put_flag(list, "is_search", is_search);
     wf_put_flag(list, "is_cut", is_search && total > json_array_size(rows));
     wf_put_text(list, "found", wf_counted(total, TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));

@@ -104,8 +104,8 @@ void files_dress(struct page *page, json_t *value)
 {
     const char *key;
     json_t *member;
-    for (size_t i = 0; i < json_array_size(value); i++)
-        files_dress(page, json_array_get(value, i));
+    FOR_EACH_IN (element, value)
+        files_dress(page, element);
     if (!json_is_object(value))
         return;
     const struct worded *found[G_N_ELEMENTS(worded)];
@@ -165,8 +165,8 @@ static bool add_reviewers(struct page *page, json_t *arguments)
         return true;
     const json_t *colleagues = staff_colleagues(page, STAFF_REVIEWER);
     json_t *reviewers = json_object();
-    for (size_t i = 0; i < json_array_size(colleagues); i++)
-        wf_put_flag(reviewers, wf_text_in(json_array_get(colleagues, i), "person"), true);
+    FOR_EACH_IN (colleague, colleagues)
+        wf_put_flag(reviewers, wf_text_in(colleague, "person"), true);
     wf_put(arguments, "reviewers", reviewers);
     return colleagues != NULL;
 }

@@ -83,8 +83,8 @@ static void add_remarks(GHashTable *runs, json_t *value)
     static const char *const written[] = {"remark", "remarks", "reason", NULL};
     const char *key;
     json_t *member;
-    for (size_t i = 0; i < json_array_size(value); i++)
-        add_remarks(runs, json_array_get(value, i));
+    FOR_EACH_IN (element, value)
+        add_remarks(runs, element);
     json_object_foreach(value, key, member)
     {
         if (json_is_string(member) && g_strv_contains(written, key))
@@ -139,8 +139,8 @@ static json_t *question_row(const json_t *columns, size_t domain, const json_t *
 static json_t *domain_rows(const json_t *columns, size_t domain)
 {
     json_t *means = json_array(), *questions = json_array();
-    for (size_t i = 0; i < json_array_size(columns); i++) {
-        const json_t *own = domain_of(json_array_get(columns, i), domain);
+    FOR_EACH_IN (column, columns) {
+        const json_t *own = domain_of(column, domain);
         const json_t *mean = json_object_get(own, "mean"),
                      *answers = json_object_get(own, "answers");
         wf_append(means,

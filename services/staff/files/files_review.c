@@ -23,14 +23,13 @@ void files_reviews(struct page *page)
     json_t *rows = json_object_get(done, "rows");
     if (!open || !done)
         return;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        add_result(json_array_get(rows, i));
+    FOR_EACH_IN (row, rows)
+        add_result(row);
     json_t *model =
         json_pack("{s:O s:O}", "waiting", json_object_get(open, "rows"), "reviewed", rows);
     if (wf_number_in(open, "total") > 0)
         wf_put_text(model, "count",
                     wf_counted(wf_number_in(open, "total"), TEXT_WAITS_ONE, TEXT_WAITS_MANY));
-    wf_put_flag(model, "has_reviewed", json_array_size(rows) > 0);
     wf_put_text(model, "pages", staff_pages(page, (size_t)wf_number_in(done, "total")));
     page_show(page, "files_reviews.html", TEXT_MY_FILES, model);
 }

@@ -47,8 +47,8 @@ static void add_letters(struct page *page, json_t *emails, const json_t *entry)
 {
     const json_t *letters = json_object_get(entry, "letters");
     wf_time at = wf_number_in(entry, "at");
-    for (size_t i = 0; i < json_array_size(letters); i++) {
-        const char *letter = json_string_value(json_array_get(letters, i));
+    FOR_EACH_IN (one, letters) {
+        const char *letter = json_string_value(one);
         wf_put_text(files_add_line(page, emails, at, files_name("letter", letter)), "letter",
                     letter);
     }
@@ -101,8 +101,8 @@ void files_add_story(struct page *page, json_t *file)
     if (json_object_get(file, "submitted_on"))
         (void)files_add_line(page, story, receipt ? wf_number_in(receipt, "at") : submitted,
                              TEXT_STORY_SUBMITTED);
-    for (size_t i = 0; i < json_array_size(raters); i++)
-        add_rater(page, story, emails, json_array_get(raters, i));
+    FOR_EACH_IN (rater, raters)
+        add_rater(page, story, emails, rater);
     files_mark_unsent(page, file, emails, "application", wf_text_in(file, "id"));
     files_mark_unsent(page, file, emails, "ratings", wf_text_in(file, "id"));
     (void)files_add_line(

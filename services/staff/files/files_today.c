@@ -175,10 +175,10 @@ void files_today(struct page *page)
                         page_format(page, "%d", (int)span.until)));
     const json_t *rows = json_object_get(list, "rows");
     int64_t rest = wf_number_in(list, "total") - (int64_t)json_array_size(rows);
-    for (size_t i = 0; i < json_array_size(rows); i++) {
+    FOR_EACH_IN (row, rows) {
         for (size_t line = 0; line < G_N_ELEMENTS(lines); line++) {
-            if (staff_is(json_array_get(rows, i), "wait", lines[line].wait))
-                add_line(page, &lines[line], json_array_get(rows, i));
+            if (staff_is(row, "wait", lines[line].wait))
+                add_line(page, &lines[line], row);
         }
     }
     if (rest > 0)

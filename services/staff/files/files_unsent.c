@@ -54,8 +54,8 @@ void files_mark_unsent(struct page *page, json_t *model, json_t *emails, const c
     mark_resent(emails, json_object_get(answer, "resent"));
     if (!letters)
         wf_put_flag(model, "unsent_unknown", true);
-    for (size_t i = 0; i < json_array_size(letters); i++) {
-        json_t *line = line_of(emails, json_array_get(letters, i));
+    FOR_EACH_IN (letter, letters) {
+        json_t *line = line_of(emails, letter);
         if (line)
             wf_put_flag(line, "unsent", true);
     }

@@ -151,8 +151,8 @@ static struct wf_sheet *sheet_of(struct page *page, const json_t *entries)
     for (size_t k = 0; k < G_N_ELEMENTS(columns); k++)
         wf_sheet_text(sheet, columns[k].value);
     wf_sheet_end_row(sheet);
-    for (size_t i = 0; i < json_array_size(entries); i++) {
-        json_auto_t *row = row_of(page, json_array_get(entries, i));
+    FOR_EACH_IN (entry, entries) {
+        json_auto_t *row = row_of(page, entry);
         wf_sheet_date(sheet, staff_iso(page, staff_date_of(page, wf_number_in(row, "time"))));
         for (size_t k = 0; k < G_N_ELEMENTS(columns); k++)
             wf_sheet_text(sheet, wf_text_in(row, columns[k].name));

@@ -267,9 +267,8 @@ static json_t *questions_model(struct page *page, const struct wf_health *health
     }
     for (int verdict = TROUBLE; verdict > FINE; verdict--)
         (void)json_array_extend(open, items[verdict]);
-    return json_pack("{s:s,s:b,s:o,s:b,s:O}", "summary", summary(page, items), "any_open",
-                     json_array_size(open) > 0, "open", open, "any_fine",
-                     json_array_size(items[FINE]) > 0, "fine", items[FINE]);
+    return json_pack("{s:s,s:o,s:O}", "summary", summary(page, items), "open", open, "fine",
+                     items[FINE]);
 }
 
 void ops_health(struct page *page)

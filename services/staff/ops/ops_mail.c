@@ -244,8 +244,8 @@ void ops_undelivered(struct page *page)
 {
     json_t *all = ask_causes(page, page_field(page, "run"), 0), *model = begin_model(page, all);
     const json_t *letters = json_object_get(all, "letters");
-    for (size_t i = 0; i < json_array_size(letters); i++)
-        add_letter(page, json_array_get(letters, i), model);
+    FOR_EACH_IN (letter, letters)
+        add_letter(page, letter, model);
     wf_put_text(
         model, "more",
         ops_unless_zero(page, wf_number_in(all, "count") - (int64_t)json_array_size(letters)));

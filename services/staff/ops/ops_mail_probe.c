@@ -60,12 +60,10 @@ void ops_mail_probe(struct page *page)
         json_pack("{s:s,s:b,s:b,s:b}", "summary", report ? wf_text_in(report, "summary") : lack,
                   "is_underway", is_underway, "refreshes", refreshes, "is_accepted",
                   strcmp(result, "accepted") == 0);
-    json_t *row = NULL;
-    size_t i = 0;
-    json_array_foreach(json_object_get(report, "steps"), i, row) add_step(row, model);
-    json_array_foreach(json_object_get(report, "advice"), i, row)
+    FOR_EACH_IN (step, json_object_get(report, "steps"))
+        add_step(step, model);
+    FOR_EACH_IN (row, json_object_get(report, "advice"))
         wf_put(ops_add_row(model, "advice"), "parts", ops_with_code(json_string_value(row)));
-    wf_put_flag(model, "has_advice", json_object_get(model, "advice"));
     if (report) {
         wf_put_text(model, "to", wf_text_in(page->me, "email"));
         wf_put_text(model, "asked", ops_moment(page, wf_number_in(report, "askedAtMs")));

@@ -93,12 +93,10 @@ static void try_one(struct page *page, json_t *letter, size_t number, json_t *mo
 static const char *try_cause(struct page *page, json_t *model)
 {
     const json_t *letters = letters_now(page);
-    size_t i = 0;
-    json_t *letter = NULL;
     if (page_is_waiting(page))
         return NULL;
-    json_array_foreach(letters, i, letter)
-    {
+    for (size_t i = 0; i < json_array_size(letters); i++) {
+        json_t *letter = json_array_get(letters, i);
         if (strcmp(ops_dead_cause(page, letter), page_field(page, "cause")) != 0)
             continue;
         if (wf_number_in(model, "total") < AT_ONCE)

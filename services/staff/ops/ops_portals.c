@@ -276,8 +276,8 @@ static GArray *read_missed(struct page *page)
 {
     const json_t *values = page_fields(page, "missed");
     GArray *list = g_array_new(FALSE, FALSE, sizeof(struct missed));
-    for (size_t i = 0; i < json_array_size(values); i++) {
-        g_auto(GStrv) words = g_strsplit(json_string_value(json_array_get(values, i)), " ", 3);
+    FOR_EACH_IN (value, values) {
+        g_auto(GStrv) words = g_strsplit(json_string_value(value), " ", 3);
         struct missed missed;
         if (g_strv_length(words) != 3 || !wf_id_is_valid(words[0]) ||
             !g_ascii_string_to_unsigned(words[1], 10, 0, G_MAXUINT32, &missed.after, NULL) ||

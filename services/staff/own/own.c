@@ -75,8 +75,8 @@ static void enter_record_on(struct page *page, const char *account, const char *
 {
     const char *first = json_string_value(json_array_get(ids, 0));
     json_t *people = page_keep(page, json_array());
-    for (size_t i = 0; i < json_array_size(ids); i++)
-        wf_append(people, json_pack("{s:O}", "id", json_array_get(ids, i)));
+    FOR_EACH_IN (id, ids)
+        wf_append(people, json_pack("{s:O}", "id", id));
     staff_record(page,
                  &(struct staff_record_entry){
                      .what = page_say(page, what, {"number", first ? first : ""}),
@@ -213,8 +213,7 @@ static void namesakes(struct page *page)
     if (page->web.is_post)
         settle(page, questions);
     page_show(page, "own_namesakes.html", TEXT_TITLE_NAMESAKES,
-              json_pack("{s:b s:O s:b}", "narrow", true, "questions", questions, "has_questions",
-                        json_array_size(questions) > 0));
+              json_pack("{s:b s:O}", "narrow", true, "questions", questions));
 }
 
 /* ---- the question, and Today ---- */
@@ -241,8 +240,8 @@ static void ask(struct page *page)
                                   .patience = 2 * WF_SECOND,
                                   .is_optional = true});
     const json_t *records = json_object_get(answer->json, "records");
-    for (size_t i = 0; i < json_array_size(records); i++) {
-        if (staff_is(json_array_get(records, i), "how", "namesake"))
+    FOR_EACH_IN (record, records) {
+        if (staff_is(record, "how", "namesake"))
             staff_question(page, TEXT_QUESTION_NAME, url);
     }
 }
@@ -302,8 +301,8 @@ static void add_lines(struct page *page)
     const json_t *own = staff_own_view(page, page->account, "records", NULL);
     const json_t *cases = json_object_get(own, "cases");
     add_questions(page, own);
-    for (size_t i = 0; i < json_array_size(cases); i++) {
-        const char *person = json_string_value(json_array_get(cases, i));
+    FOR_EACH_IN (person_id, cases) {
+        const char *person = json_string_value(person_id);
         if (page->is_stand_in)
             add_served(page, person);
         else if (!wf_flag_in(own, "hasColleague") && waits_for_coordinator(page, person))

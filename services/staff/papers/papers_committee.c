@@ -59,13 +59,11 @@ static bool vote(struct page *page, const json_t *criteria)
 /* The sheets go by their totals, so that their order names no reader. */
 static void add_scores(struct page *page, json_t *paper)
 {
-    json_t *sheets = staff_sorted(page, json_object_get(paper, "sheets"), "total"), *sheet,
-           *criterion, *voter;
+    json_t *sheets = staff_sorted(page, json_object_get(paper, "sheets"), "total"), *sheet;
     const json_t *proposed = json_object_get(json_object_get(paper, "proposed"), "scores");
-    size_t i, n;
+    size_t n;
     (void)json_object_set(paper, "sheets", sheets);
-    json_array_foreach(json_object_get(paper, "criteria"), i, criterion)
-    {
+    FOR_EACH_IN (criterion, json_object_get(paper, "criteria")) {
         const char *id = wf_text_in(criterion, "id");
         json_t *given = json_array();
         json_array_foreach(sheets, n, sheet)
@@ -78,10 +76,8 @@ static void add_scores(struct page *page, json_t *paper)
         wf_put_number(criterion, "proposed_points", wf_number_in(proposed, id));
         wf_put_text(criterion, "mistake", page_error_of(page, id));
     }
-    json_array_foreach(json_object_get(paper, "voters"), i, voter)
-    {
+    FOR_EACH_IN (voter, json_object_get(paper, "voters"))
         (void)json_string_set(voter, staff_name(page, json_string_value(voter)));
-    }
 }
 
 static void add_text(struct page *page, json_t *paper)

@@ -8,8 +8,8 @@ enum { NAME_LETTERS = 6, NAMES_MOST = 200 };
 static const json_t *ask_names(struct page *page, const json_t *papers)
 {
     json_t *readers = page_keep(page, json_array()), *names = page_keep(page, json_object());
-    for (size_t i = 0; i < json_array_size(papers); i++)
-        (void)json_array_extend(readers, json_object_get(json_array_get(papers, i), "seats"));
+    FOR_EACH_IN (paper, papers)
+        (void)json_array_extend(readers, json_object_get(paper, "seats"));
     for (size_t at = 0; at < json_array_size(readers);) {
         json_t *some = json_array();
         for (; at < json_array_size(readers) && json_array_size(some) < NAMES_MOST; at++)
@@ -38,7 +38,6 @@ static void describe(struct page *page, json_t *paper, const json_t *names)
     {
         wf_put_flag(paper, page_format(page, "is_%s", kind), true);
     }
-    wf_put_flag(paper, "has_seats", json_array_size(seats) > 0);
     (void)json_object_set(paper, "seats", staff_sorted(page, seats, "name"));
     wf_put_said(paper, "paper", TEXT_PAPER_NAME,
                 {"name", page_format(page, "%.*s", NAME_LETTERS, wf_text_in(paper, "handle"))});
@@ -57,9 +56,8 @@ json_t *papers_ask_list(struct page *page, const char *kind)
     if (!list)
         return NULL;
     const json_t *rows = json_object_get(list, "rows"), *names = ask_names(page, rows);
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        describe(page, json_array_get(rows, i), names);
-    wf_put_flag(list, "has_rows", json_array_size(rows) > 0);
+    FOR_EACH_IN (row, rows)
+        describe(page, row, names);
     wf_put_text(list, "pages", staff_pages(page, (size_t)wf_number_in(list, "total")));
     return list;
 }

@@ -231,7 +231,6 @@ static void show_trial(struct page *page, struct trial *trial, json_t *model,
     wf_put_flag(model, "has_more_ready", shares[READY] > ROWS_SHOWN);
     wf_put_flag(model, "has_more_out", MAX(shown[OUT], shown[HERE]) > ROWS_SHOWN);
     wf_put_flag(model, "has_few_ready", shares[READY] <= ROWS_UNFOLDED);
-    wf_put_flag(model, "has_back", json_array_size(back) > 0);
     wf_put_flag(model, "has_leftovers", shares[UNCLEAR] + shares[OUT] > 0);
     (void)json_object_update_new(model, json_pack("{s:o s:o s:o s:o}", "ready", ready, "out", out,
                                                   "back", back, "known", here));

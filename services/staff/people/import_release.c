@@ -225,9 +225,8 @@ static void take(struct page_work *thread, void *context)
             json_object_get(taking->barred, wf_text_in(item, "id")))
             (void)json_array_append(taking->left_out, json_object_get(item, "id"));
     }
-    for (size_t i = 0; i < json_array_size(taking->left_out); i++)
-        (void)json_object_del(taking->plan.lapsing,
-                              json_string_value(json_array_get(taking->left_out, i)));
+    FOR_EACH_IN (left, taking->left_out)
+        (void)json_object_del(taking->plan.lapsing, json_string_value(left));
     /* Among others, the asker's own record is refused by intake, and so stands in the result. */
     if (is_planned && taking->is_sent &&
         json_array_size(taking->left_out) < MAX(json_array_size(taking->plan.items), 1))
@@ -309,8 +308,8 @@ static json_t *staying(struct page *page, const struct taking *taking)
     json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
     (void)json_object_update(all, taking->plan.returned);
     (void)json_object_update(all, taking->plan.moved);
-    for (size_t i = 0; i < json_array_size(taking->plan.built_on); i++)
-        wf_put_flag(all, wf_text_in(json_array_get(taking->plan.built_on, i), "id"), true);
+    FOR_EACH_IN (item, taking->plan.built_on)
+        wf_put_flag(all, wf_text_in(item, "id"), true);
     for (void *at = json_object_iter(kept); at; at = json_object_iter_next(kept, at))
         (void)json_object_update(all, json_object_iter_value(at));
     return all;
@@ -329,8 +328,8 @@ static json_t *untouched(struct page *page, const struct taking *taking)
 static json_t *whom(struct page *page, const struct taking *taking, const json_t *except)
 {
     json_t *ids = page_keep(page, json_object());
-    for (size_t i = 0; i < json_array_size(taking->plan.items); i++) {
-        const char *id = wf_text_in(json_array_get(taking->plan.items, i), "id");
+    FOR_EACH_IN (item, taking->plan.items) {
+        const char *id = wf_text_in(item, "id");
         if (!json_object_get(except, id))
             wf_put_flag(ids, id, true);
     }
@@ -396,8 +395,8 @@ static void show_check(struct page *page, const struct taking *taking)
         letters_of(page, taking), "has_letters", json_object_size(taking->plan.letters) > 0,
         page_format(page, "is_%s", import_kind_name(kind)), true);
     json_t *out = json_array();
-    for (size_t i = 0; i < json_array_size(taking->left_out); i++) {
-        const char *id = json_string_value(json_array_get(taking->left_out, i));
+    FOR_EACH_IN (left, taking->left_out) {
+        const char *id = json_string_value(left);
         wf_append(out, json_pack("{s:s s:s}", "name", name_of(page, taking, id), "refusal",
                                  wf_text_in(taking->barred, id)));
         if (taking->is_sent)

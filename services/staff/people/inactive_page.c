@@ -14,9 +14,9 @@ static json_t *names_model(struct page *page, const json_t *people)
         if (wf_flag_in(person, "hasDied"))
             continue;
         json_t *titles = json_array();
-        for (size_t k = 0; k < json_array_size(held); k++) {
-            if (wf_flag_in(json_array_get(held, k), "isInactive"))
-                wf_append(titles, json_string(people_title(page, json_array_get(held, k))));
+        FOR_EACH_IN (endorsement, held) {
+            if (wf_flag_in(endorsement, "isInactive"))
+                wf_append(titles, json_string(people_title(page, endorsement)));
         }
         wf_append(rows, json_pack("{s:s s:s s:o}", "id", wf_text_in(person, "id"), "name",
                                   people_name(page, person), "titles", titles));

@@ -25,8 +25,8 @@ static json_t *question_of(struct page *page, const char *view, json_t *argument
     const json_t *cases =
         json_object_get(staff_own_view(page, page->account, "records", NULL), "cases");
     json_t *only = json_object();
-    for (size_t i = 0; i < json_array_size(cases); i++)
-        wf_put_flag(only, json_string_value(json_array_get(cases, i)), true);
+    FOR_EACH_IN (person_id, cases)
+        wf_put_flag(only, json_string_value(person_id), true);
     wf_put(asked, "only", only);
     return cases ? json_incref(asked) : NULL;
 }
@@ -59,8 +59,8 @@ GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *a
     const json_t *rows = json_object_get(list, "rows");
     *is_incomplete |= wf_flag_in(list, "isIncomplete");
     GPtrArray *ids = rows ? g_ptr_array_new() : NULL;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        g_ptr_array_add(ids, (char *)json_string_value(json_array_get(rows, i)));
+    FOR_EACH_IN (row, rows)
+        g_ptr_array_add(ids, (char *)json_string_value(row));
     return ids;
 }
 

@@ -36,10 +36,7 @@ static const char *why_no_renewal(const json_t *person)
 static wf_date leave_end(const json_t *person)
 {
     const json_t *endorsements = json_object_get(person, "endorsements");
-    wf_date end = 0;
-    for (size_t i = 0; i < json_array_size(endorsements); i++)
-        end = MAX(end, people_int(json_array_get(endorsements, i), "leaveEndsOn"));
-    return end;
+    return (wf_date)MOST_IN(one, endorsements, people_int(one, "leaveEndsOn"));
 }
 
 static const char *why_no_deadline(const json_t *person)
@@ -64,8 +61,8 @@ static GPtrArray *chosen_ids(struct page *page, const json_t *facts)
     if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
         return people_list(page, page_field(page, "list"));
     GPtrArray *ids = g_ptr_array_new();
-    for (size_t i = 0; i < json_array_size(ticked); i++)
-        people_split(page, json_string_value(json_array_get(ticked, i)), ids);
+    FOR_EACH_IN (value, ticked)
+        people_split(page, json_string_value(value), ids);
     if (ids->len > PEOPLE_BULK_MAX) {
         page_problem(page, NULL, TEXT_TOO_MANY);
         g_ptr_array_set_size(ids, PEOPLE_BULK_MAX);
@@ -88,8 +85,8 @@ static bool choose(struct page *page, struct staff_bulk *bulk)
     g_autoptr(GPtrArray) ids = chosen_ids(page, bulk->form.facts);
     const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
     const json_t *barred = page->web.is_post ? NULL : people_barred(page);
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_auto_t *person = json_copy(json_array_get(rows, i));
+    FOR_EACH_IN (row, rows) {
+        json_auto_t *person = json_copy(row);
         const char *why = wf_text_in(barred, wf_text_in(person, "id"));
         if (!why[0] && form->why_not && !page->web.is_post && !waives_debt(bulk->form.facts))
             why = form->why_not(person);

@@ -342,9 +342,8 @@ static json_t *in_words(struct page *page, enum figure figure, const json_t *row
         g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(rows, i), "id"));
     }
     const json_t *people = people_rows(page, ids, 0, ids->len);
-    for (size_t i = 0; i < json_array_size(people); i++)
-        wf_put(by_id, wf_text_in(json_array_get(people, i), "id"),
-               json_incref(json_array_get(people, i)));
+    FOR_EACH_IN (person, people)
+        wf_put(by_id, wf_text_in(person, "id"), json_incref(person));
     for (size_t i = 0; people && i < json_array_size(shown); i++) {
         json_t *row = json_array_get(shown, i);
         const json_t *person = json_object_get(by_id, wf_text_in(row, "id"));

@@ -65,11 +65,11 @@ void lists_download(struct page *page)
         return;
     struct wf_sheet *sheet = wf_sheet_create(people_list_title(page, list));
     people_sheet_row(sheet, is_labels ? TEXT_LABEL_HEADINGS : TEXT_LIST_HEADINGS);
-    for (size_t i = 0; i < json_array_size(rows); i++) {
+    FOR_EACH_IN (row, rows) {
         if (is_labels)
-            write_label(sheet, json_array_get(rows, i));
+            write_label(sheet, row);
         else
-            write_endorsements(page, sheet, json_array_get(rows, i));
+            write_endorsements(page, sheet, row);
     }
     people_download(page, page->id, &sheet);
 }

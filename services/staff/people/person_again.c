@@ -58,9 +58,9 @@ static bool is_other_check(const struct staff_form *form, const struct import_ro
 {
     const char *number = page_field(form->page, "reference");
     bool is_other = number[0] && row->hundredths <= payment_sum(person_of(form), "owedMinor");
-    for (size_t i = 0; i < json_array_size(alike); i++)
-        is_other &= payment_is_other_check(
-            person_of(form), wf_text_in(json_array_get(alike, i), "id"), number, row->hundredths);
+    FOR_EACH_IN (other, alike)
+        is_other &= payment_is_other_check(person_of(form), wf_text_in(other, "id"), number,
+                                           row->hundredths);
     return is_other;
 }
 
@@ -75,8 +75,8 @@ void people_ask_again(struct staff_form *form, bool is_payment, const struct imp
     if (!alike || (is_payment && is_other_check(form, row, alike)))
         return;
     json_t *lines = json_array();
-    for (size_t i = 0; i < json_array_size(alike); i++)
-        wf_append(lines, json_string(describe(page, is_payment, row, json_array_get(alike, i))));
+    FOR_EACH_IN (other, alike)
+        wf_append(lines, json_string(describe(page, is_payment, row, other)));
     wf_put(form->facts, "again",
            json_pack("{s:o s:s}", "alike", lines, "answer", wf_text_in(found, "answer")));
     if (!import_is_another(found, page_field(page, "another")))
@@ -146,9 +146,7 @@ static void read_died_early(struct staff_form *form, const struct staff_row *fie
 {
     const json_t *held = json_object_get(person_of(form), "endorsements");
     const char *answer = wf_text_in(form->data, field->name);
-    wf_date endorsed = 0;
-    for (size_t i = 0; i < json_array_size(held); i++)
-        endorsed = MAX(endorsed, people_int(json_array_get(held, i), "endorsedOn"));
+    wf_date endorsed = (wf_date)MOST_IN(one, held, people_int(one, "endorsedOn"));
     if (endorsed && staff_date_in(form->data, field->name, endorsed) < endorsed)
         people_ask_sure(
             form, "died_early", "early", answer,

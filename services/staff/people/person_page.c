@@ -15,9 +15,8 @@ json_t *people_files_by(struct page *page, const char *filter, const char *value
 {
     json_t *asked = json_pack("{s:s s:s s:s}", "view", "list", filter, value, "stage", "any");
     json_t *rows = json_object_get(page_ask(page, WF_MESSAGE_FILES_ASKED, "intake", asked), "rows");
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        wf_put_text(json_array_get(rows, i), "stage_name",
-                    files_stage_name(json_array_get(rows, i)));
+    FOR_EACH_IN (row, rows)
+        wf_put_text(row, "stage_name", files_stage_name(row));
     return rows;
 }
 
@@ -177,8 +176,8 @@ static void add_items(struct page *page, json_t *model, const json_t *person, co
 {
     const json_t *items = json_object_get(person, name);
     json_t *models = json_array();
-    for (size_t i = 0; i < json_array_size(items); i++)
-        wf_append(models, make(page, person, json_array_get(items, i)));
+    FOR_EACH_IN (item, items)
+        wf_append(models, make(page, person, item));
     wf_put_flag(model, page_format(page, "has_%s", name), json_array_size(items) > 0);
     wf_put(model, name, models);
 }
@@ -208,12 +207,9 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
 {
     const struct wf_edition *edition = staff_edition(page);
     const json_t *endorsements = json_object_get(person, "endorsements");
-    bool is_active = false, has_leave = false,
-         is_overdue = staff_find(endorsements, "isOverdue", json_true());
-    for (size_t i = 0; i < json_array_size(endorsements); i++) {
-        has_leave |= people_int(json_array_get(endorsements, i), "leaveEndsOn") != 0;
-        is_active |= people_is_active(json_array_get(endorsements, i));
-    }
+    bool is_active = ANY_IN(one, endorsements, people_is_active(one));
+    bool has_leave = ANY_IN(one, endorsements, people_int(one, "leaveEndsOn"));
+    bool is_overdue = ANY_IN(one, endorsements, wf_flag_in(one, "isOverdue"));
     bool is_open = is_active && people_int(person, "opensOn") <= page->today;
     wf_put_flag(model, page_format(page, "in_%s", wf_text_in(person, "state")), true);
     wf_put_flag(model, "has_standing", json_array_size(endorsements) > 0);
@@ -263,8 +259,8 @@ static void add_ended(struct page *page, json_t *model, const json_t *person)
 {
     json_t *ended = json_object_get(person, "endedRecords");
     wf_put(model, "ended", ended ? json_incref(ended) : json_array());
-    for (size_t i = 0; i < json_array_size(ended); i++) {
-        json_t *files = people_files_by(page, "person", wf_text_in(json_array_get(ended, i), "id"));
+    FOR_EACH_IN (record, ended) {
+        json_t *files = people_files_by(page, "person", wf_text_in(record, "id"));
         FOR_EACH_IN (file, files) {
             if (!staff_find(json_object_get(model, "files"), "id", json_object_get(file, "id")))
                 (void)json_array_append(json_object_get(model, "files"), file);
@@ -293,7 +289,7 @@ static void add_card(struct page *page, json_t *model, const json_t *person)
     const char *lead = wf_text_in(model, "waiting"),
                *stage = page_format(page, "%s. ", wf_text_in(model, "stage"));
     wf_date due = people_int(person, "due");
-    int64_t met = 0;
+    int64_t met = SUM_IN(need, needs, wf_flag_in(need, "is_met"));
     bool has_open = wf_flag_in(person, "waitsForLetter") || json_object_get(person, "signature");
     if (is_plainly_owed(person)) {
         heading = page_say(page, due < page->today ? TEXT_CARD_WAS_DUE : TEXT_CARD_DUE,
@@ -307,12 +303,10 @@ static void add_card(struct page *page, json_t *model, const json_t *person)
     }
     wf_put_text(model, "heading", heading);
     wf_put_text(model, "lead", g_str_has_prefix(lead, stage) ? lead + strlen(stage) : lead);
-    for (size_t i = 0; i < json_array_size(needs); i++)
-        met += wf_flag_in(json_array_get(needs, i), "is_met");
     wf_put_text(model, "met", met ? wf_counted(met, TEXT_ONE_IS_MET, TEXT_MANY_ARE_MET) : "");
-    for (size_t i = 0; i < json_array_size(files); i++) {
-        bool is_over = staff_is(json_array_get(files, i), "stage", "closed");
-        wf_put_flag(json_array_get(files, i), "is_over", is_over);
+    FOR_EACH_IN (file, files) {
+        bool is_over = staff_is(file, "stage", "closed");
+        wf_put_flag(file, "is_over", is_over);
         has_open |= !is_over;
     }
     wf_put_flag(model, "has_open", has_open);
@@ -409,8 +403,8 @@ static json_t *lacking(struct page *page, int kind, const json_t *one, const jso
     json_t *kept = page_keep(page, json_object()), *lines = json_array();
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
         const json_t *entries = json_object_get(all[i], kinds[kind]);
-        for (size_t k = 0; k < json_array_size(entries); k++) {
-            const char *line = line_of(page, kind, all[i], json_array_get(entries, k));
+        FOR_EACH_IN (entry, entries) {
+            const char *line = line_of(page, kind, all[i], entry);
             wf_put_more(kept, line, i == 0 ? 1 : -1);
             if (wf_number_in(kept, line) < 0)
                 wf_append(lines, json_pack("{s:s}", "line", line));

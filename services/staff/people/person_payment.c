@@ -221,7 +221,6 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
     int64_t owed = expected(page, person, is_likely_return(page, person));
     json_t *choices = choices_of(page, person);
     payment_add_return_files(page, person, facts);
-    wf_put_flag(facts, "has_purposes", json_array_size(choices) > 0);
     wf_put_text(facts, "outlook", json_array_size(choices) > 0 ? "" : outlook(page, person, owed));
     wf_put(facts, "purposes", choices);
     wf_put_text(facts, "paid_ahead", payment_money(page, paid_ahead(person)));
@@ -236,11 +235,7 @@ void payment_add_facts(struct page *page, const json_t *person, json_t *facts)
 void payment_add_open_files(struct page *page, const json_t *person, json_t *facts)
 {
     const json_t *files = people_files_by(page, "person", wf_text_in(person, "id"));
-    json_t *open = staff_put_list(facts, "open_files");
-    FOR_EACH_IN (file, files) {
-        if (!staff_is(file, "stage", "closed"))
-            (void)json_array_append(open, file);
-    }
+    wf_put(facts, "open_files", THOSE_IN(file, files, !staff_is(file, "stage", "closed")));
 }
 
 /* The answer stands for one date. */

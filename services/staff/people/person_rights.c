@@ -89,7 +89,6 @@ void person_erase_page(struct page *page)
     json_t *model = people_row_model(page, person);
     (void)json_object_update_new(model, wf_held_erasure(held));
     wf_put(model, "others", people_row_models(page, others));
-    wf_put_flag(model, "has_others", json_array_size(others) > 0);
     wf_put_flag(model, "is_incomplete", is_incomplete);
     int64_t left = payment_sum(person, "creditMinor") + payment_sum(person, "surplusMinor");
     wf_put_text(model, "money_left", payment_money(page, left));

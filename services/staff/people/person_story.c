@@ -142,11 +142,10 @@ static void add_step(const struct story *story, const json_t *step)
     const json_t *said = json_object_get(step, "said"), *letters = json_object_get(step, "letters");
     const char *text = did_text(wf_text_in(step, "did")), *note = wf_text_in(step, "note");
     wf_time at = wf_number_in(step, "at");
-    for (size_t i = 0; i < json_array_size(said); i++)
-        text = page_format(page, "%s%s%s", text, text[0] ? " " : "",
-                           json_string_value(json_array_get(said, i)));
-    for (size_t i = 0; i < json_array_size(letters); i++) {
-        const char *letter = json_string_value(json_array_get(letters, i));
+    FOR_EACH_IN (sentence, said)
+        text = page_format(page, "%s%s%s", text, text[0] ? " " : "", json_string_value(sentence));
+    FOR_EACH_IN (one, letters) {
+        const char *letter = json_string_value(one);
         wf_put_text(add_email(story, at, letter), "letter", letter);
     }
     if (json_object_get(step, "failed"))
@@ -167,8 +166,8 @@ static void add_log(const struct story *story, enum wf_message message, const ch
 {
     wf_put_text(asked, "view", "log");
     const json_t *steps = staff_ask_rows(story->page, message, to, asked);
-    for (size_t i = 0; i < json_array_size(steps); i++)
-        add_step(story, json_array_get(steps, i));
+    FOR_EACH_IN (step, steps)
+        add_step(story, step);
 }
 
 /* The newest lines stay in sight, as far as they are few, short, and have few links. */

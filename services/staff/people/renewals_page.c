@@ -229,8 +229,8 @@ static void todo_list(struct page *page, const char *list, int64_t count, struct
 static int64_t count_remindable(const json_t *rows)
 {
     int64_t remindable = 0;
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *why = json_object_get(json_array_get(rows, i), "whyNoReminder");
+    FOR_EACH_IN (row, rows) {
+        const json_t *why = json_object_get(row, "whyNoReminder");
         remindable += why && json_string_length(why) == 0;
     }
     return remindable;

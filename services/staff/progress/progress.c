@@ -71,14 +71,13 @@ static void add_noted(struct page *page, json_t *model)
                                                    page->id, "onlyNoted", true, "isOwn",
                                                    page->is_stand_in, "limit", NOTED_SHOWN));
     json_t *rows = staff_put_list(model, "noted");
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        wf_append(rows, noted_row(page, json_array_get(items, i)));
-        if (wf_bulk_is_pending(json_array_get(items, i)))
+    FOR_EACH_IN (item, items) {
+        wf_append(rows, noted_row(page, item));
+        if (wf_bulk_is_pending(item))
             wf_put_flag(model, "has_pending", true);
     }
     if (wf_flag_in(model, "is_undo"))
         add_kept(page, rows);
-    wf_put_flag(model, "has_noted", json_array_size(rows) > 0);
     wf_put_flag(model, "has_more", json_array_size(rows) >= NOTED_SHOWN);
 }
 

@@ -70,16 +70,15 @@ static void add_words(struct page *page, json_t *reader)
 static void complete(struct page *page, const json_t *rows)
 {
     json_t *names = json_array();
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        (void)json_array_append(names, json_object_get(json_array_get(rows, i), "reader"));
+    FOR_EACH_IN (row, rows)
+        (void)json_array_append(names, json_object_get(row, "reader"));
     const struct page_answer *loads =
         page_query(page, &(struct page_call){.message = WF_MESSAGE_READER_LOADS_READ,
                                              .to = "exam/pool/readers",
                                              .data = json_pack("{s:o}", "readers", names),
                                              .is_optional = true});
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t *row = json_array_get(rows, i),
-               *load = json_object_get(loads->json, wf_text_in(row, "reader"));
+    FOR_EACH_IN (row, rows) {
+        json_t *load = json_object_get(loads->json, wf_text_in(row, "reader"));
         add_words(page, row);
         if (load)
             wf_put(row, "load", json_incref(load));

@@ -35,8 +35,8 @@ static json_t *read_terms(struct page *page, const json_t *choices)
 {
     const json_t *chosen = page_fields(page, "qualified");
     json_t *rows = json_array();
-    for (size_t i = 0; i < json_array_size(chosen); i++) {
-        const char *key = json_string_value(json_array_get(chosen, i));
+    FOR_EACH_IN (value, chosen) {
+        const char *key = json_string_value(value);
         const char *field = page_format(page, "through-%s", key);
         const json_t *choice = json_object_get(choices, key);
         if (choice)

@@ -57,7 +57,6 @@ static void offer(const struct staff_form *form, const json_t *rows)
     /* A form that comes back shows its boxes as they were sent, so "Check all" changes what was sent. */
     if (page->web.is_post && !is_sent(page))
         wf_put(page->web.fields, "examinee", json_incref(checked));
-    wf_put_flag(form->facts, "has_offered", json_array_size(offered) > 0);
     staff_put_mail_pace(form->page, form->facts, form->row->letter, json_array_size(offered));
     wf_put(form->facts, "offered", offered);
 }
@@ -66,13 +65,12 @@ static void choose(struct staff_bulk *bulk, const json_t *rows)
 {
     const json_t *ids = page_fields(bulk->form.page, "examinee");
     json_auto_t *listed = json_object();
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (!wf_flag_in(json_array_get(rows, i), "isEarlier"))
-            (void)json_object_set(listed, wf_text_in(json_array_get(rows, i), "id"),
-                                  json_array_get(rows, i));
+    FOR_EACH_IN (row, rows) {
+        if (!wf_flag_in(row, "isEarlier"))
+            (void)json_object_set(listed, wf_text_in(row, "id"), row);
     }
-    for (size_t i = 0; i < json_array_size(ids); i++) {
-        const char *id = json_string_value(json_array_get(ids, i));
+    FOR_EACH_IN (one, ids) {
+        const char *id = json_string_value(one);
         if (!wf_id_is_valid(id))
             continue;
         json_t *row = json_object_get(listed, id);

@@ -90,9 +90,8 @@ json_t *sittings_ask(struct page *page, const char *view, json_t *arguments)
     const json_t *rows = json_object_get(list, "rows");
     if (!list)
         return NULL;
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        dress(page, json_array_get(rows, i));
-    wf_put_flag(list, "has_rows", json_array_size(rows) > 0);
+    FOR_EACH_IN (row, rows)
+        dress(page, row);
     wf_put_flag(list, "has_own", wf_number_in(list, "own") > 0);
     return list;
 }
@@ -169,10 +168,9 @@ json_t *sittings_open_examinee(struct page *page)
     /* The page would fill an earlier attempt's gaps from the current one. */
     static const char *const flags[] = {"isElsewhere",   "satTwo",       "canAppeal",
                                         "askedClerical", "askedRescore", "askedFree"};
-    for (size_t i = 0; i < json_array_size(rows); i++) {
+    FOR_EACH_IN (row, rows) {
         for (size_t k = 0; k < G_N_ELEMENTS(flags); k++)
-            wf_put_flag(json_array_get(rows, i), flags[k],
-                        wf_flag_in(json_array_get(rows, i), flags[k]));
+            wf_put_flag(row, flags[k], wf_flag_in(row, flags[k]));
     }
     json_t *examinee = page_keep(page, json_copy(json_array_get(rows, 0))),
            *earlier = json_copy(rows);

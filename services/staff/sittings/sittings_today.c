@@ -79,8 +79,8 @@ void sittings_today(struct page *page)
 {
     const json_t *sittings = json_object_get(sittings_ask(page, "sittings", json_object()), "rows");
     add_waiting(page, sittings_ask(page, "waiting", json_pack("{s:i}", "limit", 1)));
-    for (size_t i = 0; i < json_array_size(sittings); i++)
-        add_sitting(page, json_array_get(sittings, i));
+    FOR_EACH_IN (sitting, sittings)
+        add_sitting(page, sitting);
     if (sittings && json_array_size(sittings) == 0)
         staff_beside(page, &(struct staff_beside){.side = STAFF_FIRST_STEPS,
                                                   .label = TEXT_FIRST_STEP,

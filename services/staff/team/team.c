@@ -69,17 +69,16 @@ static void show_team(struct page *page)
     bool is_committee = page->role == STAFF_CHIEF_READER;
     const json_t *left = is_committee ? NULL : staff_colleagues(page, STAFF_FORMER);
     json_t *rows = json_array(), *former = json_array();
-    for (size_t i = 0; i < json_array_size(left); i++)
-        wf_append(former, former_model(page, json_array_get(left, i)));
-    for (size_t i = 0; i < json_array_size(team); i++)
-        wf_append(rows, member_model(page, json_array_get(team, i)));
+    FOR_EACH_IN (one, left)
+        wf_append(former, former_model(page, one));
+    FOR_EACH_IN (member, team)
+        wf_append(rows, member_model(page, member));
     page_show(page, "team.html",
               is_committee   ? TEXT_COMMITTEE
               : page->policy ? TEXT_TITLE
                              : TEXT_MENU,
-              json_pack("{s:b, s:o, s:o, s:b, s:b}", "is_committee", is_committee, "rows", rows,
-                        "former", former, "has_former", json_array_size(left) > 0, "is_ops",
-                        staff_is_at_ops(page)));
+              json_pack("{s:b, s:o, s:o, s:b}", "is_committee", is_committee, "rows", rows,
+                        "former", former, "is_ops", staff_is_at_ops(page)));
 }
 
 static const char *role_choices(struct page *page, unsigned roles)

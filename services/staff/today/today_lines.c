@@ -166,9 +166,9 @@ static bool read_area(struct page *page, size_t area)
 static wf_date aside_until(const struct page *page, const json_t *line)
 {
     const json_t *marks = json_object_get(page->me, "aside");
-    for (size_t i = 0; i < json_array_size(marks); i++) {
-        if (wf_number_in(json_array_get(marks, i), "line") == wf_number_in(line, "line"))
-            return (wf_date)wf_number_in(json_array_get(marks, i), "until");
+    FOR_EACH_IN (mark, marks) {
+        if (wf_number_in(mark, "line") == wf_number_in(line, "line"))
+            return (wf_date)wf_number_in(mark, "until");
     }
     return WF_NO_DATE;
 }

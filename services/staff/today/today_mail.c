@@ -54,11 +54,9 @@ static void tell_member(struct page *page)
     /* The newest lines are last. */
     for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
         numbers[act.n_lines++] = (uint32_t)wf_number_in(json_array_get(lines.open, i), "line");
-    for (size_t i = 0; i < json_array_size(lines.open); i++) {
-        act.is_reminder |= wf_flag_in(json_array_get(lines.open, i), "reminds");
-        if (wf_flag_in(json_array_get(lines.open, i), "lacks_registrar"))
-            act.role = STAFF_REGISTRAR; /* the email names the role that no one has */
-    }
+    act.is_reminder |= ANY_IN(line, lines.open, wf_flag_in(line, "reminds"));
+    if (ANY_IN(line, lines.open, wf_flag_in(line, "lacks_registrar")))
+        act.role = STAFF_REGISTRAR; /* the email names the role that no one has */
     act.kind = ACCOUNT_ACT(TELL_WAITING);
     act.association = (char *)page->association;
     act.day = (char *)staff_iso(page, page->today);

@@ -47,7 +47,6 @@ static void add_payments(struct page *page, json_t *model, const json_t *person)
             (void)json_array_append(earlier, shown);
     }
     wf_put_flag(model, "has_freed", staff_find(payments, "isFreed", json_true()) != NULL);
-    wf_put_flag(model, "has_earlier", json_array_size(earlier) > 0);
 }
 
 static void add_entry(json_t *rows, json_t *model, const json_t *entry)
@@ -75,9 +74,9 @@ static void add_file(struct page *page, json_t *rows, const json_t *file)
     const json_t *fees = json_object_get(evidence, "fees"),
                  *rules = json_object_get(evidence, "requirements");
     int64_t cost = 0, owed = wf_number_in(file, "owed_minor");
-    for (size_t i = 0; i < json_array_size(rules); i++) {
-        if (staff_is(json_array_get(rules, i), "unit", "minor-units"))
-            cost += wf_number_in(json_array_get(rules, i), "needed");
+    FOR_EACH_IN (rule, rules) {
+        if (staff_is(rule, "unit", "minor-units"))
+            cost += wf_number_in(rule, "needed");
     }
     FOR_EACH_IN (fee, fees) {
         wf_date on = staff_date_in(fee, "paidOn", 0);
@@ -156,10 +155,10 @@ void person_add_account(struct page *page, json_t *model, const json_t *person)
     int64_t balance = 0;
     add_payments(page, model, person);
     add_notes(page, model, person);
-    for (size_t i = 0; i < json_array_size(files); i++)
-        add_file(page, rows, json_array_get(files, i));
-    for (size_t i = 0; i < json_array_size(entries); i++)
-        add_entry(rows, model, json_array_get(entries, i));
+    FOR_EACH_IN (file, files)
+        add_file(page, rows, file);
+    FOR_EACH_IN (entry, entries)
+        add_entry(rows, model, entry);
     FOR_EACH_IN (row, rows) {
         wf_date on = people_int(row, "on");
         balance += wf_number_in(row, "chargedMinor") - wf_number_in(row, "paidMinor");
