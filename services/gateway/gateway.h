@@ -140,7 +140,8 @@ void gateway_page_for(struct page *page, const struct wf_association *associatio
 /* A person's own pages and their letters have one language.  `person` has the "id", "email", and "language" of their
  * record.  True: this request changed the language of their letters. */
 bool gateway_share_language(struct page *page, const json_t *person);
-/* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].  GATEWAY 4.10. */
+/* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].
+ * See SPEC-registry.md, "Pages for newcomers". */
 json_t *gateway_served(struct page *page);
 /* A new {title, version, paragraphs}. */
 json_t *gateway_ethics(const struct wf_ethics *code);
@@ -201,7 +202,7 @@ struct gateway_frame gateway_visitor_frame(const struct gateway *gateway,
 void gateway_send_not_found(struct gateway *gateway, const struct wf_http_request *request);
 /* Puts a page in the place of a JSON problem, unless the address is one for programs. */
 wf_http_refuse_f gateway_refuse;
-/* May this request see the operations pages?  GATEWAY 5.1. */
+/* May this request see the operations pages?  See SPEC.md, "Who sees the pages". */
 bool gateway_is_operator(const struct gateway *gateway, const struct wf_http_request *request);
 /* Every page of the share GATEWAY_OPERATIONS is served through this, so only to operators. */
 void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
@@ -210,7 +211,7 @@ void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
 struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 
-/* Every link that we did not make gets this same page, so that it reveals nothing.  GATEWAY 3.2. */
+/* Every link that we did not make gets this same page, so that it reveals nothing.  See SPEC.md, "Tokens". */
 page_f rate_show_dead_link;
 
 /* ---- the handlers, one file a part ---- */

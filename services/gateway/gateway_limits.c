@@ -1,4 +1,4 @@
-/* What visitors may use of the email and the disk.  GATEWAY 8.9. */
+/* What visitors may use of the email and the disk.  See SPEC-applicants.md, "Limits". */
 #include "gateway.h"
 
 #include "wf_entry.h"

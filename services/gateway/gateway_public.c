@@ -1,4 +1,4 @@
-/* The home page, an association's page, the page on privacy, files, and health.  GATEWAY 4.10. */
+/* The home page, an association's page, the page on privacy, files, and health.  See SPEC-registry.md, "Pages for newcomers". */
 
 #include "apply_find.h"
 #include "gateway_assets.h"

@@ -1,4 +1,4 @@
-/* staff_form.h - forms that come from an area's table, for one record or for many.  SPEC 2.
+/* staff_form.h - forms that come from an area's table, for one record or for many.  See SPEC.md, "Writing a page".
  *
  *   FORM(name, page it leads back to, title, lead, button, entry in the Record, entry that it undoes), with its acts:
  *   ACT(message), followed by its members:

@@ -1,4 +1,5 @@
-/* What is checked before a page runs: session, role, association, and the form's token.  SPEC 3. */
+/* What is checked before a page runs: session, role, association, and the form's token.
+ * See SPEC.md, "Checks before a page runs". */
 #include "staff_visit.h"
 
 #include "wf_restored.h"

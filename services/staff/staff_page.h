@@ -1,4 +1,4 @@
-/* staff_page.h - what a page of the workspace has beside the page kit (page.h).  SPEC 2.
+/* staff_page.h - what a page of the workspace has beside the page kit (page.h).  See SPEC.md, "Writing a page".
  *
  * Its templates also have:
  *   {{base}}            "/staff/A"

@@ -1,4 +1,4 @@
-/* A visit's entry in the Record, and what the Record says has changed under a form.  SPEC 4. */
+/* A visit's entry in the Record, and what the Record says has changed under a form.  See SPEC.md, "The Record". */
 #include "staff_visit.h"
 
 #include "staff_texts.def"

@@ -1,4 +1,5 @@
-/* staff_work.h - how a page's thread (page_await_work) asks the owners, and hands intake a bulk act.  SPEC 2. */
+/* staff_work.h - how a page's thread (page_await_work) asks the owners, and hands intake a bulk act.
+ * See SPEC.md, "Writing a page". */
 #ifndef STAFF_WORK_H
 #define STAFF_WORK_H
 

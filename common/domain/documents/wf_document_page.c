@@ -223,7 +223,7 @@ static void write_file(struct page_work *work, void *context)
         upload->written_at = g_get_monotonic_time();
 }
 
-/* The agent says up to which moment the next machine has our files (services/admin/machines/SPEC.md 4). */
+/* The agent says up to which moment the next machine has our files (services/admin/machines/SPEC.md, "Files"). */
 static void await_copy(struct page *page, struct upload *upload)
 {
     g_autofree char *path =

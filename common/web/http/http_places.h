@@ -1,5 +1,5 @@
 /* http_places.h - assigns connections to shares, and picks one to evict when a share is full.  Pure.
- * GATEWAY 1.3. */
+ * See services/gateway/SPEC-http.md, "Bounds". */
 #ifndef HTTP_PLACES_H
 #define HTTP_PLACES_H
 

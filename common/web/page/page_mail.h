@@ -1,4 +1,4 @@
-/* page_mail.h - tells someone who has asked for an email that it may be late.  The courier's SPEC 5.5. */
+/* page_mail.h - tells someone who has asked for an email that it may be late.  See services/courier/SPEC-mail.md, "Pace". */
 #ifndef PAGE_MAIL_H
 #define PAGE_MAIL_H
 

@@ -1,4 +1,4 @@
-/* apply.h - the pages on which people apply by themselves, under /my/<association>.  GATEWAY 8. */
+/* apply.h - the pages on which people apply by themselves, under /my/<association>.  See SPEC-applicants.md. */
 #ifndef APPLY_H
 #define APPLY_H
 

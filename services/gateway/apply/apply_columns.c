@@ -1,5 +1,5 @@
-/* Finds the sheet, headings, and columns of uploaded or pasted trainings, with the import's readers.  The gateway's SPEC,
- * "Trainings from a spreadsheet". */
+/* Finds the sheet, headings, and columns of uploaded or pasted trainings, with the import's readers.
+ * See SPEC-applicants.md, "Trainings from a spreadsheet". */
 #include "apply_trainings.h"
 
 #include "import_reading.h"

@@ -1,5 +1,5 @@
-/* Competencies from their own side: the applicant takes one at a time, and checks the entries that show it.  The gateway's
- * SPEC describes it under "Competencies". */
+/* Competencies from their own side: the applicant takes one at a time, and checks the entries that show it.
+ * See SPEC-applicants.md, "Competencies". */
 #include "apply_trainings.h"
 #include "wf_locale.h"
 #include "wf_path.h"

@@ -1,4 +1,4 @@
-/* A person fetches their own copy of what the association holds.  GATEWAY 8.8. */
+/* A person fetches their own copy of what the association holds.  See SPEC-applicants.md, "Endorsements, and one's own data". */
 #include "apply.h"
 
 #include "wf_held_page.h"

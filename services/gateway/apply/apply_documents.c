@@ -1,4 +1,4 @@
-/* An applicant's own uploads: for an application, or as proof for an audit.  GATEWAY 8.3. */
+/* An applicant's own uploads: for an application, or as proof for an audit.  See SPEC-applicants.md, "The task list". */
 #include "apply_trainings.h"
 
 #include "wf_document_page.h"

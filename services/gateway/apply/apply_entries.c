@@ -1,4 +1,4 @@
-/* Education, work, training, and reflective supervision.  GATEWAY 8.3. */
+/* Education, work, training, and reflective supervision.  See SPEC-applicants.md, "The task list". */
 #include "apply_trainings.h"
 #include "import_typed.h"
 #include "wf_locale.h"

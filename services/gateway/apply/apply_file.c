@@ -1,4 +1,4 @@
-/* An application's first page: where it stands, and its task list.  GATEWAY 8.3. */
+/* An application's first page: where it stands, and its task list.  See SPEC-applicants.md, "The task list". */
 #include "apply.h"
 
 #include "apply_texts.def"

@@ -1,4 +1,5 @@
-/* "Find my category", for people and for portals.  Intake judges, and nothing is stored.  GATEWAY 4.11. */
+/* "Find my category", for people and for portals.  Intake judges, and nothing is stored.
+ * See SPEC-registry.md, "Find my category". */
 #include "apply_find.h"
 
 #include "api.h"

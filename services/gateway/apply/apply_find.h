@@ -1,4 +1,4 @@
-/* apply_find.h - what "Find my category" lends to the association's page.  GATEWAY 4.11. */
+/* apply_find.h - what "Find my category" lends to the association's page.  See SPEC-registry.md, "Find my category". */
 #ifndef APPLY_FIND_H
 #define APPLY_FIND_H
 

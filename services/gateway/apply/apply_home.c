@@ -1,4 +1,4 @@
-/* A person's own page, the start of an application, and their details.  GATEWAY 8.2. */
+/* A person's own page, the start of an application, and their details.  See SPEC-applicants.md, "Starting". */
 #include "apply_trainings.h"
 
 #include "page_mail.h"

@@ -1,5 +1,5 @@
 /* An entry is typed once: what a person has elsewhere is offered to an application, and trainings also to their renewal.
- * GATEWAY 8.7. */
+ * See SPEC-applicants.md, "An entry is typed once". */
 #include "apply_trainings.h"
 
 #include "import_list.h"

@@ -1,5 +1,5 @@
-/* Shows the trainings of a spreadsheet as they were understood, and saves them.  The gateway's SPEC, "Trainings from a
- * spreadsheet".
+/* Shows the trainings of a spreadsheet as they were understood, and saves them.
+ * See SPEC-applicants.md, "Trainings from a spreadsheet".
  *
  * Nothing is stored in between: each row's cells are fields of the form, which is judged anew whenever it is sent. */
 #include "apply_trainings.h"

@@ -1,5 +1,5 @@
 /* Naming, reminding, and replacing raters.  The applicant sees what they typed, and never a record or an answer.
- * GATEWAY 8.4. */
+ * See SPEC-applicants.md, "Raters". */
 #include "apply.h"
 
 #include "page_mail.h"

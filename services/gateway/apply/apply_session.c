@@ -1,4 +1,4 @@
-/* Signing in by a mailed link, and the session that follows.  GATEWAY 8.1. */
+/* Signing in by a mailed link, and the session that follows.  See SPEC-applicants.md, "Signing in". */
 #include "apply.h"
 
 #include "http_guard.h"

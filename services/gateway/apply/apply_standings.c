@@ -1,4 +1,5 @@
-/* Where a person's endorsements stand, and the way back to one that is not active.  GATEWAY 8.8. */
+/* Where a person's endorsements stand, and the way back to one that is not active.
+ * See SPEC-applicants.md, "Endorsements, and one's own data". */
 #include "apply_trainings.h"
 
 #include "registry_pages.h"

@@ -1,4 +1,5 @@
-/* Signing, fees, messages to the coordinator, submitting, and what comes afterward.  GATEWAY 8.3 and 8.5. */
+/* Signing, fees, messages to the coordinator, submitting, and what comes afterward.
+ * See SPEC-applicants.md, "The task list" and "Afterward". */
 #include "apply_trainings.h"
 
 #include "wf_labels.h"

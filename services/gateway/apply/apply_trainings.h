@@ -1,4 +1,4 @@
-/* apply_trainings.h - trainings that are not typed one by one, and the way to renewal.  GATEWAY 8.6 to 8.8.
+/* apply_trainings.h - trainings that are not typed one by one, and the way to renewal.  See SPEC-applicants.md.
  *
  * A training here is the data of a TrainingAdded. */
 #ifndef APPLY_TRAININGS_H

@@ -1,4 +1,4 @@
-/* Who may see the operations pages.  GATEWAY 5.1. */
+/* Who may see the operations pages.  See SPEC.md, "Who sees the pages". */
 
 #include "api.h"
 #include "wf_log.h"

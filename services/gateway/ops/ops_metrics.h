@@ -1,4 +1,5 @@
-/* ops_metrics.h - the model of operations as Prometheus text, with the gateway's own counters, and as /ops.  Pure.  GATEWAY 5. */
+/* ops_metrics.h - the model of operations as Prometheus text, with the gateway's own counters, and as /ops.  Pure.
+ * See SPEC.md, "Operations". */
 #ifndef OPS_METRICS_H
 #define OPS_METRICS_H
 

@@ -1,4 +1,4 @@
-/* The page /ops.  GATEWAY 5. */
+/* The page /ops.  See SPEC.md, "Operations". */
 #include "gateway_page.h"
 #include "ops_metrics.h"
 #include "wf_locale.h"

@@ -1,4 +1,4 @@
-/* /ops, /ops/dead/<program>, /metrics.  GATEWAY 5. */
+/* /ops, /ops/dead/<program>, /metrics.  See SPEC.md, "Operations". */
 
 #include "gateway.h"
 #include "wf_say.h"

@@ -1,4 +1,4 @@
-/* api.h - a portal's requests.  They are pages (page.h) that answer with JSON.  GATEWAY 2. */
+/* api.h - a portal's requests.  They are pages (page.h) that answer with JSON.  See SPEC.md, "Portals". */
 #ifndef API_H
 #define API_H
 

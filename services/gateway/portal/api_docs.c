@@ -1,4 +1,4 @@
-/* The documentation for portals, which the build makes from proto/docs.  GATEWAY 7. */
+/* The documentation for portals, which the build makes from proto/docs.  See SPEC.md, "Documentation". */
 
 #include "gateway.h"
 #include "gateway_assets.h"

@@ -1,4 +1,4 @@
-/* GET /v1/events and GET /v1/outcomes.  GATEWAY 2.3, 2.4. */
+/* GET /v1/events and GET /v1/outcomes.  See SPEC.md, "`GET /v1/events`" and "`GET /v1/outcomes`". */
 
 #include "api.h"
 #include "held_page.h"

@@ -1,4 +1,5 @@
-/* POST /v1/events: one event or a batch is validated, handed to intake, and answered after the commit.  GATEWAY 2.1, 2.2. */
+/* POST /v1/events: one event or a batch is validated, handed to intake, and answered after the commit.
+ * See SPEC.md, "Authentication" and "`POST /v1/events`". */
 
 #include "api.h"
 #include "api_result.h"
@@ -97,7 +98,7 @@ static struct event_end event_end_of(const struct wf_outcome *outcome)
     struct event_end end = {.text = outcome->text, .reason = outcome->reason};
     switch (outcome->reply) {
     case WF_REPLY_OK:
-    case WF_REPLY_REFUSED: /* stored; its result gives the reason (proto/SPEC.md 5.3) */
+    case WF_REPLY_REFUSED: /* stored; its result gives the reason (proto/SPEC-doors.md, "Receipts") */
         return (struct event_end){.receipt = EVENT_ACCEPTED, .taken = outcome};
     case WF_REPLY_DUPLICATE:
         return (struct event_end){.receipt = EVENT_DUPLICATE, .taken = outcome};
@@ -482,7 +483,7 @@ static void on_done(void *context, const struct wf_outcome *outcome)
     go_on(batch);
 }
 
-/* ---- Idempotency-Key: bound to the request's events before any of them is sent.  GATEWAY 2.2 ---- */
+/* ---- Idempotency-Key: bound to the request's events before any of them is sent. ---- */
 
 static void on_key_bound(void *context, const struct wf_outcome *outcome)
 {

@@ -1,4 +1,4 @@
-/* What became of an event: in its receipt, and at GET /v1/events/{id}.  proto/SPEC.md 5.3. */
+/* What became of an event: in its receipt, and at GET /v1/events/{id}.  See proto/SPEC-doors.md, "Receipts". */
 #include "api_result.h"
 
 #include "api.h"

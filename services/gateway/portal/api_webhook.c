@@ -1,4 +1,5 @@
-/* /v1/webhook: a portal manages its own webhook.  The token alone says whose it is.  Courier SPEC 3.6. */
+/* /v1/webhook: a portal manages its own webhook.  The token alone says whose it is.
+ * See services/courier/SPEC-webhooks.md, "What a portal does itself". */
 
 #include "api.h"
 #include "wf_seal.h"

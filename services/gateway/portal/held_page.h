@@ -1,4 +1,4 @@
-/* held_page.h - one page of a portal's accepted events, merged from all partitions.  GATEWAY 2.3. */
+/* held_page.h - one page of a portal's accepted events, merged from all partitions.  See SPEC.md, "`GET /v1/events`". */
 #ifndef HELD_PAGE_H
 #define HELD_PAGE_H
 

@@ -1,4 +1,4 @@
-/* portal_door.h - authenticates portals by bearer token and limits their rate.  GATEWAY 2.1. */
+/* portal_door.h - authenticates portals by bearer token and limits their rate.  See SPEC.md, "Authentication". */
 #ifndef PORTAL_DOOR_H
 #define PORTAL_DOOR_H
 

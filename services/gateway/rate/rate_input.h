@@ -1,5 +1,5 @@
 /* rate_input.h - what a rater has entered, between the posted form, the draft and the message.  Pure.
- * GATEWAY 3.4. */
+ * See SPEC.md, "What is checked here". */
 #ifndef RATE_INPUT_H
 #define RATE_INPUT_H
 

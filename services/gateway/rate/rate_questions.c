@@ -1,4 +1,4 @@
-/* /questions/<association>/<category>-<line>: what raters will be asked, for applicants to read.  GATEWAY 3.5. */
+/* /questions/<association>/<category>-<line>: what raters will be asked, for applicants to read.  See SPEC.md, "For applicants". */
 
 #include "gateway.h"
 #include "rate_model.h"

@@ -1,4 +1,4 @@
-/* A rater's request: ask the owner what the link opens, then show it or act.  GATEWAY 3. */
+/* A rater's request: ask the owner what the link opens, then show it or act.  See SPEC.md, "Raters". */
 
 #include "rate_visit.h"
 #include "wf_arena.h"
@@ -24,7 +24,7 @@ static void write_digest(struct wf_bytes bytes, char *digits, size_t size)
     (void)sodium_bin2hex(digits, size, digest, size / 2);
 }
 
-/* The idempotency key comes from the content, so a double click is one act (GATEWAY 3.3).  Answers name the
+/* The idempotency key comes from the content, so a double click is one act (SPEC.md, "Acts").  Answers name the
  * draft they follow, so a return to earlier ones is a new act. */
 static const char *act_key(struct page *page, enum wf_message message,
                            const ProtobufCMessage *payload)

@@ -1,4 +1,4 @@
-/* An association's color and logo, which the layout asks for.  GATEWAY 4.9. */
+/* An association's color and logo, which the layout asks for.  See SPEC-registry.md, "Branding and language". */
 
 #include "gateway.h"
 

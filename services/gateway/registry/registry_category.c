@@ -1,4 +1,4 @@
-/* A category in plain words, with the figures of the policy.  GATEWAY 4.10. */
+/* A category in plain words, with the figures of the policy.  See SPEC-registry.md, "Pages for newcomers". */
 
 #include "registry_model.h"
 #include "wf_category_names.h"

@@ -1,4 +1,4 @@
-/* An entry's page, its certificate, and its badge picture.  GATEWAY 4.6. */
+/* An entry's page, its certificate, and its badge picture.  See SPEC-registry.md, "Proof". */
 
 #include "draw_queue.h"
 #include "registry_pages.h"

@@ -1,6 +1,6 @@
 /* What visitors ask about an entry and confirm by a mailed link: to hear of changes, or to show a place or
  * number beside their own name.  Opening a link changes nothing, because mail scanners open them too.
- * GATEWAY 4.8. */
+ * See SPEC-registry.md, "Requests that are confirmed by email". */
 
 #include "page_mail.h"
 #include "page_merge.h"

@@ -1,4 +1,4 @@
-/* registry_model.h - the registry as a page and as JSON.  Pure.  GATEWAY 4.2, 4.3. */
+/* registry_model.h - the registry as a page and as JSON.  Pure.  See SPEC-registry.md, "Shown" and "JSON". */
 #ifndef REGISTRY_MODEL_H
 #define REGISTRY_MODEL_H
 

@@ -1,6 +1,6 @@
 /* registry_preferences.h - intake's indexes `listings` and `watches` in memory.  The gateway compares each watch
  * with what the registry shows and reports any difference, so a change during downtime is told afterward.
- * GATEWAY 4.8. */
+ * See SPEC-registry.md, "Requests that are confirmed by email". */
 #ifndef REGISTRY_PREFERENCES_H
 #define REGISTRY_PREFERENCES_H
 

@@ -1,4 +1,4 @@
-/* /registry/<association>, /v1/registry/<association>.  GATEWAY 4. */
+/* /registry/<association>, /v1/registry/<association>.  See SPEC-registry.md. */
 
 #include "api.h"
 #include "registry_pages.h"

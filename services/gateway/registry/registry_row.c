@@ -1,4 +1,4 @@
-/* Rows of renewal's index.  GATEWAY 4.1. */
+/* Rows of renewal's index.  See SPEC-registry.md, "Data". */
 #include "registry_view.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,4 @@
-/* /registry: one search over all associations.  GATEWAY 4.2. */
+/* /registry: one search over all associations.  See SPEC-registry.md, "Shown". */
 
 #include "registry_pages.h"
 #include "wf_slice.h"

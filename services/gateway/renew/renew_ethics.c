@@ -1,4 +1,4 @@
-/* /ethics/<association>: the code that applicants are asked to sign.  GATEWAY 4.5. */
+/* /ethics/<association>: the code that applicants are asked to sign.  See SPEC-registry.md, "Code of ethics". */
 
 #include "gateway.h"
 #include "wf_say.h"

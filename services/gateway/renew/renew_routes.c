@@ -1,4 +1,4 @@
-/* /renew: endorsed people renew through a mailed link.  services/renewal/SPEC.md 8. */
+/* /renew: endorsed people renew through a mailed link.  See services/renewal/docs/letters.md, "Renewing through a link". */
 #include "renew.h"
 
 #include "import_entries_on_record.h"

@@ -1,4 +1,4 @@
-/* mail_view.h - shows a file of the sandbox's maildir as text with links.  GATEWAY 6. */
+/* mail_view.h - shows a file of the sandbox's maildir as text with links.  See SPEC.md, "Sandbox mail, clock, and scores". */
 #ifndef MAIL_VIEW_H
 #define MAIL_VIEW_H
 

@@ -1,4 +1,5 @@
-/* /v1/sandbox/clock: a portal advances a sandbox's clock, one deadline at a time (wf_advance.h).  GATEWAY 6. */
+/* /v1/sandbox/clock: a portal advances a sandbox's clock, one deadline at a time (wf_advance.h).
+ * See SPEC.md, "Sandbox mail, clock, and scores". */
 
 #include "api.h"
 #include "wf_advance.h"

@@ -1,4 +1,4 @@
-/* A portal's developer stands in for the redactor and the exam readers.  GATEWAY 6. */
+/* A portal's developer stands in for the redactor and the exam readers.  See SPEC.md, "Sandbox mail, clock, and scores". */
 #include "api.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -1,5 +1,5 @@
 /* GET /v1/sandbox/mail: the emails of a portal's own cases.  Each email names its case, and intake says whose
- * that is.  GATEWAY 6. */
+ * that is.  See SPEC.md, "Sandbox mail, clock, and scores". */
 
 #include "api.h"
 #include "sandbox_mailbox.h"

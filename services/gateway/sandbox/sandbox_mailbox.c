@@ -1,4 +1,4 @@
-/* /sandbox/mail: emails that were saved instead of sent.  GATEWAY 6. */
+/* /sandbox/mail: emails that were saved instead of sent.  See SPEC.md, "Sandbox mail, clock, and scores". */
 
 #include "sandbox_mailbox.h"
 

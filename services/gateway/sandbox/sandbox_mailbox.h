@@ -1,4 +1,4 @@
-/* sandbox_mailbox.h - lists and reads the sandbox's maildir.  GATEWAY 6. */
+/* sandbox_mailbox.h - lists and reads the sandbox's maildir.  See SPEC.md, "Sandbox mail, clock, and scores". */
 #ifndef SANDBOX_MAILBOX_H
 #define SANDBOX_MAILBOX_H
 

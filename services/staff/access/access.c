@@ -1,4 +1,4 @@
-/* Signing in and out, and one's own account.  SPEC 3. */
+/* Signing in and out, and one's own account.  See SPEC.md, "Checks before a page runs". */
 #include "staff_visit.h"
 
 #include "page_mail.h"

@@ -1,4 +1,5 @@
-/* An advisor's pages: their applicants, and one draft with their comments.  Intake SPEC 2.27. */
+/* An advisor's pages: their applicants, and one draft with their comments.
+ * See services/intake/application/SPEC-applicant.md, "An advisor's comments". */
 #include "files.h"
 
 #include "page_merge.h"

@@ -1,4 +1,5 @@
-/* The facts for the forms that say whether a rater or a provider is an endorsed professional.  Intake SPEC 3.6. */
+/* The facts for the forms that say whether a rater or a provider is an endorsed professional.
+ * See services/intake/person/SPEC.md, "Endorsements of raters and providers". */
 #include "files.h"
 
 #include "people/people.h"

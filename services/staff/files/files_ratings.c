@@ -9,7 +9,7 @@
 
 enum { DIFFERENCE = 2, BAR_STEPS = 5, ATTEMPTS = 3, QUOTE_WORDS = 6 };
 
-/* ---- reading (reference SPEC 5.1) ---- */
+/* ---- reading (services/reference/SPEC.md, "Who reads the answers") ---- */
 
 static bool has_answers(const json_t *file)
 {

@@ -1,4 +1,5 @@
-/* files_unsent.h - marks the emails of a person or a file that ended without leaving.  Courier SPEC 2.18. */
+/* files_unsent.h - marks the emails of a person or a file that ended without leaving.
+ * See services/courier/SPEC-delays.md, "Letters that were not sent". */
 #ifndef FILES_UNSENT_H
 #define FILES_UNSENT_H
 

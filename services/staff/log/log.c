@@ -1,4 +1,4 @@
-/* The Record: who did what, and why.  SPEC 4. */
+/* The Record: who did what, and why.  See SPEC.md, "The Record". */
 #include "staff_subject.h"
 
 #include "wf_sheet.h"

@@ -1,4 +1,5 @@
-/* A test email to oneself.  The courier finds the address and words the report: services/courier/SPEC-mail.md 6. */
+/* A test email to oneself.  The courier finds the address and words the report.
+ * See services/courier/SPEC-mail.md, "Test emails". */
 #include "ops.h"
 
 static const char *list_url(struct page *page)

@@ -1,4 +1,4 @@
-/* papers.h - the chief reader's papers, and the committee's.  Exam SPEC 6.11 to 6.14. */
+/* papers.h - the chief reader's papers, and the committee's.  See services/exam/office/SPEC.md. */
 #ifndef PAPERS_H
 #define PAPERS_H
 

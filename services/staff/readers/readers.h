@@ -1,4 +1,5 @@
-/* readers.h - the chief reader's pages of readers.  None of their acts goes into the Record.  Intake SPEC 12.4. */
+/* readers.h - the chief reader's pages of readers.  None of their acts goes into the Record.
+ * See services/intake/exam/reader/SPEC.md, "The chief reader's readers". */
 #ifndef READERS_H
 #define READERS_H
 

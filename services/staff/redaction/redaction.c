@@ -1,4 +1,5 @@
-/* The registrar checks exam papers for details that identify their writers.  Intake SPEC 11.4. */
+/* The registrar checks exam papers for details that identify their writers.
+ * See services/intake/exam/paper/SPEC.md, "The registrar's check, and who is told". */
 #include "staff_page.h"
 #include "wf_check.h"
 #include "wf_say.h"

@@ -1,4 +1,4 @@
-/* Today: what only the coordinator, or the exam office, can move.  SPEC 5. */
+/* Today: what only the coordinator, or the exam office, can move.  See SPEC.md, "Today". */
 #include "today.h"
 
 #include "today_texts.def"
