@@ -441,7 +441,7 @@ void curl_dialogue_hang_up(struct curl_dialogue *dialogue)
 }
 
 /* Whether to retry on a new connection: a relay may have dropped a reused one. */
-static bool is_worn_out(const struct transfer *transfer, CURLcode code)
+static bool is_stale_connection(const struct transfer *transfer, CURLcode code)
 {
     long made = 0;
     curl_easy_getinfo(transfer->dialogue->easy, CURLINFO_NUM_CONNECTS, &made);
@@ -499,7 +499,7 @@ void curl_dialogue_send(struct curl_dialogue *dialogue, const struct wf_mail *ma
     if (mail->is_test)
         curl_dialogue_hang_up(dialogue);
     CURLcode code = try_once(&transfer, mail, to);
-    if (is_worn_out(&transfer, code)) {
+    if (is_stale_connection(&transfer, code)) {
         curl_dialogue_hang_up(dialogue);
         code = try_once(&transfer, mail, to);
     }

@@ -107,7 +107,7 @@ static int64_t setting(const struct audit *audit, const char *name)
 
 /* ---- reporting alarms and failures ---- */
 
-void audit_tell_alarms(struct audit *audit)
+void audit_report_alarms(struct audit *audit)
 {
     const struct audit_state *state = audit_writer_state(audit->writer);
     for (size_t i = 0; i < state->open_count; i++) {
@@ -179,7 +179,7 @@ static int open_files(struct audit *audit, struct wf_error *error)
     if (!audit->index && audit_index_open(&audit->index, audit->folder, audit->key.public, error))
         return -1;
     if (audit_has_gaps(audit))
-        audit_tell_damage(audit);
+        audit_report_damage(audit);
     return audit_reread_open(&audit->reread, audit->folder, error);
 }
 
@@ -253,7 +253,7 @@ static int read_files(struct audit *audit, struct wf_error *error)
         audit_index_doubt(audit->index, audit_wall(audit));
     if (resumed.cut)
         wf_log(WF_LOG_AUDIT_TORN, "bytes=%" PRIu64 " place=%s", resumed.cut, resumed.place);
-    audit_tell_alarms(audit);
+    audit_report_alarms(audit);
     wf_log(WF_LOG_AUDIT_READ, "generation=%" PRIu64, audit_writer_state(audit->writer)->generation);
     return 0;
 }
@@ -271,7 +271,7 @@ static int flush(struct audit *audit, struct wf_error *error)
         audit_writer_mark(audit->writer, error))
         return -1;
     count(audit, WF_METRIC_AUDIT_CHECKPOINTS, state->checkpoints - before);
-    audit_tell_alarms(audit);
+    audit_report_alarms(audit);
     return 0;
 }
 
@@ -362,15 +362,16 @@ static bool waits_for_second_machine(struct audit *audit, wf_time now)
         fail_disk(audit, &error, now);
         return true;
     }
-    if (audit_trim_is_held(audit_writer_state(audit->writer), wf_config_text(config, "run_dir"))) {
-        audit->unheld_since = 0;
+    if (audit_trim_is_replicated(audit_writer_state(audit->writer),
+                                 wf_config_text(config, "run_dir"))) {
+        audit->standby_wait_since = 0;
         return false;
     }
-    if (!audit->unheld_since) {
-        audit->unheld_since = now;
+    if (!audit->standby_wait_since) {
+        audit->standby_wait_since = now;
         audit->is_index_behind = true; /* a failover leaves no index, so build it while waiting */
     }
-    if (now - audit->unheld_since > WF_MINUTE) {
+    if (now - audit->standby_wait_since > WF_MINUTE) {
         (void)wf_fail(&error, WF_AGAIN,
                       "no second machine holds the audit copy: see endorsectl machines status");
         fail(audit, &error);

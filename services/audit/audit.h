@@ -25,9 +25,9 @@ struct audit {
     uint64_t told;                /* number of the last alarm that was logged */
     struct audit_follow follow;
     struct audit_reread reread;
-    bool is_cut_done;          /* every cut in the copy has been carried out in Redis */
-    wf_time unheld_since;      /* monotonic; since when a trim waits for a standby, or 0 */
-    struct audit_index *index; /* NULL: reopened in the next cycle */
+    bool is_cut_done;           /* every cut in the copy has been carried out in Redis */
+    wf_time standby_wait_since; /* monotonic; since when a trim waits for a standby, or 0 */
+    struct audit_index *index;  /* NULL: reopened in the next cycle */
     bool is_index_behind;
     bool is_passing, is_hurried; /* the slow pass is running; it is late and skips its pauses */
     bool is_judged;              /* the damage that the index found has been acted on */
@@ -55,7 +55,7 @@ wf_time audit_turn(struct audit *audit, wf_time now);
 bool audit_is_engaged(void *service);
 void audit_report(const void *service, struct wf_buffer *json);
 /* Logs and counts new alarms. */
-void audit_tell_alarms(struct audit *audit);
+void audit_report_alarms(struct audit *audit);
 /* Acknowledges all alarms up to `number`. That is on disk when the call returns. */
 int audit_acknowledge(struct audit *audit, uint64_t number, const char *by,
                       struct wf_error *error) WF_MUST_CHECK;
@@ -71,7 +71,7 @@ int audit_follow_index(struct audit *audit, struct wf_error *error) WF_MUST_CHEC
 /* Reports and acts on damage that the index found. Call it between cycles. -1: the writer
  * failed. */
 int audit_judge_damage(struct audit *audit, struct wf_error *error) WF_MUST_CHECK;
-void audit_tell_damage(struct audit *audit);
+void audit_report_damage(struct audit *audit);
 bool audit_has_gaps(const struct audit *audit);
 wf_time audit_next_look(const struct audit *audit, wf_time now);
 

@@ -95,7 +95,7 @@ static void show_last(struct page *page, const char *title, const char *heading,
 
 /* Responds to an act that was accepted.  Declining, stepping back, and knowing the writer get a
  * final page instead of a redirect, because the seat is closed or may close at any moment. */
-static void show_taken(struct page *page)
+static void show_accepted(struct page *page)
 {
     enum deed deed = deed_of(page);
     if (deed == DEED_AUTOSAVE && page_stashed(page))
@@ -294,7 +294,7 @@ void serve_seat_post(struct page *page)
     if (!answer)
         return;
     if (answer->is_ok)
-        show_taken(page);
+        show_accepted(page);
     else if (answer->reply == WF_REPLY_BUSY)
         desk_show_again(page);
     else

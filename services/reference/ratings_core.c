@@ -435,7 +435,7 @@ static struct wf_verdict rule_wait_for_letter(struct turn *turn)
 
 /* Extends the link by the days a letter was delayed, even if the courier could not report the
  * delay earlier, and at least to the day that the letter named. */
-static bool give_days(const struct turn *turn)
+static bool extend_by_lost_days(const struct turn *turn)
 {
     struct ratings_request *request = request_of(turn);
     const struct ratings_event *event = turn->event;
@@ -681,7 +681,7 @@ static struct wf_verdict step_one(struct turn *turn)
     turn->place = place >= 0 ? place : 0;
     if (event->language[0])
         memcpy(request_of(turn)->language, event->language, sizeof event->language);
-    bool is_given = place >= 0 && give_days(turn);
+    bool is_given = place >= 0 && extend_by_lost_days(turn);
     struct wf_verdict verdict = cells[event->kind][state](turn);
     return is_given && verdict.step == WF_IGNORED ? wf_applied() : verdict;
 }

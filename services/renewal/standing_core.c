@@ -211,7 +211,7 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
         return standing_refuse(refusal);
     if (work->association != NULL)
         standing_price_stored(work);
-    bool is_moved = work->association != NULL && standing_mind_days(work);
+    bool is_moved = work->association != NULL && standing_realign_due_dates(work);
     struct wf_verdict verdict = cells[event->kind][work->after->phase](work);
     if (verdict.step == WF_IGNORED && is_moved && event->kind == STANDING_ON_TICK)
         return wf_applied();
@@ -265,10 +265,10 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         return verdict;
     next.has_ledger = true;
     standing_note_joined_forms(&work);
-    standing_mind_death(&work);
+    standing_apply_death(&work);
     if (work.association != NULL)
-        standing_judge_absence(&work);
-    standing_return_mind(&work);
+        standing_recheck_after_inactive(&work);
+    standing_return_check_new_needs(&work);
     standing_end_pause(&work);
     standing_set_aside(&work);
     standing_audit_come_back(&work);
@@ -281,9 +281,9 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
      * to the person in any case. */
     if (standing_is_unreleased(&next) && what->kind != STANDING_ON_TRANSFERRED)
         done.mail_count = 0;
-    standing_mind_receipts(&work);
+    standing_schedule_receipts(&work);
     standing_note_letters(&work);
-    standing_recall(&work);
+    standing_withdraw_outdated_letters(&work);
     edition_note(&work, was);
     note_behind(&work);
     *(struct standing *)after = next;

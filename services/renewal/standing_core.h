@@ -171,7 +171,7 @@ struct standing_designation {
     enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
     /* The status that a sanction or a death on record forced on it at the import. */
     enum standing_status imported_into;
-    uint32_t imported_beside; /* mark_of_facts() at its import; 0: none */
+    uint32_t imported_beside; /* hash_of_shared_facts() at its import; 0: none */
     bool unreleased;          /* imported, and not checked yet */
     bool is_due_given;        /* the first due date came from a record, not from the rules */
     enum standing_status status_over; /* what a grant replaced */
@@ -752,7 +752,7 @@ bool standing_audit_blocks(const struct standing *standing, const struct standin
 /* Whether the person is inactive, and the registry's index does not show that yet. */
 bool standing_is_unindexed(const struct standing *standing);
 /* The WF_NEED_... bits that the next renewal is exempt from, if it is the designation's first. */
-unsigned standing_first_free(const struct standing_designation *one,
-                             const struct wf_edition *edition);
+unsigned standing_first_exemptions(const struct standing_designation *one,
+                                   const struct wf_edition *edition);
 
 #endif

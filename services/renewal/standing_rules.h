@@ -124,10 +124,11 @@ bool standing_renews_now(struct standing_work *work);
 
 /* ---- cycle/standing_deadline_core.c ---- */
 /* Lapses a designation for a missed renewal. Facts that are dated in time can still complete it. */
-void standing_miss(struct standing_work *work, struct standing_designation *one, wf_date since);
+void standing_lapse_overdue(struct standing_work *work, struct standing_designation *one,
+                            wf_date since);
 /* Takes a lapse back: the designation is active again, with its old start date. */
-void standing_unmiss(struct standing_work *work, struct standing_designation *one);
-/* Like standing_unmiss(), but saves the progress of a return, so that an Undo can restore it. */
+void standing_undo_lapse(struct standing_work *work, struct standing_designation *one);
+/* Like standing_undo_lapse(), but saves the progress of a return, so that an Undo can restore it. */
 void standing_revive(struct standing_work *work, struct standing_designation *one);
 standing_rule_f standing_cycle_time;
 
@@ -159,10 +160,10 @@ wf_date standing_renew_by(const struct standing_work *work);
  * that standing_last_day() allows. */
 wf_date standing_next_due(const struct standing_work *work, wf_date due);
 /* Switches to the cycle ending on `due` (0: none) and keeps the current one as `last`. */
-void standing_turn(struct standing *standing, wf_date due);
+void standing_switch_cycle(struct standing *standing, wf_date due);
 /* Moves due dates that came from a policy file that has since been corrected.  True if any
  * moved. */
-bool standing_mind_days(struct standing_work *work);
+bool standing_realign_due_dates(struct standing_work *work);
 /* A new term with this due date, for a designation that has not been renewed here. */
 struct standing_term standing_first_term(const struct standing_work *work, wf_date due);
 /* The first day whose hours count in a designation's first cycle. */
@@ -178,7 +179,7 @@ wf_date standing_overdue_due(const struct standing *standing);
  * on `from`, and at least STANDING_FAIR_DAYS. See docs/undo.md, "Lost time". */
 void standing_give_time(struct standing_work *work, wf_date from);
 /* Adopts another standing's extension for the running cycle. False if it adds no day. */
-bool standing_take_time(struct standing_work *work, wf_date until);
+bool standing_adopt_extension(struct standing_work *work, wf_date until);
 /* Like standing_give_time, for a renewal that was late already.  It stays late. */
 void standing_give_late_time(struct standing_work *work, wf_date from);
 /* Calls standing_give_late_time() if the renewal was late on `from`, else standing_give_time(). */
@@ -190,7 +191,7 @@ void standing_give_outage_days(struct standing_work *work, int32_t days);
 void standing_keep_on_time(struct standing_work *work, wf_date until);
 /* Call before setting a new last day. That day includes the days added for delays, so from now on
  * they lengthen only the late period. */
-void standing_replace_given(struct standing_work *work);
+void standing_move_given_to_late_period(struct standing_work *work);
 /* Sets `is_slip`. An Undo calls it with the day on which the undone act was entered. */
 void standing_note_slip(struct standing_work *work, wf_date entered_on);
 /* Returns `left`, raised to STANDING_FAIR_DAYS unless the step undoes a slip. */
@@ -205,10 +206,10 @@ void standing_resume_cycle(struct standing_work *work, wf_date from);
 
 /* ---- cycle/standing_reopen_core.c ---- */
 /* Reopens a renewal that depended on something just withdrawn. */
-void standing_judge_last(struct standing_work *work, enum standing_loss lost);
+void standing_recheck_last_renewal(struct standing_work *work, enum standing_loss lost);
 /* Called after each step. If a designation is active again, reopens its last renewal when that
  * depended on something withdrawn while it was inactive. */
-void standing_judge_absence(struct standing_work *work);
+void standing_recheck_after_inactive(struct standing_work *work);
 /* Whether the last renewal of an inactive designation lacks something that was withdrawn meanwhile. */
 bool standing_has_lost_while_out(const struct standing_policy *policy,
                                  const struct standing *standing, int32_t place, wf_date today);
@@ -222,8 +223,8 @@ bool standing_last_is_complete(const struct standing_work *work,
 /* Drops the charge of a renewal that has just reopened, and gives the person time for it. */
 void standing_ask_again(struct standing_work *work, bool is_late);
 /* Puts a designation back into its last term, and notes why. */
-void standing_step_back(const struct standing_work *work, struct standing_designation *one,
-                        enum standing_loss lost);
+void standing_revert_to_last_term(const struct standing_work *work,
+                                  struct standing_designation *one, enum standing_loss lost);
 /* Reopens a renewal that depended on the date of endorsement that `was` had. */
 void standing_judge_redated(struct standing_work *work, const struct standing_designation *one,
                             const struct standing_designation *was);
@@ -244,7 +245,7 @@ void standing_begin(struct standing_designation *one, const struct standing_even
 
 /* ---- endorsement/standing_grant_undo_core.c ---- */
 /* Saves what a grant is about to replace, for its Undo. */
-void standing_mind_grant(struct standing_work *work, const struct standing_designation *one);
+void standing_save_before_grant(struct standing_work *work, const struct standing_designation *one);
 /* Saves an inactive person's progress toward a return, for an Undo. */
 void standing_keep_way_back(struct standing *standing);
 void standing_keep_replaced(struct standing *standing, const struct standing_designation *one);
@@ -256,7 +257,7 @@ struct standing_designation standing_take_replaced(struct standing *standing,
                                                    const struct standing_designation *one);
 /* If an Undo leaves nothing active, restores the progress toward a return that the grant had ended.
  * If a sanction (`later`) came since, that progress is restored by the sanction's Undo. */
-void standing_go_back(struct standing_work *work, struct standing_sanction *later);
+void standing_restore_before_grant(struct standing_work *work, struct standing_sanction *later);
 /* Whether the grant is a transfer that brings back what this standing sent away. */
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one);
@@ -316,7 +317,7 @@ int32_t standing_keep_payment(struct standing_work *work, const struct standing_
 /* Stores a note about the event's payment, which the coordinator sees on Today. */
 void standing_note_fee(struct standing_work *work, enum standing_reason refusal);
 /* Called after each step. Drops the receipts that are no longer needed. */
-void standing_mind_receipts(struct standing_work *work);
+void standing_schedule_receipts(struct standing_work *work);
 void standing_send_receipts(struct standing_work *work);
 
 /* ---- fees/standing_money_out_core.c ---- */
@@ -354,14 +355,14 @@ void standing_find_awaited(struct standing *standing);
 bool standing_waits(const struct standing *standing, enum standing_end end);
 /* Adds the letter delays of a cycle to one of its dates, including a delay that is still
  * running. */
-wf_date standing_given(const struct standing_work *work, wf_date due, wf_date day);
+wf_date standing_add_delay_days(const struct standing_work *work, wf_date due, wf_date day);
 /* Restarts the count of a letter's delay, so that a new last day moves only by the delay from today
  * on. Returns the days waited so far. */
 int32_t standing_restart_wait(struct standing_work *work, enum standing_end end);
 /* Postpones every deadline of the cycle. */
 void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days);
 standing_rule_f standing_hear_mail;
-void standing_recall(struct standing_work *work);
+void standing_withdraw_outdated_letters(struct standing_work *work);
 
 /* ---- letters/standing_letters_core.c ---- */
 standing_rule_f standing_send_link, standing_tell_former;
@@ -374,7 +375,7 @@ bool standing_tell_reopened(struct standing_work *work, wf_date due);
 struct standing_mail *standing_mail_add(struct standing_work *work,
                                         enum standing_template template);
 /* Schedules a letter about missing items for STANDING_ASK_MINUTES from now. */
-void standing_ask_later(struct standing_work *work);
+void standing_schedule_missing_letter(struct standing_work *work);
 /* Sends the scheduled letter about missing items, if anything is still missing. */
 standing_rule_f standing_ask;
 /* Records what later letters need to know about the letters of this step. */
@@ -402,7 +403,8 @@ bool standing_audit_has_failed(const struct standing *standing);
 void standing_audit_draw(struct standing_work *work, const struct wf_edition *edition,
                          unsigned renewed);
 /* Schedules a recount if added or removed hours belong to an attested renewal. */
-void standing_audit_mind(struct standing_work *work, const struct standing_activity *activity);
+void standing_audit_schedule_recount(struct standing_work *work,
+                                     const struct standing_activity *activity);
 void standing_audit_recount(struct standing_work *work);
 /* Whether an audit opened for short hours, and they still fall short. */
 bool standing_audit_is_short(const struct standing_work *work);
@@ -411,7 +413,7 @@ bool standing_audit_can_undo_result(const struct standing *standing);
  * hours that opened it are no longer short. */
 bool standing_audit_can_withdraw(const struct standing_work *work);
 /* When an import is undone, ends the audit that its hours had opened. */
-void standing_audit_mind_undo(struct standing_work *work);
+void standing_audit_undo_with_import(struct standing_work *work);
 wf_time standing_audit_ends(const struct standing_work *work);
 /* Whether nothing is active, and a failed audit blocks the renewal that was missed. */
 bool standing_audit_outlasts_lapse(const struct standing *standing);
@@ -504,7 +506,7 @@ standing_rule_f standing_end, standing_undo_end, standing_archive, standing_unar
 /* Removes a designation that was never held, or puts back one that was taken out. */
 standing_rule_f standing_mend;
 /* Called after each step: someone who has died holds nothing, and gets no letter. */
-void standing_mind_death(struct standing_work *work);
+void standing_apply_death(struct standing_work *work);
 /* Why an ending rules the event out; NONE if it does not. */
 enum standing_reason standing_ended_refusal(const struct standing_work *work);
 
@@ -523,7 +525,7 @@ standing_rule_f standing_come_back;
 /* Adds a letter about what the return still lacks, if anything. */
 void standing_return_mail(struct standing_work *work);
 /* Schedules that letter if the request lacks something that the person was not told of. */
-void standing_return_mind(struct standing_work *work);
+void standing_return_check_new_needs(struct standing_work *work);
 /* Completes a requested reinstatement once nothing is missing. */
 void standing_return_try(struct standing_work *work);
 /* From now on, the last return cannot be taken back. */
@@ -568,7 +570,7 @@ void standing_undo_further_sanction(struct standing_work *work,
 /* Enters the state that standing_resting() returns. */
 void standing_rest(struct standing_work *work);
 /* Recomputes the state after a correction changed a designation. */
-void standing_rest_again(struct standing_work *work);
+void standing_recompute_phase(struct standing_work *work);
 /* Ends the designations that have one of `statuses`, after a failed audit or a leave. */
 void standing_lapse_all(struct standing_work *work, unsigned statuses, wf_date since);
 /* The state of a standing that has no active designation. */
@@ -608,9 +610,9 @@ void standing_reopen_return(struct standing_work *work);
 /* Called after each step. If the last active designation ended, saves what an Undo would need. */
 void standing_set_aside(struct standing_work *work);
 /* Restores what standing_set_aside() saved, if this step made that cycle run again. */
-void standing_take_up_aside(struct standing_work *work);
+void standing_restore_aside(struct standing_work *work);
 /* Restores an inactive person's progress toward a return. */
-void standing_go_on(struct standing *standing, const struct standing_way_back *way);
+void standing_restore_way_back(struct standing *standing, const struct standing_way_back *way);
 /* When a return proves unnecessary, restores the term of `was`, unless a renewal has followed.
  * Otherwise the return would skip a renewal. */
 void standing_take_term_back(struct standing_designation *one,

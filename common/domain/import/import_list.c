@@ -110,7 +110,8 @@ bool import_question_is_of_file(const struct import_question *question)
                            scope_of(question));
 }
 
-const char *import_meant(const struct import_reading *reading, const char *scope, const char *about)
+const char *import_answer_for(const struct import_reading *reading, const char *scope,
+                              const char *about)
 {
     if (g_hash_table_size(reading->meanings) == 0)
         return NULL;
@@ -172,7 +173,7 @@ void import_ask_for_all(const struct import_reading *reading, const char *scope,
 const char *import_choose(const struct import_reading *reading, struct import_row *row,
                           const struct import_question *question)
 {
-    const char *answer = import_meant(reading, scope_of(question), question->about);
+    const char *answer = import_answer_for(reading, scope_of(question), question->about);
     if (g_strcmp0(answer, IMPORT_LEAVE_OUT) == 0) {
         import_leave_out(row, TEXT_OUT_ASKED);
         return NULL;
@@ -326,7 +327,8 @@ static void read_row(struct import_reading *reading, size_t at)
     if (take_other_row(reading, &row))
         return;
     import_contact_read(reading, &row);
-    row.says_back = reading->answers->kind == IMPORT_PAYMENTS && import_says_back(reading, &row);
+    row.says_back =
+        reading->answers->kind == IMPORT_PAYMENTS && import_mentions_refund(reading, &row);
     if (import_is_left_out(reading, row.number))
         import_leave_out(&row, TEXT_OUT_ASKED);
     else if (!*row.name && (is_endorsed || !*row.email))

@@ -68,8 +68,8 @@ const char *import_cell(const struct import_reading *reading, size_t row,
                         enum import_column column);
 const char *import_heading(const struct import_reading *reading, enum import_column column);
 /* Looks up the answer "<scope>/<about>", and then the bare "<about>". NULL if there is none. */
-const char *import_meant(const struct import_reading *reading, const char *scope,
-                         const char *about);
+const char *import_answer_for(const struct import_reading *reading, const char *scope,
+                              const char *about);
 const char *import_locale_of(const struct import_reading *reading);
 bool import_is_left_out(const struct import_reading *reading, unsigned row);
 /* The key for a question about a cell. Numbers become #, so "Invoice 1204" and "Invoice 1205" under
@@ -142,8 +142,8 @@ char *import_name_key(const char *name);
 bool import_title_is_harmless(const struct import_reading *reading, const char *text);
 bool import_file_name_warns(const struct import_answers *answers);
 /* Whether a note, a heading, or a cell speaks of standing, money, or being listed. */
-bool import_is_weighty(const char *text, enum import_kind kind);
-bool import_line_is_weighty(const struct import_reading *reading, const char *text);
+bool import_needs_question(const char *text, enum import_kind kind);
+bool import_line_needs_question(const struct import_reading *reading, const char *text);
 /* Each states that the title or sheet name is skipped, or returns it if it needs a question. */
 const char *import_title_read(const struct import_reading *reading);
 const char *import_sheet_name_read(const struct import_reading *reading, const char *name);
@@ -151,7 +151,7 @@ const char *import_sheet_name_read(const struct import_reading *reading, const c
 /* ---- import_row_status.c ---- */
 void import_status_survey(struct import_reading *reading);
 /* Whether the text has a word that puts a row in doubt, such as "pending". */
-bool import_has_alarm(const char *text, enum import_kind kind);
+bool import_has_warning_word(const char *text, enum import_kind kind);
 /* Whether a sheet's name warns against using it, as "Do not use (old)" does. */
 bool import_is_outdated(const char *name);
 /* Whether the text is nothing but a status, such as "Lapsed members". */
@@ -186,7 +186,7 @@ void import_notes_read(const struct import_reading *reading, struct import_row *
 /* Asks about a text that we do not understand, unless an answer says that it does not matter. */
 void import_note_judge(const struct import_reading *reading, struct import_row *row,
                        const char *heading, const char *text);
-/* Like import_note_judge(), for a notes column: the text is skipped unless import_is_weighty(). */
+/* Like import_note_judge(), for a notes column: the text is skipped unless import_needs_question(). */
 void import_note_read(const struct import_reading *reading, struct import_row *row,
                       const char *heading, const char *text);
 /* Judges a mark or a date in an unused column. In a list of people it is skipped unless the heading
@@ -242,7 +242,7 @@ void import_payments_split(const struct import_reading *reading);
 
 /* ---- import_refunds_in_list.c ---- */
 /* Whether a cell of the row, or its section, may say that money went back. */
-bool import_says_back(const struct import_reading *reading, const struct import_row *row);
+bool import_mentions_refund(const struct import_reading *reading, const struct import_row *row);
 /* Once all rows are read, asks about each payment that another row may take back. */
 void import_paybacks_judge(const struct import_reading *reading);
 

@@ -318,7 +318,7 @@ static bool find_moves(const struct planning *plan)
 
 /* Spares the hours and memberships of people who were reinstated since, because a reinstatement
  * cannot be reopened. Payments need no such check here: their owner refuses to remove them. */
-static bool spare_returned(const struct planning *plan, const char *kind)
+static bool spare_reinstated(const struct planning *plan, const char *kind)
 {
     if (strcmp(kind, import_kind_name(IMPORT_HOURS)) != 0 &&
         strcmp(kind, import_kind_name(IMPORT_MEMBERSHIPS)) != 0)
@@ -390,7 +390,7 @@ static bool is_reported_anew(const json_t *row, const json_t *payment, const jso
             wf_number_in(payment, "on") != wf_number_in(row, "on"));
 }
 
-static bool find_built_on(const struct planning *plan)
+static bool find_entries_in_use(const struct planning *plan)
 {
     const struct import_source source = {.ask = plan->port->ask, .context = plan->port->context};
     json_auto_t *asked = json_array(), *payers = json_array(), *files = NULL, *standings = NULL;
@@ -761,7 +761,7 @@ static bool spare_joined(const struct planning *plan, const json_t *record)
 
 /* Spares a person who transferred with a completed renewal after the import. The renewal would go
  * on counting at the new association without the hours or payment behind it. */
-static bool spare_moved(const struct planning *plan, const json_t *record)
+static bool spare_transferred(const struct planning *plan, const json_t *record)
 {
     const char *id = wf_text_in(record, "id");
     if (wf_number_in(plan->moves, id) <= wf_number_in(record, "since") ||
@@ -774,7 +774,8 @@ static bool spare_moved(const struct planning *plan, const json_t *record)
 /* True if the step must not be sent: its entry was edited, or an exception rests on its hours,
  * which the person's record does not know. A payment that stays for another reason is still sent,
  * and its owner's refusal lets the Undo be repeated. */
-static bool spare_built_on(const struct planning *plan, const json_t *record, const json_t *step)
+static bool spare_entry_in_use(const struct planning *plan, const json_t *record,
+                               const json_t *step)
 {
     const char *id = import_whom(plan->undo, wf_text_in(record, "id"));
     char entry[WF_ID_MAX + 1];
@@ -799,7 +800,7 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
     const char *id = wf_text_in(record, "id"), *heir = heir_of(plan, record, withdrawal);
     const char *why = json_object_get(plan->undo->returned, id) ? IMPORT_RETURNED_SINCE
                       : spare_joined(plan, record)              ? IMPORT_SPARED
-                      : spare_moved(plan, record)               ? IMPORT_MOVED_SINCE
+                      : spare_transferred(plan, record)         ? IMPORT_MOVED_SINCE
                                                                 : NULL;
     if (why) {
         leave_out(plan, record, why, all);
@@ -832,7 +833,8 @@ static void add_undo(const struct planning *plan, const json_t *record, json_t *
         }
         size_t built_on = json_array_size(plan->undo->built_on);
         bool is_replaced = note_replaced(plan, record, json_array_get(steps, i));
-        if (!withdrawal && !removal && !spare_built_on(plan, record, json_array_get(steps, i))) {
+        if (!withdrawal && !removal &&
+            !spare_entry_in_use(plan, record, json_array_get(steps, i))) {
             add_item(plan, record, json_array_get(steps, i));
             add_step(plan, json_array_get(steps, i), WF_BULK_WHEN(ALWAYS));
         }
@@ -939,8 +941,8 @@ bool import_plan_undo(const struct wf_bulk_port *port, const char *association, 
     for (size_t i = 0; have_come && i < json_array_size(runs); i++)
         have_come = add_run(&plan, json_string_value(json_array_get(runs, i)));
     if (!have_come || !add_endorsed(&plan) || !add_other_imports(&plan) ||
-        !spare_returned(&plan, wf_text_in(history, "kind")) || !find_moves(&plan) ||
-        !find_built_on(&plan))
+        !spare_reinstated(&plan, wf_text_in(history, "kind")) || !find_moves(&plan) ||
+        !find_entries_in_use(&plan))
         return false;
     add_undos(&plan,
               strcmp(wf_text_in(history, "kind"), import_kind_name(IMPORT_ENDORSEMENTS)) == 0);

@@ -74,8 +74,8 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
 }
 
 /* The nonce is derived from the text under the person's key, so different texts never share one. */
-void wf_people_seal_alike(const uint8_t key[static 32], const char *place, struct wf_bytes text,
-                          struct wf_buffer *sealed)
+void wf_people_seal_deterministic(const uint8_t key[static 32], const char *place,
+                                  struct wf_bytes text, struct wf_buffer *sealed)
 {
     enum { NONCE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES };
     struct wf_buffer named = {0};
@@ -118,7 +118,7 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
     if (stored && says(key, place, stored->value, text))
         wf_buffer_append(sealed, stored->value.data, stored->value.length);
     else if (!result)
-        wf_people_seal_alike(key, place, text, sealed);
+        wf_people_seal_deterministic(key, place, text, sealed);
     explicit_bzero(key, sizeof key);
     wf_fields_fini(&load.fields);
     return result;

@@ -72,7 +72,8 @@ static bool tell_from(const struct walk *walk, const struct wf_policy_source *so
                       const struct wf_policy_key *key, int category)
 {
     cfg_t *edition = NULL;
-    cfg_t *section = wf_policy_giver(source->file, walk->on, category, key->name, &edition);
+    cfg_t *section =
+        wf_policy_section_setting(source->file, walk->on, category, key->name, &edition);
     if (section != NULL)
         tell(walk, source, section, cfg_title(edition), key, category);
     return section != NULL;

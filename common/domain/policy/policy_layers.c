@@ -66,7 +66,8 @@ static void layer_apply(const struct wf_policy_source *source, struct wf_edition
     }
 }
 
-cfg_t *wf_policy_giver(cfg_t *file, wf_date on, int category, const char *key, cfg_t **edition)
+cfg_t *wf_policy_section_setting(cfg_t *file, wf_date on, int category, const char *key,
+                                 cfg_t **edition)
 {
     cfg_t *found = NULL;
     for (cfg_t *section = NULL; (section = edition_next(file, section, on));) {

@@ -25,6 +25,7 @@ int wf_policy_id_check(const char *id, struct wf_error *error) WF_MUST_CHECK;
 wf_date wf_policy_edition_date(cfg_t *section);
 /* The section of a file that sets `key` as of a date, and its edition; NULL if there is none.
  * Category 0 asks for a key of the edition itself. */
-cfg_t *wf_policy_giver(cfg_t *file, wf_date on, int category, const char *key, cfg_t **edition);
+cfg_t *wf_policy_section_setting(cfg_t *file, wf_date on, int category, const char *key,
+                                 cfg_t **edition);
 
 #endif

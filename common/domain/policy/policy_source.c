@@ -99,7 +99,7 @@ static bool has_too_many(cfg_t *section, cfg_opt_t *option)
     return true;
 }
 
-static int check_stranger(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
+static int check_unknown_key(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
 {
     struct wf_policy_source *source = wf_conf_context();
     *(const char **)result = value;
@@ -207,7 +207,7 @@ static GArray *options_make(const struct wf_policy_keys *keys, const GPtrArray *
         add_option(options, keys->rows[i].name, wf_policy_key_is_list(&keys->rows[i]), check_value);
     for (guint i = 0; i < strangers->len; i++) {
         if (!wf_policy_key_find(keys, strangers->pdata[i]))
-            add_option(options, strangers->pdata[i], true, check_stranger);
+            add_option(options, strangers->pdata[i], true, check_unknown_key);
     }
     return options;
 }

@@ -106,7 +106,7 @@ static void write_inherited(cfg_t *network, wf_date on, int category, struct wf_
     for (size_t i = 0; i < keys->count; i++) {
         const struct wf_policy_key *key = &keys->rows[i];
         cfg_t *edition = NULL,
-              *section = wf_policy_giver(network, on, category, key->name, &edition);
+              *section = wf_policy_section_setting(network, on, category, key->name, &edition);
         bool is_list = wf_policy_key_is_list(key);
         write_meaning(key, category ? "    " : "  ", out);
         if (first_value(key->name, NULL)) {
@@ -138,7 +138,7 @@ int wf_policy_template(const struct wf_policy_files *files, const char *id, wf_d
     write_inherited(network, on, 0, out);
     wf_buffer_text(out, about_categories);
     for (int c = 1; c < WF_CATEGORIES; c++) {
-        cfg_t *section = wf_policy_giver(network, on, c, "label", &edition);
+        cfg_t *section = wf_policy_section_setting(network, on, c, "label", &edition);
         wf_buffer_format(out, "  #   %-7s %s\n", wf_category_code(c),
                          section ? cfg_getstr(section, "label") : "");
     }

@@ -406,7 +406,7 @@ static int take_sent(struct redis_store *redis, size_t count, struct wf_error *e
 }
 
 /* Reads all pending results before another command.  A failure is saved for the next collect. */
-static void take_aside(struct redis_store *redis)
+static void read_pending_results(struct redis_store *redis)
 {
     struct wf_error error;
     if (!redis->sent_count || !take_sent(redis, redis->sent_count, &error))
@@ -419,7 +419,7 @@ static void take_aside(struct redis_store *redis)
 struct redis_store *redis_of(struct wf_store *store)
 {
     struct redis_store *redis = redis_bare(store);
-    take_aside(redis);
+    read_pending_results(redis);
     redis_spread(redis, 1);
     return redis;
 }

@@ -65,7 +65,7 @@ static bool parse_id(const redisReply *reply, struct wf_journals_entry *entry)
 
 /* Copies the field names and values of a foreign entry (one that is no journal line), each with a
  * line feed. The entry is found by its offset, because the buffer may move. */
-static size_t keep_strange(struct redis_journals *journals, const redisReply *fields)
+static size_t keep_foreign_entry(struct redis_journals *journals, const redisReply *fields)
 {
     size_t begin = journals->strange.length;
     for (size_t i = 0; i < fields->elements; i++) {
@@ -89,7 +89,7 @@ static bool take_entry(struct redis_journals *journals, const redisReply *reply,
                    fields->element[1]->type == REDIS_REPLY_STRING;
     entry->line = is_ours ? (struct wf_bytes){(const uint8_t *)fields->element[1]->str,
                                               fields->element[1]->len}
-                          : (struct wf_bytes){NULL, keep_strange(journals, fields)};
+                          : (struct wf_bytes){NULL, keep_foreign_entry(journals, fields)};
     return true;
 }
 

@@ -224,8 +224,8 @@ static struct wf_archive_kept *keep(struct wf_worker *worker, const struct wf_as
     return kept;
 }
 
-void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,
-                     const Endorse__V1__LinesWanted *wanted, size_t lines)
+void wf_archive_suspend(struct wf_worker *worker, const struct wf_ask_in *ask,
+                        const Endorse__V1__LinesWanted *wanted, size_t lines)
 {
     ask_page(keep(worker, ask, wanted, lines));
 }

@@ -35,8 +35,8 @@ void wf_archive_ask(struct wf_worker *worker, enum wf_message message,
                     wf_act_done_f *done, void *context);
 /* Suspends the question until its `archived` is filled.  Fetches pages until it has `lines` lines, or
  * one page if that is 0. */
-void wf_archive_keep(struct wf_worker *worker, const struct wf_ask_in *ask,
-                     const Endorse__V1__LinesWanted *wanted, size_t lines);
+void wf_archive_suspend(struct wf_worker *worker, const struct wf_ask_in *ask,
+                        const Endorse__V1__LinesWanted *wanted, size_t lines);
 
 /* ---- for the loop ---- */
 /* Queues the suspended questions whose lines have arrived for this turn. */

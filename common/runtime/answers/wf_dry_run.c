@@ -55,7 +55,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_erro
 }
 
 /* Ends the work as a duplicate or a conflict if its idempotency key was used before. */
-static int look_back(struct wf_worker *worker, struct wf_work *work, struct wf_error *error)
+static int end_if_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_error *error)
 {
     char key[WF_ACT_KEY];
     struct wf_buffer prior = {0};
@@ -74,7 +74,8 @@ static int judge(struct wf_worker *worker, struct wf_work *work, char path[stati
     uint8_t entropy[32];
     struct wf_bytes kept;
     worker->clock->entropy(worker->clock, entropy, sizeof entropy);
-    if (wf_event_keep(worker, work, entropy, &kept, path, error) || look_back(worker, work, error))
+    if (wf_event_keep(worker, work, entropy, &kept, path, error) ||
+        end_if_repeated(worker, work, error))
         return -1;
     if (work->end != WF_END_OPEN)
         return 0;
@@ -101,7 +102,8 @@ void wf_dry_run(struct wf_worker *worker, const struct wf_ask_in *ask)
     wf_work_route(worker, &work);
     WF_ASSERT(work.handler); /* the request was checked when it came */
     worker->store->is_dry = true;
-    if (judge(worker, &work, path, &error) && !wf_step_turn_away(worker, &work, path, &error))
+    if (judge(worker, &work, path, &error) &&
+        !wf_step_return_to_sender(worker, &work, path, &error))
         wf_work_end(worker, &work, WF_END_PARKED, "parked", "");
     worker->store->is_dry = false;
     struct wf_outcome outcome = wf_settle_outcome(&work);

@@ -95,13 +95,13 @@ static int step_list(struct mend *mend, struct wf_error *error)
     return 0;
 }
 
-static int step_buried(struct mend *mend, struct wf_error *error)
+static int step_unlisted_letter(struct mend *mend, struct wf_error *error)
 {
     mend->worker->work_count = 0;
     struct wf_work *work = wf_work_new(mend->worker);
     if (!wf_parking_restore(mend->worker, mend->letter.frame, work))
         return wf_fail(error, WF_BROKEN, "the dead letter cannot be read");
-    work->is_buried = true;
+    work->is_unlisted_letter = true;
     return step_one(mend, work, error);
 }
 
@@ -177,7 +177,7 @@ static int note_act(struct mend *mend, struct wf_error *error)
     struct wf_work *work = wf_operator_begin(worker, mend->ask, &mend->letter.aggregate);
     work->payload = without_reason(worker, mend->ask);
     work->dead_id = mend->letter.id;
-    work->is_buried = !mend->is_first;
+    work->is_unlisted_letter = !mend->is_first;
     work->is_last_parked = mend->is_last;
     work->fields = mend->is_repaired ? &mend->rebuilt.fields : NULL;
     work->indexes = wf_pool_take(&worker->pool, INDEXES_MOST * sizeof *work->indexes);
@@ -204,7 +204,7 @@ static int act(struct mend *mend, struct wf_error *error)
         mend->taken = 1;
         return mend->is_first && !noted && mend->step == STEP(DISCARD) ? step_list(mend, error) : 0;
     }
-    return mend->is_first ? step_list(mend, error) : step_buried(mend, error);
+    return mend->is_first ? step_list(mend, error) : step_unlisted_letter(mend, error);
 }
 
 /* Returns 1 if the question was suspended until old journal lines arrive. */

@@ -158,7 +158,7 @@ static void take_anchor(void *context, uint64_t sequence, struct wf_bytes value)
 
 /* Handles an outcome that the audit copy lacks. `next` is the next one that it has, or 0 if it has
  * no more. Returns false if the outcome may not be lost, because the copy may merely be lagging. */
-static bool meet_gap(struct reading *reading, uint64_t next)
+static bool handle_copy_gap(struct reading *reading, uint64_t next)
 {
     struct wf_error error = {0};
     struct wf_buffer text = {0};
@@ -213,7 +213,7 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
         finish(reading, NULL);
         return;
     }
-    if (has_any && meet_gap(reading, next))
+    if (has_any && handle_copy_gap(reading, next))
         return;
     reading->rows.is_copy_away = true;
     (void)wf_fail(&error, WF_AGAIN, "older outcomes are with endorse-audit, which does not answer");

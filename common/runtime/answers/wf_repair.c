@@ -34,7 +34,7 @@ bool wf_repair_awaits_lines(struct wf_worker *worker, const struct wf_ask_in *as
     wanted.partition = wf_partition(aggregate->id);
     wanted.aggregate = (char *)name_of(worker, aggregate);
     wanted.newest_first = true;
-    wf_archive_keep(worker, ask, &wanted, OLD_LINES_MOST);
+    wf_archive_suspend(worker, ask, &wanted, OLD_LINES_MOST);
     return true;
 }
 

@@ -40,7 +40,7 @@ static void old_lines_ask(struct wf_worker *worker, const struct wf_ask_in *ask,
     after.aggregate = old->page.next.aggregate;
     after.line = old->page.next.line;
     wanted.after = after.line ? &after : NULL;
-    wf_archive_keep(worker, ask, &wanted, 0);
+    wf_archive_suspend(worker, ask, &wanted, 0);
 }
 
 static int old_lines_take(struct old_lines *old, struct wf_archived *page, struct wf_error *error)
@@ -81,7 +81,7 @@ struct replay_case {
     uint8_t head[WF_CHAIN_SIZE];
     struct wf_trail trail;
     bool has_differed;
-    bool has_strayed; /* under the rules in force, a line came out differently than recorded */
+    bool has_diverged; /* under the rules in force, a line came out differently than recorded */
     bool lacks_lines;
     bool builds_on_earlier;  /* another build decided a line, and no checkpoint has come since */
     struct wf_buffer pieces; /* of a checkpoint */
@@ -363,7 +363,7 @@ static void take_checkpoint(struct slice *slice, struct replay_case *replayed,
 /* ---- all aggregates: two sets of rules ---- */
 
 /* Swaps in the rules of a way (0: in force, 1: proposed). A second call swaps them back. */
-static void turn_to(struct slice *slice, unsigned way)
+static void swap_rules_of_way(struct slice *slice, unsigned way)
 {
     if (way == 1)
         wf_rules_swap(slice->worker, &slice->replay->rules);
@@ -393,10 +393,11 @@ static bool is_tick(const Endorse__V1__JournalLine *line)
 
 /* Returns the time up to which deadlines fire before a line of time `now`. If a deadline was over
  * an hour overdue by then, the service must have been down, so both ways stop just before it. */
-static wf_time ran_until(struct slice *slice, const struct replay_case *replayed, wf_time now)
+static wf_time deadlines_ran_until(struct slice *slice, const struct replay_case *replayed,
+                                   wf_time now)
 {
     wf_time due = wf_replay_deadline(slice->worker, replayed->machine, &replayed->ways[0]);
-    return !replayed->has_strayed && due <= now - tick_lag ? due - 1 : now;
+    return !replayed->has_diverged && due <= now - tick_lag ? due - 1 : now;
 }
 
 static void step_way(struct slice *slice, struct replay_case *replayed, unsigned way,
@@ -404,14 +405,14 @@ static void step_way(struct slice *slice, struct replay_case *replayed, unsigned
                      struct wf_replay_result *result)
 {
     struct wf_worker *worker = slice->worker;
-    turn_to(slice, way);
+    swap_rules_of_way(slice, way);
     tick_until(slice, replayed, way, MIN(ran, line->time_ms - tick_lag));
     if (is_tick(line) &&
         wf_replay_deadline(worker, replayed->machine, &replayed->ways[way]) > line->time_ms)
         *result = (struct wf_replay_result){.step = WF_IGNORED, .reason = "", .edition = ""};
     else
         wf_replay_line(worker, &replayed->self, line, &replayed->ways[way], result);
-    turn_to(slice, way);
+    swap_rules_of_way(slice, way);
     slice->steps++;
 }
 
@@ -434,10 +435,11 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
 {
     struct wf_worker *worker = slice->worker;
     struct wf_replay_result results[2];
-    wf_time ran = is_tick(line) ? line->happened_ms - 1 : ran_until(slice, replayed, line->time_ms);
+    wf_time ran =
+        is_tick(line) ? line->happened_ms - 1 : deadlines_ran_until(slice, replayed, line->time_ms);
     for (unsigned way = 0; way < 2; way++)
         step_way(slice, replayed, way, line, ran, &results[way]);
-    replayed->has_strayed |= results[0].problem || results[0].step != recorded(line).step;
+    replayed->has_diverged |= results[0].problem || results[0].step != recorded(line).step;
     const char *was = say(worker, &results[0]);
     const char *now = say(worker, &results[1]);
     bool is_not_due = !results[0].is_due || !results[1].is_due;
@@ -461,7 +463,7 @@ static void compare_line(struct slice *slice, struct replay_case *replayed,
 
 /* Names a case whose journal, under the rules in force, does not lead to what is stored.  One that has changed since
  * its last line was read, or whose lines are missing or erased, cannot be judged. */
-static void tell_if_strayed(struct slice *slice, struct replay_case *replayed)
+static void report_if_diverged(struct slice *slice, struct replay_case *replayed)
 {
     const struct wf_entity *entity = stored(slice, replayed);
     if (!entity || replayed->ways[0].has_gap || replayed->lacks_lines ||
@@ -481,13 +483,13 @@ static void end_case(struct slice *slice, struct replay_case *replayed)
 {
     struct wf_worker *worker = slice->worker;
     const char *shown[2];
-    tell_if_strayed(slice, replayed);
-    wf_time ran = ran_until(slice, replayed, worker->business);
+    report_if_diverged(slice, replayed);
+    wf_time ran = deadlines_ran_until(slice, replayed, worker->business);
     for (unsigned way = 0; way < 2; way++) {
-        turn_to(slice, way);
+        swap_rules_of_way(slice, way);
         tick_until(slice, replayed, way, ran);
         shown[way] = wf_replay_show(worker, replayed->machine, &replayed->ways[way]);
-        turn_to(slice, way);
+        swap_rules_of_way(slice, way);
     }
     slice->steps++;
     if (strcmp(shown[0], shown[1]) == 0 || !is_wanted(slice, replayed, shown[0]))

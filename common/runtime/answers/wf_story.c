@@ -273,7 +273,7 @@ static void want_lines(const struct story *story, const struct wf_ask_in *ask)
     wanted.partition = wf_partition(story->id);
     wanted.aggregate = aggregate;
     wanted.newest_first = true;
-    wf_archive_keep(story->worker, ask, &wanted, story->limit);
+    wf_archive_suspend(story->worker, ask, &wanted, story->limit);
 }
 
 static int read_lines(struct story *story, const struct wf_archived *archived,

@@ -267,7 +267,7 @@ static bool is_sendable(const struct wf_worker *worker)
 
 /* Sends the batch's commits without waiting for their results. False if that is not possible, and
  * the caller must commit synchronously. */
-static bool take_off(struct wf_worker *worker)
+static bool send_batch_ahead(struct wf_worker *worker)
 {
     /* Questions and retries must see this turn's commits, and a draining worker must finish them. */
     if (worker->flight_count == WF_FLIGHTS || worker->ask_count || worker->is_draining ||
@@ -392,7 +392,7 @@ int wf_batch_run(struct wf_worker *worker, struct wf_error *error)
         work->entity = wf_cache_get(&worker->cache, work->self.kind, work->self.id);
     }
     int status = decide_open(worker, error);
-    if (!status && worker->commit_count && take_off(worker))
+    if (!status && worker->commit_count && send_batch_ahead(worker))
         return 0;
     if (!status && has_open(worker))
         status = wf_flight_land(worker, WF_FLIGHT_ALL, error);

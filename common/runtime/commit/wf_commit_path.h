@@ -52,7 +52,7 @@ bool wf_checkpoint_read(const struct wf_entity *entity, const Endorse__V1__Journ
 void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept,
                      const char *cause);
 /* Stores a dead letter for a message that no handler takes. Nothing is parked or blocked. */
-void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char *cause);
+void wf_parking_dead_letter_only(struct wf_worker *worker, struct wf_work *work, const char *cause);
 /* Appends the message to the parked list of an aggregate that is already blocked. */
 void wf_parking_queue(struct wf_worker *worker, struct wf_work *work, const struct wf_bytes *kept);
 /* Reconstructs a work from a parked message, whose bytes must outlive it. False if unreadable. */
@@ -84,8 +84,8 @@ void wf_settle_reply(struct wf_worker *worker, const struct wf_peer *peer, uint6
  * Or ends it at once. */
 void wf_step_one(struct wf_worker *worker, struct wf_work *work);
 /* Ends a work that failed, so that its sender retries or corrects it.  False: it must be parked instead. */
-bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const char *path,
-                       const struct wf_error *error);
+bool wf_step_return_to_sender(struct wf_worker *worker, struct wf_work *work, const char *path,
+                              const struct wf_error *error);
 /* Gives an unreadable record a deadline, which becomes a dead letter: so operators see it and can repair it. */
 void wf_step_expose_damage(struct wf_worker *worker, const struct wf_entity *entity);
 /* Reads the entity's fields into worker->before. */

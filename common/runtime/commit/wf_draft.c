@@ -51,7 +51,7 @@ struct wf_commit *wf_draft_begin(struct wf_worker *worker, struct wf_work *work)
         wf_draft_dead_id(work, id);
         commit->dead_id = wf_pool_text(&worker->pool, id);
         commit->dead_drop = true;
-        commit->unpark = !work->is_buried;
+        commit->unpark = !work->is_unlisted_letter;
         commit->unmark = commit->unpark && work->is_last_parked;
         if (commit->unmark)
             entity->is_parked = false;

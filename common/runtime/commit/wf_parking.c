@@ -86,7 +86,7 @@ void wf_parking_park(struct wf_worker *worker, struct wf_work *work, const struc
            work->self.id, work->type, wf_work_portal(worker, work), commit->dead_id, cause);
 }
 
-void wf_parking_bury(struct wf_worker *worker, struct wf_work *work, const char *cause)
+void wf_parking_dead_letter_only(struct wf_worker *worker, struct wf_work *work, const char *cause)
 {
     if (work->source == WF_WORK_TICK) {
         wf_work_hold_tick(worker, work);

@@ -272,8 +272,8 @@ static bool is_not_due(struct wf_worker *worker, struct wf_work *work)
     return true;
 }
 
-bool wf_step_turn_away(struct wf_worker *worker, struct wf_work *work, const char *path,
-                       const struct wf_error *error)
+bool wf_step_return_to_sender(struct wf_worker *worker, struct wf_work *work, const char *path,
+                              const struct wf_error *error)
 {
     bool is_transient =
         error->code == WF_AGAIN || error->code == WF_UNKNOWN || error->code == WF_LIMIT;
@@ -300,7 +300,7 @@ static void failed(struct wf_worker *worker, struct wf_work *work, const struct 
 {
     bool is_planned = work->plan != NULL;
     work->plan = NULL;
-    if (!wf_step_turn_away(worker, work, path, error))
+    if (!wf_step_return_to_sender(worker, work, path, error))
         wf_parking_park(worker, work, kept, error->text);
     if (is_planned)
         wf_entity_forget(work->entity); /* the plan has advanced its lane counters */
@@ -339,7 +339,7 @@ static void note_operator(struct wf_worker *worker, struct wf_work *work)
         end_parked(worker, commit, work->dead_act, true);
     commit->dead_id = work->dead_id;
     commit->dead_drop = true;
-    commit->unpark = !work->is_buried;
+    commit->unpark = !work->is_unlisted_letter;
     commit->unmark = commit->unpark && work->is_last_parked;
     if (commit->unmark)
         work->entity->is_parked = false;
@@ -401,7 +401,7 @@ static void step(struct wf_worker *worker, struct wf_work *work)
         return;
     }
     if (work->stray) {
-        wf_parking_bury(worker, work, work->stray);
+        wf_parking_dead_letter_only(worker, work, work->stray);
         return;
     }
     if (was_done_before(work)) {

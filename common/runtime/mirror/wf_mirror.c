@@ -126,7 +126,7 @@ static int load_all(struct wf_mirror *mirror, struct wf_store *store, GHashTable
     return 0;
 }
 
-void wf_mirror_doubt(struct wf_mirror *mirror, const char *id)
+void wf_mirror_invalidate(struct wf_mirror *mirror, const char *id)
 {
     (void)g_hash_table_insert(mirror->doubted, g_strdup(id), g_strdup(""));
 }

@@ -31,7 +31,7 @@ void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source
  * reloads it, because a repair does not change its stamp. */
 void wf_mirror_damaged(struct wf_mirror *mirror, const char *id);
 /* Makes the next refresh reload this aggregate, even if its stamp is unchanged. */
-void wf_mirror_doubt(struct wf_mirror *mirror, const char *id);
+void wf_mirror_invalidate(struct wf_mirror *mirror, const char *id);
 /* Brings the view up to what is committed.  WF_AGAIN: there is too much for one call, and the next goes on. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,
                       struct wf_error *error) WF_MUST_CHECK;

@@ -21,7 +21,7 @@ static gboolean lane_equal(gconstpointer a, gconstpointer b)
 void wf_outbox_init(struct wf_outbox *outbox, size_t budget, uint64_t seed)
 {
     outbox->lanes = g_hash_table_new(lane_hash, lane_equal);
-    outbox->restless = g_hash_table_new_full(g_str_hash, g_str_equal, free, NULL);
+    outbox->lanes_in_transit = g_hash_table_new_full(g_str_hash, g_str_equal, free, NULL);
     outbox->budget = budget;
     outbox->jitter = seed | 1;
     for (unsigned service = 0; service < WF_ANY; service++) {
@@ -37,12 +37,13 @@ static void count_end(struct wf_outbox *outbox, const char *address, int change)
 {
     gpointer key = NULL;
     gpointer count = NULL;
-    (void)g_hash_table_lookup_extended(outbox->restless, address, &key, &count);
+    (void)g_hash_table_lookup_extended(outbox->lanes_in_transit, address, &key, &count);
     int lanes = GPOINTER_TO_INT(count) + change;
     if (lanes == 0)
-        (void)g_hash_table_remove(outbox->restless, address);
+        (void)g_hash_table_remove(outbox->lanes_in_transit, address);
     else
-        (void)g_hash_table_insert(outbox->restless, strdup(address), GINT_TO_POINTER(lanes));
+        (void)g_hash_table_insert(outbox->lanes_in_transit, strdup(address),
+                                  GINT_TO_POINTER(lanes));
 }
 
 /* Counts a lane for both of its aggregates. A lane exists only while it has entries. */
@@ -56,7 +57,7 @@ static void count_lane(struct wf_outbox *outbox, const struct wf_lane *lane, int
 
 bool wf_outbox_is_quiet(const struct wf_outbox *outbox, const char *address)
 {
-    return !g_hash_table_contains(outbox->restless, address);
+    return !g_hash_table_contains(outbox->lanes_in_transit, address);
 }
 
 /* ---- lanes and their entries ---- */
@@ -275,7 +276,7 @@ void wf_outbox_forget(struct wf_outbox *outbox)
     while (g_hash_table_iter_next(&iterator, &lane, NULL))
         free_lane(lane);
     g_hash_table_remove_all(outbox->lanes);
-    g_hash_table_remove_all(outbox->restless);
+    g_hash_table_remove_all(outbox->lanes_in_transit);
     outbox->free_count = outbox->waiting_count = 0;
     for (size_t i = outbox->slot_count; i-- > 0;) {
         outbox->slots[i].lane = NULL;
@@ -337,7 +338,7 @@ void wf_outbox_fini(struct wf_outbox *outbox)
         return;
     wf_outbox_forget(outbox);
     g_hash_table_destroy(outbox->lanes);
-    g_hash_table_destroy(outbox->restless);
+    g_hash_table_destroy(outbox->lanes_in_transit);
     outbox->lanes = NULL;
     free(outbox->slots);
     free(outbox->free_slots);

@@ -57,8 +57,8 @@ struct wf_outbox {
 
     GHashTable *lanes;
     bool is_watched; /* the service uses wf_outbox_is_quiet */
-    GHashTable
-        *restless; /* address -> lanes with entries that begin or end there, within this service */
+    GHashTable *
+        lanes_in_transit; /* address -> lanes with entries that begin or end there, within this service */
     struct wf_remote remotes[WF_ANY][WF_INSTANCES_MAX];
     struct wf_slot *slots;
     uint32_t *free_slots;

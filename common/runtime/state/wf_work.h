@@ -62,10 +62,11 @@ struct wf_work {
     bool is_kept;          /* the payload is sealed already (a parked message) */
     bool is_from_parked;   /* retried by an operator: steps although the aggregate is parked */
     bool is_last_parked;   /* nothing is behind it in the list */
-    bool is_buried;    /* a dead letter that is in no parked list, so only the letter is removed */
-    bool is_dry;       /* wf_dry_run.c */
-    bool is_upgrade;   /* wf_checkpoint_sweep.c: no message, only a checkpoint */
-    const char *stray; /* why nobody handles it; NULL: somebody does */
+    bool
+        is_unlisted_letter; /* a dead letter that is in no parked list, so only the letter is removed */
+    bool is_dry;            /* wf_dry_run.c */
+    bool is_upgrade;        /* wf_checkpoint_sweep.c: no message, only a checkpoint */
+    const char *stray;      /* why nobody handles it; NULL: somebody does */
 
     enum wf_operator {
         WF_OPERATOR_NONE = 0,

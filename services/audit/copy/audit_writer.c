@@ -126,8 +126,8 @@ int audit_writer_create(struct audit_writer **writer, const char *folder,
     return create(writer, folder, false, key, file_bytes, error);
 }
 
-int audit_writer_visit(struct audit_writer **writer, const char *folder,
-                       const struct audit_key *key, struct wf_error *error)
+int audit_writer_create_for_repair(struct audit_writer **writer, const char *folder,
+                                   const struct audit_key *key, struct wf_error *error)
 {
     return create(writer, folder, true, key, UINT64_MAX, error);
 }
@@ -360,8 +360,9 @@ int audit_writer_settle_altered(struct audit_writer *writer, wf_time now, const 
 }
 
 /* The alarm goes before the line, so a crash between them cannot lose it. */
-static int tell_unfit(struct audit_writer *writer, wf_time now, const struct audit_line *line,
-                      unsigned stream, enum audit_fit fit, struct wf_error *error)
+static int raise_chain_alarm(struct audit_writer *writer, wf_time now,
+                             const struct audit_line *line, unsigned stream, enum audit_fit fit,
+                             struct wf_error *error)
 {
     struct audit_alarm alarm = {.kind = fit == AUDIT_IS_NO_LINE ? AUDIT_ALARM_UNREADABLE
                                                                 : AUDIT_ALARM_CHAIN,
@@ -390,7 +391,8 @@ int audit_writer_line(struct audit_writer *writer, wf_time now, unsigned stream,
     *fit = judged.fit;
     if (judged.line && audit_list_note(writer->folder, &line, judged.line, error))
         return -1;
-    if (judged.fit != AUDIT_FITS && tell_unfit(writer, now, &line, stream, judged.fit, error))
+    if (judged.fit != AUDIT_FITS &&
+        raise_chain_alarm(writer, now, &line, stream, judged.fit, error))
         return -1;
     wf_buffer_clear(&writer->body);
     audit_line_write(&writer->body, &line);
@@ -429,8 +431,8 @@ int audit_writer_flush(struct audit_writer *writer, wf_time now, bool anyway,
 
 /* ---- resuming ---- */
 
-static int tell_altered(struct audit_writer *writer, wf_time now, const char *place,
-                        struct wf_error *error)
+static int raise_altered_alarm(struct audit_writer *writer, wf_time now, const char *place,
+                               struct wf_error *error)
 {
     struct audit_alarm alarm = {.kind = AUDIT_ALARM_COPY_ALTERED, .stream = AUDIT_NO_STREAM};
     (void)snprintf(alarm.detail, sizeof alarm.detail, "%s", place);
@@ -468,11 +470,11 @@ static int begin_generation(struct audit_writer *writer, uint64_t generation, wf
     if (!status && writer->reached.file)
         status = audit_writer_note(writer, now, &writer->reached, "audit", error);
     if (!status)
-        status = tell_altered(writer, now, place, error);
+        status = raise_altered_alarm(writer, now, place, error);
     /* A repair acknowledges the alarm above by itself. Open alarms of the older generation need an
      * operator, so they get a second alarm. */
     if (!status && had_alarms)
-        status = tell_altered(
+        status = raise_altered_alarm(
             writer, now, "the generation before has open alarms: acknowledge this one yourself",
             error);
     audit_state_destroy(&before);
@@ -545,7 +547,7 @@ static int settle(struct audit_writer *writer, wf_time now, uint64_t length, con
     audit_scan_close(&writer->scan);
     /* A crash while a new generation starts must not lose the alarm that explains it. */
     if (!status && writer->state->generation > 1 && !writer->state->alarm_number)
-        status = tell_altered(writer, now, "see-the-generation-before", error);
+        status = raise_altered_alarm(writer, now, "see-the-generation-before", error);
     return status;
 }
 

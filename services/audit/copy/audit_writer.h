@@ -21,8 +21,9 @@ int audit_writer_create(struct audit_writer **writer, const char *folder,
 void audit_writer_destroy(struct audit_writer **writer);
 /* Opens a second writer for a repair, while the program may be running. The caller must hold the
  * flock on the folder itself. See SPEC-copy.md, "Mending and giving up". */
-int audit_writer_visit(struct audit_writer **writer, const char *folder,
-                       const struct audit_key *key, struct wf_error *error) WF_MUST_CHECK;
+int audit_writer_create_for_repair(struct audit_writer **writer, const char *folder,
+                                   const struct audit_key *key,
+                                   struct wf_error *error) WF_MUST_CHECK;
 
 enum audit_turn {
     AUDIT_TURN_OURS,

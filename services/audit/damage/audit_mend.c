@@ -43,7 +43,7 @@ static void point_out(int folder, const struct audit_survey *survey)
         (void)utimensat(folder, audit_name_of(damage->file).text, NULL, AT_SYMLINK_NOFOLLOW);
 }
 
-void audit_point_out(const char *path, const struct audit_survey *survey)
+void audit_touch_damaged(const char *path, const struct audit_survey *survey)
 {
     int folder = open_folder(path, NULL);
     if (folder < 0)
@@ -124,9 +124,9 @@ static void see_made(void *context, enum audit_walked walked, const struct audit
         return;
     g_autofree char *digest = g_base64_encode(record->digest, AUDIT_HASH);
     g_hash_table_remove(mending->checkpoints, digest);
-    audit_point_pass(&point, record);
+    audit_point_advance(&point, record);
     mending->meets_end =
-        mending->meets_end || (mending->end && audit_point_is(&point, mending->end));
+        mending->meets_end || (mending->end && audit_point_equals(&point, mending->end));
 }
 
 /* Whether the mended file (`is`) should replace ours (`was`). After a restore, an older backup can
@@ -138,13 +138,13 @@ static bool is_better(const struct mending *mending, const struct audit_extent *
     const struct audit_file *before = audit_survey_file(mending->survey, mending->id - 1);
     const struct audit_file *next = audit_survey_file(mending->survey, mending->id + 1);
     if (is->size && is->proved == is->size && next && next->is.has_begin &&
-        audit_point_is(&is->end, &next->is.begin))
+        audit_point_equals(&is->end, &next->is.begin))
         return true;
     if (g_hash_table_size(mending->checkpoints) || is->proved < was->proved ||
         (mending->end && !mending->meets_end && is->end.records >= mending->end->records) ||
         (!mending->meets_end && before && is->has_begin &&
          before->is.end.records >= is->begin.records &&
-         !audit_point_is(&before->is.end, &is->begin)))
+         !audit_point_equals(&before->is.end, &is->begin)))
         return false;
     return is->proved > was->proved || is->end.records > was->end.records ||
            (mending->meets_end && is->size < was->size);
@@ -316,7 +316,8 @@ int audit_give_up(const char *path, const struct audit_key *key, uint64_t seen, 
         return -1;
     /* Resume the writer before the survey: it may start a new generation, which changes how the
      * survey judges the end of the old one. */
-    bool has_failed = take_turn(folder, error) || audit_writer_visit(&writer, path, key, error);
+    bool has_failed =
+        take_turn(folder, error) || audit_writer_create_for_repair(&writer, path, key, error);
     if (!has_failed)
         audit_writer_avoid(writer, seen);
     has_failed = has_failed || audit_writer_resume(writer, now, UINT64_MAX, &resumed, error) ||

@@ -15,6 +15,6 @@ int audit_give_up(const char *folder, const struct audit_key *key, uint64_t seen
                   const char *by, struct audit_survey *survey,
                   struct wf_error *error) WF_MUST_CHECK;
 /* Makes the program check the files in which `survey` has found damage. */
-void audit_point_out(const char *path, const struct audit_survey *survey);
+void audit_touch_damaged(const char *path, const struct audit_survey *survey);
 
 #endif

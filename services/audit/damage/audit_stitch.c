@@ -25,11 +25,11 @@ static bool take_proved(const struct audit_stitching *stitching, struct wf_bytes
         if (!made->length)
             point = said;
         wf_buffer_append(made, record->body.data - AUDIT_HEAD, record->size);
-        if (record->kind == AUDIT_CHECKPOINT && says && audit_point_is(&point, &said))
+        if (record->kind == AUDIT_CHECKPOINT && says && audit_point_equals(&point, &said))
             return true;
         if (record->kind == AUDIT_CHECKPOINT)
             break;
-        audit_point_pass(&point, record);
+        audit_point_advance(&point, record);
     }
     made->length = begin;
     return false;
@@ -81,7 +81,7 @@ void audit_stitch(struct audit_stitching stitching, struct wf_buffer *made)
     struct audit_record checkpoint;
     for (;;) {
         size_t begin = made->length;
-        bool is_at_end = stitching.end && audit_point_is(&point, stitching.end);
+        bool is_at_end = stitching.end && audit_point_equals(&point, stitching.end);
         if ((is_at_end || !stitching.may_grow) &&
             !find_checkpoint(&stitching, stitching.ours, &checkpoint))
             return; /* anything else that we have was never signed */
@@ -90,7 +90,7 @@ void audit_stitch(struct audit_stitching stitching, struct wf_buffer *made)
             !take_damaged(&stitching, &checkpoint, made))
             break;
         (void)audit_point_said(&checkpoint, stitching.file, stitching.public_key, &point);
-        audit_point_pass(&point, &checkpoint);
+        audit_point_advance(&point, &checkpoint);
         stitching.ours = pass(stitching.ours, made->length - begin, &checkpoint);
         stitching.theirs = pass(stitching.theirs, made->length - begin, &checkpoint);
     }

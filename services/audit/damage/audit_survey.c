@@ -218,7 +218,7 @@ static bool lacks_end(const struct audit_survey *survey, const struct audit_exte
 {
     const struct audit_point *end = audit_survey_end(survey, is->id);
     const struct audit_file *next = audit_survey_file(survey, is->id + 1);
-    if (end && !audit_point_is(end, &is->end) &&
+    if (end && !audit_point_equals(end, &is->end) &&
         (end->records >= is->end.records || (next && next->is.has_begin)))
         return true;
     return is->id != audit_survey_newest(survey) && (!is->size || is->size > is->signed_size);

@@ -17,12 +17,12 @@ enum {
 
 /* ---- points and notes ---- */
 
-bool audit_point_is(const struct audit_point *one, const struct audit_point *other)
+bool audit_point_equals(const struct audit_point *one, const struct audit_point *other)
 {
     return one->records == other->records && memcmp(one->chain, other->chain, AUDIT_HASH) == 0;
 }
 
-void audit_point_pass(struct audit_point *point, const struct audit_record *record)
+void audit_point_advance(struct audit_point *point, const struct audit_record *record)
 {
     audit_hash_on(point->chain, record->digest);
     point->records++;
@@ -201,7 +201,7 @@ static enum audit_walked end_stretch(struct audit_walk *walk, const struct audit
                              .file = is->id,
                              .at = is->signed_size,
                              .bytes = walk->offset - is->signed_size};
-    bool is_proved = !walk->holes->len && audit_point_is(&walk->point, said);
+    bool is_proved = !walk->holes->len && audit_point_equals(&walk->point, said);
     if (!is_proved && !walk->holes->len)
         g_array_append_val(walk->holes, all);
     const GArray *found = is_proved ? walk->notes : walk->holes;
@@ -209,7 +209,7 @@ static enum audit_walked end_stretch(struct audit_walk *walk, const struct audit
     g_array_set_size(walk->holes, 0);
     g_array_set_size(walk->notes, 0);
     walk->point = *said;
-    audit_point_pass(&walk->point, checkpoint);
+    audit_point_advance(&walk->point, checkpoint);
     is->end = walk->point;
     is->signed_size = walk->offset;
     is->proved += is_proved ? all.bytes : 0;
@@ -252,7 +252,7 @@ enum audit_walked audit_walk_next(struct audit_walk *walk, struct audit_record *
     } else if (!walk->begin) {
         walk->point.records = UINT32_MAX; /* no valid file record: the stretch must not be proved */
     }
-    audit_point_pass(&walk->point, record);
+    audit_point_advance(&walk->point, record);
     note_age(is, record);
     if (audit_note_read(record, &note))
         g_array_append_val(walk->notes, note);

@@ -53,7 +53,7 @@ static char *name_damage(const struct audit_mark *damage)
                            audit_damage_why(damage));
 }
 
-void audit_tell_damage(struct audit *audit)
+void audit_report_damage(struct audit *audit)
 {
     const struct audit_survey *survey = audit_index_survey(audit->index);
     const struct audit_mark *first = audit_survey_open(survey, 0), *other = first;
@@ -72,7 +72,7 @@ void audit_tell_damage(struct audit *audit)
 
 /* Rechecks the files that `repair` or a backup has reported as damaged. Those read every byte, so
  * they can be days ahead of the slow pass. */
-static void hear_other_checks(struct audit *audit)
+static void recheck_reported_files(struct audit *audit)
 {
     g_autofree char *path =
         g_strconcat(wf_config_text(wf_worker_config(audit->worker), "state_dir"),
@@ -119,7 +119,7 @@ int audit_judge_damage(struct audit *audit, struct wf_error *error)
     /* The writer may have seen a change that left no trace in a file's size or time. */
     if (altered && altered->time <= wall)
         audit_index_doubt(audit->index, altered->time);
-    hear_other_checks(audit);
+    recheck_reported_files(audit);
     audit->is_index_behind = !audit_index_is_current(audit->index);
     if (audit->is_index_behind)
         return 0;
@@ -127,7 +127,7 @@ int audit_judge_damage(struct audit *audit, struct wf_error *error)
     audit->files = audit_survey_open(survey, 0) ? "damaged"
                    : survey->damage->len        ? "gaps"
                                                 : "whole";
-    audit_tell_damage(audit);
+    audit_report_damage(audit);
     if (before != audit->files)
         wf_worker_report(audit->worker);
     if (own && audit_generation_of(own->file) == state->generation) {

@@ -83,7 +83,7 @@ bool audit_answers(enum wf_service service, const char *kind)
     return false;
 }
 
-int64_t audit_table_short(const uint8_t *hash)
+int64_t audit_table_short_hash(const uint8_t *hash)
 {
     int64_t number = 0;
     memcpy(&number, hash, sizeof number);
@@ -95,7 +95,7 @@ int64_t audit_table_number(const char *text)
 {
     uint8_t hash[AUDIT_HASH];
     wf_sha256(wf_bytes_of(text), hash);
-    return audit_table_short(hash);
+    return audit_table_short_hash(hash);
 }
 
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1])
@@ -331,7 +331,7 @@ bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
         reading = audit_record_read(wf_buffer_bytes(&index->record), &record);
     }
     (void)close(file);
-    return reading == AUDIT_READ_WHOLE && audit_table_short(record.digest) == digest &&
+    return reading == AUDIT_READ_WHOLE && audit_table_short_hash(record.digest) == digest &&
            audit_line_read(record.body, line);
 }
 

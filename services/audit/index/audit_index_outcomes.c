@@ -48,7 +48,7 @@ static void count_outcome(struct counting *counting, int64_t outcome)
     run->gaps = counting->gaps;
     run->sequence -= run->sequence > 0;
     for (size_t i = 0; i < counting->query->anchor_count; i++)
-        if (audit_table_short(counting->query->anchors[i].id_hash) == outcome)
+        if (audit_table_short_hash(counting->query->anchors[i].id_hash) == outcome)
             run->sequence = (int64_t)counting->query->anchors[i].sequence;
 }
 

@@ -36,8 +36,8 @@ static void note_step(struct audit_index *index, struct wf_bytes bytes,
     if (!wf_journal_follows(bytes, line, head))
         return;
     row->version = (int64_t)line->version;
-    row->chain = audit_table_short(head);
-    row->previous = audit_table_short(line->previous.data);
+    row->chain = audit_table_short_hash(head);
+    row->previous = audit_table_short_hash(line->previous.data);
     if (line->version == 1 || line->step != ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED ||
         wf_message_find(line->type) != WF_MESSAGE_OUTCOME_RECORDED)
         return;
@@ -76,7 +76,7 @@ static void note_line(struct audit_index *index, const struct audit_record *reco
                           .ms = line.ms,
                           .n = line.n,
                           .place = audit_table_place(walk->file->is.id, walk->begin),
-                          .digest = audit_table_short(record->digest)};
+                          .digest = audit_table_short_hash(record->digest)};
     if (row.stream == AUDIT_NO_STREAM)
         return;
     if (audit_table_name(line.line, name) &&

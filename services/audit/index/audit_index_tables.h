@@ -88,7 +88,7 @@ bool audit_table_run(struct audit_index *index, const char *text);
 int audit_table_fails(struct audit_index *index, const char *doing, struct wf_error *error);
 
 /* Shortens a hash to a number that is never 0, INT64_MIN, or INT64_MAX, which are sentinels. */
-int64_t audit_table_short(const uint8_t *hash);
+int64_t audit_table_short_hash(const uint8_t *hash);
 int64_t audit_table_number(const char *text);
 /* Copies the aggregate's name, which is the first field of a packed line. */
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1]);

@@ -26,7 +26,7 @@ static bool has_cuts(const struct audit_state *state)
     return false;
 }
 
-bool audit_trim_is_held(const struct audit_state *state, const char *run_dir)
+bool audit_trim_is_replicated(const struct audit_state *state, const char *run_dir)
 {
     char path[512], ours[AUDIT_HEX], theirs[AUDIT_HEX];
     if (!has_cuts(state))

@@ -39,14 +39,14 @@ static const char *find_value(const mail_requested *message, const char *name)
 }
 
 /* Whether the letter is about a renewal that has not opened yet, so that a delay costs no days. */
-static bool is_far_off(const mail_requested *message)
+static bool is_renewal_unopened(const mail_requested *message)
 {
     const char *opened = find_value(message, "opened-on");
     return find_value(message, "next_due_on") && (!opened || !opened[0]);
 }
 
 /* Whether the letter lacks this optional deadline (of a late renewal, or of an answer). */
-static bool holds_nothing(const mail_requested *message, const char *deadline)
+static bool lacks_optional_deadline(const mail_requested *message, const char *deadline)
 {
     return (strcmp(deadline, "late-until") == 0 || strcmp(deadline, "answer-by") == 0) &&
            !find_value(message, deadline);
@@ -127,7 +127,8 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
     event->is_delayed = message->is_delayed;
     kept->hold = which->hold;
     const char *deadline = effect_deadline(which->name, 0);
-    kept->announces = deadline && !holds_nothing(message, deadline) && !is_far_off(message);
+    kept->announces =
+        deadline && !lacks_optional_deadline(message, deadline) && !is_renewal_unopened(message);
     kept->has_no_portal = message->has_no_portal;
     kept->not_before = message->not_before_ms > 0 ? message->not_before_ms : 0;
     kept->asker = event->meta.from;
@@ -204,8 +205,8 @@ int effect_decode_replaced(void *service, const ProtobufCMessage *payload, void 
     return reader.bad ? -1 : 0;
 }
 
-int effect_decode_word(void *service, const ProtobufCMessage *payload, void *event_at,
-                       struct wf_error *error)
+int effect_decode_empty(void *service, const ProtobufCMessage *payload, void *event_at,
+                        struct wf_error *error)
 {
     (void)service;
     (void)payload;

@@ -19,8 +19,8 @@ int effect_decode_replaced(void *service, const ProtobufCMessage *payload, void 
 int recall_decode(void *service, const ProtobufCMessage *payload, void *event,
                   struct wf_error *error);
 /* Decodes the messages without a payload: withdrawn, released, and retried. */
-int effect_decode_word(void *service, const ProtobufCMessage *payload, void *event,
-                       struct wf_error *error);
+int effect_decode_empty(void *service, const ProtobufCMessage *payload, void *event,
+                        struct wf_error *error);
 const char *effect_state_name(enum effect_state state);
 
 int effect_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,

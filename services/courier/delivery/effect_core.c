@@ -87,7 +87,7 @@ static struct wf_verdict finish(const struct work *work, enum effect_state state
 
 /* Tells the asker, once, that the letter is late, so that it pauses the deadline that the letter
  * names.  See SPEC-delays.md, "Letters that announce a deadline". */
-static void mind_deadline(const struct work *work, bool is_late)
+static void report_late_once(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
     if (!after->mail.announces || after->late || !is_late)
@@ -107,7 +107,7 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
         return finish(work, EFFECT_GIVEN_UP);
     after->state = EFFECT_WAITING;
     after->due = work->now + courier_jittered(delays[counted - 1], work->event->meta.entropy);
-    mind_deadline(work, work->now - after->asked >= EFFECT_LATE_AFTER);
+    report_late_once(work, work->now - after->asked >= EFFECT_LATE_AFTER);
     return wf_applied();
 }
 
@@ -130,7 +130,7 @@ static struct wf_verdict await_turn(const struct work *work, bool is_late)
     if (after->state != EFFECT_PACED)
         after->begun = work->now;
     after->state = EFFECT_PACED;
-    mind_deadline(work, is_late);
+    report_late_once(work, is_late);
     if (longest)
         after->due = after->asked + longest;
     else if (after->mail.announces && !after->late)
@@ -285,7 +285,7 @@ static struct wf_verdict rule_stand_back(const struct work *work)
         return finish(work, EFFECT_WITHDRAWN);
     after->state = EFFECT_REFUSED;
     after->due = work->now + courier_jittered(EFFECT_REFUSED_MOST, work->event->meta.entropy);
-    mind_deadline(work, true);
+    report_late_once(work, true);
     return wf_applied();
 }
 
@@ -402,7 +402,7 @@ static rule_f *const cells[EFFECT_KIND_COUNT][EFFECT_STATE_COUNT] = {
 };
 
 /* A letter that did not leave at once is listed for operators until it has left. */
-static void mind_list(struct effect *after)
+static void update_listed(struct effect *after)
 {
     bool is_over = after->state == EFFECT_SENT || after->state == EFFECT_WITHDRAWN;
     bool is_first = after->state == EFFECT_SENDING && !after->mail.instead_of[0];
@@ -419,7 +419,7 @@ struct wf_verdict effect_step(const void *policy, const void *before, const void
     struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
     if (verdict.step != WF_APPLIED)
         return verdict;
-    mind_list(&next);
+    update_listed(&next);
     *(struct effect *)after = next;
     *(struct effect_effects *)effects = done;
     return verdict;

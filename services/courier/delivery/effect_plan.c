@@ -234,7 +234,7 @@ static void extend_sign_in(struct effect *job)
 }
 
 /* A late letter names the extended deadline. */
-static void name_later_days(struct effect *job)
+static void extend_printed_deadlines(struct effect *job)
 {
     struct effect_mail *mail = &job->mail;
     int32_t days = effect_days_late(job);
@@ -262,7 +262,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         return 0;
     if (effects->send) {
         struct effect job = *after;
-        name_later_days(&job);
+        extend_printed_deadlines(&job);
         wf_plan_perform(plan, &job, sizeof job);
     } else if ((after->listed && after->state != EFFECT_SENDING && !effects->end) ||
                effect_is_queued(((const struct effect *)before)->state)) {

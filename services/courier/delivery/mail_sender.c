@@ -28,11 +28,11 @@
 #include "letter_texts.def"
 
 /* A letter in progress reports this often, or its attempt would count as lost and be repeated. */
-#define SAY_EVERY (45 * WF_SECOND)
+#define PROGRESS_REPORT_EVERY (45 * WF_SECOND)
 /* After this long without a letter leaving, status says that the relay does not answer. */
 #define NOTICED (10 * WF_SECOND)
 /* A refusal must last this long to be shown: a busy relay may refuse one letter and take the next. */
-#define BELIEVED (2 * WF_SECOND)
+#define REFUSAL_SHOWN_AFTER (2 * WF_SECOND)
 /* A limit of rate or connections is trouble only if slowing down this often has not helped. */
 enum { SLOWDOWNS_MOST = 3 };
 
@@ -160,10 +160,10 @@ static void note_answer(struct mail_sender *sender, const struct job *job,
 /* Returns when to check again. */
 static wf_time judge_trouble(struct mail_sender *sender, wf_time now)
 {
-    if (sender->refusal.result && now - sender->refused >= BELIEVED) {
+    if (sender->refusal.result && now - sender->refused >= REFUSAL_SHOWN_AFTER) {
         tell_trouble(sender, &sender->refusal);
     } else if (sender->refusal.result) {
-        return sender->refused + BELIEVED;
+        return sender->refused + REFUSAL_SHOWN_AFTER;
     } else if (wf_mailer_is_stuck(sender->courier->mailer) && now - sender->accepted >= NOTICED) {
         tell_trouble(sender, &(struct wf_mail_answer){.detail = "no answer", .is_silence = true});
     }
@@ -479,18 +479,18 @@ static wf_time earlier(wf_time one, wf_time other)
 }
 
 /* Reports that these jobs are still in progress.  Returns when the next report is due. */
-static wf_time say_what_is_in_hand(struct mail_sender *sender, const GQueue *list, wf_time now)
+static wf_time report_progress(struct mail_sender *sender, const GQueue *list, wf_time now)
 {
     wf_time next = WF_NEVER;
     for (const GList *at = list->head; at; at = at->next) {
         struct job *job = at->data;
         if (job->test_done)
             continue;
-        if (now - job->said >= SAY_EVERY) {
+        if (now - job->said >= PROGRESS_REPORT_EVERY) {
             say_underway(sender, job);
             job->said = now;
         }
-        next = earlier(next, job->said + SAY_EVERY);
+        next = earlier(next, job->said + PROGRESS_REPORT_EVERY);
     }
     return next;
 }
@@ -535,8 +535,8 @@ wf_time mail_sender_turn(struct mail_sender *sender, wf_time now)
         begins = true; /* a new transfer needs another turn at once */
     }
     next = earlier(next, judge_trouble(sender, now));
-    next = earlier(next, say_what_is_in_hand(sender, &sender->waiting, now));
-    next = earlier(next, say_what_is_in_hand(sender, &sender->on_the_way, now));
+    next = earlier(next, report_progress(sender, &sender->waiting, now));
+    next = earlier(next, report_progress(sender, &sender->on_the_way, now));
     next = earlier(next, pace_queue_turn(sender->release, now));
     return begins ? now : next;
 }

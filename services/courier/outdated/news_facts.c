@@ -128,7 +128,8 @@ struct wf_named_days news_facts_named(struct effect_mail *mail)
 
 /* The deadline to print in place of `written`.  If the asker has noted its current date, that is
  * used, so that days that two letters lost together count once. */
-static wf_date day_that_holds(const struct news_facts *facts, const char *deadline, wf_date written)
+static wf_date current_deadline(const struct news_facts *facts, const char *deadline,
+                                wf_date written)
 {
     for (int cycle = 0; cycle < 2; cycle++) {
         g_autofree char *member = g_strdup_printf(WF_FACT_DAY, deadline, cycle);
@@ -172,7 +173,7 @@ static void move_days(const struct news_facts *facts, struct effect_mail *mail,
         if (!value || !wf_date_parse(value, &day))
             continue;
         day -= facts->days_late;
-        wf_date holds = day_that_holds(facts, deadline_of(mail, name), day);
+        wf_date holds = current_deadline(facts, deadline_of(mail, name), day);
         verdict->has_moved |= holds != day;
         wf_date_format(holds, value);
         chief = chief ? chief : value;

@@ -68,7 +68,7 @@ static void forget(struct pace_queue *release, struct entry *entry)
 
 /* Moves older bulk letters about the same matter ahead, so that "you have lapsed" does not arrive
  * after "you are reinstated".  They wait briefly, as their asker may be withdrawing them. */
-static void take_along(struct pace_queue *release, const GQueue *bulk, guint matter)
+static void promote_older_bulk(struct pace_queue *release, const GQueue *bulk, guint matter)
 {
     for (GList *at = bulk->head, *next; at; at = next) {
         struct entry *entry = at->data;
@@ -102,8 +102,8 @@ static void add(void *release_at, const char *id, const struct effect *effect)
     if (entry->rank < PACE_CASE && !effect->attempt)
         pace_shorten_pause(&release->pace, LINK_PROBES_AFTER);
     if (entry->rank == PACE_CASE && !is_refused) {
-        take_along(release, &release->refused[PACE_BULK], entry->matter);
-        take_along(release, &release->paced[PACE_BULK], entry->matter);
+        promote_older_bulk(release, &release->refused[PACE_BULK], entry->matter);
+        promote_older_bulk(release, &release->paced[PACE_BULK], entry->matter);
     }
     (void)g_hash_table_insert(release->known, entry->id, entry);
     move(entry, is_refused ? &release->refused[entry->rank] : &release->paced[entry->rank]);

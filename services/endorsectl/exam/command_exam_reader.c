@@ -105,7 +105,7 @@ static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, con
 
 /* Prints the result. It first asks intake for the desk's people, which makes intake recheck them,
  * so that `status` stops asking for the confirmation that was just given. */
-static int end_wait(struct ctl *ctl, const char *said)
+static int recheck_desk_and_finish(struct ctl *ctl, const char *said)
 {
     json_decref(ctl_desk_people(ctl, "", &(struct wf_error){0}));
     return ctl_done(ctl, said);
@@ -147,13 +147,13 @@ int ctl_exam_amend_reader(struct ctl *ctl, struct wf_error *error)
     if (only_confirms && confirm_redactor(ctl, &who, ctl->words[0], &said, error) < 0)
         return -1;
     if (said)
-        return end_wait(ctl, said);
+        return recheck_desk_and_finish(ctl, said);
     act.portal = (char *)(uintptr_t)(portal ? portal : "");
     act.change = &change;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_READER_AMENDED,
                          ctl_address(WF_INTAKE, "person", ctl->words[0]), &act.base, error) < 0)
         return -1;
-    return end_wait(ctl, only_confirms   ? TEXT_READER_CONFIRMED
-                         : changes_terms ? TEXT_TERMS_CHANGED
-                                         : TEXT_ENROLLMENT_CHANGED);
+    return recheck_desk_and_finish(ctl, only_confirms   ? TEXT_READER_CONFIRMED
+                                        : changes_terms ? TEXT_TERMS_CHANGED
+                                                        : TEXT_ENROLLMENT_CHANGED);
 }

@@ -249,7 +249,7 @@ int ctl_audit_verify(struct ctl *ctl, struct wf_error *error)
         status = audit_copy_verify(copy, public_key, wf_bytes_of(line), &report, error);
     json_auto_t *damage = status ? NULL : damage_value(audit_copy_survey(copy));
     if (!status && !ctl_value(ctl, "--folder"))
-        audit_point_out(folder_of(ctl), audit_copy_survey(copy));
+        audit_touch_damaged(folder_of(ctl), audit_copy_survey(copy));
     audit_copy_close(&copy);
     if (status)
         return -1;

@@ -97,7 +97,7 @@ static const char *audit_without_trouble(const struct wf_health *health)
 
 /* If no program answers, checks whether installation.json is damaged and leads to the wrong
  * sockets. It is compared with the spare copy that admin/repair/small_files.py keeps. */
-static void doubt_description(const struct ctl *ctl, struct wf_health *health)
+static void check_installation_json(const struct ctl *ctl, struct wf_health *health)
 {
     struct wf_finding *finding = &health->findings[WF_CONDITION_FILES_DAMAGED];
     g_autofree char *name =
@@ -202,7 +202,7 @@ int ctl_status(struct ctl *ctl, struct wf_error *error)
                                         .rows = rows,
                                         .lost_secret = lost_secret(ctl, rows)},
                    ctl_installation_text(ctl, "run_dir"), ctl->state_dir, &health);
-    doubt_description(ctl, &health);
+    check_installation_json(ctl, &health);
     const char *digest =
         *health.digest ? ctl_fill(TEXT_SAME_RULES, {"digest", health.digest}) : "unknown";
     const char *rules =

@@ -48,8 +48,8 @@ static bool reach_reviewer(struct assignment_plan *plan, uint32_t exam, uint32_t
 
 /* Whether the search can go on from the exam to this qualified reviewer.  `signature` is that of
  * the exam's tokens. */
-static bool is_way(const struct assignment_plan *plan, uint32_t exam, uint32_t signature,
-                   uint32_t reviewer)
+static bool can_visit(const struct assignment_plan *plan, uint32_t exam, uint32_t signature,
+                      uint32_t reviewer)
 {
     return plan->search.reviewer[reviewer].stamp != plan->search.stamp &&
            !assignment_barred(plan, &plan->exams[exam], signature, reviewer) &&
@@ -63,7 +63,7 @@ static uint32_t reach_from_list(struct assignment_plan *plan, uint32_t exam,
     const struct assignment_list *list = &plan->exams[exam].eligible;
     uint32_t signature = assignment_signature(&plan->exams[exam].tokens);
     for (uint32_t i = 0; i < list->count; i++)
-        if (is_way(plan, exam, signature, list->items[i]) &&
+        if (can_visit(plan, exam, signature, list->items[i]) &&
             reach_reviewer(plan, exam, list->items[i], limit))
             return list->items[i];
     return NONE;
@@ -71,14 +71,14 @@ static uint32_t reach_from_list(struct assignment_plan *plan, uint32_t exam,
 
 /* A shortcut for a category not yet visited: finds the same reviewer as reach_from_pool, but skips the full
  * ones. */
-static uint32_t reach_roomy(struct assignment_plan *plan, uint32_t exam, uint32_t signature,
-                            struct assignment_limit limit)
+static uint32_t reach_with_room(struct assignment_plan *plan, uint32_t exam, uint32_t signature,
+                                struct assignment_limit limit)
 {
     struct assignment_roomy *roomy = &plan->pools[plan->exams[exam].category].roomy;
     drop_full(plan, roomy, limit);
     for (uint32_t i = roomy->left; i-- > 0;) {
         uint32_t reviewer = roomy->items[i];
-        if (has_room(plan, reviewer, limit) && is_way(plan, exam, signature, reviewer)) {
+        if (has_room(plan, reviewer, limit) && can_visit(plan, exam, signature, reviewer)) {
             (void)reach_reviewer(plan, exam, reviewer, limit);
             return reviewer;
         }
@@ -92,7 +92,7 @@ static uint32_t reach_from_pool(struct assignment_plan *plan, uint32_t exam,
     struct assignment_pool *pool = &plan->pools[plan->exams[exam].category];
     uint32_t signature = assignment_signature(&plan->exams[exam].tokens);
     if (pool->met != plan->search.stamp) {
-        uint32_t end = limit.capacity ? reach_roomy(plan, exam, signature, limit) : NONE;
+        uint32_t end = limit.capacity ? reach_with_room(plan, exam, signature, limit) : NONE;
         if (end != NONE)
             return end;
         memcpy(pool->open, pool->members, pool->count * sizeof *pool->open);
@@ -102,7 +102,7 @@ static uint32_t reach_from_pool(struct assignment_plan *plan, uint32_t exam,
     for (uint32_t i = pool->left; i-- > 0;) {
         uint32_t reviewer = pool->open[i];
         bool reached = plan->search.reviewer[reviewer].stamp == plan->search.stamp;
-        if (!reached && !is_way(plan, exam, signature, reviewer))
+        if (!reached && !can_visit(plan, exam, signature, reviewer))
             continue;
         pool->open[i] = pool->open[--pool->left];
         if (!reached && reach_reviewer(plan, exam, reviewer, limit))

@@ -39,7 +39,7 @@ static bool is_late(const struct viewing *viewing, const struct board_seat *seat
 }
 
 /* A copy of a paper that a committee has, with only the votes that still count; otherwise NULL. */
-static struct paper *as_it_stands(const struct board_paper *entry, const json_t *asked)
+static struct paper *with_current_votes(const struct board_paper *entry, const json_t *asked)
 {
     struct paper *paper = g_memdup2(entry->whole, sizeof *paper);
     if (entry->whole)
@@ -50,7 +50,7 @@ static struct paper *as_it_stands(const struct board_paper *entry, const json_t 
 static unsigned committee_kinds(const struct viewing *viewing, const struct board_paper *entry,
                                 const json_t *asked)
 {
-    g_autofree struct paper *paper = as_it_stands(entry, asked);
+    g_autofree struct paper *paper = with_current_votes(entry, asked);
     json_t *members = json_object_get(asked, "members"), *marks;
     const char *account;
     int32_t able = paper->vote_count, quorum = viewing->service->policy.committee_members;
@@ -111,7 +111,7 @@ static json_t *paper_json(const struct viewing *viewing, const struct board_pape
     unsigned kinds = kinds_of(viewing, paper, asked);
     const ProtobufCEnumValue *category =
         protobuf_c_enum_descriptor_get_value(&endorse__v1__category__descriptor, paper->category);
-    g_autofree struct paper *whole = as_it_stands(paper, asked);
+    g_autofree struct paper *whole = with_current_votes(paper, asked);
     json_t *is = json_object(), *seats = json_array();
     for (int kind = 0; kind < KIND_COUNT; kind++)
         if (kinds >> kind & 1)
@@ -264,7 +264,7 @@ static json_t *view_sheets(void *context, const json_t *asked, struct wf_error *
     const struct board_paper *paper = g_tree_lookup(viewing->papers, wf_text_in(asked, "handle"));
     json_auto_t *answer = view_one(context, asked, error);
     if (wf_flag_in(json_object_get(answer, "is"), kind_word(KIND_MINE))) {
-        g_autofree struct paper *whole = as_it_stands(paper, asked);
+        g_autofree struct paper *whole = with_current_votes(paper, asked);
         add_sheets(answer, whole);
         if (exam_open_to_committee(viewing->service, paper->handle, paper->whole, answer, error))
             return NULL;

@@ -40,7 +40,7 @@ static void take_paper(struct office_board *board, const char *handle, const str
     struct board_paper *entry = entry_of(board, handle);
     /* Earlier releases did not stamp seats for the mirror, so a new paper has its seats loaded. */
     for (int32_t i = 0; entry->state == PAPER_UNKNOWN && i < paper->seat_count; i++)
-        wf_mirror_doubt(board->seat_mirror, paper->seats[i].code);
+        wf_mirror_invalidate(board->seat_mirror, paper->seats[i].code);
     memcpy(entry->form, paper->form, sizeof entry->form);
     memcpy(entry->language, paper->language, sizeof entry->language);
     entry->state = paper->state;

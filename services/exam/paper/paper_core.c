@@ -147,7 +147,7 @@ static void paper_order(const struct paper_turn *turn, const char *code, enum pa
 }
 
 /* Sets the state of a paper whose round has no result yet, from the places that are filled. */
-static void enter_reading(struct paper *paper)
+static void set_reading_state(struct paper *paper)
 {
     bool lacks = paper_lacks(paper);
     if (!lacks)
@@ -227,7 +227,7 @@ static void advance(const struct paper_turn *turn)
         paper->third = true;
         turn->effects->needs = true;
     }
-    enter_reading(paper);
+    set_reading_state(paper);
 }
 
 /* ---- the pool's choice ---- */
@@ -269,7 +269,8 @@ static void set_knowing_aside(const struct paper_turn *turn)
 }
 
 /* A reader who has left cannot finish, but a sheet that they locked still counts. */
-static void let_go(const struct paper_turn *turn, int32_t held, const struct paper_slot *slot)
+static void release_departed_reader(const struct paper_turn *turn, int32_t held,
+                                    const struct paper_slot *slot)
 {
     struct paper_seat *seat = held >= 0 ? &turn->after->seats[held] : NULL;
     if (seat && seat->state != PAPER_SEAT_LOCKED && strcmp(seat->reader, slot->reader) == 0)
@@ -308,7 +309,7 @@ static bool take_slot(const struct paper_turn *turn, const struct paper_slot *sl
     int32_t held = paper_seat_at(paper, slot->place);
     bool moved = strcmp(slot->why, "moved") == 0;
     if (strcmp(slot->why, "left") == 0) {
-        let_go(turn, held, slot);
+        release_departed_reader(turn, held, slot);
         return false;
     }
     if (slot->why[0] && held >= 0) {
@@ -469,7 +470,7 @@ static struct wf_verdict rule_lose(const struct paper_turn *turn)
         return wf_ignored();
     seat->state = PAPER_SEAT_GONE;
     turn->effects->needs = true;
-    enter_reading(turn->after);
+    set_reading_state(turn->after);
     return wf_applied();
 }
 
@@ -502,7 +503,7 @@ static struct wf_verdict rule_unseat(const struct paper_turn *turn)
     memset(seat, 0, sizeof *seat);
     turn->effects->needs = true;
     if (paper_is_reading(paper))
-        enter_reading(paper);
+        set_reading_state(paper);
     return wf_applied();
 }
 
@@ -625,7 +626,7 @@ static struct wf_verdict rule_reopen(const struct paper_turn *turn)
     paper->has_split = false;
     paper->third = paper->third_lost || paper_seat_at(paper, 3) >= 0;
     turn->effects->needs = true;
-    enter_reading(paper);
+    set_reading_state(paper);
     return wf_applied();
 }
 
@@ -901,7 +902,7 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
 
 /* A new round answers all open requests about this round.  The result stays in doubt until the new
  * round ends. */
-static void answer_doubts(const struct paper_turn *turn)
+static void answer_open_requests(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     for (struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count; seat++) {
@@ -915,13 +916,13 @@ static void answer_doubts(const struct paper_turn *turn)
 static struct wf_verdict begin_round(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
-    answer_doubts(turn);
+    answer_open_requests(turn);
     paper->round++;
     paper->result = (struct paper_result){0};
     paper->third = paper->third_lost = paper->certified = paper->has_split = false;
     paper->recounted = false;
     paper->state = PAPER_ASSIGNING;
-    enter_reading(paper); /* all its seats may be used up */
+    set_reading_state(paper); /* all its seats may be used up */
     turn->effects->needs = true;
     return wf_applied();
 }

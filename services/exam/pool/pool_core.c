@@ -47,7 +47,7 @@ static void pool_changed(const struct pool_turn *turn)
 }
 
 /* Retries papers that lacked readers, after a card changed or capacity was freed. */
-static void pool_look_again(struct pool *pool)
+static void pool_retry_lacking(struct pool *pool)
 {
     for (int32_t i = 0; i < pool->paper_count; i++)
         pool->papers[i].lacking = false;
@@ -384,8 +384,8 @@ static bool pool_shelve(const struct pool_turn *turn, int32_t at)
 /* ---- calibration: giving ---- */
 
 /* A calibration bars its reader from the paper's appeal, so enough others must remain. */
-static bool leaves_readers(const struct pool_turn *turn, const struct pool_paper *paper,
-                           int32_t who)
+static bool leaves_readers_for_appeal(const struct pool_turn *turn, const struct pool_paper *paper,
+                                      int32_t who)
 {
     int32_t left = 0;
     for (int32_t i = 0; i < turn->pool->reader_count && left < APPEAL_READERS; i++)
@@ -399,7 +399,7 @@ static bool is_fit(const struct pool_turn *turn, int32_t at, int32_t who)
     return paper->calibrates && !paper->resting && paper->lent < EXAM_LENT_MAX &&
            pool_passed_at(paper, who) < 0 &&
            pool_may_calibrate(turn->pool, paper, who, turn->today) &&
-           leaves_readers(turn, paper, who);
+           leaves_readers_for_appeal(turn, paper, who);
 }
 
 /* The first suitable paper from a random start; -1: none.  It must match the work it comes with,
@@ -513,7 +513,7 @@ static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool
     if (reader->recalibrating && reader->good_in_a_row >= GOOD_AGAIN) {
         reader->recalibrating = false;
         reader->outside = 0;
-        pool_look_again(turn->pool);
+        pool_retry_lacking(turn->pool);
     } else if (count_bits(reader->outside) >= OUT_OF_LAST) {
         reader->recalibrating = true;
     }
@@ -540,7 +540,7 @@ static struct wf_verdict rule_take_told(const struct pool_turn *turn)
     }
     forget_lent(reader);
     pool_changed(turn);
-    pool_look_again(turn->pool);
+    pool_retry_lacking(turn->pool);
     pool_recalibrate(turn);
     pool_ask_plan(turn, false);
     return wf_applied();
@@ -749,7 +749,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
     if (pool->seed_count == 0)
         pool_new_seed(turn);
     pool_changed(turn);
-    pool_look_again(pool);
+    pool_retry_lacking(pool);
     for (int32_t i = 0; i < pool->paper_count; i++) {
         if (pool->papers[i].handle[0])
             vacate(turn, i);
@@ -775,7 +775,7 @@ static void take_names(const struct pool *pool, const struct pool_name *names, i
     }
 }
 
-static const struct pool_wish *wish_of(const struct pool_event *event, int32_t place)
+static const struct pool_wish *reported_place_of(const struct pool_event *event, int32_t place)
 {
     for (int32_t i = 0; i < event->wish_count; i++)
         if (event->wishes[i].place == place + 1)
@@ -785,10 +785,10 @@ static const struct pool_wish *wish_of(const struct pool_event *event, int32_t p
 
 /* Updates one place from the paper's report.  The report wins, unless the pool has made a choice
  * that the paper has not seen yet; the paper will answer that choice later. */
-static void take_wish(const struct pool_turn *turn, int32_t at, int32_t place)
+static void take_reported_place(const struct pool_turn *turn, int32_t at, int32_t place)
 {
     struct pool_slot *slot = &turn->pool->papers[at].slots[place];
-    const struct pool_wish *wish = wish_of(turn->event, place);
+    const struct pool_wish *wish = reported_place_of(turn->event, place);
     int32_t reader = wish ? pool_reader_of(turn->pool, wish->reader) : POOL_NOBODY;
     if (slot->choice > turn->event->seen)
         return;
@@ -892,7 +892,7 @@ static void want_readers(const struct pool_turn *turn, int32_t at)
     pool_unshelve(turn->pool, at);
     describe_paper(turn, &turn->pool->papers[at]);
     for (int32_t place = 0; place < EXAM_PLACES; place++)
-        take_wish(turn, at, place);
+        take_reported_place(turn, at, place);
     free_unopened(turn, &turn->pool->papers[at]);
     vacate(turn, at);
 }
@@ -936,7 +936,7 @@ static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
     else
         want_readers(turn, at);
     pool_changed(turn);
-    pool_look_again(pool);
+    pool_retry_lacking(pool);
     pool_vacate_lent(turn);
     pool_recalibrate(turn);
     pool_ask_plan(turn, false);
@@ -1048,7 +1048,7 @@ static struct wf_verdict rule_pass_time(const struct pool_turn *turn)
     if (night) { /* qualifications and windows expire without an event */
         pool->repaired_at = turn->now;
         pool->changes++;
-        pool_look_again(pool);
+        pool_retry_lacking(pool);
         pool_recalibrate(turn);
     }
     pool_ask_plan(turn, night || pool->repairing);

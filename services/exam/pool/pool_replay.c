@@ -237,8 +237,8 @@ static void make_again(struct pool_replay *replay, const struct pool_event *plan
 
 /* ---- who sits where ---- */
 
-static char *gift_of(const char *handle, uint32_t round, int32_t place, const char *reader,
-                     char text[static GIFT_TEXT])
+static char *placement_key(const char *handle, uint32_t round, int32_t place, const char *reader,
+                           char text[static GIFT_TEXT])
 {
     (void)snprintf(text, GIFT_TEXT, "%s %u %d %s", handle, round, place, reader);
     return text;
@@ -253,21 +253,22 @@ static void note_gifts(struct pool_replay *replay)
             int32_t reader = pool->papers[at].slots[place].reader;
             if (replay->effects->changed[at][place] && reader != POOL_NOBODY)
                 (void)g_hash_table_add(
-                    replay->gifts, g_strdup(gift_of(pool->papers[at].handle, pool->papers[at].round,
-                                                    place + 1, pool->readers[reader].id, text)));
+                    replay->gifts,
+                    g_strdup(placement_key(pool->papers[at].handle, pool->papers[at].round,
+                                           place + 1, pool->readers[reader].id, text)));
         }
 }
 
 /* Every reader that a paper reports must come from a plan. */
-static void check_wishes(struct pool_replay *replay, const struct pool_event *needs)
+static void check_reported_readers(struct pool_replay *replay, const struct pool_event *needs)
 {
     char text[GIFT_TEXT];
     const char *handle = needs->meta.from.id;
     for (int32_t i = 0; i < needs->wish_count; i++) {
         const struct pool_wish *wish = &needs->wishes[i];
         if (wish->reader[0] &&
-            !g_hash_table_contains(replay->gifts,
-                                   gift_of(handle, needs->round, wish->place, wish->reader, text)))
+            !g_hash_table_contains(replay->gifts, placement_key(handle, needs->round, wish->place,
+                                                                wish->reader, text)))
             find_row(replay, POOL_REPLAY_UNPLANNED, handle, wish->place, wish->reader, "");
     }
 }
@@ -297,8 +298,8 @@ void pool_replay_finish(struct pool_replay *replay)
     char text[GIFT_TEXT];
     for (guint i = 0; i < replay->seats->len; i++) {
         const struct opened_seat *seat = &g_array_index(replay->seats, struct opened_seat, i);
-        if (g_hash_table_contains(
-                replay->gifts, gift_of(seat->handle, seat->round, seat->place, seat->reader, text)))
+        if (g_hash_table_contains(replay->gifts, placement_key(seat->handle, seat->round,
+                                                               seat->place, seat->reader, text)))
             continue;
         if (seat->at >= replay->last) { /* its plan may not be in the copy yet */
             replay->ahead++;
@@ -344,7 +345,7 @@ static void take_event(struct pool_replay *replay, const struct pool_event *even
     if (event->kind == POOL_EVENT_PLANNED)
         make_again(replay, event, wf_time_to_utc_date(replay->last));
     else if (event->kind == POOL_EVENT_NEEDS)
-        check_wishes(replay, event);
+        check_reported_readers(replay, event);
     step(replay, event, reason);
 }
 

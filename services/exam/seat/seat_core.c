@@ -94,7 +94,7 @@ static wf_time end_of(const struct exam_policy *policy, const struct seat *seat)
 
 /* When the desk's copy of the text is deleted.  This counts from locking, because counting from the
  * paper's release would reveal which seats are calibrations. */
-static wf_time end_of_keeping(const struct exam_policy *policy, const struct seat *seat)
+static wf_time text_retention_end(const struct exam_policy *policy, const struct seat *seat)
 {
     bool kept = !seat->locked_at || seat->forgotten || !policy->keep_text_days;
     return kept ? WF_NEVER : seat->locked_at + policy->keep_text_days * WF_DAY;
@@ -106,7 +106,7 @@ wf_time seat_next_deadline(const void *policy, const void *state)
     if (seat->state == SEAT_SUBMITTED && seat->calibration)
         return seat->asked_at ? WF_NEVER : seat->judge_at;
     if (seat->state == SEAT_COUNTED)
-        return end_of_keeping(policy, seat);
+        return text_retention_end(policy, seat);
     if (!seat_is_live(seat) || seat->paused_at || seat->notice.waiting)
         return WF_NEVER;
     wf_time reminder = next_reminder(seat), end = end_of(policy, seat);
@@ -257,7 +257,7 @@ static struct wf_verdict rule_judge(const struct turn *turn)
 
 static struct wf_verdict rule_forget(const struct turn *turn)
 {
-    if (turn->now < end_of_keeping(turn->policy, turn->after))
+    if (turn->now < text_retention_end(turn->policy, turn->after))
         return wf_ignored();
     turn->after->forgotten = true;
     return end(turn, SEAT_COUNTED);

@@ -41,7 +41,7 @@ static double ratio(double part, double whole)
 
 /* Treats a sum of squares as 0 if it is only a rounding error of `all`.  A difference of whole points is far
  * larger. */
-static double without_dust(double squares, double all)
+static double without_rounding_error(double squares, double all)
 {
     return squares > 1e-13 * all ? squares : 0;
 }
@@ -57,7 +57,7 @@ static void one_way(const int32_t *first, const int32_t *second, struct stats_ag
         between += 2 * (mean - grand) * (mean - grand);
         within += 2 * half * half;
     }
-    between = without_dust(between, all) / (n - 1);
+    between = without_rounding_error(between, all) / (n - 1);
     within /= n;
     result->icc_1_1 = ratio(between - within, between + within);
     result->icc_1_2 = ratio(between - within, between);
@@ -140,10 +140,11 @@ void stats_icc(const double *table, size_t n, size_t k, struct stats_icc *result
 {
     double rows, columns, total, subjects = (double)n, readers = (double)k;
     sum_squares(table, n, k, &rows, &columns, &total);
-    double between = without_dust(rows, total) / (subjects - 1);
-    double reader = without_dust(columns, total) / (readers - 1);
-    double within = without_dust(total - rows, total) / (subjects * (readers - 1));
-    double rest = without_dust(total - rows - columns, total) / ((subjects - 1) * (readers - 1));
+    double between = without_rounding_error(rows, total) / (subjects - 1);
+    double reader = without_rounding_error(columns, total) / (readers - 1);
+    double within = without_rounding_error(total - rows, total) / (subjects * (readers - 1));
+    double rest =
+        without_rounding_error(total - rows - columns, total) / ((subjects - 1) * (readers - 1));
     result->one_single = ratio(between - within, between + (readers - 1) * within);
     result->two_single = ratio(between - rest, between + (readers - 1) * rest +
                                                    readers * (reader - rest) / subjects);

@@ -365,9 +365,9 @@ static int check_person(struct checking *checking, struct wf_arena *arena, struc
                               error)
             : person_check_record(checking->intake, &person_machine, id, checking->person, error))
         return -1;
-    bool may_edit =
-        message == WF_MESSAGE_ACTIVITY_ADDED &&
-        person_find_meant(checking->person, sent_to, wf_named_text(event, "activity_id")) >= 0;
+    bool may_edit = message == WF_MESSAGE_ACTIVITY_ADDED &&
+                    person_find_activity_by_sent_id(checking->person, sent_to,
+                                                    wf_named_text(event, "activity_id")) >= 0;
     if (!may_edit && is_plain(checking, actor, message))
         return 0;
     (void)g_snprintf(ruled, sizeof ruled, "portal/%s", wf_named_text(event, "portal"));

@@ -636,7 +636,7 @@ struct wf_verdict application_apply(struct application_work *work)
 {
     if (is_of_other_portal(work))
         return application_refuse(APPLICATION_REASON_OTHER_PORTAL);
-    enum application_reason_id reason = application_why_not_theirs(work);
+    enum application_reason_id reason = application_why_applicant_may_not(work);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     if (application_is_too_late(work))
@@ -651,7 +651,7 @@ struct wf_verdict application_apply(struct application_work *work)
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     if (verdict.step == WF_APPLIED)
-        application_mind_joins(work);
+        application_discount_duplicate_raters(work);
     return application_settle_early(work, application_judge_form(work, verdict));
 }
 
@@ -663,7 +663,7 @@ static struct wf_verdict take_event(struct application_work *work)
     if (releases && work->now < work->after->pending.until)
         return wf_ignored();
     /* The standing may have changed during the 30 minutes.  A tick comes without the applicant's
-     * record, so the plan sends a message that has intake read it (look_again). */
+     * record, so the plan sends a message that has intake read it (request_fresh_findings). */
     if (releases && work->after->pending.look != LOOK_NONE && !work->event->has_findings) {
         bool is_owed = work->after->pending.look == LOOK_OWED;
         work->after->pending.look = LOOK_ASKED;
@@ -676,10 +676,10 @@ static struct wf_verdict take_event(struct application_work *work)
         verdict = wf_applied();
     if (verdict.step == WF_APPLIED) {
         application_check_pending(work);
-        application_mind_sanction(work);
+        application_apply_sanction_change(work);
         application_tell_opposed(work);
-        application_mind_applicant(work);
-        application_mind_exam(work);
+        application_update_notices(work);
+        application_update_exam_waits(work);
     }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)

@@ -80,7 +80,7 @@ enum {
     RATING_IS_EXPIRED
 };
 enum { DECIDES_NOTHING, DECIDES_APPROVE, DECIDES_MORE_INFORMATION, DECIDES_DEFER };
-enum { OF_TWO_MINDS = DECIDES_DEFER + 1, REVIEWER_IS_ENROLLED = 2 };
+enum { DECISIONS_DIFFER = DECIDES_DEFER + 1, REVIEWER_IS_ENROLLED = 2 };
 enum { ROLE_APPLICANT = 1, ROLE_RATER, ROLE_REVIEWER, ROLE_PROVIDER = 5 };
 enum {
     WORK_IS_PRACTICE,
@@ -602,7 +602,7 @@ struct application_state {
     int32_t amendments;
     struct application_form form;
     bool recheck; /* evidence was taken back after the submission: judge again at approval */
-    bool takes_later_checks;             /* see application_spared_later_checks() */
+    bool takes_later_checks;             /* see application_is_exempt_from_later_checks() */
     wf_time registered_at, submitted_at; /* when they were entered; 0: not known */
     bool by_applicant;                   /* the applicant has worked on it on their own pages */
     wf_time
@@ -825,7 +825,7 @@ const struct wf_edition *application_first_edition(const struct wf_association *
                                                    wf_date spared_rules_after);
 /* Whether the application is exempt from checks that a later release added.  The exemption ends
  * with the first event for which intake looks up a record. */
-static inline bool application_spared_later_checks(const struct application_state *state)
+static inline bool application_is_exempt_from_later_checks(const struct application_state *state)
 {
     return !state->takes_later_checks;
 }

@@ -92,7 +92,7 @@ bool application_decision_counts(const struct application_reviewer *reviewer);
 const struct wf_edition *application_review_edition(const struct wf_association *association,
                                                     const struct application_tally *tally,
                                                     wf_date submitted);
-/* The joint result of the reviews so far: DECIDES_..., or OF_TWO_MINDS if they differ. */
+/* The joint result of the reviews so far: DECIDES_..., or DECISIONS_DIFFER if they differ. */
 int32_t application_advice(const struct wf_edition *edition, const struct application_tally *tally);
 /* Whether the coordinator must decide this application, even where reviewers usually do. */
 bool application_needs_coordinator(const struct application_state *state);

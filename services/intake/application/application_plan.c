@@ -247,7 +247,8 @@ static void follow_erasure(const struct planning *planning)
 }
 
 /* Sends the application a message that comes back with the applicant's current record. */
-static void look_again(const struct planning *planning, const struct application_state *before)
+static void request_fresh_findings(const struct planning *planning,
+                                   const struct application_state *before)
 {
     Endorse__V1__Empty message = ENDORSE__V1__EMPTY__INIT;
     if (planning->after->pending.look == LOOK_ASKED && before->pending.look != LOOK_ASKED)
@@ -258,8 +259,8 @@ static void look_again(const struct planning *planning, const struct application
 /* Whoever can read an application must not score its applicant's exam.  So a new application,
  * reviewer, or advisor has the conflicts of the applicant's papers checked again.
  * See exam/reader/SPEC.md, "Staff as readers". */
-static int touch_papers(const struct planning *planning, const struct application_state *before,
-                        struct wf_error *error)
+static int recheck_paper_conflicts(const struct planning *planning,
+                                   const struct application_state *before, struct wf_error *error)
 {
     const struct application_state *after = planning->after;
     Endorse__V1__PersonTouched message = ENDORSE__V1__PERSON_TOUCHED__INIT;
@@ -520,7 +521,7 @@ static int application_plan(void *service, const void *before, const void *event
     application_mail_facts(&planning.intake->policy, planning.id, before, after, plan);
     close_ratings(&planning, before);
     follow_erasure(&planning);
-    look_again(&planning, before);
+    request_fresh_findings(&planning, before);
     const struct application_news news = {&planning.outcomes, &planning.intake->policy, before,
                                           after, list};
     if (told->kind == APPLICATION_EVENT_REMOVAL) {
@@ -543,7 +544,9 @@ static int application_plan(void *service, const void *before, const void *event
     application_record(plan, &planning.intake->policy, planning.after, list);
     list_application(plan, planning.id, before, planning.after);
     intake_watch_application(plan, before, planning.after);
-    return check_reviewers(&planning, before, error) ? -1 : touch_papers(&planning, before, error);
+    return check_reviewers(&planning, before, error)
+               ? -1
+               : recheck_paper_conflicts(&planning, before, error);
 }
 
 const struct wf_machine application_machine = {

@@ -63,7 +63,7 @@ application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
     application_rule_lapse_undone;
 /* Runs after each step.  Stops the deadline while the examinee waits for a result, and notes when
  * each wait began. */
-void application_mind_exam(struct application_work *work);
+void application_update_exam_waits(struct application_work *work);
 /* Queues the letter about a new reading of the essays.  `news` has bits of enum exam_news, and
  * `called_off` is the day of a retake that is no longer needed, or WF_NO_DATE. */
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);
@@ -111,9 +111,9 @@ static inline bool application_by_hand(const struct application_work *work)
     return application_by_staff(work) || wf_is_applicant(work->event->meta.actor);
 }
 /* Why an applicant may not send this event; NONE also for every other sender. */
-enum application_reason_id application_why_not_theirs(const struct application_work *work);
+enum application_reason_id application_why_applicant_may_not(const struct application_work *work);
 /* Ends an applied step: closes the notices that it settles, and tells an applicant who can now submit. */
-void application_mind_applicant(struct application_work *work);
+void application_update_notices(struct application_work *work);
 struct wf_verdict application_gather(struct application_work *work);
 void application_send_gathered(struct application_work *work);
 
@@ -128,7 +128,7 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
 wf_date application_day_that_judges(const struct application_state *state, enum wf_judged_by by,
                                     wf_date submitted, wf_date decided);
 /* Has the next approval judge the submission again, because some evidence was taken back. */
-void application_doubt_submission(struct application_state *state);
+void application_require_recheck(struct application_state *state);
 /* False if the submission must be judged again at its approval and now falls short. */
 bool application_is_still_enough(struct application_work *work, wf_date on);
 
@@ -148,7 +148,7 @@ void application_link(struct application_work *work, int32_t role, int32_t index
 void application_forget_dates(struct application_state *state);
 void application_enter(struct application_work *work, enum application_state_id state);
 /* After a reopening, links everyone's record again and repeats the open rating requests. */
-void application_come_back(struct application_work *work);
+void application_relink_people(struct application_work *work);
 void application_ask_again(struct application_work *work);
 /* Revokes any grant; the review continues as if nothing had been decided. */
 void application_undecide(struct application_work *work);
@@ -187,8 +187,8 @@ int32_t application_find_reviewer(const struct application_state *state, const c
 bool application_is_rater(const struct application_state *state, const char *person);
 /* Requests the rating, now that the rater's record has answered. */
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person);
-/* The round's result: DECIDES_..., or OF_TWO_MINDS. */
-int32_t application_mind(const struct application_work *work);
+/* The round's result: DECIDES_..., or DECISIONS_DIFFER. */
+int32_t application_round_result(const struct application_work *work);
 /* Acts on that result, if there is one. */
 void application_resolve(struct application_work *work);
 /* Approved: the exam follows, or the endorsement. */
@@ -229,7 +229,7 @@ enum application_reason_id application_why_barred(const struct application_state
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);
 /* Whether a bar (requirements_bar) ends in this step, or ended within APPLICATION_HOLD. */
-bool application_is_just_freed(const struct application_work *work);
+bool application_bar_just_ended(const struct application_work *work);
 /* True if nothing may be granted now.  If a bar has just ended, this starts the hold for Undo. */
 bool application_is_held_up(struct application_work *work);
 /* Starts the hold for Undo, if the grant waited only for a sanction that has now ended. */
@@ -237,7 +237,7 @@ void application_hold_resumption(struct application_work *work);
 /* Goes on with an approval or a passed exam that a sanction had blocked, if no bar is left. */
 void application_resume(struct application_work *work);
 /* Tells applicant and portal that a sanction has come or gone, and resumes. */
-void application_mind_sanction(struct application_work *work);
+void application_apply_sanction_change(struct application_work *work);
 
 /* Tells the applicant's record if application_is_opposed has changed. */
 void application_tell_opposed(struct application_work *work);
@@ -275,7 +275,7 @@ bool application_is_too_late(const struct application_work *work);
 /* ---- a death, and a corrected category ---- */
 application_rule_f application_rule_lives, application_rule_category_late;
 /* Until the decision, sets aside the ratings that a join shows to be the applicant's, or a rater's second. */
-void application_mind_joins(struct application_work *work);
+void application_discount_duplicate_raters(struct application_work *work);
 /* Ends the open request to a rater who has died.  True if there was one. */
 bool application_lose_rater(struct application_work *work, const char *person);
 /* Asks the awaited raters anew, before the category changes.  Returns a refusal, or NONE. */

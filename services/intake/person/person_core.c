@@ -166,7 +166,7 @@ static void finish(struct person_work *work, const struct person_state *before)
     person_note_admitted(work, before);
     if (!is_same && work->event->kind == PERSON_EVENT_CONTACT) /* redaction needs these */
         person_touch_papers(work);
-    person_follow_changes(work, before);
+    person_track_import_changes(work, before);
     if (is_same && what & SAID && before->state != PERSON_JOINED &&
         person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
         memset(work->effects, 0, sizeof *work->effects);
@@ -189,7 +189,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     struct person_work work = {
         .policy = policy, .event = event, .now = now, .after = after, .effects = effects};
     enum person_reason_id reason = person_admit(person, work.event);
-    if (reason == PERSON_REASON_NONE && person_undo_comes_late(work.event))
+    if (reason == PERSON_REASON_NONE && person_undo_follows_join(work.event))
         reason = PERSON_REASON_JOINED_STAYS;
     bool is_compared =
         reason == PERSON_REASON_OTHER_PORTAL &&

@@ -525,7 +525,8 @@ bool person_is_portal(const char *actor);
 /* Returns the index of the entry of hours with this ID, or -1. */
 int32_t person_find_activity(const struct person_state *state, const char *id);
 /* The same for an ID in an event.  With `sent_to`, it is the ID that the entry had on that ended record. */
-int32_t person_find_meant(const struct person_state *state, const char *sent_to, const char *id);
+int32_t person_find_activity_by_sent_id(const struct person_state *state, const char *sent_to,
+                                        const char *id);
 /* True if the event would change an entry of hours that is on record. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event);
 /* True if an operator imported the person for any association. */
@@ -542,7 +543,7 @@ const struct person_contact *person_contact_at(const struct person_state *state,
 const struct person_recognition *person_recognition_at(const struct person_state *state,
                                                        const char *association);
 /* Why this record cannot be joined into another, whoever asks; PERSON_REASON_COUNT if it can. */
-enum person_reason_id person_why_it_continues(const struct person_state *state);
+enum person_reason_id person_why_cannot_be_joined(const struct person_state *state);
 /* The record that goes on after all joins, or "" if this one does. */
 const char *person_continues_as(const struct person_state *state);
 /* Previews a join: changes `state` as if the record in `said` had been joined into it. */

@@ -133,8 +133,8 @@ static void send_touched(struct wf_plan *plan, const Endorse__V1__PersonFacts *f
 /* Filters the periods that this record has through a link to an endorsed professional.  They go
  * only to applications at the linking association that name the person as rater or provider, and to
  * people whom the person supervised, whose records filter for themselves. */
-static void keep_links_of(Endorse__V1__PersonFacts *facts, const struct person_link *link,
-                          Endorse__V1__EndorsedSpan *kept[static PERSON_SPANS])
+static void filter_linked_periods(Endorse__V1__PersonFacts *facts, const struct person_link *link,
+                                  Endorse__V1__EndorsedSpan *kept[static PERSON_SPANS])
 {
     const Endorse__V1__PersonFacts all = *facts;
     bool helps = link->role == LINKED_RATER || link->role == LINKED_PROVIDER;
@@ -160,7 +160,7 @@ void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *fac
     Endorse__V1__PersonFacts message = *facts;
     Endorse__V1__ProviderTold told = ENDORSE__V1__PROVIDER_TOLD__INIT;
     Endorse__V1__EndorsedSpan *kept[PERSON_SPANS];
-    keep_links_of(&message, link, kept);
+    filter_linked_periods(&message, link, kept);
     message.unchecked_at = (char *)""; /* An application gets its own association's answer. */
     switch (link->role) {
     case LINKED_PAPER:
@@ -219,15 +219,15 @@ static bool is_sanctioned_at(const struct person_state *state, const char *assoc
 }
 
 /* Drops the periods that cannot support the person's own application: those at an association that
- * erased them and, with `minds_sanctions`, those at another one that has sanctioned them. */
+ * erased them and, with `drops_sanctioned`, those at another one that has sanctioned them. */
 static void drop_unfit_spans(struct facts *facts, const struct person_state *state,
-                             const char *association, bool minds_sanctions)
+                             const char *association, bool drops_sanctioned)
 {
     size_t kept = 0;
     for (size_t i = 0; i < facts->message.n_endorsed && !facts->message.erased; i++) {
         const char *at = facts->list[i]->association;
         bool is_barred =
-            minds_sanctions && strcmp(at, association) != 0 && is_sanctioned_at(state, at);
+            drops_sanctioned && strcmp(at, association) != 0 && is_sanctioned_at(state, at);
         if (!is_barred && !person_is_erased_at(state, at))
             facts->list[kept++] = facts->list[i];
     }

@@ -30,9 +30,9 @@ person_rule person_rule_refuse_unknown;
 /* ---- person_identity_core.c ---- */
 /* The first portal to send an event about a person becomes their keeper.  An operator never
  * does. */
-void person_meet(struct person_work *work);
+void person_set_known_and_keeper(struct person_work *work);
 /* True if the record has a keeper other than the sender.  False for staff and applicants. */
-bool person_is_kept_elsewhere(const struct person_work *work);
+bool person_has_other_keeper(const struct person_work *work);
 /* The first is true if the keeper already sent this kind of event with a later `time`.  The second
  * stores the event's `time` for that comparison. */
 bool person_is_outdated(const struct person_work *work);
@@ -78,10 +78,10 @@ person_rule person_rule_import_claimed;
 /* ---- person_import_undo_core.c ---- */
 /* After every applied event: saves the values that an import replaced, for its Undo, and drops a
  * saved value once anyone else has changed or confirmed the field. */
-void person_follow_changes(struct person_work *work, const struct person_state *before);
+void person_track_import_changes(struct person_work *work, const struct person_state *before);
 /* True if an import's Undo would withdraw a payment or hours of a record that has since been joined
  * into this one.  They stay, because the join may have merged them with this record's. */
-bool person_undo_comes_late(const struct person_event *event);
+bool person_undo_follows_join(const struct person_event *event);
 person_rule person_rule_import_undone;
 
 /* ---- person_admit_core.c ---- */
@@ -111,7 +111,7 @@ void person_take_claims(struct person_state *after, const struct person_state *s
 /* Compares a name or an address from a portal that may not change it, and keeps the finding. */
 person_rule person_compare_only;
 /* The same for the keeper.  False: it means someone else, and its event was refused. */
-bool person_compare_first(struct person_work *work);
+bool person_compare_keepers_text(struct person_work *work);
 person_rule person_rule_ruled;
 
 /* ---- person_held_letters_core.c ---- */
@@ -119,7 +119,7 @@ person_rule person_rule_ruled;
 void person_hold(struct person_work *work, const char *portal, const char *association,
                  bool ends_links);
 /* Notes that a letter is being sent during the hold, so raters are asked again when it ends. */
-void person_notice_hold(struct person_work *work, const char *association);
+void person_note_letter_during_hold(struct person_work *work, const char *association);
 void person_end_hold(struct person_work *work, const char *association);
 /* Ends the holds of these associations, except of those that mean someone else by the ID. */
 void person_end_holds(struct person_work *work, const struct person_associations *associations);
@@ -160,7 +160,7 @@ void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;
 /* In a join, gives each entry that both records have its ID on the ending record as a former ID.
  * Call it before person_take_activity(). */
-void person_note_twins(struct person_work *work);
+void person_pair_duplicate_hours(struct person_work *work);
 /* Adds hours from a joined record, skipping duplicates.  `activity` points into the event.
  * Returns the new entry, or NULL if none was added. */
 struct person_activity *person_take_activity(struct person_work *work,

@@ -126,7 +126,7 @@ static void add_fees(struct looking *at, const char *id, json_t *fees)
 static bool was_approved(const struct application_state *file)
 {
     if (file->state == APPLICATION_WITHDRAWN || file->state == APPLICATION_EXPIRED)
-        return application_spared_later_checks(file) || file->decided_on != WF_NO_DATE;
+        return application_is_exempt_from_later_checks(file) || file->decided_on != WF_NO_DATE;
     return file->state == APPLICATION_EXAM_ELIGIBLE || file->state == APPLICATION_ENDORSED;
 }
 

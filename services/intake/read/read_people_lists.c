@@ -152,8 +152,8 @@ static bool is_as_entered(const struct viewing *viewing, const struct person_ent
 
 /* True if staff have said that two records with one address are two people.  That is inferred:
  * staff entered both under different names, and at least one has a generated ID. */
-static bool are_said_two(const struct viewing *viewing, const struct person_entry *one,
-                         const struct person_entry *other)
+static bool are_known_as_two_people(const struct viewing *viewing, const struct person_entry *one,
+                                    const struct person_entry *other)
 {
     return (g_str_has_prefix(one->id, "e-") || g_str_has_prefix(other->id, "e-")) &&
            !wf_names_are_same(one->name, other->name) && is_as_entered(viewing, one) &&
@@ -174,7 +174,7 @@ json_t *viewing_doubles(void *viewing, const json_t *asked, struct wf_error *err
         char *email = g_ascii_strdown(entry->email, -1);
         const struct person_entry *first = g_hash_table_lookup(seen, email);
         if (first && email[0] && viewing_is_open(viewing, first) &&
-            viewing_is_open(viewing, entry) && !are_said_two(viewing, first, entry))
+            viewing_is_open(viewing, entry) && !are_known_as_two_people(viewing, first, entry))
             wf_append(pairs, json_pack("{s:s s:s s:s}", "id", first->id, "name", first->name,
                                        "other", entry->id));
         (void)g_hash_table_insert(seen, email, (void *)entry);

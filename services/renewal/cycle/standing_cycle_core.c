@@ -32,7 +32,7 @@ static void forget_mistaken_cycle(struct standing_work *work, wf_date next)
 
 /* A designation can arrive with the due date of a cycle that the person has already finished. The
  * saved facts of that cycle then apply again. */
-static void mind_earlier_cycle(struct standing_work *work)
+static void restore_earlier_cycle(struct standing_work *work)
 {
     struct standing *after = work->after;
     wf_date due = after->cycle.due;
@@ -53,7 +53,7 @@ static void resume_way_back(struct standing_work *work)
     if (after->entered.revival != work->today)
         return;
     after->cycle.ethics_on = standing_later(after->cycle.ethics_on, after->before_grant.ethics_on);
-    standing_go_on(after, &after->before_grant.way_back);
+    standing_restore_way_back(after, &after->before_grant.way_back);
 }
 
 void standing_cycle_settle(struct standing_work *work)
@@ -64,9 +64,9 @@ void standing_cycle_settle(struct standing_work *work)
         return;
     bool is_kept = due == after->last.due;
     forget_mistaken_cycle(work, due);
-    standing_turn(after, due);
+    standing_switch_cycle(after, due);
     if (!is_kept)
-        mind_earlier_cycle(work);
+        restore_earlier_cycle(work);
     if (due == 0) {
         standing_audit_hold(work);
         standing_rest(work);
@@ -79,7 +79,7 @@ void standing_cycle_settle(struct standing_work *work)
     FOR_EACH (one, designations, after) {
         if (!standing_is_due(one, due))
             continue;
-        (void)standing_take_time(work, one->time_brought);
+        (void)standing_adopt_extension(work, one->time_brought);
         one->time_brought = 0;
     }
     wf_date since = waited_since(work, due);
@@ -189,7 +189,8 @@ static void try_cycle(struct standing_work *work, wf_date due)
         if (standing_lacks(work, one, NULL) == 0)
             complete |= standing_bit(work->after, one);
         else if (one->overdue && standing_lacks_only_decision(work, one))
-            standing_unmiss(work, one); /* it would not have lapsed, had the facts come in time */
+            standing_undo_lapse(work,
+                                one); /* it would not have lapsed, had the facts come in time */
     }
     FOR_EACH_OF (one, work->after, complete)
         renew(work, one);

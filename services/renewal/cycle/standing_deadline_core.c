@@ -8,7 +8,8 @@ static wf_time due_ends(const struct standing_work *work)
     return standing_midnight(work, standing_in_time_until(work, work->after->cycle.due) + 1);
 }
 
-void standing_miss(struct standing_work *work, struct standing_designation *one, wf_date since)
+void standing_lapse_overdue(struct standing_work *work, struct standing_designation *one,
+                            wf_date since)
 {
     one->active_since = one->since;
     one->leave_on = one->leave_until = one->retired_on = one->sanctioned_on = one->lapsed_since = 0;
@@ -18,7 +19,7 @@ void standing_miss(struct standing_work *work, struct standing_designation *one,
     standing_report(work, one);
 }
 
-void standing_unmiss(struct standing_work *work, struct standing_designation *one)
+void standing_undo_lapse(struct standing_work *work, struct standing_designation *one)
 {
     one->overdue = false;
     one->status = STANDING_IS_ACTIVE;
@@ -33,7 +34,7 @@ void standing_revive(struct standing_work *work, struct standing_designation *on
         work->after->entered.revival = work->today;
     }
     work->after->return_on = 0;
-    standing_unmiss(work, one);
+    standing_undo_lapse(work, one);
 }
 
 static void lapse(struct standing_work *work)
@@ -48,7 +49,7 @@ static void lapse(struct standing_work *work)
     FOR_EACH (one, designations, after) {
         if (!standing_is_due(one, due) || standing_lacks_only_decision(work, one))
             continue;
-        standing_miss(work, one, since);
+        standing_lapse_overdue(work, one, since);
         fallen |= standing_bit(after, one);
     }
     struct standing_mail *mail =
@@ -151,7 +152,7 @@ struct deadline {
 /* The next deadline that the person would have without their extension. It fires only to detect an
  * outage, so that they get the same days as everyone else. See docs/delays.md,
  * "Outages of Endorse itself". */
-static struct deadline watched_deadline(const struct standing_work *work)
+static struct deadline unextended_deadline(const struct standing_work *work)
 {
     const struct standing_cycle *cycle = &work->after->cycle;
     const struct wf_edition *edition = standing_cycle_edition(work);
@@ -195,7 +196,8 @@ static int32_t days_of_outage(const struct standing_work *work, wf_time at, wf_d
 
 /* An outage gave `days` to people without an extension. Makes sure that this person, who has one,
  * ends up with no earlier date than they do. */
-static void match_others(struct standing_work *work, struct deadline theirs, int32_t days)
+static void match_unextended_deadline(struct standing_work *work, struct deadline theirs,
+                                      int32_t days)
 {
     work->after->cycle.late_given += days;
     work->after->gives_all_days = true;
@@ -244,7 +246,7 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     struct standing_cycle *cycle = &work->after->cycle;
     if (standing_is_paused(work->policy, work->after))
         return wf_ignored();
-    struct deadline watched = watched_deadline(work);
+    struct deadline watched = unextended_deadline(work);
     wf_date due = cycle->due, end = standing_renew_by(work);
     int32_t lost = days_of_outage(work, cycle_deadline(work), end);
     int32_t others_lost = days_of_outage(work, watched.at, watched.end);
@@ -253,7 +255,7 @@ struct wf_verdict standing_cycle_time(struct standing_work *work)
     if (lost > 0)
         return time_after_outage(work, lost);
     if (others_lost > 0) {
-        match_others(work, watched, others_lost);
+        match_unextended_deadline(work, watched, others_lost);
         if (cycle->due != due)
             return wf_applied();
         if (standing_renew_by(work) > end)
@@ -274,6 +276,6 @@ wf_time standing_next_deadline(const void *policy, const void *state)
         return wf_earlier(next, standing_leave_deadline(&work));
     if (standing->cycle.due == 0)
         return next;
-    next = wf_earlier(next, watched_deadline(&work).at);
+    next = wf_earlier(next, unextended_deadline(&work).at);
     return wf_earlier(next, wf_earlier(cycle_deadline(&work), standing_audit_ends(&work)));
 }

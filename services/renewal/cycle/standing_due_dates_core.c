@@ -45,7 +45,8 @@ wf_date standing_moved_due(const struct standing_cycle *cycle, wf_date due)
 
 wf_date standing_in_time_until(const struct standing_work *work, wf_date due)
 {
-    return standing_given(work, due, standing_chosen_due(standing_cycle_of(work->after, due), due));
+    return standing_add_delay_days(work, due,
+                                   standing_chosen_due(standing_cycle_of(work->after, due), due));
 }
 
 /* Adds the extension and any delays to `end`: the policy's last late day, or else the due date. */
@@ -53,7 +54,7 @@ static wf_date late_end(const struct standing_work *work, wf_date due, wf_date e
 {
     const struct standing_cycle *cycle = standing_cycle_of(work->after, due);
     end += end > due ? cycle->late_given : 0;
-    return standing_given(work, due, standing_later(end, cycle->extended_until));
+    return standing_add_delay_days(work, due, standing_later(end, cycle->extended_until));
 }
 
 wf_date standing_calendar_grace_end(const struct wf_edition *edition, wf_date due)
@@ -104,7 +105,7 @@ wf_date standing_next_due(const struct standing_work *work, wf_date due)
     return next;
 }
 
-void standing_turn(struct standing *standing, wf_date due)
+void standing_switch_cycle(struct standing *standing, wf_date due)
 {
     struct standing_cycle was = standing->cycle;
     bool is_forward = due == 0 || due > was.due;
@@ -120,7 +121,7 @@ void standing_turn(struct standing *standing, wf_date due)
     }
 }
 
-bool standing_mind_days(struct standing_work *work)
+bool standing_realign_due_dates(struct standing_work *work)
 {
     bool is_moved = false;
     FOR_EACH (one, designations, work->after) {

@@ -95,7 +95,7 @@ struct wf_verdict standing_extend(struct standing_work *work)
     if (standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     take_up(work, due);
-    standing_take_up_aside(work);
+    standing_restore_aside(work);
     if (is_late && !after->cycle.extended_late)
         after->cycle.on_time_until = standing_in_time_until(work, due);
     after->cycle.undo.is_possible = true;
@@ -106,7 +106,7 @@ struct wf_verdict standing_extend(struct standing_work *work)
     after->cycle.given += standing_restart_wait(work, STANDING_END_RENEWAL);
     after->cycle.undo.given = after->cycle.given;
     after->cycle.extended_until = until;
-    standing_replace_given(work);
+    standing_move_given_to_late_period(work);
     after->cycle.extended_late = is_late;
     if (is_late)
         after->phase = STANDING_GRACE;

@@ -5,7 +5,7 @@
 
 /* The person is owed STANDING_FAIR_DAYS, which an extension already covers. Records them in the
  * extension's Undo data, so that undoing the extension does not take them away. */
-static void keep_from_undo(struct standing_work *work, bool is_late)
+static void keep_fair_days_after_undo(struct standing_work *work, bool is_late)
 {
     struct standing_cycle *cycle = &work->after->cycle;
     wf_date fair = work->today + STANDING_FAIR_DAYS;
@@ -17,7 +17,7 @@ static void keep_from_undo(struct standing_work *work, bool is_late)
     cycle->undo.given = 0;
 }
 
-void standing_replace_given(struct standing_work *work)
+void standing_move_given_to_late_period(struct standing_work *work)
 {
     struct standing_cycle *cycle = &work->after->cycle;
     cycle->late_given += cycle->given;
@@ -34,17 +34,17 @@ void standing_give_time(struct standing_work *work, wf_date from)
     if (work->today < opens)
         return;
     if (until - work->today >= STANDING_FAIR_DAYS) {
-        keep_from_undo(work, false);
+        keep_fair_days_after_undo(work, false);
         return;
     }
     wf_date left = until - standing_later(from, opens);
     cycle->extended_until = work->today + standing_later(left, STANDING_FAIR_DAYS);
     cycle->extended_late = false;
     cycle->undo.is_possible = false;
-    standing_replace_given(work);
+    standing_move_given_to_late_period(work);
 }
 
-bool standing_take_time(struct standing_work *work, wf_date until)
+bool standing_adopt_extension(struct standing_work *work, wf_date until)
 {
     struct standing_cycle *cycle = &work->after->cycle;
     if (until == 0 || until <= standing_in_time_until(work, cycle->due))
@@ -62,7 +62,7 @@ static void extend_late(struct standing_work *work, wf_date until)
     cycle->extended_until = until;
     cycle->extended_late = true;
     cycle->undo.is_possible = false;
-    standing_replace_given(work);
+    standing_move_given_to_late_period(work);
 }
 
 void standing_give_late_time(struct standing_work *work, wf_date from)
@@ -71,7 +71,7 @@ void standing_give_late_time(struct standing_work *work, wf_date from)
     wf_date until = standing_listed_until(work, cycle->due);
     work->after->phase = STANDING_GRACE;
     if (until - work->today >= STANDING_FAIR_DAYS) {
-        keep_from_undo(work, true);
+        keep_fair_days_after_undo(work, true);
         return;
     }
     extend_late(work, work->today + standing_later(until - from, STANDING_FAIR_DAYS));
@@ -122,7 +122,7 @@ static int32_t days_at_reminder(const struct standing_work *work, int32_t most)
  * have been earlier, and the outage would have moved it by more days. Adds that difference to the
  * late period and to the date that an Undo of the extension restores. The outage is assumed to have
  * begun right after our last letter, which favors the person. */
-static void match_no_more_time(struct standing_work *work, int32_t days)
+static void add_outage_days_lost_to_extension(struct standing_work *work, int32_t days)
 {
     struct standing_cycle *cycle = &work->after->cycle;
     wf_date undone = on_time_if_undone(cycle);
@@ -143,7 +143,7 @@ void standing_give_outage_days(struct standing_work *work, int32_t days)
         return;
     }
     cycle->given += days;
-    match_no_more_time(work, days);
+    add_outage_days_lost_to_extension(work, days);
     wf_date promised = work->today + STANDING_OUTAGE_DAYS;
     if (!cycle->undo.is_possible || on_time_if_undone(cycle) >= promised)
         return;

@@ -50,8 +50,8 @@ void standing_ask_again(struct standing_work *work, bool is_late)
     standing_cycle_open(work);
 }
 
-void standing_step_back(const struct standing_work *work, struct standing_designation *one,
-                        enum standing_loss lost)
+void standing_revert_to_last_term(const struct standing_work *work,
+                                  struct standing_designation *one, enum standing_loss lost)
 {
     one->reopened.next = one->term;
     one->term = one->last;
@@ -74,7 +74,7 @@ static void lapse_again(struct standing_work *work, unsigned designations)
         one->reopened.is_told = true;
         since = one->last_lapsed_on =
             one->last_lapsed_on != 0 ? one->last_lapsed_on : first_day_off;
-        standing_miss(work, one, since);
+        standing_lapse_overdue(work, one, since);
     }
     standing_tell(work, STANDING_MAIL_LAPSED, designations, since);
     standing_cycle_settle(work);
@@ -98,7 +98,7 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
         (designations & ~THOSE(one, after, standing_is_slip(work, one->last_done_on))) == 0;
     bool was_lapsed = (designations & ~THOSE(one, after, undoes_late_entry(work, one, lost))) == 0;
     FOR_EACH_OF (one, after, designations) {
-        standing_step_back(work, one, lost);
+        standing_revert_to_last_term(work, one, lost);
         standing_uncharge(work, one->term.due);
         standing_report(work, one);
     }
@@ -119,7 +119,7 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
         (void)standing_tell_reopened(work,
                                      after->designations[__builtin_ctz(designations)].term.due);
     else
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
 }
 
 static unsigned lacks_for_last(const struct standing_work *work, const struct standing *standing,
@@ -151,7 +151,7 @@ static bool has_lost(const struct standing_work *work, int32_t place)
 
 /* A renewal reopens only if this event removed something it needed, never because a rule
  * changed. */
-void standing_judge_last(struct standing_work *work, enum standing_loss lost)
+void standing_recheck_last_renewal(struct standing_work *work, enum standing_loss lost)
 {
     unsigned lacking = 0;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
@@ -215,7 +215,7 @@ bool standing_has_lost_while_out(const struct standing_policy *policy,
 
 /* If a renewal reopens here, the letter that says "active again" must name its deadline, not the
  * next one. */
-void standing_judge_absence(struct standing_work *work)
+void standing_recheck_after_inactive(struct standing_work *work)
 {
     struct standing *after = work->after;
     unsigned lacking = 0;

@@ -101,7 +101,7 @@ static enum standing_reason due_refusal(const struct standing_work *work,
         return STANDING_BECAUSE_DUE_RENEWED; /* it would renew again at once */
     if (one->last.due != 0 && due > one->last.due &&
         wf_policy_due_now(work->association, due) != due)
-        return STANDING_BECAUSE_DUE_OFF_RULES; /* standing_mind_days() would move it again */
+        return STANDING_BECAUSE_DUE_OFF_RULES; /* standing_realign_due_dates() would move it again */
     if (work->event->is_undone)
         return STANDING_BECAUSE_NONE;
     wf_date latest = work->today - 1;
@@ -152,7 +152,7 @@ static void move_due(struct standing_work *work, struct standing_designation *on
     standing_cycle_settle(work);
     if (had_lapsed && after->aside.due == after->last.due) {
         after->aside.due = due;
-        standing_take_up_aside(work);
+        standing_restore_aside(work);
     }
     if (after->cycle.due != work->before->cycle.due && work->is_slip)
         take_back_slip(work);

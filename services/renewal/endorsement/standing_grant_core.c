@@ -185,8 +185,8 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
 /* Undoes a transfer when a join or an approval has already made the designation active here again.
  * It takes only an earlier start or a later due date, and ignores the due date that it left with if
  * that renewal has reopened since. */
-static struct wf_verdict undo_move_beside(struct standing_work *work,
-                                          struct standing_designation *one)
+static struct wf_verdict undo_transfer_when_active(struct standing_work *work,
+                                                   struct standing_designation *one)
 {
     wf_date due = work->event->until != 0     ? renewed_meanwhile(work, one->term.due)
                   : standing_is_reopened(one) ? 0
@@ -201,7 +201,7 @@ static bool take_extension(struct standing_work *work, struct standing_designati
 {
     const struct standing_event *event = work->event;
     if (work->after->cycle.due == (event->is_transfer ? one->term.due : event->until))
-        return standing_take_time(work, event->extended_until);
+        return standing_adopt_extension(work, event->extended_until);
     if (event->since == 0 || event->extended_until <= one->term.due)
         return false;
     one->time_brought = event->extended_until;
@@ -235,7 +235,7 @@ static void approve_again(struct standing_work *work, struct standing_designatio
 
 /* Handles a transfer of a designation that is already active here. If the local one was imported,
  * it keeps the import's ID, since it may still wait for the release. */
-static void arrive_beside(struct standing_work *work, struct standing_designation *one)
+static void transfer_in_when_active(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_designation own = *one;
     (void)keep_older(work, one);
@@ -258,7 +258,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
-        return undo_move_beside(work, one);
+        return undo_transfer_when_active(work, one);
     /* The designation's approval was withdrawn just as it was transferred, so it stays away. */
     if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
         one->left.due != 0)
@@ -267,7 +267,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         bool audits = take_audit(work);
         if (event->target[0] != '\0') {
-            arrive_beside(work, one);
+            transfer_in_when_active(work, one);
             return wf_applied();
         }
         if (strcmp(one->application, event->reference) == 0)
@@ -285,7 +285,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     bool is_moving_back = one->left.due != 0 && (event->is_undone || one->endorsed_on == event->on);
     bool is_undo = standing_undoes_move(event, one, work->today);
     standing_note_slip(work, is_undo ? one->moved.on : 0);
-    standing_mind_grant(work, one);
+    standing_save_before_grant(work, one);
     if (is_undo && after->phase != STANDING_SANCTIONED)
         undo_move(work, one);
     else
@@ -300,7 +300,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     after->leave_until = after->return_on = 0;
     standing_cycle_settle(work);
     if (is_moving_back)
-        standing_take_up_aside(work);
+        standing_restore_aside(work);
     if (event->is_transfer && one->term.due == after->cycle.due)
         (work->is_slip ? standing_resume_cycle : standing_give_time)(work, work->today);
     (void)take_extension(work, one);

@@ -52,7 +52,7 @@ void standing_supersede_grant(struct standing_work *work, struct standing_design
 
 /* Nothing is saved for a grant that neither awaits an answer nor names a transfer, since it only
  * repeats an earlier grant. */
-void standing_mind_grant(struct standing_work *work, const struct standing_designation *one)
+void standing_save_before_grant(struct standing_work *work, const struct standing_designation *one)
 {
     struct standing *after = work->after;
     if (standing_is_moving_back(work, one))
@@ -77,7 +77,7 @@ void standing_keep_way_back(struct standing *standing)
                                                 standing->return_on};
 }
 
-void standing_go_back(struct standing_work *work, struct standing_sanction *later)
+void standing_restore_before_grant(struct standing_work *work, struct standing_sanction *later)
 {
     struct standing *after = work->after;
     const struct standing_before_grant *kept = &after->before_grant;
@@ -86,7 +86,7 @@ void standing_go_back(struct standing_work *work, struct standing_sanction *late
         kept->out_since != standing_out_since(after))
         return;
     if (has_ended)
-        standing_go_on(after, &kept->way_back);
+        standing_restore_way_back(after, &kept->way_back);
     else
         later->found = kept->way_back;
     if (work->before->last.due != 0)
@@ -149,7 +149,7 @@ struct wf_verdict standing_withdraw_grant(struct standing_work *work)
         memcpy(one, &replaced, sizeof *one);
     struct standing_sanction *later = standing_sanction_instead(work->after, one, sanctioned_on);
     standing_report(work, one);
-    standing_rest_again(work);
-    standing_go_back(work, later);
+    standing_recompute_phase(work);
+    standing_restore_before_grant(work, later);
     return wf_applied();
 }

@@ -44,7 +44,7 @@ static void arrive_ended(struct standing_work *work, struct standing_designation
 
 /* A hash of the facts that serve all of a person's endorsements; 0 if there are none. An import
  * stores it, so that its Undo is blocked only by facts that arrived after the import. */
-static uint32_t mark_of_facts(const struct standing *standing)
+static uint32_t hash_of_shared_facts(const struct standing *standing)
 {
     const struct standing_cycle *cycle = &standing->cycle;
     wf_date used_until = standing->charge_count > 0
@@ -119,7 +119,7 @@ struct wf_verdict standing_import(struct standing_work *work)
     if (after->phase == STANDING_NONE || after->phase == STANDING_LAPSED ||
         after->phase == STANDING_EMERITUS)
         standing_rest(work);
-    one->imported_beside = event->spares_changed ? mark_of_facts(after) : 0;
+    one->imported_beside = event->spares_changed ? hash_of_shared_facts(after) : 0;
     if (event->spares_changed && (after->died_on != 0 || one->status == STANDING_IS_SANCTIONED))
         one->imported_into = after->died_on != 0 ? STANDING_IS_ARCHIVED : STANDING_IS_SANCTIONED;
     return wf_applied();
@@ -205,7 +205,7 @@ struct wf_verdict standing_release(struct standing_work *work)
 
 static bool is_changed(const struct standing *standing, const struct standing_designation *one)
 {
-    uint32_t facts = mark_of_facts(standing);
+    uint32_t facts = hash_of_shared_facts(standing);
     bool is_as_it_came =
         one->status == (one->imported_as ? one->imported_as : STANDING_IS_ACTIVE) ||
         (one->status == one->imported_into && one->moved.on == 0);
@@ -235,7 +235,7 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
     }
     if (!is_known)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(after)) {
         give_release_time(work);

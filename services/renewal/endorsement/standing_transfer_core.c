@@ -13,7 +13,7 @@ wf_date standing_due_taken_along(const struct wf_association *association,
     const struct wf_edition *edition = standing_edition(association, one->term.due);
     if (one->term.brought != 0)
         return one->term.brought;
-    return standing_first_free(one, edition) != 0 ? 0 : one->term.due;
+    return standing_first_exemptions(one, edition) != 0 ? 0 : one->term.due;
 }
 
 bool standing_has_just_moved(const struct standing_designation *one, wf_date today)
@@ -100,8 +100,8 @@ void standing_join_transfers(struct standing_work *work)
 }
 
 /* After a transfer is undone, the association's own designation goes on. Later events here stay. */
-static void go_on_with_own(struct standing_work *work, struct standing_designation *one,
-                           const struct standing_designation *own)
+static void resume_local_designation(struct standing_work *work, struct standing_designation *one,
+                                     const struct standing_designation *own)
 {
     const struct standing_designation united = *one;
     if (one->since <= one->moved.on)
@@ -148,7 +148,7 @@ static bool leave(struct standing_work *work, struct standing_designation *one, 
         const struct standing_designation own = standing_take_replaced(work->after, one);
         standing_note_slip(work, one->moved.on);
         if (own.status == STANDING_IS_ACTIVE)
-            go_on_with_own(work, one, &own);
+            resume_local_designation(work, one, &own);
         else
             go_back_to(work, one, &own);
         return true;
@@ -229,7 +229,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     standing_cycle_settle(work);
     if (is_own_back && after->cycle.due < work->before->cycle.due) {
         (work->is_slip ? standing_resume_cycle : standing_give_time)(work, work->today);
-        standing_go_back(work, NULL);
+        standing_restore_before_grant(work, NULL);
     }
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_TRANSFERRED);
     mail->designations = (uint16_t)moves;

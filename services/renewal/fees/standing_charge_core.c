@@ -38,7 +38,7 @@ static int64_t fee_of_renewed(const struct standing_work *work, wf_date due)
         one.term = standing_has_moved(&one) ? one.left_last : one.last;
         if (one.term.due != due)
             continue;
-        bool is_free = (standing_first_free(&one, at.edition) & WF_NEED_FEE) != 0;
+        bool is_free = (standing_first_exemptions(&one, at.edition) & WF_NEED_FEE) != 0;
         int64_t fee = is_free ? 0 : wf_fee_of(&at, WF_FEE_RENEWAL, one.category).minor;
         most = fee > most ? fee : most;
     }
@@ -74,7 +74,7 @@ static struct standing_charge charge_of(const struct standing_work *work,
                                      .in_time_until = standing_in_time_until(work, due),
                                      .last_day = standing_last_day(work, due),
                                      .done_on = work->today};
-    if ((standing_first_free(one, at.edition) & WF_NEED_FEE) != 0)
+    if ((standing_first_exemptions(one, at.edition) & WF_NEED_FEE) != 0)
         return charge;
     charge.fee_minor = wf_fee_of(&at, WF_FEE_RENEWAL, one->category).minor;
     charge.late_minor = wf_fee_of(&at, WF_FEE_LATE, 0).minor;

@@ -47,7 +47,7 @@ static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
 
 /* Whether refunded money may still count for this charge. It does only if the renewal was complete
  * before the refund, both by their dates and by their days of entry. */
-static bool may_spare(const struct lot *lot, const struct standing_line *line)
+static bool refund_still_counts(const struct lot *lot, const struct standing_line *line)
 {
     const struct standing_payment *payment = lot->payment;
     const struct standing_charge *charge = &line->charge;
@@ -69,7 +69,7 @@ static int64_t available(const struct settling *all, const struct standing_line 
         if (lot->payment->paid_on > through || !may_pay(lot, &line->charge))
             continue;
         sum += lot->use->left;
-        if (may_spare(lot, line) && lot->payment->refunded_on >= before_refunds_of)
+        if (refund_still_counts(lot, line) && lot->payment->refunded_on >= before_refunds_of)
             sum += lot->refunded;
     }
     return sum;
@@ -142,7 +142,7 @@ static void pay(struct settling *all, struct standing_line *line)
     for (int32_t i = 0; i < all->lot_count; i++) {
         const struct lot *lot = &all->lots[i];
         wf_date on = lot->payment->refunded_on;
-        spares[i] = may_pay(lot, &line->charge) && may_spare(lot, line) &&
+        spares[i] = may_pay(lot, &line->charge) && refund_still_counts(lot, line) &&
                     (lot->payment->is_refund_undated || available(all, line, on, on) >= line->owed);
     }
     for (int32_t i = 0; i < all->lot_count; i++) {

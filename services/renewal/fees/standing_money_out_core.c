@@ -32,7 +32,7 @@ static bool can_reopen(const struct standing *standing, wf_date due)
 
 /* If money that was sent for the running renewal now covers the last one instead, gives the person
  * time and tells them what is missing. */
-static void mind_running(struct standing_work *work, struct standing_account *was)
+static void extend_running_if_underpaid(struct standing_work *work, struct standing_account *was)
 {
     wf_date due = work->after->cycle.due;
     struct standing_account is = standing_account(work);
@@ -42,11 +42,12 @@ static void mind_running(struct standing_work *work, struct standing_account *wa
         return;
     (work->after->phase == STANDING_GRACE ? standing_give_late_time
                                           : standing_give_time)(work, work->today);
-    standing_ask_later(work);
+    standing_schedule_missing_letter(work);
 }
 
 /* A renewal that went along with a transfer stands even after a slip, so it cannot become late. */
-static void spare_moved(struct standing_work *work, const struct standing_account *was)
+static void drop_late_fee_if_transferred(struct standing_work *work,
+                                         const struct standing_account *was)
 {
     struct standing *after = work->after;
     FOR_EACH (charge, charges, after) {
@@ -63,7 +64,7 @@ void standing_after_loss(struct standing_work *work, wf_date heard_on)
     struct standing_work then = standing_view(work->policy, work->before, work->today);
     struct standing_account was = standing_account(&then);
     if (standing_is_slip(work, heard_on)) {
-        spare_moved(work, &was);
+        drop_late_fee_if_transferred(work, &was);
         return;
     }
     for (int32_t i = 0; i < work->after->charge_count; i++) {
@@ -84,7 +85,7 @@ void standing_after_loss(struct standing_work *work, wf_date heard_on)
         else if (charge->due != 0 && used_until < charge->last_day)
             charge->last_day = used_until;
         if (is_last)
-            mind_running(work, &was);
+            extend_running_if_underpaid(work, &was);
     }
 }
 
@@ -114,7 +115,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
         standing_before_loss(work, heard_on);
     DROP(payment, payments, after);
     standing_after_loss(work, heard_on);
-    standing_judge_last(work, STANDING_LOST_PAYMENT);
+    standing_recheck_last_renewal(work, STANDING_LOST_PAYMENT);
     return wf_applied();
 }
 
@@ -129,7 +130,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     if (work->event->is_undone) {
         payment->returned_on = 0;
         payment->is_untold = !payment->is_untold; /* a receipt corrects a notice already sent */
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
         standing_try(work);
         return wf_applied();
     }
@@ -141,8 +142,8 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     payment->returned_on = on;
     standing_after_loss(work, payment->heard_on);
     payment->is_untold = true;
-    standing_ask_later(work);
-    standing_judge_last(work, STANDING_LOST_PAYMENT);
+    standing_schedule_missing_letter(work);
+    standing_recheck_last_renewal(work, STANDING_LOST_PAYMENT);
     return wf_applied();
 }
 
@@ -172,7 +173,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
     payment->refunded_on = standing_later(payment->refunded_on, standing_change_day(work));
     payment->refund_heard_on = work->today;
     if (event->is_by_staff) {
-        standing_judge_last(work, STANDING_LOST_PAYMENT);
+        standing_recheck_last_renewal(work, STANDING_LOST_PAYMENT);
         standing_try(work);
     } else { /* Portals are promised that a complete renewal stands, whatever the dates. */
         payment->is_refund_undated = true;
@@ -197,7 +198,7 @@ static struct wf_verdict undo_decision(struct standing_work *work)
             one->is_freed = false;
     }
     if (!is_gift)
-        standing_judge_last(work, STANDING_LOST_PAYMENT);
+        standing_recheck_last_renewal(work, STANDING_LOST_PAYMENT);
     standing_try(work);
     return wf_applied();
 }

@@ -100,13 +100,13 @@ int32_t standing_keep_payment(struct standing_work *work, const struct standing_
 
 /* Schedules a letter if the form is in and part of the fee is still owed. The person thinks that
  * they have renewed, and must hear otherwise while they can still pay. */
-static void ask_for_rest(struct standing_work *work)
+static void ask_for_unpaid_fee(struct standing_work *work)
 {
     FOR_EACH (one, designations, work->after) {
         if (one->term.renewal_on != 0 && standing_is_open(one, one->term.due) &&
             work->today <= standing_last_day(work, one->term.due) &&
             (standing_lacks(work, one, NULL) & WF_NEED_FEE) != 0)
-            standing_ask_later(work);
+            standing_schedule_missing_letter(work);
     }
 }
 
@@ -174,10 +174,10 @@ struct wf_verdict standing_pay(struct standing_work *work)
         standing_note_fee(work, STANDING_BECAUSE_NONE);
     tell_surplus(work, place);
     if (payment.is_untold)
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     standing_try(work);
     if (payment.kind != STANDING_FEE_REINSTATEMENT)
-        ask_for_rest(work);
+        ask_for_unpaid_fee(work);
     return wf_applied();
 }
 
@@ -190,11 +190,11 @@ static void note_told(struct standing_work *work)
 }
 
 /* Schedules unsent receipts again, since an ending or the limit on letters can cancel the timer. */
-void standing_mind_receipts(struct standing_work *work)
+void standing_schedule_receipts(struct standing_work *work)
 {
     note_told(work);
     if (ANY(one, payments, work->after, one->is_untold))
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
 }
 
 void standing_send_receipts(struct standing_work *work)

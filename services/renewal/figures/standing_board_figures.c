@@ -464,7 +464,7 @@ static void pass_join(GArray *joined, const int64_t *join)
 /* Adds a point to a history. A first point that equals the last point of a joined history came with
  * the join, so that whole history is adopted. Alone, the point would imply no break since the
  * endorsement. */
-static void add_or_take_up(GArray *history, struct standing_point point, GArray *joined)
+static void add_point_or_adopt_history(GArray *history, struct standing_point point, GArray *joined)
 {
     bool came_empty = false;
     for (guint i = joined->len; history->len == 0 && i-- > 0;) {
@@ -521,12 +521,12 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
             pass_join(joined, is);
             continue;
         }
-        add_or_take_up(history,
-                       (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE],
-                                               (int32_t)is[FIGURE], (wf_date)is[ON],
-                                               (wf_date)is[BEGAN], 0,
-                                               import_day(walk, held, one, history->len == 0)},
-                       joined);
+        add_point_or_adopt_history(
+            history,
+            (struct standing_point){(int32_t)is[STATUS], (wf_date)is[SINCE], (int32_t)is[FIGURE],
+                                    (wf_date)is[ON], (wf_date)is[BEGAN], 0,
+                                    import_day(walk, held, one, history->len == 0)},
+            joined);
         /* An active designation continues through a join. Only its dates may change. */
         if (is[ORDER] == BEFORE_JOIN && is[STATUS] != STANDING_IS_ACTIVE) {
             add_joined(walk, entry, history, joined);
@@ -573,7 +573,7 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
                        kept_history(walk, ended->pdata[i], (guint)theirs, joined), joined);
     }
     GArray *history = kept_history(walk, entry, place, joined);
-    add_or_take_up(history, held->point, joined);
+    add_point_or_adopt_history(history, held->point, joined);
     for (guint i = 0; history->len > 0 && i < joined->len; i++) {
         const GArray *other = g_array_index(joined, struct joined, i).history;
         end_by_lapse(&g_array_index(joined, struct joined, i), history);

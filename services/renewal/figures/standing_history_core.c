@@ -43,8 +43,8 @@ struct standing_point standing_point_of(const struct standing_designation *one)
 
 /* A leave or a retirement was undone while a later status stays. Yields the last active point,
  * followed by the other of those two changes if that still stands. */
-static size_t points_beneath(const struct standing_designation *is,
-                             struct standing_point found[static 2])
+static size_t points_after_undo(const struct standing_designation *is,
+                                struct standing_point found[static 2])
 {
     struct standing_designation then = *is;
     then.status = STANDING_IS_ACTIVE;
@@ -71,7 +71,7 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
         is->active_since != 0 &&
         ((was->leave_on != 0 && is->leave_on == 0) ||
          (was->retired_on != 0 && is->retired_on == 0) || (was->lapsed_since != 0 && is->overdue)))
-        return points_beneath(is, found);
+        return points_after_undo(is, found);
     /* The association's own approval is taken back, so it has had only what the transfer brought. */
     if (event->kind == STANDING_ON_GRANT_WITHDRAWN && was->moved.found == STANDING_IS_ACTIVE &&
         is->moved.found == STANDING_IS_NOTHING && is->status == STANDING_IS_ACTIVE) {

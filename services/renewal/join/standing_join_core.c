@@ -26,7 +26,7 @@ static void give_up(struct standing_work *work)
         if (moves(one))
             standing_vacate(work, one);
     }
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     memset(after->payments, 0, sizeof after->payments);
     memset(after->charges, 0, sizeof after->charges);
     memset(&after->removed_payments, 0, sizeof after->removed_payments);
@@ -102,27 +102,27 @@ static void unite(struct standing_designation *own, const struct standing_design
 
 /* Reopens a renewal that passed as a first one, if the other record's earlier date of endorsement
  * shows that it was not the first. Returns true if it did. */
-static bool take_back_unearned(const struct standing_work *work, const struct standing *record,
-                               struct standing_designation *one,
-                               const struct standing_designation *other)
+static bool reopen_if_not_first(const struct standing_work *work, const struct standing *record,
+                                struct standing_designation *one,
+                                const struct standing_designation *other)
 {
     struct standing_designation joined = *one;
     joined.endorsed_on = other->endorsed_on;
     joined.applied_on = other->applied_on;
     if (other->endorsed_on >= one->endorsed_on || !standing_was_spared(work, record, &joined, one))
         return false;
-    standing_step_back(work, one, STANDING_LOST_DATE);
+    standing_revert_to_last_term(work, one, STANDING_LOST_DATE);
     return true;
 }
 
 /* Merges two active designations. True: a renewal that was complete on one record has reopened. */
-static bool unite_earned(struct standing_work *work, struct standing_designation *own,
+static bool unite_active(struct standing_work *work, struct standing_designation *own,
                          const struct standing_designation *handed)
 {
     struct standing_designation theirs = *handed;
     const struct standing_designation was = *own;
-    bool is_back = take_back_unearned(work, work->before, own, handed);
-    if (take_back_unearned(work, work->event->handed.all, &theirs, own) &&
+    bool is_back = reopen_if_not_first(work, work->before, own, handed);
+    if (reopen_if_not_first(work, work->event->handed.all, &theirs, own) &&
         theirs.term.due >= own->term.due) {
         own->reopened = theirs.reopened;
         is_back = true;
@@ -173,7 +173,7 @@ static bool take_first_date(const struct standing_work *work, const struct stand
 {
     if (!is_older(other, active))
         return false;
-    bool reopens = take_back_unearned(work, record, active, other);
+    bool reopens = reopen_if_not_first(work, record, active, other);
     take_dates(active, other);
     return reopens;
 }
@@ -251,8 +251,9 @@ struct wf_verdict standing_take_start(struct standing_work *work, struct standin
 }
 
 /* The last date on which the person asked or paid to get a lapsed designation back, or 0. */
-static wf_date sought_on(const struct standing_work *work, const struct standing *record,
-                         const struct standing_designation *one)
+static wf_date last_return_attempt_on(const struct standing_work *work,
+                                      const struct standing *record,
+                                      const struct standing_designation *one)
 {
     struct standing_work view = standing_view(work->policy, record, work->today);
     bool can_renew = one->overdue && work->today <= standing_last_day(&view, one->term.due);
@@ -274,12 +275,13 @@ static bool stays_for_return(const struct standing_work *work, const struct stan
         return false;
     bool is_archived =
         other->status == STANDING_IS_ARCHIVED && other->ended.by == STANDING_ENDED_BY_NOTHING;
-    return sought_on(work, record, one) > (is_archived ? 0 : other->since);
+    return last_return_attempt_on(work, record, one) > (is_archived ? 0 : other->since);
 }
 
 /* Whether the other record's designation replaces this record's, when neither is active. */
-static bool gives_way(const struct standing_work *work, const struct standing_designation *own,
-                      const struct standing_designation *theirs)
+static bool is_replaced_by_theirs(const struct standing_work *work,
+                                  const struct standing_designation *own,
+                                  const struct standing_designation *theirs)
 {
     /* A designation whose transfer here was undone never belonged here, so it loses. */
     if (standing_was_sent_back(own) != standing_was_sent_back(theirs))
@@ -299,7 +301,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
         own = &after->designations[after->designation_count++];
     wf_date renewed_before = standing_later(own->renewed_before, theirs->renewed_before);
     if (is_active && own->status == STANDING_IS_ACTIVE) {
-        reopens = unite_earned(work, own, theirs);
+        reopens = unite_active(work, own, theirs);
     } else if (is_active) {
         struct standing_designation arriving = *theirs;
         take_renewal(&arriving, own);
@@ -309,7 +311,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
     } else if (own->status == STANDING_IS_ACTIVE) {
         take_renewal(own, theirs);
         reopens = take_first_date(work, work->before, own, theirs);
-    } else if (own->status == STANDING_IS_NOTHING || gives_way(work, own, theirs)) {
+    } else if (own->status == STANDING_IS_NOTHING || is_replaced_by_theirs(work, own, theirs)) {
         struct standing_designation arriving = *theirs;
         unite_inactive(&arriving, own);
         arrive(work, own, &arriving);
@@ -565,7 +567,7 @@ static struct wf_verdict take_over(struct standing_work *work)
     take_audit(after, theirs);
     after->gives_rsc |= theirs->gives_rsc;
     if (theirs->asks_at != 0) /* its letter about missing items had not left yet */
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     after->member_until = standing_later(after->member_until, theirs->member_until);
     after->reminded_on = standing_later(after->reminded_on, theirs->reminded_on);
     after->asked_on = standing_later(after->asked_on, theirs->asked_on);
@@ -580,7 +582,7 @@ static struct wf_verdict take_over(struct standing_work *work)
      * record's renewal was late, it stays late. */
     if (reopens) {
         standing_ask_again(work, after->phase == STANDING_GRACE);
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     }
     if (after->phase == STANDING_OPEN) /* the other record's reminders were for its own deadline */
         standing_cycle_open(work);
@@ -598,7 +600,7 @@ void standing_hand_on(struct standing_work *work)
         one->unreleased = false;
         standing_report(work, one);
     }
-    standing_rest_again(work);
+    standing_recompute_phase(work);
 }
 
 struct wf_verdict standing_join(struct standing_work *work)

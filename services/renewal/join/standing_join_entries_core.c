@@ -93,8 +93,8 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
 }
 
 /* The opening line sums old payments. Subtracts those that both records had summed into it. */
-static void open_once(struct standing_work *work, const struct standing *theirs,
-                      const struct twins *twins)
+static void dedupe_opening_line(struct standing_work *work, const struct standing *theirs,
+                                const struct twins *twins)
 {
     struct standing_charge *opening = &work->after->charges[0];
     const struct standing *const records[] = {work->before, theirs};
@@ -122,7 +122,7 @@ static void take_payments(struct standing_work *work, const struct standing *the
     find_twins(work, theirs, true, &twins);
     if (work->event->same_payments)
         find_twins(work, theirs, false, &twins);
-    open_once(work, theirs, &twins);
+    dedupe_opening_line(work, theirs, &twins);
     for (int32_t i = 0; i < theirs->payment_count; i++) {
         struct standing_payment payment = theirs->payments[i];
         note_former(work, &payment.former, payment.id, &theirs->payments[i].former);

@@ -29,7 +29,7 @@ bool standing_waits(const struct standing *standing, enum standing_end end)
 
 /* ---- the days of a renewal ---- */
 
-wf_date standing_given(const struct standing_work *work, wf_date due, wf_date day)
+wf_date standing_add_delay_days(const struct standing_work *work, wf_date due, wf_date day)
 {
     const struct standing_late *late = &work->after->late[STANDING_END_RENEWAL];
     int32_t days = standing_cycle_of(work->after, due)->given;
@@ -169,7 +169,7 @@ static int32_t days_short(const struct standing_work *work, enum standing_end en
 }
 
 /* Moves the deadline if it is earlier than the date that a delayed letter named. */
-static bool keep_named_days(struct standing_work *work)
+static bool honor_dates_in_letter(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_event *event = work->event;
@@ -195,7 +195,7 @@ static bool keep_named_days(struct standing_work *work)
 
 /* A new letter clears the bounce mark. While that letter is delayed, it has not tested the address,
  * so the earlier bounce is restored until it is sent. */
-static bool mind_old_bounce(struct standing_work *work)
+static bool restore_old_bounce(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->had_bounced_at == 0 || after->bounced_at > after->had_bounced_at ||
@@ -216,11 +216,11 @@ static bool has_just_asked(const struct standing_work *work)
 struct wf_verdict standing_hear_mail(struct standing_work *work)
 {
     struct wf_verdict verdict = hear_delay(work);
-    if (keep_named_days(work))
+    if (honor_dates_in_letter(work))
         verdict = wf_applied();
     if (verdict.step == WF_APPLIED && has_just_asked(work))
         work->after->asked_on = work->today;
-    if (mind_old_bounce(work))
+    if (restore_old_bounce(work))
         verdict = wf_applied();
     if (!work->event->is_bounced)
         return verdict;
@@ -231,7 +231,7 @@ struct wf_verdict standing_hear_mail(struct standing_work *work)
 }
 
 /* Withdraws unsent letters whose deadline no longer applies. */
-void standing_recall(struct standing_work *work)
+void standing_withdraw_outdated_letters(struct standing_work *work)
 {
     struct standing *after = work->after;
     struct standing_late *late = after->late;

@@ -74,7 +74,7 @@ bool standing_tell_reopened(struct standing_work *work, wf_date due)
     return true;
 }
 
-void standing_ask_later(struct standing_work *work)
+void standing_schedule_missing_letter(struct standing_work *work)
 {
     if (work->after->asks_at == 0)
         work->after->asks_at = work->now + STANDING_ASK_MINUTES * WF_MINUTE;

@@ -37,7 +37,7 @@ static void note_titles(const struct standing_case *at, unsigned bits, const cha
     }
 }
 
-enum { DUE, LATE, LISTED, AUDIT, LEAVE, DEADLINES };
+enum { DUE, LATE, LISTED, AUDIT_END, LEAVE, DEADLINES };
 enum { LONG_AGO = 1 }; /* stands for the last delay if there was none */
 struct days {
     char values[DEADLINES][40];
@@ -69,7 +69,7 @@ static struct days days_of(const struct standing_case *at, bool is_last)
             put_day(&days, i, cycle->due, ends[i], MAX(given_on, LONG_AGO));
     }
     if (!is_last && standing->audit == STANDING_AUDIT_ASKED)
-        put_day(&days, AUDIT, 0, standing->audit_until,
+        put_day(&days, AUDIT_END, 0, standing->audit_until,
                 standing->late[STANDING_END_AUDIT].given_on);
     if (!is_last)
         put_day(&days, LEAVE, 0, standing->leave_until,

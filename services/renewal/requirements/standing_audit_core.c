@@ -194,14 +194,15 @@ void standing_audit_draw(struct standing_work *work, const struct wf_edition *ed
 }
 
 /* A portal may send the hours after the form, one by one, so the count waits for the rest. */
-void standing_audit_mind(struct standing_work *work, const struct standing_activity *activity)
+void standing_audit_schedule_recount(struct standing_work *work,
+                                     const struct standing_activity *activity)
 {
     FOR_EACH (one, designations, work->after) {
         if (activity->until < one->last.hours_from || activity->until > one->last.renewal_on ||
             !standing_edition(work->association, one->last.due)->renewal_attested)
             continue;
         work->after->recounts = true;
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     }
 }
 
@@ -350,7 +351,7 @@ static void take_back_lapse(struct standing_work *work)
     struct standing *after = work->after;
     FOR_EACH (one, designations, after) {
         if (has_lapsed_by_result(after, one))
-            standing_unmiss(work, one);
+            standing_undo_lapse(work, one);
     }
     standing_cycle_settle(work);
     standing_resume_cycle(work, after->result.on);
@@ -368,7 +369,7 @@ static void fail_again(struct standing_work *work)
         one->reopened.precedes_failure |=
             standing_is_reopened(one) && one->term.due < one->due_at_result;
     if (after->cycle.due != 0)
-        standing_judge_last(work, STANDING_LOST_AUDIT);
+        standing_recheck_last_renewal(work, STANDING_LOST_AUDIT);
     if (after->cycle.due != 0)
         return;
     after->aside.due = after->last.due;
@@ -464,7 +465,7 @@ struct wf_verdict standing_audit_withdraw(struct standing_work *work)
     return wf_applied();
 }
 
-void standing_audit_mind_undo(struct standing_work *work)
+void standing_audit_undo_with_import(struct standing_work *work)
 {
     if (work->event->undoes_import && work->after->audit >= STANDING_AUDIT_ASKED &&
         has_lost_its_cause(work))

@@ -154,7 +154,7 @@ void standing_end_pause(struct standing_work *work)
     bool is_check = !standing_signature_waits(work->before, work->before->cycle.due);
     give_time(work, is_check && after->cycle.had_check_time);
     after->cycle.had_check_time |= is_check;
-    standing_ask_later(work);
+    standing_schedule_missing_letter(work);
 }
 
 /* ---- the decision ---- */
@@ -189,6 +189,6 @@ struct wf_verdict standing_decide_signature(struct standing_work *work)
         return wf_applied();
     }
     ask_for_another(work, cycle);
-    standing_judge_last(work, STANDING_LOST_SIGNATURE);
+    standing_recheck_last_renewal(work, STANDING_LOST_SIGNATURE);
     return wf_applied();
 }

@@ -145,6 +145,6 @@ struct wf_verdict standing_withdraw_exception(struct standing_work *work)
         take_back_waiver(work->after, &gone);
     if (is_of_fee)
         standing_after_loss(work, gone.on);
-    standing_judge_last(work, STANDING_LOST_EXCEPTION);
+    standing_recheck_last_renewal(work, STANDING_LOST_EXCEPTION);
     return wf_applied();
 }

@@ -111,7 +111,7 @@ struct wf_verdict standing_submit(struct standing_work *work)
         standing_cycle_open(work);
     standing_try(work);
     if (one->term.due == due)
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     return wf_applied();
 }
 

@@ -58,9 +58,9 @@ static struct wf_verdict replace(struct standing_work *work, struct standing_act
             !standing_has_same_figures(&was, activity))
             DROP(&after->exceptions[i], exceptions, after);
     }
-    standing_audit_mind(work, &was);
-    standing_audit_mind(work, activity);
-    standing_judge_last(work, STANDING_LOST_HOURS);
+    standing_audit_schedule_recount(work, &was);
+    standing_audit_schedule_recount(work, activity);
+    standing_recheck_last_renewal(work, STANDING_LOST_HOURS);
     standing_try(work);
     return wf_applied();
 }
@@ -75,7 +75,7 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
         /* The coordinator's answer about a provider, and its Undo, are judged like an edit. */
         bool is_answer = standing_is_unchecked(kept) != standing_is_unchecked(activity);
         if (is_answer && standing_is_unchecked(kept))
-            standing_ask_later(work);
+            standing_schedule_missing_letter(work);
         if (is_answer ||
             (work->event->replaces && (!standing_has_same_figures(kept, activity) ||
                                        kept->provider_categories != activity->provider_categories)))
@@ -97,7 +97,7 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
     if (after->activity_count == STANDING_ACTIVITIES_MAX)
         return standing_refuse(STANDING_BECAUSE_ACTIVITIES_FULL);
     insert(after, activity);
-    standing_audit_mind(work, activity);
+    standing_audit_schedule_recount(work, activity);
     standing_try(work);
     return wf_applied();
 }
@@ -109,9 +109,9 @@ struct wf_verdict standing_activity_drop(struct standing_work *work)
         return wf_ignored();
     const struct standing_activity gone = *named;
     DROP(named, activities, work->after);
-    standing_audit_mind(work, &gone);
-    standing_judge_last(work, STANDING_LOST_HOURS);
-    standing_audit_mind_undo(work);
+    standing_audit_schedule_recount(work, &gone);
+    standing_recheck_last_renewal(work, STANDING_LOST_HOURS);
+    standing_audit_undo_with_import(work);
     return wf_applied();
 }
 
@@ -284,7 +284,7 @@ static void owe(struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
     struct standing_hours *hours = counting->hours;
-    unsigned free = standing_first_free(one, counting->edition);
+    unsigned free = standing_first_exemptions(one, counting->edition);
     hours->needed = required(counting, gives_rsc);
     if ((free & (WF_NEED_TRAINING | WF_NEED_SUBMISSION)) != 0)
         hours->needed.training = hours->needed.dei = hours->needed.rsc_training = 0;

@@ -14,7 +14,7 @@ static wf_date member_until(const struct standing_work *work)
 /* Records whether the membership was bought after the last late day, and so cannot complete a
  * missed renewal. One without a purchase date is assumed to be in time. True if that record
  * changed. */
-static bool mind_purchase(struct standing_work *work)
+static bool record_purchase_date(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     struct standing_cycle *missed = &work->after->last;
@@ -35,7 +35,7 @@ struct wf_verdict standing_keep_member(struct standing_work *work)
     wf_date until = member_until(work);
     if (until == 0)
         return standing_refuse(STANDING_BECAUSE_MEMBERSHIP_UNDATED);
-    if (!mind_purchase(work) && until <= after->member_until)
+    if (!record_purchase_date(work) && until <= after->member_until)
         return wf_ignored();
     if (until > after->member_until)
         after->member_until = until;
@@ -53,7 +53,7 @@ struct wf_verdict standing_cut_member(struct standing_work *work)
     if (work->association == NULL)
         return wf_applied();
     if (work->event->corrects_date)
-        standing_judge_last(work, STANDING_LOST_MEMBERSHIP);
+        standing_recheck_last_renewal(work, STANDING_LOST_MEMBERSHIP);
     standing_try(work);
     return wf_applied();
 }

@@ -7,8 +7,8 @@ bool standing_is_open(const struct standing_designation *one, wf_date due)
     return one->term.due == due && (one->status == STANDING_IS_ACTIVE || one->overdue);
 }
 
-unsigned standing_first_free(const struct standing_designation *one,
-                             const struct wf_edition *edition)
+unsigned standing_first_exemptions(const struct standing_designation *one,
+                                   const struct wf_edition *edition)
 {
     return one->began_earlier
                ? 0
@@ -35,7 +35,7 @@ wf_date standing_member_through(const struct standing_work *work,
 {
     const struct wf_edition *edition = standing_edition(work->association, one->term.due);
     wf_date form_on = standing_form_day(&one->term);
-    if (form_on == 0 && (standing_first_free(one, edition) & WF_NEED_SUBMISSION) == 0)
+    if (form_on == 0 && (standing_first_exemptions(one, edition) & WF_NEED_SUBMISSION) == 0)
         form_on = work->today;
     return form_on > one->term.due ? form_on : one->term.due;
 }
@@ -60,7 +60,7 @@ uint16_t standing_lacks(const struct standing_work *work, const struct standing_
 {
     wf_date due = one->term.due;
     const struct wf_edition *edition = standing_edition(work->association, due);
-    unsigned free = standing_first_free(one, edition);
+    unsigned free = standing_first_exemptions(one, edition);
     /* A waiver of hours lowers only its own figure, in standing_hours_for(). */
     unsigned waived =
         standing_waived(work->after, due) & ~(unsigned)(WF_NEED_TRAINING | WF_NEED_RSC);

@@ -63,7 +63,7 @@ static unsigned end_all(struct standing_work *work, enum standing_ending by, wf_
     if (ended == 0)
         return 0;
     after->asks_at = after->reminds_at = 0;
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     return ended;
 }
 
@@ -80,7 +80,7 @@ struct wf_verdict standing_end(struct standing_work *work)
             one->since = since;
             standing_report(work, one);
         }
-        return wf_applied(); /* standing_mind_death() ends the rest */
+        return wf_applied(); /* standing_apply_death() ends the rest */
     }
     if (event->ending == STANDING_ENDED_BY_NOTHING || event->on == 0)
         return standing_refuse(STANDING_BECAUSE_ENDING_UNCLEAR);
@@ -96,7 +96,7 @@ struct wf_verdict standing_end(struct standing_work *work)
 }
 
 /* After a death, whatever still arrives (a grant in flight, a joined record) is ended at once. */
-void standing_mind_death(struct standing_work *work)
+void standing_apply_death(struct standing_work *work)
 {
     if (work->after->died_on == 0)
         return;
@@ -172,7 +172,7 @@ static void go_on(struct standing_work *work, wf_date from, unsigned back, bool 
             one->leave_until !=
                 work->before->designations[PLACE_OF(one, designations, after)].leave_until))
         standing_tell_leave(work);
-    standing_take_up_aside(work);
+    standing_restore_aside(work);
     standing_try(work);
 }
 
@@ -217,9 +217,10 @@ struct wf_verdict standing_undo_end(struct standing_work *work)
     if (back == 0)
         return wf_applied();
     standing_note_slip(work, from);
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     if (after->cycle.due == 0 && after->phase != STANDING_SANCTIONED)
-        standing_go_on(after, &(struct standing_way_back){after->lifted_on, 0, return_on});
+        standing_restore_way_back(after,
+                                  &(struct standing_way_back){after->lifted_on, 0, return_on});
     if (is_death && !standing_is_unreleased(after))
         tell_sanction_again(work, back);
     go_on(work, from, back, is_death);
@@ -248,7 +249,7 @@ static void set_apart(struct standing_work *work, struct standing_designation *o
     /* A designation that missed its renewal ends on its due date, in place of the lapse. */
     bool is_entered_late = to == STANDING_IS_ARCHIVED && one->ended.was_overdue;
     one->since = is_entered_late ? one->term.due : work->today;
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(work->after))
         standing_give_time(work, work->today);
@@ -272,7 +273,7 @@ struct wf_verdict standing_mend(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_INACTIVE); /* that would get around the sanction */
     wf_date from = one->ended.recorded_on;
     (void)bring_back(work, one);
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     if (one->status == STANDING_IS_ACTIVE)
         go_on(work, from, 0, true);
     else
@@ -315,6 +316,6 @@ struct wf_verdict standing_unarchive(struct standing_work *work)
     designation->since = work->today;
     standing_report(work, designation);
     standing_cycle_settle(work);
-    standing_take_up_aside(work);
+    standing_restore_aside(work);
     return wf_applied();
 }

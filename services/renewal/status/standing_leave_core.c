@@ -74,7 +74,7 @@ bool standing_resume_leave(struct standing_work *work)
     after->before_return.cut_off_on = 0;
     standing_return_try(work);
     if (after->phase == STANDING_RETURNING)
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     return true;
 }
 

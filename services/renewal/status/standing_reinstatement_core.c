@@ -287,7 +287,7 @@ void standing_return_try(struct standing_work *work)
     if (standing_return_needs(work->policy, after, on).missing != 0)
         return;
     if (standing_out_since(after) == 0) { /* A stored request can have nothing left to return. */
-        standing_rest_again(work);
+        standing_recompute_phase(work);
         return;
     }
     wf_date due = standing_return_due(work, on), left_on = 0, signed_on = after->cycle.ethics_on;
@@ -335,7 +335,7 @@ void standing_return_mail(struct standing_work *work)
 }
 
 /* Forgets the needs that have been met, so that the person is told if one goes missing again. */
-void standing_return_mind(struct standing_work *work)
+void standing_return_check_new_needs(struct standing_work *work)
 {
     struct standing *after = work->after;
     int32_t missing = 0;
@@ -345,7 +345,7 @@ void standing_return_mind(struct standing_work *work)
     after->return_told &= missing;
     /* A refund means that the person has given up, so do not ask for the fee again. */
     if (missing != after->return_told && work->event->kind != STANDING_ON_FEE_REFUNDED)
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
 }
 
 struct wf_verdict standing_come_back(struct standing_work *work)
@@ -365,6 +365,6 @@ struct wf_verdict standing_come_back(struct standing_work *work)
     after->return_on = standing_change_day(work);
     standing_return_try(work);
     if (after->phase == STANDING_RETURNING)
-        standing_ask_later(work);
+        standing_schedule_missing_letter(work);
     return wf_applied();
 }

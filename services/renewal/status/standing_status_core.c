@@ -118,7 +118,7 @@ void standing_lapse_all(struct standing_work *work, unsigned statuses, wf_date s
     standing_tell(work, STANDING_MAIL_LAPSED, moved, since);
 }
 
-void standing_rest_again(struct standing_work *work)
+void standing_recompute_phase(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->phase == STANDING_SANCTIONED && work->event->change != STANDING_CHANGE_SANCTION)

@@ -29,7 +29,7 @@ void standing_set_aside(struct standing_work *work)
     memcpy(&aside->last, &before->last, sizeof aside->last);
 }
 
-void standing_take_up_aside(struct standing_work *work)
+void standing_restore_aside(struct standing_work *work)
 {
     struct standing *after = work->after;
     unsigned back = standing_holding(after, STANDING_BIT(ACTIVE)) &
@@ -183,7 +183,8 @@ static int32_t left_earlier(const struct standing *standing, enum standing_chang
 
 /* Also removes an undone sanction from the copies that a later grant saved. Otherwise, withdrawing
  * that grant would bring the sanction back. */
-static void forget_in_replaced(struct standing_work *work, const struct standing_sanction *last)
+static void remove_sanction_from_replaced(struct standing_work *work,
+                                          const struct standing_sanction *last)
 {
     struct standing *after = work->after;
     if (last->lifted_on == 0)
@@ -206,7 +207,7 @@ static void forget_in_replaced(struct standing_work *work, const struct standing
     }
 }
 
-void standing_go_on(struct standing *standing, const struct standing_way_back *way)
+void standing_restore_way_back(struct standing *standing, const struct standing_way_back *way)
 {
     standing->lifted_on = way->lifted_on;
     if (way->no_sanction_on > standing->cycle.no_sanction_on)
@@ -224,7 +225,7 @@ static void resume_return(struct standing_work *work, const struct standing_sanc
 {
     work->after->lifted_on = 0;
     if (work->after->cycle.due == 0)
-        standing_go_on(work->after, &last->found);
+        standing_restore_way_back(work->after, &last->found);
 }
 
 /* Cancels a request to return. It blocked any missed renewal, so that renewal is tried again. */
@@ -235,7 +236,7 @@ static struct wf_verdict undo_request(struct standing_work *work)
     after->return_on = 0;
     after->asks_at = 0;
     standing_rest(work);
-    standing_go_on(after, &(struct standing_way_back){.lifted_on = after->lifted_on});
+    standing_restore_way_back(after, &(struct standing_way_back){.lifted_on = after->lifted_on});
     standing_try(work);
     standing_tell(work, STANDING_MAIL_UNREQUESTED, THOSE(one, after, standing_can_return(one)),
                   asked_on);
@@ -270,7 +271,7 @@ static void take_back_return(struct standing_work *work, wf_date asked_on)
         DROP(charge, charges, after);
     if (kept.last_due != kept.due) /* the cycle that the return began never ran */
         memcpy(&after->cycle, &after->last, sizeof after->cycle);
-    standing_turn(after, 0);
+    standing_switch_cycle(after, 0);
     after->cycle.ethics_on = kept.ethics_on;
     if (after->audit == STANDING_AUDIT_NEXT)
         after->audit = kept.audit;
@@ -278,8 +279,8 @@ static void take_back_return(struct standing_work *work, wf_date asked_on)
         standing_audit_keep(work);
     standing_audit_put_off(after);
     standing_rest(work);
-    standing_go_on(after,
-                   &(struct standing_way_back){kept.lifted_on, kept.no_sanction_on, asked_on});
+    standing_restore_way_back(
+        after, &(struct standing_way_back){kept.lifted_on, kept.no_sanction_on, asked_on});
     standing_try(work);
     standing_tell(work, STANDING_MAIL_UNRETURNED,
                   undone & ~standing_holding(after, STANDING_BIT(ACTIVE)), kept.on);
@@ -370,12 +371,12 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         standing_undo_further_sanction(work, &last);
         return wf_applied();
     }
-    forget_in_replaced(work, &last);
+    remove_sanction_from_replaced(work, &last);
     wf_date from =
         forget_all(work, is_sanction ? last.spared : left_earlier(after, work->event->change));
     if (from == WF_NO_DATE && !(is_sanction && (is_held || last.on != 0 || last.spared != 0)))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
-    standing_rest_again(work);
+    standing_recompute_phase(work);
     if (is_sanction)
         resume_return(work, &last);
     if (after->cycle.due != work->before->cycle.due && after->cycle.due != 0)
@@ -385,7 +386,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     if (work->event->change == STANDING_CHANGE_LEAVE)
         tell_lapsed_again(work);
     tell_restored(work);
-    standing_take_up_aside(work);
+    standing_restore_aside(work);
     standing_try(work);
     if (is_sanction)
         standing_tell_unsanctioned(work, last.on);

@@ -76,10 +76,11 @@ static wf_date first_full_due(const struct standing_case *at)
 {
     wf_date due = at->standing->cycle.due;
     bool is_free =
-        due != 0 && !ANY(one, designations, at->standing,
-                         standing_is_open(one, due) &&
-                             (standing_first_free(one, standing_edition(at->association, due)) &
-                              WF_NEED_SUBMISSION) == 0);
+        due != 0 &&
+        !ANY(one, designations, at->standing,
+             standing_is_open(one, due) &&
+                 (standing_first_exemptions(one, standing_edition(at->association, due)) &
+                  WF_NEED_SUBMISSION) == 0);
     return is_free ? standing_due_after(at->association, due) : 0;
 }
 

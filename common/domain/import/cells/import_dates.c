@@ -388,7 +388,7 @@ static const char *read_cell(const struct import_reading *reading, struct import
     bool is_for_all = column == IMPORT_DATE && reading->list->columns[column] < 0 && !*text;
     if (is_for_all)
         about = "day of the meeting";
-    const char *meant = about ? import_meant(reading, "no-such-day", about) : NULL;
+    const char *meant = about ? import_answer_for(reading, "no-such-day", about) : NULL;
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     enum import_day read = import_day_read(meant ? meant : text, reading->dates, day, &other);

@@ -186,7 +186,7 @@ static const char *find_addition(const char *name, enum import_kind kind)
         ((space && space + 1 < sign) || !sign[strspn(sign, "*")] ||
          (g_str_has_prefix(sign, " - ") && g_ascii_islower(sign[3]))))
         return sign;
-    if (strlen(name) > NAME_MAX_READ || !import_has_alarm(name, kind))
+    if (strlen(name) > NAME_MAX_READ || !import_has_warning_word(name, kind))
         return NULL;
     for (const char *at = name + 1; *at; at++) {
         bool is_break =
@@ -194,7 +194,7 @@ static const char *find_addition(const char *name, enum import_kind kind)
         bool is_third_word = *at == ' ' && at > strchr(name, ' ') && !found;
         bool is_second_word = *at == ' ' && at == strchr(name, ' ') && !strchr(at + 1, ' ') &&
                               !found && is_no_last_name(name, at + 1);
-        if ((is_break || is_second_word || is_third_word) && import_has_alarm(at, kind))
+        if ((is_break || is_second_word || is_third_word) && import_has_warning_word(at, kind))
             found = at;
     }
     return found;
@@ -217,7 +217,7 @@ static char *cut_note(char *name, enum import_kind kind)
         end += *end != '\0';
         g_autofree char *note = g_strndup(start, (size_t)(end - start));
         if (*end == ' ' && is_nickname(note) && name + bare_length(name) > end &&
-            !import_has_alarm(note, kind))
+            !import_has_warning_word(note, kind))
             continue;
         memmove(start - (start[-1] == ' '), end, strlen(end) + 1);
         return g_steal_pointer(&note);
@@ -337,8 +337,8 @@ const char *import_name_read(const struct import_reading *reading, struct import
     const char *comma = find_comma(name);
     bool turns = comma && !*separate_first(reading, row->place) &&
                  (((reading->is_last_first || has_one_word_before(name, comma)) &&
-                   !import_meant(reading, "name-order", "all names")) ||
-                  g_strcmp0(import_meant(reading, "name-order", name), "last-first") == 0);
+                   !import_answer_for(reading, "name-order", "all names")) ||
+                  g_strcmp0(import_answer_for(reading, "name-order", name), "last-first") == 0);
     g_autofree char *turned = turns ? turn(name, comma) : NULL;
     row->name = g_string_chunk_insert_const(reading->list->texts, turns ? turned : name);
     return addition->len ? import_short(reading->list, addition->str + 1, 200) : NULL;
@@ -387,7 +387,7 @@ static bool may_have_note(const char *name)
 }
 
 /* Asks about a name that looks wrong for the public registry. Only endorsed people appear there. */
-static void judge_published(const struct import_reading *reading, struct import_row *row)
+static void judge_registry_name(const struct import_reading *reading, struct import_row *row)
 {
     const char *name = row->name;
     size_t bare = bare_length(name);
@@ -418,7 +418,7 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
         import_ask_cell(reading, row, IMPORT_NAME, "name-invalid", TEXT_CORRECT_CELL,
                         TEXT_BAD_NAME);
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
-        judge_published(reading, row);
+        judge_registry_name(reading, row);
     if (!comma || strchr(row->name, '\n'))
         return;
     if (*separate_first(reading, row->place)) { /* the columns say which name is which */

@@ -33,7 +33,7 @@ struct import_remark *import_remark(struct import_list *list, unsigned row, cons
 struct import_remark *import_assume(const struct import_reading *reading, unsigned row,
                                     const char *scope, const char *about, const char *text)
 {
-    if (import_meant(reading, scope, about))
+    if (import_answer_for(reading, scope, about))
         return NULL;
     struct import_remark *remark = import_remark(reading->list, row, text);
     remark->change = import_question_key(reading->list,

@@ -167,14 +167,15 @@ static bool is_answered(const struct import_reading *reading, const char *headin
                         const char *about)
 {
     g_autofree char *column = g_ascii_strdown(heading, -1);
-    return import_meant(reading, NOTE, about) || g_hash_table_contains(reading->harmless, column);
+    return import_answer_for(reading, NOTE, about) ||
+           g_hash_table_contains(reading->harmless, column);
 }
 
 static void ask(const struct import_reading *reading, struct import_row *row, const char *heading,
                 const char *about, const char *seen)
 {
     if (row->is_left_out ||
-        (!import_meant(reading, NOTE, about) && is_answered(reading, heading, about)))
+        (!import_answer_for(reading, NOTE, about) && is_answered(reading, heading, about)))
         return;
     static const struct wf_value standings[] = {[IMPORT_LAPSED] = {"lapsed", TEXT_AS_LAPSED},
                                                 [IMPORT_INACTIVE] = {"inactive", TEXT_AS_INACTIVE},
@@ -222,7 +223,8 @@ static bool is_unclear(const struct import_reading *reading, struct import_row *
     if (says_nothing(text))
         return false;
     import_add_note(reading->list, row, import_column_says(reading, heading, text));
-    return !import_has_alarm(text, kind) && !(is_note && import_status_agrees(text, row, kind)) &&
+    return !import_has_warning_word(text, kind) &&
+           !(is_note && import_status_agrees(text, row, kind)) &&
            !(kind == IMPORT_PAYMENTS && is_purpose(reading, row, heading, text, is_note));
 }
 
@@ -260,9 +262,9 @@ void import_note_read(const struct import_reading *reading, struct import_row *r
     if (!is_unclear(reading, row, heading, text, true) || row->is_left_out)
         return;
     struct import_remark *skipped =
-        import_is_weighty(text, reading->answers->kind) ||
+        import_needs_question(text, reading->answers->kind) ||
                 is_answered(reading, heading, import_form(reading, heading, text)) ||
-                g_strcmp0(import_meant(reading, NOTE, all.about), "each") == 0
+                g_strcmp0(import_answer_for(reading, NOTE, all.about), "each") == 0
             ? NULL
             : import_assume(reading, row->number, "notes", heading,
                             import_say(list, TEXT_SKIPPED_NOTES, {"column", heading}));
@@ -366,7 +368,7 @@ static bool asks_each(const struct import_reading *reading, struct import_row *r
             {"import", import_say(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
             {"each", TEXT_ASK_EACH}}};
     struct import_remark *skipped =
-        import_is_weighty(heading, reading->answers->kind)
+        import_needs_question(heading, reading->answers->kind)
             ? NULL
             : import_assume(reading, row->number, question.code, question.about,
                             import_say(reading->list, TEXT_SKIPPED_COLUMN, {"column", heading}));
@@ -379,7 +381,7 @@ void import_mark_read(const struct import_reading *reading, struct import_row *r
                       const char *heading, const char *text, const char *about)
 {
     enum import_kind kind = reading->answers->kind;
-    if (kind >= IMPORT_PAYMENTS || import_is_weighty(heading, kind) ||
+    if (kind >= IMPORT_PAYMENTS || import_needs_question(heading, kind) ||
         is_answered(reading, heading, about) || asks_each(reading, row, heading, text))
         ask(reading, row, heading, about, import_column_says(reading, heading, text));
 }
@@ -390,14 +392,14 @@ static bool is_asked_singly(const struct import_reading *reading, struct import_
                             size_t place, const char *heading, const char *text)
 {
     enum import_kind kind = reading->answers->kind;
-    bool is_weighty = import_is_weighty(text, kind) ||
-                      (kind >= IMPORT_PAYMENTS &&
-                       (reading->contents[place] != UNKNOWN || import_is_weighty(heading, kind)));
+    bool is_weighty = import_needs_question(text, kind) ||
+                      (kind >= IMPORT_PAYMENTS && (reading->contents[place] != UNKNOWN ||
+                                                   import_needs_question(heading, kind)));
     return row->is_left_out || is_number(text) || says_nothing(text) ||
            import_is_status(text, kind) ||
            is_answered(reading, heading, import_form(reading, heading, text)) ||
-           (is_weighty &&
-            !import_meant(reading, "column-unclear", import_shape(reading, heading, "words"))) ||
+           (is_weighty && !import_answer_for(reading, "column-unclear",
+                                             import_shape(reading, heading, "words"))) ||
            asks_each(reading, row, heading, text);
 }
 
@@ -500,7 +502,7 @@ static bool names_topic(const char *note)
 static bool says_more_than_kind(const struct import_reading *reading, const char *text)
 {
     g_autofree char *words = import_words(text);
-    return *text && !import_meant(reading, "kind", import_short(reading->list, text, 200)) &&
+    return *text && !import_answer_for(reading, "kind", import_short(reading->list, text, 200)) &&
            !import_has_only(
                words,
                "training|trainings|workshop|webinar|conference|course|diversity|dei|"
@@ -568,7 +570,7 @@ static void judge_reference(const struct import_reading *reading, struct import_
     if (import_has_any(words, IMPORT_TOTALS))
         return; /* judge_total() asks about it */
     if (import_names_fee(words) || import_has_any(words, "for") ||
-        import_has_alarm(text, IMPORT_PAYMENTS) ||
+        import_has_warning_word(text, IMPORT_PAYMENTS) ||
         import_status_agrees(text, row, IMPORT_PAYMENTS)) {
         import_note_judge(reading, row, heading, text);
         return;

@@ -53,7 +53,7 @@ static const char *const weighty_in[IMPORT_KIND_COUNT] = {
     "missed|"
     "shows|noshows|absentees|postponed|rescheduled|planned|upcoming|only|hour|hours|minutes"};
 
-bool import_is_weighty(const char *text, enum import_kind kind)
+bool import_needs_question(const char *text, enum import_kind kind)
 {
     static const char *const idioms[] = {" board member ", " left voicemail ", " left message ",
                                          " left a voicemail ", " left a message "};
@@ -65,7 +65,7 @@ bool import_is_weighty(const char *text, enum import_kind kind)
               (*weighty_in[kind] && import_has_any(words, weighty_in[kind])) ||
               (kind == IMPORT_PAYMENTS && (import_names_fee(words) || import_names_other(words)));
     for (enum import_kind any = 0; any < IMPORT_KIND_COUNT; any++)
-        is |= import_has_alarm(text, any);
+        is |= import_has_warning_word(text, any);
     return is;
 }
 
@@ -92,11 +92,11 @@ bool import_title_is_harmless(const struct import_reading *reading, const char *
     return !*rest;
 }
 
-bool import_line_is_weighty(const struct import_reading *reading, const char *text)
+bool import_line_needs_question(const struct import_reading *reading, const char *text)
 {
     enum import_kind kind = reading->answers->kind;
     g_autofree char *rest = unusual_words(reading, text);
-    return *rest && (import_has_alarm(text, kind) || import_is_weighty(rest, kind));
+    return *rest && (import_has_warning_word(text, kind) || import_needs_question(rest, kind));
 }
 
 static struct import_remark *assume(const struct import_reading *reading, const char *title,
@@ -106,7 +106,7 @@ static struct import_remark *assume(const struct import_reading *reading, const 
                                    {"heading", import_short(reading->list, title, 200)});
     bool asks = reading->answers->kind == IMPORT_PAYMENTS
                     ? !import_title_is_harmless(reading, title)
-                    : import_line_is_weighty(reading, title);
+                    : import_line_needs_question(reading, title);
     return asks ? NULL : import_assume(reading, 0, "whole-list", about, text);
 }
 
@@ -123,7 +123,7 @@ bool import_file_name_warns(const struct import_answers *answers)
 {
     const char *name = answers->file_name ? answers->file_name : "";
     g_autofree char *words = import_words(name);
-    return import_has_alarm(name, answers->kind) ||
+    return import_has_warning_word(name, answers->kind) ||
            (answers->kind == IMPORT_PAYMENTS && import_names_other(words)) ||
            (answers->kind >= IMPORT_PAYMENTS &&
             import_has_any(words, "refunds|returns|chargebacks|shows|noshows|absentees|"
@@ -140,7 +140,7 @@ const char *import_title_read(const struct import_reading *reading)
             const char *text = wf_table_cell(reading->table, row, place);
             if (*text)
                 g_string_append_printf(all, "%s%s", all->len ? " / " : "", text);
-            if (list->is_of_meeting ? import_has_alarm(text, reading->answers->kind)
+            if (list->is_of_meeting ? import_has_warning_word(text, reading->answers->kind)
                                     : !import_title_is_harmless(reading, text))
                 g_string_append_printf(odd, "%s%s", odd->len ? " / " : "", text);
         }

@@ -85,7 +85,7 @@ bool import_heading_says_other(const char *heading, enum import_kind kind)
 {
     g_autofree char *words = import_words(heading);
     return has_harmless_words(heading, words) || is_other_address(words) ||
-           import_is_weighty(heading, kind) ||
+           import_needs_question(heading, kind) ||
            import_has_any(words, "email|mail|net|fee|tax|organization|company|city|town|birth*|"
                                  "b day|appli*|exam|graduat*|hire*|contacted|" EXPIRY);
 }
@@ -191,7 +191,7 @@ static void take_answer(struct import_reading *reading, size_t place, const char
                         enum form form, enum import_column rival)
 {
     if (rival != IMPORT_COLUMN_COUNT &&
-        g_strcmp0(import_meant(reading, "column-unclear", about_of(reading, heading, form)),
+        g_strcmp0(import_answer_for(reading, "column-unclear", about_of(reading, heading, form)),
                   "use") == 0)
         reading->preferred[rival] = place + 1;
 }
@@ -306,7 +306,7 @@ bool import_unused_read(const struct import_reading *reading, struct import_row 
         /* Choosing one column settles the others, unless they were chosen too. */
         bool is_settled =
             reading->preferred[IMPORT_EMAIL] &&
-            !import_meant(reading, "column-unclear", about_of(reading, heading, form));
+            !import_answer_for(reading, "column-unclear", about_of(reading, heading, form));
         if (column->may_have_email && !is_settled && g_ascii_strcasecmp(text, row->email) != 0)
             ask_which(reading, row, place, form, IMPORT_EMAIL);
     } else if (form == DAY && column->rival != IMPORT_COLUMN_COUNT) {

@@ -134,8 +134,8 @@ static bool may_need_mark(const struct import_row *row, const json_t *found)
 
 /* Gives a separate ID to each row that was answered as "another person" but whose name or ID would
  * lead to someone on record. */
-static bool part_from_namesakes(const struct import_source *source, const struct import_list *list,
-                                json_t *found)
+static bool separate_from_namesakes(const struct import_source *source,
+                                    const struct import_list *list, json_t *found)
 {
     json_t *rows = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
@@ -160,7 +160,7 @@ json_t *import_ask_matches(const struct import_source *source, const struct impo
         wf_append(rows, match_asked(import_row_at(list, i), import_row_at(list, i)->is_apart));
     json_auto_t *found = ask_match(source, rows);
     if (!found || !import_compare_namesakes(source, list, found) ||
-        !part_from_namesakes(source, list, found) || !import_find_renamed(source, list, found))
+        !separate_from_namesakes(source, list, found) || !import_find_renamed(source, list, found))
         return NULL;
     for (size_t i = 0; i < json_array_size(found); i++)
         add_numbered(json_array_get(found, i));

@@ -72,8 +72,8 @@ static bool is_confirmed(const struct comparing *at, struct import_row *row, con
 /* ---- a row that may be on record ---- */
 
 /* True if the row is to come in.  Otherwise it is left out, or has the question. */
-static bool is_said_to_count(const struct comparing *at, struct import_row *row, const char *text,
-                             bool was_removed)
+static bool confirm_not_duplicate(const struct comparing *at, struct import_row *row,
+                                  const char *text, bool was_removed)
 {
     const char *answer = import_indexed_answer(at->on_record, row->number);
     bool is_membership = at->answers->kind == IMPORT_MEMBERSHIPS;
@@ -182,7 +182,7 @@ static void compare_membership(const struct comparing *at, struct import_row *ro
     else if (until == kept)
         import_leave_out(row, TEXT_OUT_HERE);
     else if (until < kept)
-        row->whose.shortens_membership = is_said_to_count(
+        row->whose.shortens_membership = confirm_not_duplicate(
             at, row,
             import_say(at->list, TEXT_LASTS_LONGER, {"person", import_row_person(at->list, row)},
                        {"date", day(at, kept)}, {"earlier", day(at, until)}),
@@ -227,7 +227,7 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
 
 /* ---- a sanction, or another ending ---- */
 
-static bool may_skip_return(const struct import_row *row)
+static bool may_bypass_reinstatement(const struct import_row *row)
 {
     return row->category && row->standing == IMPORT_ACTIVE && row->is_endorsed && !row->is_held &&
            !row->whose.has_active;
@@ -240,7 +240,7 @@ static void judge_sanctions(const struct comparing *at)
     for (guint i = 0; i < at->rows->len; i++) {
         struct import_row *row = at->rows->pdata[i];
         const json_t *found = json_array_get(at->people, i);
-        if (!may_skip_return(row))
+        if (!may_bypass_reinstatement(row))
             continue;
         const struct import_question question = {
             .code = "status-unclear",
@@ -661,7 +661,7 @@ static bool has_other_details(const struct import_row *row, const json_t *entry)
 /* Returns the entry that has the row's ID but another supervisor or fee, or NULL. The row then gets
  * an ID that includes those details, so that both can be on record and a second import finds it
  * again. */
-static const json_t *part_from_twin(struct import_row *row, const json_t *entries)
+static const json_t *separate_from_same_id(struct import_row *row, const json_t *entries)
 {
     FOR_EACH_IN (one, entries) {
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) != 0 || !has_other_details(row, one))
@@ -717,8 +717,8 @@ static const char *with_other_doubts(const struct comparing *at, const struct im
 
 /* Asks about a row that differs from an entry only in its supervisor or fee, and returns true if it
  * is to come in. "Skip the rest" does not answer this, since someone has to see the difference. */
-static bool is_said_to_be_another(const struct comparing *at, struct import_row *row,
-                                  const json_t *entry, const json_t *removed)
+static bool confirm_separate_entry(const struct comparing *at, struct import_row *row,
+                                   const json_t *entry, const json_t *removed)
 {
     const char *answer = import_indexed_answer(at->on_record, row->number);
     if (g_strcmp0(answer, "take") == 0) {
@@ -754,7 +754,7 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     json_auto_t *alike = import_both_alike(found, standing), *removed = json_array();
     (void)json_array_extend(removed, json_object_get(found, "removed"));
     (void)json_array_extend(removed, json_object_get(standing, "removed"));
-    const json_t *twin = part_from_twin(row, alike);
+    const json_t *twin = separate_from_same_id(row, alike);
     FOR_EACH_IN (one, alike) {
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
             import_leave_out(row, TEXT_OUT_HERE);
@@ -770,22 +770,22 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     if (!twin && kept && row->topic && has_other_details(row, kept))
         twin = kept;
     if (!row->is_left_out && twin)
-        return is_said_to_be_another(at, row, twin, lost);
+        return confirm_separate_entry(at, row, twin, lost);
     if (!row->is_left_out && row->whose.corrects && !other)
-        return is_said_to_count(at, row, row->whose.corrects, false);
+        return confirm_not_duplicate(at, row, row->whose.corrects, false);
     if (row->is_left_out || (!other && !row->whose.repeats))
         return !row->is_left_out;
     if (!other)
-        return is_said_to_count(at, row,
-                                import_say(at->list,
-                                           row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
-                                           {"row", wf_number(row->whose.repeats)}),
-                                false);
+        return confirm_not_duplicate(
+            at, row,
+            import_say(at->list, row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
+                       {"row", wf_number(row->whose.repeats)}),
+            false);
     const char *question = kept && row->whose.corrects
                                ? row->whose.corrects
                                : with_fees(at, row, question_about(at, row, other, !kept), other);
-    bool counts =
-        is_said_to_count(at, row, with_other_doubts(at, row, question, kept ? lost : NULL), !kept);
+    bool counts = confirm_not_duplicate(
+        at, row, with_other_doubts(at, row, question, kept ? lost : NULL), !kept);
     /* Share the entry even while the question is open, so that its Undo can warn about this row. */
     if (kept && counts)
         import_share(at->list, row, row->whose.entry);
@@ -1123,7 +1123,7 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
         if (answers->kind == IMPORT_ENDORSEMENTS && !row->member_until && !row->phone[0] &&
-            !row->postal[0] && !may_skip_return(row))
+            !row->postal[0] && !may_bypass_reinstatement(row))
             continue;
         g_ptr_array_add(rows, row);
         wf_append(asked, entry_asked(answers->kind, row));

@@ -75,7 +75,7 @@ void import_payments_split(const struct import_reading *reading)
         const char *answer =
             is_out || !row->hundredths
                 ? NULL
-                : import_meant(reading, IMPORT_PAYMENT_FOR, import_whom_for_key(list, row));
+                : import_answer_for(reading, IMPORT_PAYMENT_FOR, import_whom_for_key(list, row));
         if (answer && add_parts(list, list->rows, row, answer))
             continue;
         if (answer)

@@ -138,7 +138,8 @@ static void ask_whose(const struct import_reading *reading, struct import_row *r
     /* "For Ana Sample and Ben Mock" is a payment to split, and not one for the first name. */
     if (reading->answers->is_on_page && *row->name &&
         g_regex_match_simple("\\p{Lu}\\pL+(,|;| &|,? and) \\p{Lu}\\pL+ \\p{Lu}", text, 0, 0)) {
-        if (!import_meant(reading, IMPORT_PAYMENT_FOR, import_whom_for_key(reading->list, row)))
+        if (!import_answer_for(reading, IMPORT_PAYMENT_FOR,
+                               import_whom_for_key(reading->list, row)))
             import_ask_whom_for(reading->list, row, import_column_says(reading, heading, text));
         return;
     }
@@ -199,7 +200,7 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
         return true;
     }
     const char *about = import_form(reading, heading, text);
-    const char *meant = import_meant(reading, "purpose-unclear", about);
+    const char *meant = import_answer_for(reading, "purpose-unclear", about);
     bool is_other = import_has_any(words, others),
          /* "import" answers a note's question */
         is_answered = meant && !g_str_has_prefix(meant, "import");

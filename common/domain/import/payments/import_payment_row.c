@@ -62,7 +62,7 @@ static int32_t amount_of(const struct import_reading *reading, const char *text)
     g_autoptr(GString) rest = g_string_new(text);
     (void)g_string_replace(rest, currency, "", 1);
     (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
-    if (g_strcmp0(import_meant(reading, "unit-unclear", IMPORT_AMOUNTS_UNIT), "cents") == 0)
+    if (g_strcmp0(import_answer_for(reading, "unit-unclear", IMPORT_AMOUNTS_UNIT), "cents") == 0)
         return whole_cents(g_strstrip(rest->str));
     return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
 }

@@ -23,7 +23,7 @@ static bool names_return(const char *text)
            (import_has_any(words, back_words) || import_rank(words, "return"));
 }
 
-static unsigned cells_that_say_back(const struct import_reading *reading, size_t row)
+static unsigned count_refund_cells(const struct import_reading *reading, size_t row)
 {
     unsigned count = 0;
     for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
@@ -49,12 +49,12 @@ static bool is_strange(const char *status)
 
 static bool is_called_return(const struct import_reading *reading, const struct import_row *row)
 {
-    return cells_that_say_back(reading, row->place) > 0 ||
+    return count_refund_cells(reading, row->place) > 0 ||
            names_return(wf_table_comment(reading->table, row->place)) ||
            is_strange(import_cell(reading, row->place, IMPORT_STATUS));
 }
 
-bool import_says_back(const struct import_reading *reading, const struct import_row *row)
+bool import_mentions_refund(const struct import_reading *reading, const struct import_row *row)
 {
     return (reading->section && names_return(reading->section)) || is_called_return(reading, row) ||
            import_is_outgoing(reading, row);
@@ -166,7 +166,7 @@ static bool is_certain(const struct import_reading *reading, const struct import
     return back->is_left_out && import_rank(status, SURELY_BACK) && back->on > paid->on &&
            back->hundredths == paid->hundredths && strpbrk(paid->title, "0123456789") &&
            g_ascii_strcasecmp(back->title, paid->title) == 0 &&
-           cells_that_say_back(reading, back->place) == 1;
+           count_refund_cells(reading, back->place) == 1;
 }
 
 /* Whether `back` has the payment's reference and is later, or failed on the same day. */
@@ -287,7 +287,7 @@ void import_paybacks_judge(const struct import_reading *reading)
          place++) {
         if (next < reading->list->rows->len && import_row_at(reading->list, next)->place == place)
             next++;
-        else if (cells_that_say_back(reading, place) > 0)
+        else if (count_refund_cells(reading, place) > 0)
             judge_footnote(reading, index, place);
     }
 }

@@ -96,8 +96,8 @@ static void read_endorsements(const struct import_reading *reading, struct impor
 {
     const char *text = import_cell(reading, row->place, column),
                *heading = import_heading(reading, column);
-    const char *meant = import_meant(reading, import_column_meaning(column),
-                                     import_short(reading->list, text, 200));
+    const char *meant = import_answer_for(reading, import_column_meaning(column),
+                                          import_short(reading->list, text, 200));
     import_endorsements_read(text, named);
     int32_t written = import_ages_read(text);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
@@ -303,7 +303,7 @@ static bool ask_if_over(const struct import_reading *reading, struct import_row 
 {
     const struct import_answers *answers = reading->answers;
     const char *about = "too late to renew";
-    if (!answers->policy || (answers->passed && !import_meant(reading, "day-passed", about)) ||
+    if (!answers->policy || (answers->passed && !import_answer_for(reading, "day-passed", about)) ||
         wf_policy_grace_end(wf_policy_edition(answers->policy, row->until), row->until) >=
             answers->today)
         return false;

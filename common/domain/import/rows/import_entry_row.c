@@ -65,7 +65,7 @@ static void judge_title(const struct import_reading *reading, struct import_row 
                *title = import_short(reading->list, row->title, 200),
                *about = import_say(reading->list, "{{kind}} titled {{title}}", {"kind", kind},
                                    {"title", title}),
-               *meant = import_meant(reading, "topic-unclear", about);
+               *meant = import_answer_for(reading, "topic-unclear", about);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     else if (meant && import_topic_read(meant))
@@ -85,8 +85,8 @@ static void read_topic(const struct import_reading *reading, struct import_row *
     const char *shown = *text ? text : import_short(reading->list, row->title, 200);
     const char *scope = *text ? "kind" : *shown ? "title" : "list";
     const char *about = *shown ? shown : "kind of hours",
-               *meant = import_meant(reading, scope, about),
-               *for_all = *text ? NULL : import_meant(reading, "list", "kind of hours");
+               *meant = import_answer_for(reading, scope, about),
+               *for_all = *text ? NULL : import_answer_for(reading, "list", "kind of hours");
     if (!meant && for_all && import_topic_read(for_all) < IMPORT_SUPERVISION)
         meant = for_all;
     row->topic = import_topic_read(meant ? meant : text);
@@ -95,7 +95,7 @@ static void read_topic(const struct import_reading *reading, struct import_row *
     if (!row->topic)
         ask_topic(reading, row, "topic-unknown", scope, about,
                   import_say(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
-    else if (*text || !import_meant(reading, scope, about))
+    else if (*text || !import_answer_for(reading, scope, about))
         judge_title(reading, row);
     if (row->topic >= IMPORT_SUPERVISION)
         row->provider = import_cell(reading, row->place, IMPORT_PROVIDER);
@@ -113,7 +113,7 @@ static void read_point(const struct import_reading *reading, struct import_row *
     int32_t part = row->hundredths % 100;
     if ((*point != '.' && *point != ',') || strspn(point + 1, "0123456789") != 2 || part == 0 ||
         part >= 60 ||
-        (!import_meant(reading, "unit-unclear", about) && (part % 5 != 0 || part % 25 == 0)))
+        (!import_answer_for(reading, "unit-unclear", about) && (part % 5 != 0 || part % 25 == 0)))
         return;
     const char *answer =
         import_choose(reading, row,

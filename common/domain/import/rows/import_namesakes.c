@@ -162,8 +162,8 @@ static struct person *find_said(const struct sorting *at, const struct line *lin
 {
     bool has_id = line->rows->given_id[0];
     struct person *const *others = has_id ? same->without_id : same->first;
-    const char *answer = others[0] ? import_meant(at->reading, "name-shared",
-                                                  about_row(at->reading->list, line->rows))
+    const char *answer = others[0] ? import_answer_for(at->reading, "name-shared",
+                                                       about_row(at->reading->list, line->rows))
                                    : NULL;
     unsigned numbers[IMPORT_NAMESAKES_MAX] = {0};
     for (size_t i = 0, count = 0; i < IMPORT_NAMESAKES_MAX && others[i]; i++) {

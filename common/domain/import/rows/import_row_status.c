@@ -66,7 +66,7 @@ static const struct {
          "incomplete|not approved|duplicate|deceased|do not import"},
 };
 
-bool import_has_alarm(const char *text, enum import_kind kind)
+bool import_has_warning_word(const char *text, enum import_kind kind)
 {
     g_autofree char *words = import_words(text);
     return import_has_any(words, kinds[kind].alarms);
@@ -165,7 +165,7 @@ void import_status_survey(struct import_reading *reading)
          row < wf_table_rows(table) && !reading->needs_mark[0]; row++)
         reading->needs_mark[0] = verdict_of(import_cell(reading, row, IMPORT_STATUS), kind) == FINE;
     reading->section_ages = wf_table_sheets(table) > 1 ? import_ages_read(sheet) : 0;
-    reading->section = import_has_alarm(sheet, kind) ? sheet : NULL;
+    reading->section = import_has_warning_word(sheet, kind) ? sheet : NULL;
     reading->sheet = import_sheet_name_read(reading, sheet);
     reading->title = import_title_read(reading);
     reading->file_name =
@@ -221,8 +221,8 @@ static void offer(struct import_question *question, const char *answer, const ch
 
 /* Offers "deceased" or "sanctioned" as an answer where the row suggests it. An import records
  * neither, but "lapsed" would be untrue. */
-static void offer_truth(const struct import_reading *reading, const struct import_row *row,
-                        struct import_question *question)
+static void offer_death_or_sanction(const struct import_reading *reading,
+                                    const struct import_row *row, struct import_question *question)
 {
     if (row->says_died) {
         offer(question, "deceased", TEXT_AS_DECEASED);
@@ -255,7 +255,7 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
     }
     if (!policy || wf_policy_edition(policy, reading->answers->today)->emeritus)
         offer(&question, "emeritus", TEXT_AS_EMERITUS);
-    offer_truth(reading, row, &question);
+    offer_death_or_sanction(reading, row, &question);
     const char *answer = import_choose(reading, row, &question);
     if (g_strcmp0(answer, "deceased") == 0)
         import_leave_out(row, TEXT_OUT_DECEASED);
@@ -290,7 +290,7 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
 {
     enum import_kind kind = reading->answers->kind;
     enum verdict verdict =
-        import_meant(reading, "status-unclear", about) && !strpbrk(text, "0123456789")
+        import_answer_for(reading, "status-unclear", about) && !strpbrk(text, "0123456789")
             ? UNSURE
             : verdict_of(text, kind);
     bool contradicts =
@@ -424,7 +424,7 @@ static void read_comment(const struct import_reading *reading, struct import_row
 /* A star or a dagger after a name is a mark, and may well be a status. */
 static bool is_note(const char *text, enum import_kind kind)
 {
-    return !import_has_alarm(text, kind) && !strchr(text, '*') && !strstr(text, "†");
+    return !import_has_warning_word(text, kind) && !strchr(text, '*') && !strstr(text, "†");
 }
 
 static void read_mark(const struct import_reading *reading, struct import_row *row,
@@ -498,7 +498,7 @@ void import_line_judge(const struct import_reading *reading, unsigned number, co
 {
     struct import_list *list = reading->list;
     g_autofree char *words = import_words(text);
-    bool is_placed = false, is_weighty = import_line_is_weighty(reading, text);
+    bool is_placed = false, is_weighty = import_line_needs_question(reading, text);
     for (guint i = 0; is_weighty && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         g_autofree char *bare = g_strndup(row->name, strcspn(row->name, ",")),

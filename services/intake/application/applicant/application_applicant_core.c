@@ -13,7 +13,7 @@ enum { REMINDERS_MOST = 3 };
 
 /* True if the event claims something that someone else must vouch for.  Backdating could bring
  * older rules and fees; one day is allowed for time zones. */
-static bool needs_witness(const struct application_work *work)
+static bool needs_confirmation(const struct application_work *work)
 {
     const union application_content *is = &work->event->is;
     switch ((int)work->event->kind) {
@@ -29,7 +29,7 @@ static bool needs_witness(const struct application_work *work)
     }
 }
 
-enum application_reason_id application_why_not_theirs(const struct application_work *work)
+enum application_reason_id application_why_applicant_may_not(const struct application_work *work)
 {
     const struct application_event *event = work->event;
     const struct application_state *state = work->after;
@@ -44,7 +44,7 @@ enum application_reason_id application_why_not_theirs(const struct application_w
         return APPLICATION_REASON_OTHER_PORTAL;
     if (event->kind == APPLICATION_EVENT_ENTRY && application_is_with_reviewers(state->state))
         return APPLICATION_REASON_SUBMITTED;
-    return needs_witness(work) ? APPLICATION_REASON_NOT_OWN_WORD : APPLICATION_REASON_NONE;
+    return needs_confirmation(work) ? APPLICATION_REASON_NOT_OWN_WORD : APPLICATION_REASON_NONE;
 }
 
 /* ---- reminding a rater ---- */
@@ -127,8 +127,9 @@ struct wf_verdict application_rule_notice(struct application_work *work)
 
 /* Returns a bit for each topic with an unmet requirement.  The waiting time after the registration
  * sets no bit, since it passes by itself; it moves *ready_on instead. */
-static unsigned lacks_of(const struct application_work *work, const struct application_state *state,
-                         bool only_theirs, wf_date *ready_on)
+static unsigned unmet_topics(const struct application_work *work,
+                             const struct application_state *state, bool only_theirs,
+                             wf_date *ready_on)
 {
     struct requirement_list list;
     unsigned lacks = 0;
@@ -265,7 +266,7 @@ static bool is_taken_back(const struct application_work *work)
 }
 
 /* The last awaited rating is in. */
-static bool is_left_by_raters(const struct application_work *work)
+static bool is_last_rating_in(const struct application_work *work)
 {
     return awaits_raters(work->before) && !awaits_raters(work->after) && has_named_enough(work);
 }
@@ -324,7 +325,7 @@ static bool is_degree_on_file(const struct application_state *state, const char 
 }
 
 /* The bits of `gathered.topics` that are still true, since staff may have undone something. */
-static int32_t what_stands(const struct application_state *state, unsigned lacks)
+static int32_t topics_still_true(const struct application_state *state, unsigned lacks)
 {
     int32_t topics = 1 << NOTICE_ANSWER | (state->gathered.fees > 0) << NOTICE_FEES |
                      !(lacks >> NOTICE_MEMBERSHIP & 1) << NOTICE_MEMBERSHIP;
@@ -343,14 +344,14 @@ static int32_t what_stands(const struct application_state *state, unsigned lacks
 void application_send_gathered(struct application_work *work)
 {
     wf_date ready_on = WF_NO_DATE;
-    unsigned lacks = lacks_of(work, work->after, false, &ready_on);
-    work->after->gathered.topics &= what_stands(work->after, lacks);
+    unsigned lacks = unmet_topics(work, work->after, false, &ready_on);
+    work->after->gathered.topics &= topics_still_true(work->after, lacks);
     work->after->gathered.until = 0;
     if (work->after->gathered.topics)
         application_mail(work, APPLICATION_MAIL_CHECKED, lacks ? WF_NO_DATE : ready_on);
 }
 
-void application_mind_applicant(struct application_work *work)
+void application_update_notices(struct application_work *work)
 {
     const struct application_state *before = work->before;
     struct application_state *after = work->after;
@@ -366,8 +367,8 @@ void application_mind_applicant(struct application_work *work)
         memset(after->noticed_at, 0, sizeof after->noticed_at);
     if (after->exam.step != before->exam.step)
         after->noticed_at[NOTICE_EXAM] = 0;
-    unsigned lacked = lacks_of(work, before, false, &ready_on),
-             lacks = lacks_of(work, after, false, &ready_on);
+    unsigned lacked = unmet_topics(work, before, false, &ready_on),
+             lacks = unmet_topics(work, after, false, &ready_on);
     for (int topic = NOTICE_FEES; topic < NOTICE_EXAM; topic++) {
         wf_time *since = &after->noticed_at[topic];
         int32_t settled = after->gathered.until ? 1 << (GATHERED_SETTLED + topic) : 0;
@@ -388,14 +389,14 @@ void application_mind_applicant(struct application_work *work)
         before->state != after->state || !application_is_draft(after->state) ||
         mails_applicant(work))
         return;
-    unsigned theirs = lacks_of(work, after, true, &ready_on);
+    unsigned theirs = unmet_topics(work, after, true, &ready_on);
     if (lacked && !lacks)
         application_mail(work, APPLICATION_MAIL_READY, ready_on);
     else if (lacks && (!lacked || is_taken_back(work)))
         application_mail_about(work, APPLICATION_MAIL_REMINDER,
                                application_last_day(work->policy, after),
                                lacked ? REMINDER_TAKEN_BACK : REMINDER_WAS_COMPLETE);
-    else if (theirs && (is_left_by_raters(work) || is_handed_back(work, theirs)))
+    else if (theirs && (is_last_rating_in(work) || is_handed_back(work, theirs)))
         application_mail(work, APPLICATION_MAIL_REMINDER,
                          application_last_day(work->policy, after));
 }

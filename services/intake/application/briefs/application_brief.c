@@ -12,7 +12,7 @@ enum { ANSWER_DAYS = 30, DRAFT_DAYS = 180 };
 
 /* ---- from the state ---- */
 
-uint32_t read_brief_mark(const char *person)
+uint32_t read_brief_person_hash(const char *person)
 {
     uint32_t hash = 2166136261u; /* FNV-1a */
     for (const char *at = person; *at; at++)
@@ -256,7 +256,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     for (int32_t i = 0; i < state->rater_count; i++) {
         add_rater(brief, &state->raters[i]);
         if (may_have_declined(&state->raters[i]) && brief->has_ratings && !brief->is_removed)
-            brief->decliners[i] = read_brief_mark(state->raters[i].id);
+            brief->decliners[i] = read_brief_person_hash(state->raters[i].id);
     }
     FOR_EACH (reviewer, reviewers, state) {
         if (!reviewer->withdrawn || reviewer->drafted_at || reviewer->decision != DECIDES_NOTHING)
@@ -354,7 +354,7 @@ static wf_time answered_at(const struct read_brief *brief)
 
 /* Whether the coordinator must follow up a rater who was not reached or did not answer.  One who
  * was named after the application was sent back may be what the reviewers asked for. */
-static bool needs_troubled(const struct read_asked *asked, const struct read_brief *brief)
+static bool needs_rater_follow_up(const struct read_asked *asked, const struct read_brief *brief)
 {
     if (brief->needs.ratings && (brief->awaited == 0 || brief->ratings + brief->awaited <
                                                             read_ratings_needed(asked, brief)))
@@ -372,7 +372,7 @@ static struct read_place place_of_draft(const struct read_asked *asked,
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
     if (brief->unreached_at > brief->added_at)
         return (struct read_place){stage, "untold", "me", NULL, brief->unreached_at, due};
-    if (brief->trouble && needs_troubled(asked, brief) && !brief->by_applicant)
+    if (brief->trouble && needs_rater_follow_up(asked, brief) && !brief->by_applicant)
         return (struct read_place){stage,
                                    brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
                                    "me",

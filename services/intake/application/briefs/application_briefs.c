@@ -83,7 +83,7 @@ static int refresh(struct intake *intake, struct wf_error *error)
 }
 
 /* Invalidates cached judgements after a day, since dates and rules change them without an event. */
-static void doubt_old_judgements(const struct read_asked *asked)
+static void invalidate_old_judgements(const struct read_asked *asked)
 {
     struct read_shelves *all = asked->intake->application->files;
     GHashTableIter files;
@@ -94,13 +94,13 @@ static void doubt_old_judgements(const struct read_asked *asked)
     while (g_hash_table_iter_next(&files, &id, &brief)) {
         wf_date on = ((const struct read_brief *)brief)->judged_on;
         if (on != 0 && on != asked->today)
-            wf_mirror_doubt(all->mirror, id);
+            wf_mirror_invalidate(all->mirror, id);
     }
 }
 
 GHashTable *read_files_shelf(const struct read_asked *asked, struct wf_error *error)
 {
-    doubt_old_judgements(asked);
+    invalidate_old_judgements(asked);
     return refresh(asked->intake, error) < 0
                ? NULL
                : shelf_of(asked->intake->application->files, asked->association->id);
@@ -174,7 +174,7 @@ int read_files_declined(struct intake *intake, const char *person, const char *a
     g_hash_table_iter_init(&shelves, intake->application->files->shelves);
     while (g_hash_table_iter_next(&shelves, &at, &shelf)) {
         if (!association[0] || strcmp(at, association) == 0)
-            add_declined(shelf, read_brief_mark(person), list);
+            add_declined(shelf, read_brief_person_hash(person), list);
     }
     return 0;
 }

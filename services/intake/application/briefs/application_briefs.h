@@ -87,7 +87,7 @@ struct read_brief {
     wf_time registered_at, submitted_at; /* 0: not known */
     wf_time followed_at;                 /* the last reminder or note */
     wf_time rated_at[APPLICATION_RATERS];
-    /* By request: read_brief_mark of a rater who may have declined, or 0. */
+    /* By request: read_brief_person_hash of a rater who may have declined, or 0. */
     uint32_t decliners[APPLICATION_RATERS];
     wf_date registered_on, applied_on, submitted_on, endorsed_on, deferred_on, answer_by, essays_on;
     bool is_answer_held; /* the request has not left, so `answer_by` is not known yet */
@@ -128,7 +128,7 @@ const struct read_question *read_question_at(const struct read_asked *asked,
 struct read_brief *read_brief_new(const struct intake_policy *policy,
                                   const struct application_state *state, wf_time now);
 /* A hash of the person's ID, which takes less memory.  It is never 0. */
-uint32_t read_brief_mark(const char *person);
+uint32_t read_brief_person_hash(const char *person);
 bool read_brief_equal(const struct read_brief *one, const struct read_brief *other);
 
 /* When the deadline of this kind comes or, with `is_past`, last came; 0: there is none. */

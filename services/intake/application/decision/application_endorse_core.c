@@ -92,7 +92,7 @@ static void take_back(struct application_work *work)
                                 ? APPLICATION_UNDER_REVIEW
                                 : APPLICATION_SUBMITTED);
     if (is_over)
-        application_come_back(work);
+        application_relink_people(work);
 }
 
 struct wf_verdict application_rule_grant_answered(struct application_work *work)

@@ -73,7 +73,7 @@ static bool is_stale(const struct application_work *work)
     return work->event->is.act.seen != 0 && work->event->is.act.seen != work->after->since;
 }
 
-static bool approves_too_little(struct application_work *work)
+static bool approves_incomplete(struct application_work *work)
 {
     if (work->event->is.act.decision.decision != DECIDES_APPROVE)
         return false;
@@ -95,8 +95,8 @@ static bool overrules_reviewers(const struct application_work *work)
     int32_t advice = application_advice(edition, &tally);
     int32_t wish = work->event->is.act.decision.decision;
     return tally.awaited > 0 && edition->decided_by == WF_DECIDED_BY_REVIEWERS &&
-           !after->contested && !application_needs_coordinator(after) && advice != OF_TWO_MINDS &&
-           wish != advice && wish != DECIDES_MORE_INFORMATION;
+           !after->contested && !application_needs_coordinator(after) &&
+           advice != DECISIONS_DIFFER && wish != advice && wish != DECIDES_MORE_INFORMATION;
 }
 
 struct wf_verdict application_rule_ruling(struct application_work *work)
@@ -118,7 +118,7 @@ struct wf_verdict application_rule_ruling(struct application_work *work)
     if (work->event->is.act.decision.decision == DECIDES_APPROVE &&
         application_why_barred(after) != APPLICATION_REASON_NONE)
         return application_refuse(application_why_barred(after));
-    if (approves_too_little(work))
+    if (approves_incomplete(work))
         return application_refuse(APPLICATION_REASON_STILL_MISSING);
     return hold(work, PENDING_RULING);
 }
@@ -162,10 +162,10 @@ static bool would_settle(struct application_work *work, struct application_revie
     wf_date on = reviewer->decided_on;
     reviewer->decision = wish->decision;
     reviewer->decided_on = application_day_after(work, work->after->submitted_on);
-    int32_t mind = application_mind(work);
+    int32_t mind = application_round_result(work);
     reviewer->decision = decision;
     reviewer->decided_on = on;
-    return mind != DECIDES_NOTHING && mind != OF_TWO_MINDS;
+    return mind != DECIDES_NOTHING && mind != DECISIONS_DIFFER;
 }
 
 static enum application_reason_id may_review(struct application_work *work, int32_t place)

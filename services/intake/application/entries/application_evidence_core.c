@@ -109,7 +109,7 @@ static void forget_transcript(struct application_work *work, const struct applic
      * comes without `replaces`. */
     bool is_changed = is->replaces && (is->until != was->until || is->details != was->details);
     bool needs_look = wf_is_applicant(work->event->meta.actor) && (is_changed || was->withdrawn);
-    if (application_spared_later_checks(state) || was->kind != ENTRY_EDUCATION ||
+    if (application_is_exempt_from_later_checks(state) || was->kind != ENTRY_EDUCATION ||
         (is_same_kind && !needs_look))
         return;
     for (int32_t i = 0; i < state->transcript_count; i++) {
@@ -148,7 +148,7 @@ struct wf_verdict application_rule_entry(struct application_work *work)
     after->entries[place] = *entry;
     after->entries[place].replaces = false;
     if (differs)
-        application_doubt_submission(after);
+        application_require_recheck(after);
     (void)application_add_provider(work, entry->provider, false);
     return wf_applied();
 }
@@ -161,7 +161,7 @@ struct wf_verdict application_rule_entry_withdrawn(struct application_work *work
     if (work->after->entries[place].withdrawn)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     work->after->entries[place].withdrawn = true;
-    application_doubt_submission(work->after);
+    application_require_recheck(work->after);
     return wf_applied();
 }
 
@@ -192,7 +192,7 @@ struct wf_verdict application_rule_transcript(struct application_work *work)
             return application_unchanged(work, APPLICATION_REASON_KNOWN);
         if (one->official) {
             unmark(work, one);
-            application_doubt_submission(after);
+            application_require_recheck(after);
         }
         one->official = transcript->official;
         return wf_applied();

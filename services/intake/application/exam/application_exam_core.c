@@ -27,7 +27,7 @@ static int32_t senders_hold(const struct application_work *work)
 
 /* Extends exam eligibility to at least held_days + more_days from today, so that our own delays do
  * not use it up. */
-static void leave_time(struct application_work *work, int32_t more_days)
+static void extend_eligibility(struct application_work *work, int32_t more_days)
 {
     struct application_state *after = work->after;
     wf_date least = application_today(work) + work->policy->held_days + more_days;
@@ -92,7 +92,7 @@ static int32_t place_of(const struct application_attempts *attempts, const char 
 }
 
 /* Marks the effects from `first` on as being about the earlier attempt `earlier`. */
-static void address_effects(struct application_work *work, int32_t first, int32_t earlier)
+static void tag_effects_with_attempt(struct application_work *work, int32_t first, int32_t earlier)
 {
     for (int32_t i = first; i < work->effects->count; i++)
         work->effects->list[i].attempt = earlier;
@@ -382,10 +382,10 @@ static void release_earlier(struct application_work *work, int32_t earlier)
     application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
     application_mail_about(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
                            is_answer ? EXAM_NEWS_APPEAL : 0);
-    address_effects(work, first, earlier);
+    tag_effects_with_attempt(work, first, earlier);
 }
 
-void application_mind_exam(struct application_work *work)
+void application_update_exam_waits(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;
     bool waits = work->after->state == APPLICATION_EXAM_ELIGIBLE && exam_is_under_way(exam);
@@ -419,7 +419,7 @@ static void take_endorsement_back(struct application_work *work)
         return;
     application_push(work, APPLICATION_UNGRANT)->day = work->after->decided_on;
     application_enter(work, APPLICATION_EXAM_ELIGIBLE);
-    application_come_back(work);
+    application_relink_people(work);
 }
 
 /* Reopens these parts of the current attempt, and revokes an endorsement that rested on them. */
@@ -474,7 +474,7 @@ static void tell_amended(struct application_work *work, struct application_attem
 
 /* After an earlier attempt was corrected, removes the passes that the current one carried over from
  * it.  A retake that has not been sat then covers those parts too. */
-static void follow_earlier(struct application_work *work)
+static void drop_lost_passes(struct application_work *work)
 {
     struct application_state *after = work->after;
     struct application_exam *exam = &after->exam;
@@ -557,7 +557,7 @@ static struct wf_verdict withdraw_earlier(struct application_work *work,
         return application_refuse(APPLICATION_REASON_PASSED_SINCE);
     reopen_earlier(work, attempt, part);
     application_corrected(work);
-    follow_earlier(work);
+    drop_lost_passes(work);
     return wf_applied();
 }
 
@@ -576,7 +576,7 @@ static struct wf_verdict miss_earlier(struct application_work *work,
         application_drop_attempt(work->after, attempt);
     }
     application_corrected(work);
-    follow_earlier(work);
+    drop_lost_passes(work);
     return wf_applied();
 }
 
@@ -613,7 +613,7 @@ static struct wf_verdict score_earlier(struct application_work *work,
     tell_amended(work, attempt,
                  EXAM_ONE | (verdict == EXAM_PASSED ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
     if (turns)
-        follow_earlier(work);
+        drop_lost_passes(work);
     else
         settle(work);
     return wf_applied();
@@ -631,7 +631,7 @@ static struct wf_verdict unrecord_earlier(struct application_work *work)
     if (attempts->count == work->before->attempts.count)
         return application_refuse(APPLICATION_REASON_PART_NOT_KNOWN);
     application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
-    follow_earlier(work);
+    drop_lost_passes(work);
     return wf_applied();
 }
 
@@ -647,7 +647,7 @@ static void cancel_sitting(struct application_work *work, enum application_mail_
     /* Taking a result back cleared the last day of eligibility, so it starts anew. */
     if (after->eligible_until == WF_NO_DATE && edition && edition->exam_eligibility_days)
         after->eligible_until = application_today(work) + edition->exam_eligibility_days;
-    leave_time(work, 0);
+    extend_eligibility(work, 0);
     application_mail(work, mail, after->exam.sitting_on);
     call_off_request(work);
 }
@@ -898,11 +898,11 @@ static bool has_passed(const struct application_exam *exam)
     return exam->part_one == EXAM_PASSED && exam->part_two == EXAM_PASSED;
 }
 
-static void leave_time_to_retake(struct application_work *work)
+static void extend_eligibility_for_retake(struct application_work *work)
 {
     const struct wf_edition *edition = application_edition(work, application_today(work));
     if (edition)
-        leave_time(work, edition->exam_retake_notice_days);
+        extend_eligibility(work, edition->exam_retake_notice_days);
 }
 
 /* Takes the part out of the requested retake.  Returns the retake's day if no part is left, or else
@@ -919,7 +919,7 @@ static wf_date drop_request(struct application_exam *exam, int32_t part)
 
 static void announce_again(struct application_work *work)
 {
-    leave_time_to_retake(work);
+    extend_eligibility_for_retake(work);
     if (has_passed(&work->after->exam))
         endorse(work);
     else
@@ -937,12 +937,12 @@ static void return_to_last_attempt(struct application_work *work)
     else if (exam->retake_from == WF_NO_DATE)
         begin_waiting(work);
     else
-        leave_time_to_retake(work);
+        extend_eligibility_for_retake(work);
 }
 
 /* Drops a part that an earlier attempt has now passed.  Returns the day of a retake that has
  * nothing left to test, or WF_NO_DATE. */
-static wf_date spare_part(struct application_work *work, int32_t part)
+static wf_date drop_passed_part(struct application_work *work, int32_t part)
 {
     struct application_exam *exam = &work->after->exam;
     wf_date called_off = drop_request(exam, part);
@@ -967,7 +967,7 @@ static wf_date carry_score(struct application_work *work, const struct applicati
     exam->correct = attempt->correct;
     exam->items = attempt->items;
     exam->is_one_untold = false;
-    return spare_part(work, EXAM_ONE);
+    return drop_passed_part(work, EXAM_ONE);
 }
 
 /* Carries an earlier attempt's passed essays into the current one, and ends any later paper. */
@@ -986,7 +986,7 @@ static wf_date carry_essays(struct application_work *work,
     exam->most = attempt->most;
     exam->appeals = attempt->appeals;
     application_recall_feedback(work->after, exam);
-    return spare_part(work, EXAM_TWO);
+    return drop_passed_part(work, EXAM_TWO);
 }
 
 static void tell_carried(struct application_work *work, wf_date called_off)
@@ -1041,7 +1041,7 @@ static void settle(struct application_work *work)
     if (exam_is_under_way(exam))
         decide(work);
     else if (exam->step != EXAM_OVER && !after->due && !exam_awaits_reading(after))
-        leave_time_to_retake(work);
+        extend_eligibility_for_retake(work);
 }
 
 /* Applies a paper's result; false if it is for another paper or outdated.  A new reading never
@@ -1282,7 +1282,7 @@ struct wf_verdict application_rule_exam_unrecorded(struct application_work *work
             endorse(work);
         return wf_applied();
     }
-    leave_time(work, 0);
+    extend_eligibility(work, 0);
     if (after->portal[0])
         application_corrected_as(work, APPLICATION_EVENT_PART_WITHDRAWN);
     application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, today);
@@ -1387,7 +1387,7 @@ static enum application_reason_id open_appeal(struct application_work *work,
         application_push(work, APPLICATION_PAPER_APPEAL)->index = kind;
     application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, kind);
     application_mail_about(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work), kind);
-    address_effects(work, first, earlier);
+    tag_effects_with_attempt(work, first, earlier);
     return APPLICATION_REASON_NONE;
 }
 

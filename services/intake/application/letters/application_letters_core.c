@@ -147,7 +147,7 @@ static bool lacks_transfer(const struct application_work *work,
 
 /* Tells the applicant that the endorsement to be transferred is not active: when it ends after the
  * registration, or when a submission first fails for that reason. */
-static void mind_transfer(struct application_work *work)
+static void mail_if_transfer_inactive(struct application_work *work)
 {
     struct application_state *after = work->after;
     bool has_failed = false;
@@ -214,7 +214,7 @@ static void mail_about_payment(struct application_work *work, enum application_m
 
 /* Sends receipts and their withdrawals, except for an import or its Undo.  While confirmations are
  * being collected, that one letter serves as the receipt. */
-static void mind_payments(struct application_work *work)
+static void mail_receipts(struct application_work *work)
 {
     const struct application_state *before = work->before;
     struct application_state *after = work->after;
@@ -244,7 +244,7 @@ enum { REQUEST_DAYS = 14, REQUEST_LEAD_DAYS = 3, REQUEST_HOUR = 9 }; /* assumed 
 
 /* Whether only the applicant can move a request for more information on: its letter has left, and
  * nothing waits for staff, a sanction, or a newly named rater. */
-static bool is_applicants_to_answer(const struct application_state *state)
+static bool awaits_applicants_answer(const struct application_state *state)
 {
     bool is = state->state == APPLICATION_MORE_INFORMATION && began_here(state) &&
               !state->ruling.late_letter[0] && !state->added_at &&
@@ -261,7 +261,7 @@ static void set_request_reminder(struct application_work *work)
     wf_date day = work->after->ruling.answer_by - REQUEST_LEAD_DAYS;
     if (day <= today || day > today + REQUEST_DAYS)
         day = today + REQUEST_DAYS;
-    if (!is_applicants_to_answer(work->before))
+    if (!awaits_applicants_answer(work->before))
         work->after->remind_at = application_end_of(work, day - 1) + REQUEST_HOUR * WF_HOUR;
 }
 
@@ -269,7 +269,7 @@ static void set_request_reminder(struct application_work *work)
 static bool remind_of_request(struct application_work *work)
 {
     struct application_state *after = work->after;
-    if (work->event->kind != APPLICATION_EVENT_TICK || !is_applicants_to_answer(after) ||
+    if (work->event->kind != APPLICATION_EVENT_TICK || !awaits_applicants_answer(after) ||
         after->remind_at == 0 || work->now < after->remind_at)
         return false;
     after->remind_at = 0;
@@ -291,7 +291,7 @@ static void set_reminder(struct application_work *work)
         after->state == APPLICATION_REGISTERED ||
         (after->state == APPLICATION_EXAM_ELIGIBLE && !exam_is_under_way(&after->exam));
     wf_time at = after->due - reminder_lead;
-    if (is_applicants_to_answer(after))
+    if (awaits_applicants_answer(after))
         set_request_reminder(work);
     else if (!is_applicants_turn)
         after->remind_at = 0;
@@ -343,7 +343,7 @@ static bool has_missed_applicant(const struct application_work *work)
     return false;
 }
 
-static void mind_answer(struct application_work *work)
+static void note_answer_progress(struct application_work *work)
 {
     struct application_state *after = work->after;
     if (after->state != APPLICATION_MORE_INFORMATION && after->state != APPLICATION_DEFERRED)
@@ -364,9 +364,9 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
     was_due |= remind_of_request(work);
     if (!was_due && verdict.step != WF_APPLIED)
         return verdict;
-    mind_payments(work);
-    mind_answer(work);
-    mind_transfer(work);
+    mail_receipts(work);
+    note_answer_progress(work);
+    mail_if_transfer_inactive(work);
     mail_advisor(work);
     set_reminder(work);
     application_set_staff_timers(work);
@@ -410,7 +410,7 @@ static wf_time announced(const struct application_state *state, const char *temp
 
 /* When the deadline `ends` moves by `days`, so must the copies of it that a late letter's hold and
  * an extension keep. */
-static void move_along(struct application_work *work, wf_time ends, int32_t days)
+static void move_deadline_copies(struct application_work *work, wf_time ends, int32_t days)
 {
     struct application_state *after = work->after;
     wf_date last = application_day(work->policy, after, ends - 1);
@@ -423,10 +423,10 @@ static void move_along(struct application_work *work, wf_time ends, int32_t days
         application_put_off(&after->extension.was, days);
 }
 
-static void give_days(struct application_work *work, wf_time ends, int32_t days)
+static void extend_by_lost_days(struct application_work *work, wf_time ends, int32_t days)
 {
     struct application_state *after = work->after;
-    move_along(work, ends, days);
+    move_deadline_copies(work, ends, days);
     if (after->emerging && ends == after->emerging_ends) {
         application_put_off(&after->emerging_until, days);
         after->emerging_ends = application_end_of(work, after->emerging_until);
@@ -479,7 +479,7 @@ static struct wf_verdict wait_for_letter(struct application_work *work)
 
 /* Gives a late letter's lost days to a deadline that is not on hold for it, as when the deadline
  * changed after the letter was written.  True if a date moved. */
-static bool give_to_changed(struct application_work *work)
+static bool extend_changed_deadline(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
     struct application_state *after = work->after;
@@ -496,7 +496,7 @@ static bool give_to_changed(struct application_work *work)
     if (mail->state == MAIL_IS_WITHDRAWN || (is_older && last == after->extension.until))
         return false;
     if (ends != 0) {
-        give_days(work, ends, mail->days);
+        extend_by_lost_days(work, ends, mail->days);
         return true;
     }
     if (after->state != APPLICATION_EXAM_ELIGIBLE || !exam_is_under_way(&after->exam) || is_draft ||
@@ -520,9 +520,9 @@ static bool letter_is_settled(struct application_work *work)
         after->late_ends = after->late_since = 0;
     }
     if (mail->days > 0 && !(is_awaited && runs))
-        return give_to_changed(work) || is_awaited;
+        return extend_changed_deadline(work) || is_awaited;
     if (mail->days > 0)
-        give_days(work, ends, mail->days);
+        extend_by_lost_days(work, ends, mail->days);
     return is_awaited;
 }
 
@@ -535,7 +535,7 @@ static bool put_off_to(wf_date *day, wf_date named)
 }
 
 /* Moves a deadline to the day that a late letter printed, if it is earlier.  True if it moved. */
-static bool keep_named_day(struct application_work *work)
+static bool honor_printed_deadline(struct application_work *work)
 {
     const struct application_mail *mail = &work->event->is.mail;
     struct application_state *after = work->after;
@@ -554,7 +554,7 @@ static bool keep_named_day(struct application_work *work)
     }
     int32_t days = wf_days_short(application_day(work->policy, after, ends - 1), mail->named);
     if (days > 0)
-        give_days(work, ends, days);
+        extend_by_lost_days(work, ends, days);
     return days > 0;
 }
 
@@ -566,7 +566,7 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     if (state == MAIL_IS_LATE)
         return wait_for_letter(work);
     bool is_settled = names_answer_day(work) ? settle_answer_day(work) : letter_is_settled(work);
-    is_settled |= keep_named_day(work);
+    is_settled |= honor_printed_deadline(work);
     if (work->event->is.mail.is_retry && work->after->unreached_at &&
         asks_for_answer(&work->event->is.mail)) {
         work->after->unreached_at = 0;

@@ -99,7 +99,7 @@ bool application_take_spans(struct application_work *work)
     }
     int32_t dropped = after->span_count > kept ? after->span_count - kept : 0;
     if (dropped > 0 && facts->role != ROLE_APPLICANT) /* as when a confirmation is undone */
-        application_doubt_submission(after);
+        application_require_recheck(after);
     memset(&after->spans[kept], 0, (size_t)dropped * sizeof after->spans[0]);
     after->span_count = kept;
     return true;
@@ -182,7 +182,7 @@ static struct wf_verdict provider_facts(struct application_work *work)
     bool news = !provider->known;
     provider->known = true;
     if (take_identity(&work->event->is.facts, provider->continues_as, &provider->is_checked)) {
-        application_doubt_submission(work->after);
+        application_require_recheck(work->after);
         news = true;
     }
     news |= application_take_spans(work);

@@ -61,7 +61,7 @@ static void begin_hold(struct application_work *work)
 }
 
 /* This lasts APPLICATION_HOLD, since the approval may come a few steps after the sanction ends. */
-bool application_is_just_freed(const struct application_work *work)
+bool application_bar_just_ended(const struct application_work *work)
 {
     return work->after->told_bar != SANCTION_NONE || work->now < work->after->free_from;
 }
@@ -70,7 +70,7 @@ bool application_is_held_up(struct application_work *work)
 {
     if (requirements_bar(work->after) != SANCTION_NONE)
         return true;
-    if (!application_is_just_freed(work))
+    if (!application_bar_just_ended(work))
         return false;
     begin_hold(work);
     return true;
@@ -131,7 +131,7 @@ static int32_t sanction_in(int32_t bar)
     return bar == BAR_NOT_NEEDED ? SANCTION_NONE : bar;
 }
 
-void application_mind_sanction(struct application_work *work)
+void application_apply_sanction_change(struct application_work *work)
 {
     struct application_state *after = work->after;
     int32_t bar = requirements_bar(after);

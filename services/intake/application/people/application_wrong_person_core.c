@@ -84,6 +84,6 @@ bool application_end_stop(struct application_work *work)
     if (!work->after->is_mistaken)
         return false;
     work->after->is_mistaken = false;
-    application_come_back(work);
+    application_relink_people(work);
     return true;
 }

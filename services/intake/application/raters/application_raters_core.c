@@ -86,7 +86,7 @@ static enum application_repeat whom_it_repeats(const struct application_work *wo
 
 /* The loop runs backward so that a person's first rating stays, unless a later one already
  * counts. */
-void application_mind_joins(struct application_work *work)
+void application_discount_duplicate_raters(struct application_work *work)
 {
     struct application_state *after = work->after;
     if (!application_is_draft(after->state) && !application_is_with_reviewers(after->state))
@@ -99,7 +99,7 @@ void application_mind_joins(struct application_work *work)
         rater->repeats = repeats;
         if (rater->state != RATING_IS_COMPLETED)
             continue;
-        application_doubt_submission(after);
+        application_require_recheck(after);
         application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, i);
     }
 }
@@ -136,7 +136,8 @@ static enum application_reason_id may_ask(const struct application_state *state,
 }
 
 /* A waiver or vetting can arrive before its rater is named. */
-static struct application_foretold *foretell(struct application_work *work, const char *person)
+static struct application_foretold *early_facts_of_rater(struct application_work *work,
+                                                         const char *person)
 {
     struct application_state *after = work->after;
     for (int32_t i = 0; i < after->foretold_count; i++) {
@@ -151,7 +152,8 @@ static struct application_foretold *foretell(struct application_work *work, cons
     return said;
 }
 
-static void take_foretold(struct application_state *after, struct application_rater *rater)
+static void apply_early_rater_facts(struct application_state *after,
+                                    struct application_rater *rater)
 {
     for (int32_t i = 0; i < after->foretold_count; i++) {
         struct application_foretold *said = &after->foretold[i];
@@ -185,7 +187,7 @@ static void name(struct application_work *work, const char person[static WF_ID_M
     memcpy(rater->id, person, sizeof rater->id);
     if (work->event->names_undescribed)
         rater->ask_at = work->now + DESCRIBED_WITHIN;
-    take_foretold(after, rater);
+    apply_early_rater_facts(after, rater);
     application_link(work, ROLE_RATER, place, false);
 }
 
@@ -242,7 +244,7 @@ bool application_drop_rater(struct application_work *work, const char *person)
         application_link(work, ROLE_RATER, place, true);
         application_mail_about_rater(work, place);
     } else {
-        application_doubt_submission(work->after);
+        application_require_recheck(work->after);
     }
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
     return true;
@@ -349,7 +351,7 @@ struct wf_verdict application_rule_rater_vetted(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
     int32_t place = application_find_rater(work->after, wish->rater);
-    struct application_foretold *said = place < 0 ? foretell(work, wish->rater) : NULL;
+    struct application_foretold *said = place < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
     if (place < 0 && !said)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
     bool *vetted = said ? &said->vetted : &work->after->raters[place].vetted;
@@ -365,7 +367,7 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
     int32_t place = application_find_rater(work->after, wish->rater);
-    struct application_foretold *said = place < 0 ? foretell(work, wish->rater) : NULL;
+    struct application_foretold *said = place < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
     if (place < 0 && !said)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
     bool *waived = said ? &said->waived : &work->after->raters[place].waived;
@@ -383,8 +385,8 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
 }
 
 /* Whether the applicant already knows of this failure.  A failure at a new address is news. */
-static bool stays_told(const struct application_rater *rater,
-                       const struct application_rating_report *report)
+static bool is_failure_known(const struct application_rater *rater,
+                             const struct application_rating_report *report)
 {
     return rater->is_told &&
            (report->is_retry || report->state == RATING_IS_BOUNCED ||
@@ -397,7 +399,7 @@ static bool says_nothing_new(const struct application_rater *rater,
     return rater->state == report->state && rater->valid_until == report->valid_until &&
            rater->not_enough_information == report->not_enough_information &&
            rater->recommended == report->recommended && rater->marked == report->marked &&
-           rater->is_told == stays_told(rater, report);
+           rater->is_told == is_failure_known(rater, report);
 }
 
 /* A rating completed while its cancellation was on the way still counts.  Other reports about a canceled
@@ -414,7 +416,7 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
     bool has_moved = rater->state != report->state;
-    rater->is_told = stays_told(rater, report);
+    rater->is_told = is_failure_known(rater, report);
     rater->had_bounced = report->state == RATING_IS_SILENT && application_rater_is_unreached(rater);
     rater->replaced = rater->closed = false;
     rater->state = report->state;

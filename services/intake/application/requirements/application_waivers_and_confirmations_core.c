@@ -86,7 +86,7 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
     if (place < 0)
         return application_refuse(APPLICATION_REASON_EXCEPTION_UNKNOWN);
     cut_exception(after, place);
-    application_doubt_submission(after);
+    application_require_recheck(after);
     application_corrected(work);
     return wf_applied();
 }

@@ -164,7 +164,7 @@ static void judge_applicant(struct judging *judging)
     if (rules->edition->membership_required)
         judging_add(judging, REQUIREMENT_MEMBERSHIP, 1, state->member_known && member);
     /* A returning add-on needs its base endorsement again.  The rest was checked the first time. */
-    if (state->registration.returning && base && !application_spared_later_checks(state))
+    if (state->registration.returning && base && !application_is_exempt_from_later_checks(state))
         judging_add(judging, REQUIREMENT_HOLDS, 1, holds(judging, NULL, base));
     if (state->registration.returning)
         return;
@@ -263,7 +263,7 @@ static bool needs_transcript(const struct judging *judging, const struct applica
     const struct application_state *state = judging->state;
     unsigned levels = judging_category(judging)->education_levels;
     bool stands_in = levels >> EDUCATION_LICENSE & 1;
-    if (entry->level != EDUCATION_LICENSE || application_spared_later_checks(state))
+    if (entry->level != EDUCATION_LICENSE || application_is_exempt_from_later_checks(state))
         return true;
     for (int32_t i = 0; i < state->entry_count; i++) {
         const struct application_entry *other = &state->entries[i];

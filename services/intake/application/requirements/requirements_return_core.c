@@ -55,7 +55,7 @@ bool judging_is_before_lapse(const struct judging *judging, wf_date day)
     FOR_EACH (span, spans, state)
         is |= is_applied_for(state, span) && span->until != WF_NO_DATE && day <= span->until &&
               span->from < state->registration.on;
-    return is && state->registration.returning && !application_spared_later_checks(state);
+    return is && state->registration.returning && !application_is_exempt_from_later_checks(state);
 }
 
 /* Whether the entry is of this kind and from the last 12 months.  Notes why an older one is not. */

@@ -158,7 +158,7 @@ static bool same_hours(const struct application_state *state, const struct appli
 }
 
 /* Whether an earlier entry has the same details under another ID. */
-static bool is_said_before(const struct application_state *state, int32_t place)
+static bool is_duplicate_entry(const struct application_state *state, int32_t place)
 {
     for (int32_t i = 0; i < place; i++) {
         if (!state->entries[i].withdrawn &&
@@ -177,7 +177,7 @@ static enum requirement_doubt_id doubt_hours(const struct judging *judging, int3
         return REQUIREMENT_DOUBT_NONE;
     if (application_is_own_provider(judging->state, entry->provider))
         return REQUIREMENT_DOUBT_PROVIDER_OWN;
-    if (is_said_before(judging->state, place))
+    if (is_duplicate_entry(judging->state, place))
         return REQUIREMENT_DOUBT_TWICE;
     if (entry->peer && !judging->rules->edition->rsc_peer_counts)
         return REQUIREMENT_DOUBT_PEER;

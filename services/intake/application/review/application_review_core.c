@@ -80,14 +80,14 @@ struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *w
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
     bool was_unsettled =
         is_awaited(&after->reviewers[place]) ||
-        (!application_spared_later_checks(after) && after->split && !after->pending.kind);
+        (!application_is_exempt_from_later_checks(after) && after->split && !after->pending.kind);
     after->reviewers[place].withdrawn = true;
     application_link(work, ROLE_REVIEWER, place, true);
     if (after->state != APPLICATION_UNDER_REVIEW)
         return wf_applied();
     /* The remaining reviewers may agree, but removing one must not send out a decision. */
-    int32_t mind = application_mind(work);
-    if (was_unsettled && mind != DECIDES_NOTHING && mind != OF_TWO_MINDS &&
+    int32_t mind = application_round_result(work);
+    if (was_unsettled && mind != DECIDES_NOTHING && mind != DECISIONS_DIFFER &&
         (application_by_staff(work) || work->event->kind == APPLICATION_EVENT_DROPPED))
         after->is_stopped = true;
     application_resolve(work);
@@ -306,7 +306,7 @@ int32_t application_advice(const struct wf_edition *edition, const struct applic
         if (tally->of[decision] >= needed && (!takes_all || tally->of[decision] == tally->decided))
             return decision;
     }
-    return tally->decided >= needed ? OF_TWO_MINDS : DECIDES_NOTHING;
+    return tally->decided >= needed ? DECISIONS_DIFFER : DECIDES_NOTHING;
 }
 
 /* Reviewers cannot open the applicant's other applications, so the coordinator decides a transfer
@@ -329,10 +329,10 @@ static int32_t mind_of(const struct wf_association *association,
     int32_t advice = application_advice(edition, &tally);
     bool is_theirs =
         edition->decided_by == WF_DECIDED_BY_REVIEWERS && !application_needs_coordinator(state);
-    return is_theirs || advice == OF_TWO_MINDS ? advice : DECIDES_NOTHING;
+    return is_theirs || advice == DECISIONS_DIFFER ? advice : DECIDES_NOTHING;
 }
 
-int32_t application_mind(const struct application_work *work)
+int32_t application_round_result(const struct application_work *work)
 {
     return mind_of(application_association(work), work->after);
 }
@@ -354,7 +354,7 @@ void application_resolve(struct application_work *work)
     wf_date last = application_count_decisions(after).last;
     if (after->pending.kind)
         return; /* this runs again when the held act ends */
-    switch (application_mind(work)) {
+    switch (application_round_result(work)) {
     case DECIDES_APPROVE:
         application_approve(work, last);
         break;
@@ -367,7 +367,7 @@ void application_resolve(struct application_work *work)
         application_tell(work, INTAKE_OUTCOME_DEFERRED, 0);
         application_mail(work, APPLICATION_MAIL_DEFERRED, last);
         break;
-    case OF_TWO_MINDS:
+    case DECISIONS_DIFFER:
         if (!after->split)
             application_tell(work, INTAKE_OUTCOME_REVIEW_SPLIT, 0);
         after->split = true;

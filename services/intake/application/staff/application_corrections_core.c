@@ -38,7 +38,7 @@ static bool is_settled(const struct application_state *state, const struct appli
 {
     if (state->state == APPLICATION_WITHDRAWN || state->state == APPLICATION_EXPIRED)
         return !fee->is_late &&
-               (application_spared_later_checks(state) || state->decided_on != WF_NO_DATE);
+               (application_is_exempt_from_later_checks(state) || state->decided_on != WF_NO_DATE);
     return !fee->is_late &&
            (state->state == APPLICATION_EXAM_ELIGIBLE || state->state == APPLICATION_ENDORSED);
 }
@@ -64,7 +64,7 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
     memmove(&after->fees[place], &after->fees[place + 1],
             (size_t)(after->fee_count - place) * sizeof after->fees[0]);
     memset(&after->fees[after->fee_count], 0, sizeof after->fees[0]);
-    application_doubt_submission(after);
+    application_require_recheck(after);
     application_corrected(work);
     return wf_applied();
 }
@@ -132,7 +132,7 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
         fee->repaid_late_minor += refund->amount_minor;
     } else if (is_file_act) {
         fee->repaid_minor += refund->amount_minor;
-        application_doubt_submission(work->after);
+        application_require_recheck(work->after);
     }
     application_corrected(work);
     return wf_applied();
@@ -140,7 +140,7 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 
 /* ---- reopening ---- */
 
-void application_come_back(struct application_work *work)
+void application_relink_people(struct application_work *work)
 {
     struct application_state *after = work->after;
     application_link(work, ROLE_APPLICANT, 0, false);
@@ -199,7 +199,7 @@ static void reopen(struct application_work *work)
     restore(work, left, days);
     /* Reopened beside another open application, it must pass "one at a time" at its approval. */
     after->recheck |= work->event->is_second && application_is_with_reviewers(after->state);
-    application_come_back(work);
+    application_relink_people(work);
 }
 
 /* Reopens the application after a death was undone.  Like the withdrawal, this sends no letter. */
@@ -366,13 +366,13 @@ void application_undecide(struct application_work *work)
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
     if (after->removed_fees.count > 0) /* a payment may have been withdrawn without a recheck */
-        after->recheck |= !application_spared_later_checks(after);
+        after->recheck |= !application_is_exempt_from_later_checks(after);
     after->emerging = false;
     after->emerging_ends = 0;
     after->emerging_until = after->decided_on = after->eligible_until = WF_NO_DATE;
     application_enter(work, APPLICATION_UNDER_REVIEW);
     if (is_over)
-        application_come_back(work);
+        application_relink_people(work);
     else
         application_ask_again(work);
 }
@@ -395,14 +395,14 @@ struct wf_verdict application_rule_decision_withdrawn(struct application_work *w
         return wf_applied();
     }
     struct application_reviewer *reviewer = &after->reviewers[place];
-    int32_t mind = application_mind(work);
+    int32_t mind = application_round_result(work);
     reviewer->decision = DECIDES_NOTHING;
     reviewer->decided_on = WF_NO_DATE;
     memset(reviewer->reasons, 0, sizeof reviewer->reasons);
     after->split = false;
     application_corrected(work);
     if (after->state != APPLICATION_UNDER_REVIEW) {
-        if (application_mind(work) == mind)
+        if (application_round_result(work) == mind)
             return wf_applied(); /* the other reviewers reach the same result */
         application_undecide(work);
         application_mail(work, APPLICATION_MAIL_CORRECTED, application_today(work));

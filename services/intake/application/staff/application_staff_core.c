@@ -49,7 +49,7 @@ struct wf_verdict application_rule_discount(struct application_work *work)
     }
     rater->replaced = makes_way;
     rater->discounted = discounted;
-    application_doubt_submission(work->after);
+    application_require_recheck(work->after);
     application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);
     return wf_applied();
 }
@@ -226,7 +226,7 @@ static void send_advice(struct application_work *work)
 
 /* Cancels the letter about an advisor's comments once the draft is submitted, and drops their text
  * from the state when the application ends. */
-static void mind_advice(struct application_state *after)
+static void expire_advice(struct application_state *after)
 {
     if (!application_is_draft(after->state))
         after->advice_at = 0;
@@ -258,7 +258,7 @@ void application_set_staff_timers(struct application_work *work)
 {
     if (work->after->state != work->before->state)
         work->after->nudge_at = 0; /* the reminder was for the previous stage */
-    mind_advice(work->after);
+    expire_advice(work->after);
     for (int32_t i = 0; i < work->after->reviewer_count; i++)
         time_review(work, i);
 }

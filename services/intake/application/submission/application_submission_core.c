@@ -99,15 +99,15 @@ static bool is_enough(struct application_work *work, const struct requirement_li
     return met || work->after->partial;
 }
 
-void application_doubt_submission(struct application_state *state)
+void application_require_recheck(struct application_state *state)
 {
     state->recheck |= application_is_with_reviewers(state->state) ||
-                      (!application_spared_later_checks(state) && state->round > 0);
+                      (!application_is_exempt_from_later_checks(state) && state->round > 0);
 }
 
 /* Whether a result as of the submission still holds at the approval.  A transfer's endorsement and
  * transcripts are judged only as of the approval. */
-static bool is_met_for_good(const struct requirement_result *result)
+static bool holds_until_approval(const struct requirement_result *result)
 {
     return result->met && result->id != REQUIREMENT_TRANSFER &&
            result->id != REQUIREMENT_TRANSCRIPTS;
@@ -149,7 +149,7 @@ static void also_judge_on(const struct application_work *work, wf_date on,
         return;
     for (int32_t i = 0; i < list->count; i++) {
         const struct requirement_result *then = counterpart(list, i, &other);
-        if (list->results[i].met || !then || !is_met_for_good(then))
+        if (list->results[i].met || !then || !holds_until_approval(then))
             continue;
         list->results[i] = *then;
         drop_doubts(list, then);
@@ -180,12 +180,12 @@ bool application_is_still_enough(struct application_work *work, wf_date on)
 {
     struct requirement_list list;
     if ((!is_judged_by_decision(work) && !work->after->recheck) ||
-        !judge_again(work, on, application_spared_later_checks(work->after), &list))
+        !judge_again(work, on, application_is_exempt_from_later_checks(work->after), &list))
         return true;
     return is_enough(work, &list);
 }
 
-/* Applies every check, as a decision in the workspace would (application_spared_later_checks). */
+/* Applies every check, as a decision in the workspace would (application_is_exempt_from_later_checks). */
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,
                                 struct requirement_list *list)
@@ -323,7 +323,7 @@ static void accept(struct application_work *work, const struct requirement_list 
     after->submitted_on = form.on;
     after->submitted_at = work->now;
     after->was_resident =
-        !application_spared_later_checks(after) &&
+        !application_is_exempt_from_later_checks(after) &&
         wf_policy_is_resident(work->policy->book, application_association(work), after->region);
     after->recheck = false;
     after->amendments += form.amends;
@@ -337,7 +337,7 @@ static void accept(struct application_work *work, const struct requirement_list 
         application_mail(work, APPLICATION_MAIL_SUBMITTED, form.on);
         return;
     }
-    if (application_is_just_freed(work))
+    if (application_bar_just_ended(work))
         /* Waits for the sanction, or for the hold after it. */
         application_enter(work, APPLICATION_SUBMITTED);
     application_approve(work, form.on);
@@ -348,7 +348,7 @@ static void accept(struct application_work *work, const struct requirement_list 
 enum { ANSWERS_TAKE = 10 * WF_MINUTE };
 
 /* Whether someone's record has not answered yet, so that a missing fact may be on its way. */
-static bool is_somebody_silent(const struct application_state *state)
+static bool awaits_a_record(const struct application_state *state)
 {
     bool silent = !state->member_known;
     FOR_EACH (rater, raters, state)
@@ -387,7 +387,7 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
         accept(work, &list);
         return wf_applied();
     }
-    if (form->tell_by == 0 || (!is_late && is_somebody_silent(after)))
+    if (form->tell_by == 0 || (!is_late && awaits_a_record(after)))
         return verdict;
     form->tell_by = 0;
     tell_of_form(work, INTAKE_OUTCOME_EVENT_REFUSED, APPLICATION_REASON_INCOMPLETE);

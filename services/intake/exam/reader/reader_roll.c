@@ -94,7 +94,7 @@ static struct reader_roll *roll_of(struct intake *intake)
 void reader_roll_meet(struct intake *intake, const char *id)
 {
     if (id[0] && !g_hash_table_contains(roll_of(intake)->by_id, id))
-        wf_mirror_doubt(intake->exam->readers->mirror, id);
+        wf_mirror_invalidate(intake->exam->readers->mirror, id);
 }
 
 static int seed(struct intake *intake, struct wf_error *error)

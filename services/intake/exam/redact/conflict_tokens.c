@@ -51,7 +51,7 @@ static void add_exact(struct conflict_set *set, int32_t kind, const char *text)
 }
 
 /* Optional words in company names, such as "inc". */
-static bool is_of_any_firm(const char *word, size_t length)
+static bool is_company_filler_word(const char *word, size_t length)
 {
     static const char *const words[] = {"the", "inc",     "llc",          "ltd",    "corp",
                                         "co",  "company", "incorporated", "limited"};
@@ -69,7 +69,7 @@ static void drop_firm_words(struct wf_buffer *normal)
     for (size_t at = 0; at < normal->length;) {
         const char *space = memchr(text + at, ' ', normal->length - at);
         size_t length = space ? (size_t)(space - (text + at)) : normal->length - at;
-        if (!is_of_any_firm(text + at, length)) {
+        if (!is_company_filler_word(text + at, length)) {
             if (kept)
                 text[kept++] = ' ';
             memmove(text + kept, text + at, length);

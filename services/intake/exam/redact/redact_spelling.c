@@ -161,7 +161,7 @@ static bool is_derived(int language, const char *word)
 
 /* Whether this is a typo of a word: a letter added or missing, two swapped, or one that sounds
  * alike. */
-static bool is_slip(int language, const char *word)
+static bool is_typo(int language, const char *word)
 {
     static const char *const alike[] = {"aeiouy", "csz", "bv", "gj"};
     for (size_t at = 1; word[at - 1]; at++) {
@@ -209,7 +209,7 @@ static void look_up_word(struct lookup *lookup, struct redact_token *token)
     if (is->proper || !g_str_is_ascii(word) || lookup->guesses++ >= GUESSED_WORDS)
         return;
     is->derived = is_derived(own, word);
-    is->slip = !is->derived && !is->foreign && is_slip(own, word);
+    is->slip = !is->derived && !is->foreign && is_typo(own, word);
 }
 
 /* Guesses each answer's language from its words, since a paper has one tag for all its answers. */

@@ -27,7 +27,7 @@ static bool is_head(const struct reading *in, uint32_t place)
 }
 
 /* Whether this is a function word.  "Will" and "May" are not, if capitalized inside a sentence. */
-static bool is_grammar(const struct reading *in, uint32_t place)
+static bool is_function_word(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
     if (!IS(in, place, SMALL))
@@ -43,7 +43,7 @@ static bool tells_nothing(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
     return token->kind != REDACT_LETTERS || token->word.length < 2 || token->term_words ||
-           is_grammar(in, place) || IS(in, place, HARMLESS) || IS(in, place, TITLE) ||
+           is_function_word(in, place) || IS(in, place, HARMLESS) || IS(in, place, TITLE) ||
            IS(in, place, LONG_TITLE) || is_head(in, place) ||
            (IS(in, place, GENERIC) && (token->is.ordinary || !token->is.proper)) ||
            is_of_vignette(in, place) ||
@@ -192,7 +192,7 @@ static bool is_capitalized(const struct reading *in, uint32_t place)
     bool is_stressed = token->capitals && token->is.ordinary && token->word.length > 2;
     bool is_initial = token->word.length == 1 && token->stop;
     return token->kind == REDACT_LETTERS && token->capital && !is_stressed &&
-           (is_initial || !is_grammar(in, place)) && !reading_is_found(in, place);
+           (is_initial || !is_function_word(in, place)) && !reading_is_found(in, place);
 }
 
 static uint32_t end_of_capitals(const struct reading *in, uint32_t at)
@@ -274,7 +274,7 @@ static bool is_cited(const struct reading *in, uint32_t at, uint32_t end)
 }
 
 /* Whether a capitalized word is no ordinary word, and so counts as a name without any other cue. */
-static bool is_strange(const struct reading *in, uint32_t place)
+static bool is_unusual_word(const struct reading *in, uint32_t place)
 {
     const struct redact_token *token = reading_at(in, place);
     if (token->capitals)
@@ -287,7 +287,7 @@ static bool is_strange(const struct reading *in, uint32_t place)
 }
 
 /* Whether the sentence tells of the writer's real life, and not of what they would do. */
-static bool is_in_account(const struct reading *in, uint32_t at)
+static bool is_autobiographical(const struct reading *in, uint32_t at)
 {
     uint32_t place = at;
     bool has_self = false;
@@ -317,7 +317,7 @@ static bool stands_as_name(const struct reading *in, uint32_t place, uint32_t at
     if (token->is.seen_lower && end == at + 1)
         return false;
     return !is_advice(in, at) &&
-           (token->is.proper || is_in_account(in, at) ||
+           (token->is.proper || is_autobiographical(in, at) ||
             reading_is(in, at - 1, "con|OF_PLACE|OF_ORGANIZATION|LONG_TITLE"));
 }
 
@@ -370,7 +370,7 @@ static bool is_name(const struct reading *in, uint32_t at, uint32_t end)
 {
     for (uint32_t i = at; i < end; i++) {
         if (end_of_initials(in, i) || (reading_at(in, i)->capital && !tells_nothing(in, i) &&
-                                       (is_strange(in, i) || is_used_as_name(in, i, at, end))))
+                                       (is_unusual_word(in, i) || is_used_as_name(in, i, at, end))))
             return !is_cited(in, at, end);
     }
     return is_named_by_context(in, at, end);

@@ -8,19 +8,19 @@
 
 /* The right that an event needs of its sender.  An event missing from `needs` has NEEDS_RECORD. */
 enum need {
-    NEEDS_RECORD,  /* it changes who the person is, for everyone who has them */
-    NEEDS_SAY,     /* it takes something away, or is only for those who have the person */
-    NEEDS_CASE,    /* it adds to a case at an association, and may open one */
-    NEEDS_NOTHING, /* it is an association's own word about anyone, or a report */
+    NEEDS_RECORD,    /* it changes who the person is, for everyone who has them */
+    NEEDS_AUTHORITY, /* it takes something away, or is only for those who have the person */
+    NEEDS_CASE,      /* it adds to a case at an association, and may open one */
+    NEEDS_NOTHING,   /* it is an association's own word about anyone, or a report */
 };
 static const enum need needs[PERSON_EVENT_COUNT] = {
     [PERSON_EVENT_ERASURE] = NEEDS_NOTHING, /* its rule judges each association */
     [PERSON_EVENT_SCHEDULED] = NEEDS_NOTHING,
-    [PERSON_EVENT_ACTIVITY_WITHDRAWN] = NEEDS_SAY,
+    [PERSON_EVENT_ACTIVITY_WITHDRAWN] = NEEDS_AUTHORITY,
     [PERSON_EVENT_IMPORT_UNDONE] =
         NEEDS_NOTHING, /* it only restores what the association replaced */
-    [PERSON_EVENT_CONTACT] = NEEDS_SAY,
-    [PERSON_EVENT_REMARK] = NEEDS_SAY,
+    [PERSON_EVENT_CONTACT] = NEEDS_AUTHORITY,
+    [PERSON_EVENT_REMARK] = NEEDS_AUTHORITY,
     [PERSON_EVENT_MEMBERSHIP_VERIFIED] = NEEDS_CASE,
     [PERSON_EVENT_MEMBERSHIP_EXPIRED] = NEEDS_CASE,
     [PERSON_EVENT_STANDING_FACT] = NEEDS_CASE,
@@ -183,14 +183,14 @@ enum person_reason_id person_admit(const struct person_state *state,
     if (person_is_mistaken(state, actor, association))
         return PERSON_REASON_DIFFERENT_PERSON;
     bool may = true;
-    switch (person_edits_hours(state, event) ? NEEDS_SAY : needs[event->kind]) {
+    switch (person_edits_hours(state, event) ? NEEDS_AUTHORITY : needs[event->kind]) {
     case NEEDS_RECORD:
         may = is_staff ? speaks_for_any(state, event) : person_may_keep(state, event);
         if (may && event->kind == PERSON_EVENT_JOINING && strcmp(state->keeper, actor) != 0 &&
             !may_end(state, event))
             return is_staff ? PERSON_REASON_RECORD_SHARED : foreign;
         break;
-    case NEEDS_SAY:
+    case NEEDS_AUTHORITY:
         may = speaks_for_any(state, event) || (!is_staff && person_may_keep(state, event));
         break;
     case NEEDS_CASE:

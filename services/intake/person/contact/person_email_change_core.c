@@ -22,7 +22,8 @@ struct wf_verdict person_rule_bounced(struct person_work *work)
 
 /* ---- the letter to the former address ---- */
 
-static const char *if_writes(const struct person_state *state, const char *association)
+static const char *association_if_may_write(const struct person_state *state,
+                                            const char *association)
 {
     return person_is_erased_at(state, association) || person_is_held_at(state, association)
                ? ""
@@ -39,17 +40,17 @@ static void name_sender(const struct person_work *work, const struct person_stat
     if (wf_actor_association(work->event->meta.actor, association)[0])
         return;
     for (int32_t i = 0; !found[0] && i < record->portal_count; i++)
-        found = if_writes(state, record->portals[i].association);
+        found = association_if_may_write(state, record->portals[i].association);
     for (int32_t i = 0; !found[0] && i < record->membership_count; i++)
-        found = if_writes(state, record->memberships[i].association);
+        found = association_if_may_write(state, record->memberships[i].association);
     for (int32_t i = 0; !found[0] && i < record->enrolment_count; i++)
-        found = if_writes(state, record->enrolments[i].association);
+        found = association_if_may_write(state, record->enrolments[i].association);
     for (int32_t i = 0; !found[0] && i < record->link_count; i++)
-        found = if_writes(state, record->links[i].association);
+        found = association_if_may_write(state, record->links[i].association);
     /* Someone who was imported may have only endorsements.  Their periods come with a join, and the standings later. */
     for (int32_t i = 0; !found[0] && i < record->span_count; i++)
         found = person_span_is_own(&record->spans[i])
-                    ? if_writes(state, record->spans[i].association)
+                    ? association_if_may_write(state, record->spans[i].association)
                     : "";
     memcpy(association, found, strlen(found));
 }
@@ -61,7 +62,7 @@ static const struct person_standing *standing_to_ask(const struct person_work *w
     const struct person_state *state = work->after;
     const struct person_standing *chosen = NULL;
     FOR_EACH (one, standings, state) {
-        if (!if_writes(state, one->association)[0])
+        if (!association_if_may_write(state, one->association)[0])
             continue;
         if (!chosen || (strcmp(one->association, state->unreleased) != 0 &&
                         (wf_is_staff_of(work->event->meta.actor, one->association) ||
@@ -99,7 +100,8 @@ static const char *association_of_both(const struct person_state *stays,
     const char *found = "";
     FOR_EACH (span, spans, ended) {
         if (person_span_is_own(span) && person_belongs_to(stays, span->association) &&
-            if_writes(stays, span->association)[0] && (!found[0] || span->until == WF_NO_DATE))
+            association_if_may_write(stays, span->association)[0] &&
+            (!found[0] || span->until == WF_NO_DATE))
             found = span->association;
     }
     return found;

@@ -55,7 +55,7 @@ struct wf_verdict person_rule_contact(struct person_work *work)
         fill(&contact, &after->contacts[place]);
     if (!person_set_contact(after, &contact))
         return person_refuse(PERSON_REASON_CONTACTS_FULL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     return wf_applied();
 }
 

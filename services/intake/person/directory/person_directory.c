@@ -135,7 +135,7 @@ static void list_endorsers(const struct person_state *state, struct wf_buffer *w
 }
 
 /* A fingerprint of what person_tie_to() and person_doubt_at() read, to detect a stale cache. */
-static const char *say_ties(const struct person_state *state, struct wf_buffer *words)
+static const char *fingerprint_ties(const struct person_state *state, struct wf_buffer *words)
 {
     struct person_associations all;
     person_associations_on_record(state, &all);
@@ -361,7 +361,8 @@ static void take_ended(void *texts, struct wf_bytes member, struct wf_bytes valu
     wf_buffer_append(&((struct wf_buffer *)texts)[is_email], value.data, value.length);
 }
 
-static char *list_knowers(const struct intake *intake, const struct person_state *state)
+static char *list_associations_that_knew(const struct intake *intake,
+                                         const struct person_state *state)
 {
     struct person_associations keeper_serves;
     GString *words = g_string_new(NULL);
@@ -403,7 +404,7 @@ static struct person_ended *read_ended(const struct intake *intake, const char *
         wf_buffer_fini(&text);
         wf_buffer_fini(&sealed[i]);
     }
-    ended->known_at = list_knowers(intake, &intake->person->directory->state);
+    ended->known_at = list_associations_that_knew(intake, &intake->person->directory->state);
     if (result)
         g_clear_pointer(&ended, free_ended);
     return ended;
@@ -838,7 +839,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
         strcmp(before->joined, after->joined) != 0 || before->death_count != after->death_count ||
         memcmp(before->contacts, after->contacts, sizeof after->contacts) != 0 ||
         before->other_count != after->other_count ||
-        strcmp(say_ties(before, &were), say_ties(after, &are)) != 0)
+        strcmp(fingerprint_ties(before, &were), fingerprint_ties(after, &are)) != 0)
         wf_mirror_touch(plan, &person_directory_source, id);
     keep_earlier_address(plan, id, before, after);
     if (after->joined[0] && !before->joined[0]) {

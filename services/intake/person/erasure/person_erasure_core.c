@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define DESTROYED_AGAIN_AFTER (1 * WF_MINUTE)
+#define KEY_DESTRUCTION_RETRY (1 * WF_MINUTE)
 
 /* Removes the items of a list that are of one association. */
 #define DROP_AT(list, count, id)                                                                   \
@@ -121,7 +121,7 @@ void person_tell_standings(struct person_work *work, enum person_effect_id kind)
 static void destroy_key(struct person_work *work, struct person_erasure *erasure)
 {
     struct person_effect *effect = person_push(work, PERSON_DESTROY_KEY, 0);
-    *(erasure ? &erasure->key_due : &work->after->key_due) = work->now + DESTROYED_AGAIN_AFTER;
+    *(erasure ? &erasure->key_due : &work->after->key_due) = work->now + KEY_DESTRUCTION_RETRY;
     if (erasure)
         memcpy(effect->association, erasure->association, sizeof effect->association);
 }
@@ -199,8 +199,9 @@ static bool any_holds(const struct person_state *state, const struct person_asso
 }
 
 /* True if no association would still have the person after an erasure at those in `here`. */
-static bool are_last(struct person_state *state, const struct person_associations *here,
-                     const struct person_associations *keeper_serves)
+static bool are_last_associations(struct person_state *state,
+                                  const struct person_associations *here,
+                                  const struct person_associations *keeper_serves)
 {
     struct person_associations others;
     for (int32_t i = 0; i < here->count; i++)
@@ -286,7 +287,8 @@ static void release_keeper(struct person_state *after, const struct person_assoc
 
 /* If only associations with held letters remain, they may mean someone else.  So this removes the
  * address and profile, which they never saw, and gives the record to the first of them. */
-static void leave_to_held(struct person_work *work, const struct person_associations *keeper_serves)
+static void hand_record_to_held_association(struct person_work *work,
+                                            const struct person_associations *keeper_serves)
 {
     struct person_state *after = work->after;
     struct person_associations others;
@@ -314,7 +316,7 @@ static struct wf_verdict erase_some(struct person_work *work,
 {
     for (int32_t i = 0; i < here->count; i++)
         erase_at(work, note(work->after, here->ids[i]));
-    leave_to_held(work, keeper_serves);
+    hand_record_to_held_association(work, keeper_serves);
     release_keeper(work->after, here, keeper_serves);
     person_tell_spans(work);
     return wf_applied();
@@ -323,8 +325,9 @@ static struct wf_verdict erase_some(struct person_work *work,
 static struct wf_verdict erase(struct person_work *work, const struct person_associations *here,
                                const struct person_associations *keeper_serves)
 {
-    return are_last(work->after, here, keeper_serves) ? person_erase_all(work)
-                                                      : erase_some(work, here, keeper_serves);
+    return are_last_associations(work->after, here, keeper_serves)
+               ? person_erase_all(work)
+               : erase_some(work, here, keeper_serves);
 }
 
 void person_follow_erasures(struct person_work *work, const struct person_state *said)
@@ -353,10 +356,10 @@ static bool may_erase_at(const struct person_state *state, const struct person_e
                                    : !wf_is_staff(actor) || wf_is_staff_of(actor, association);
 }
 
-static bool is_no_ones(struct person_work *work)
+static bool belongs_to_no_association(struct person_work *work)
 {
     static const struct person_associations none;
-    return are_last(work->after, &none, &work->event->sender.keeper_serves);
+    return are_last_associations(work->after, &none, &work->event->sender.keeper_serves);
 }
 
 static struct wf_verdict erase_for_portal(struct person_work *work)
@@ -371,7 +374,7 @@ static struct wf_verdict erase_for_portal(struct person_work *work)
             may_erase_at(after, event, serves->ids[i]))
             person_associations_add(&here, serves->ids[i]);
     }
-    if (here.count == 0 && (strcmp(after->keeper, actor) != 0 || !is_no_ones(work)))
+    if (here.count == 0 && (strcmp(after->keeper, actor) != 0 || !belongs_to_no_association(work)))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     for (int32_t i = 0; i < here.count; i++) {
         struct person_erasure *erasure = note(after, here.ids[i]);
@@ -387,7 +390,7 @@ static struct wf_verdict erase_for_portal(struct person_work *work)
 
 /* Repeats an erasure after a restore.  An erasure at one association never becomes a full one here,
  * because another association may have had the person in events that the backup lacks. */
-static struct wf_verdict erase_again(struct person_work *work)
+static struct wf_verdict repeat_erasure_after_restore(struct person_work *work)
 {
     const char *association = work->event->is.erasure.association;
     struct person_associations here = {0};
@@ -404,7 +407,7 @@ struct wf_verdict person_rule_erase(struct person_work *work)
     const struct person_event *event = work->event;
     const char *actor = event->meta.actor;
     if (strncmp(actor, "operator/", strlen("operator/")) == 0)
-        return erase_again(work);
+        return repeat_erasure_after_restore(work);
     return wf_is_staff(actor) ? person_rule_schedule(work) : erase_for_portal(work);
 }
 
@@ -414,7 +417,7 @@ struct wf_verdict person_rule_erase_unknown(struct person_work *work)
     if (strncmp(work->event->meta.actor, "operator/", strlen("operator/")) != 0)
         return person_refuse(PERSON_REASON_UNKNOWN);
     work->after->state = PERSON_KNOWN;
-    return erase_again(work);
+    return repeat_erasure_after_restore(work);
 }
 
 /* ---- an erasure by hand waits for its Undo ---- */
@@ -461,7 +464,7 @@ struct wf_verdict person_rule_schedule(struct person_work *work)
     if (event->is.erasure.is_undone)
         return undo(work, association);
     if (!may_erase_at(work->after, event, association) &&
-        (wf_is_staff(event->meta.actor) || !is_no_ones(work)))
+        (wf_is_staff(event->meta.actor) || !belongs_to_no_association(work)))
         return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
     struct person_erasure *erasure = note(work->after, association);
     if (!erasure)

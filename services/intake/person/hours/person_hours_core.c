@@ -43,7 +43,8 @@ static bool is_same(const struct person_activity *a, const struct person_activit
            a->until == b->until && strcmp(a->provider, b->provider) == 0;
 }
 
-int32_t person_find_meant(const struct person_state *state, const char *sent_to, const char *id)
+int32_t person_find_activity_by_sent_id(const struct person_state *state, const char *sent_to,
+                                        const char *id)
 {
     if (!sent_to[0] && person_find_activity(state, id) >= 0)
         return person_find_activity(state, id);
@@ -57,10 +58,11 @@ int32_t person_find_meant(const struct person_state *state, const char *sent_to,
 
 /* The index of the entry that the event means, or -1.  If no ID or former ID matches, an entry with
  * equal figures matches under the ID, even if a join has appended a number to it. */
-static int32_t find_told(const struct person_state *state, const struct person_event *event)
+static int32_t find_activity_of_event(const struct person_state *state,
+                                      const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
-    int32_t place = person_find_meant(state, event->sent_to, told->id);
+    int32_t place = person_find_activity_by_sent_id(state, event->sent_to, told->id);
     if (place >= 0)
         return place;
     char numbered[WF_ID_MAX + 1];
@@ -76,7 +78,8 @@ static int32_t find_told(const struct person_state *state, const struct person_e
 bool person_edits_hours(const struct person_state *state, const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
-    int32_t place = event->kind == PERSON_EVENT_ACTIVITY ? find_told(state, event) : -1;
+    int32_t place =
+        event->kind == PERSON_EVENT_ACTIVITY ? find_activity_of_event(state, event) : -1;
     if (place < 0)
         return false;
     const struct person_activity *kept = &state->activities[place];
@@ -89,7 +92,7 @@ static bool may_add(const struct person_work *work)
 {
     const struct person_state *after = work->after;
     const char *actor = work->event->meta.actor;
-    if (!person_is_kept_elsewhere(work) || strcmp(actor, PERSON_SELF) == 0)
+    if (!person_has_other_keeper(work) || strcmp(actor, PERSON_SELF) == 0)
         return true;
     return ANY(portal, portals, after, strcmp(portal->portal, actor) == 0);
 }
@@ -287,7 +290,7 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     const struct person_activity *activity = &work->event->is.activity;
     if (!may_add(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    int32_t place = find_told(after, work->event);
+    int32_t place = find_activity_of_event(after, work->event);
     if (person_edits_hours(after, work->event))
         return edit(work, place);
     if (place >= 0)
@@ -303,7 +306,7 @@ struct wf_verdict person_rule_activity(struct person_work *work)
         drop_old_activities(work);
     if (after->activity_count == PERSON_ACTIVITIES)
         return person_refuse(PERSON_REASON_ACTIVITIES_FULL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     const struct wf_removed_entry *removed =
         wf_removed_joined(&after->removed_hours, work->event->sent_to, activity->id);
     struct person_activity *added = append(after, activity, false);
@@ -322,7 +325,8 @@ struct wf_verdict person_rule_activity(struct person_work *work)
 
 /* In a join, true if the ending record's entry duplicates one here: overlapping supervision, or
  * equal figures under the same ID (any ID with `same_hours`).  Duplicates pair up one to one. */
-static bool is_there(const struct person_work *work, const struct person_activity *activity)
+static bool is_duplicate_in_join(const struct person_work *work,
+                                 const struct person_activity *activity)
 {
     const struct person_state *state = work->after;
     int32_t alike = 0, place = person_find_activity(state, activity->id);
@@ -356,7 +360,7 @@ static void note_former(struct person_work *work, struct person_activity *own,
 
 /* Equal entries with the same ID pair up first.  Those with different IDs pair up only with
  * `same_hours`, or if they are supervision by the same provider. */
-void person_note_twins(struct person_work *work)
+void person_pair_duplicate_hours(struct person_work *work)
 {
     const struct person_state *said = &work->event->is.said;
     bool has_twin[PERSON_ACTIVITIES] = {0}, is_twin[PERSON_ACTIVITIES] = {0};
@@ -385,7 +389,7 @@ struct person_activity *person_take_activity(struct person_work *work,
                                              const struct person_activity *activity)
 {
     struct person_state *after = work->after;
-    if (is_there(work, activity)) {
+    if (is_duplicate_in_join(work, activity)) {
         take_details(after, activity);
         return NULL;
     }
@@ -405,7 +409,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *id = work->event->is.withdrawn.activity;
-    int32_t place = person_find_meant(after, work->event->sent_to, id);
+    int32_t place = person_find_activity_by_sent_id(after, work->event->sent_to, id);
     if (place < 0 && person_find_activity(after, id) >= 0)
         return person_refuse(PERSON_REASON_ENTRY_UNCLEAR);
     if (place < 0)

@@ -15,7 +15,7 @@ bool person_is_imported(const struct person_state *state)
     return ANY(portal, portals, state, !person_is_portal(portal->portal));
 }
 
-void person_meet(struct person_work *work)
+void person_set_known_and_keeper(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_event *event = work->event;
@@ -59,7 +59,7 @@ void person_note_time(struct person_work *work)
         *newest = work->event->meta.happened;
 }
 
-bool person_is_kept_elsewhere(const struct person_work *work)
+bool person_has_other_keeper(const struct person_work *work)
 {
     const char *actor = person_actor_of(work->event);
     return work->after->keeper[0] && strcmp(work->after->keeper, actor) != 0 &&
@@ -102,20 +102,20 @@ void person_set_address(struct person_work *work, const struct person_sealed *em
 
 struct wf_verdict person_rule_name(struct person_work *work)
 {
-    if (person_is_kept_elsewhere(work))
+    if (person_has_other_keeper(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    person_meet(work);
-    if (person_compare_first(work))
+    person_set_known_and_keeper(work);
+    if (person_compare_keepers_text(work))
         person_set_name(work, &work->event->is.sealed);
     return wf_applied();
 }
 
 struct wf_verdict person_rule_address(struct person_work *work)
 {
-    if (person_is_kept_elsewhere(work))
+    if (person_has_other_keeper(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    person_meet(work);
-    if (!person_compare_first(work))
+    person_set_known_and_keeper(work);
+    if (!person_compare_keepers_text(work))
         return wf_applied();
     person_set_address(work, &work->event->is.sealed);
     person_end_holds(work, &work->event->sender.serves);
@@ -124,9 +124,9 @@ struct wf_verdict person_rule_address(struct person_work *work)
 
 struct wf_verdict person_rule_residence(struct person_work *work)
 {
-    if (person_is_kept_elsewhere(work))
+    if (person_has_other_keeper(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     memcpy(work->after->region, work->event->is.residence.region, sizeof work->after->region);
     memcpy(work->after->country, work->event->is.residence.country, sizeof work->after->country);
     person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
@@ -136,20 +136,20 @@ struct wf_verdict person_rule_residence(struct person_work *work)
 struct wf_verdict person_rule_language(struct person_work *work)
 {
     const char *language = work->event->is.language;
-    if (person_is_kept_elsewhere(work))
+    if (person_has_other_keeper(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (strcmp(language, "en") != 0 && strcmp(language, "es") != 0)
         return person_refuse(PERSON_REASON_LANGUAGE_UNKNOWN);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     memcpy(work->after->language, language, sizeof work->after->language);
     return wf_applied();
 }
 
 struct wf_verdict person_rule_profile(struct person_work *work)
 {
-    if (person_is_kept_elsewhere(work))
+    if (person_has_other_keeper(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     work->after->profile = work->event->is.profile;
     person_touch_papers(work);
     return wf_applied();

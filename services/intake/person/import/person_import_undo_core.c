@@ -167,7 +167,7 @@ static void note_others(struct person_work *work, const struct person_state *bef
     }
 }
 
-void person_follow_changes(struct person_work *work, const struct person_state *before)
+void person_track_import_changes(struct person_work *work, const struct person_state *before)
 {
     struct person_state *after = work->after;
     const char *import = wf_bulk_import(work->event->meta.actor, work->event->meta.message_id);
@@ -236,7 +236,7 @@ static struct wf_verdict undo_record(struct person_work *work)
     return wf_applied();
 }
 
-bool person_undo_comes_late(const struct person_event *event)
+bool person_undo_follows_join(const struct person_event *event)
 {
     return event->sent_to[0] && wf_is_bulk_step(event->meta.actor, event->meta.message_id) &&
            (event->kind == PERSON_EVENT_ACTIVITY_WITHDRAWN ||

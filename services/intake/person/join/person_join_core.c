@@ -9,7 +9,7 @@
 /* Staff and operators can join records whoever keeps them. */
 static bool is_another_portals(const struct person_work *work)
 {
-    return person_is_portal(person_actor_of(work->event)) && person_is_kept_elsewhere(work);
+    return person_is_portal(person_actor_of(work->event)) && person_has_other_keeper(work);
 }
 
 struct wf_verdict person_rule_join(struct person_work *work)
@@ -30,7 +30,7 @@ struct wf_verdict person_rule_join(struct person_work *work)
         return person_refuse(PERSON_REASON_ERASURE_WAITING);
     if (after->other_count == PERSON_OTHERS)
         return person_refuse(PERSON_REASON_OTHERS_FULL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     person_push(work, PERSON_JOIN_OTHER, 0);
     return wf_applied();
 }
@@ -174,7 +174,7 @@ static void take_keeper_and_hours(struct person_work *work, const struct person_
     take_proofs(work, &kept_at);
     if (kept_at.count == 0) /* the keeper may be gone */
         person_associations(said, &kept_at);
-    person_note_twins(work);
+    person_pair_duplicate_hours(work);
     FOR_EACH (activity, activities, said) {
         struct person_activity *taken = person_take_activity(work, activity);
         if (taken && taken->is_keepers && is_other) {
@@ -250,7 +250,7 @@ static bool is_inactive(const struct person_state *state)
     return false;
 }
 
-enum person_reason_id person_why_it_continues(const struct person_state *state)
+enum person_reason_id person_why_cannot_be_joined(const struct person_state *state)
 {
     return state->death_count > 0 ? PERSON_REASON_JOINED_DIED
            : is_inactive(state)   ? PERSON_REASON_JOINED_INACTIVE
@@ -259,7 +259,7 @@ enum person_reason_id person_why_it_continues(const struct person_state *state)
 
 /* True if the join would move an association's person to a record that the association lacks, and
  * the sender does not serve that association. */
-static bool strands_others(const struct person_work *work)
+static bool moves_other_associations_person(const struct person_work *work)
 {
     const struct person_event *event = work->event;
     struct person_associations own;
@@ -276,10 +276,10 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
     struct person_state *after = work->after;
     if (is_another_portals(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    if (strands_others(work))
+    if (moves_other_associations_person(work))
         return person_refuse(PERSON_REASON_JOINED_SHARED);
-    if (person_why_it_continues(after) != PERSON_REASON_COUNT)
-        return person_refuse(person_why_it_continues(after));
+    if (person_why_cannot_be_joined(after) != PERSON_REASON_COUNT)
+        return person_refuse(person_why_cannot_be_joined(after));
     if (person_erasure_due(after, NULL) != WF_NEVER)
         return person_refuse(PERSON_REASON_ERASURE_WAITING);
     for (int32_t i = 0; i < work->event->is.join.erased.count; i++) {

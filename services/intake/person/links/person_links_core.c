@@ -219,7 +219,7 @@ struct wf_verdict person_rule_linked(struct person_work *work)
     if (link->role == LINKED_RATER || link->role == LINKED_PROVIDER)
         person_note_helper(work, work->event->is.linked.portal, link->association);
     if (link->role == LINKED_RATER)
-        person_notice_hold(work, link->association);
+        person_note_letter_during_hold(work, link->association);
     if (link->role == LINKED_PAPER)
         person_push(work, PERSON_TOUCHED, place)->categories = 1;
     else

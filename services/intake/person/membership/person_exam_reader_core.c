@@ -19,7 +19,7 @@ struct wf_verdict person_rule_reader(struct person_work *work)
     const char *actor = work->event->meta.actor;
     if (!person_is_portal(actor) || (after->reader[0] && strcmp(enroller_of(after), actor) != 0))
         return person_refuse(PERSON_REASON_READER_ELSEWHERE);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     if (!after->reader[0])
         memcpy(after->reader, work->event->is.reader.name, sizeof after->reader);
     memcpy(after->enroller, actor, sizeof after->enroller);

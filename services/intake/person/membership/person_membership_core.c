@@ -151,7 +151,7 @@ static struct wf_verdict set_membership(struct person_work *work, wf_date until)
         drop_ended(work);
     if (place < 0 && after->membership_count == PERSON_MEMBERSHIPS)
         return person_refuse(PERSON_REASON_MEMBERSHIPS_FULL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     if (place < 0) {
         place = after->membership_count++;
         after->memberships[place].until = WF_NO_DATE;
@@ -252,7 +252,7 @@ struct wf_verdict person_rule_enrolled(struct person_work *work)
         place = drop_enrolments(work);
     if (place == PERSON_ENROLMENTS)
         return person_refuse(PERSON_REASON_ENROLMENTS_FULL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     if (place == after->enrolment_count)
         after->enrolment_count++;
     after->enrolments[place] = *enrolment;

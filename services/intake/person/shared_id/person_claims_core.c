@@ -129,7 +129,7 @@ void person_take_claims(struct person_state *after, const struct person_state *s
 
 /* Records that the portal means someone else by the ID, and holds its associations' letters.  They
  * also lose the person, unless they have them on other grounds. */
-static void set_apart(struct person_work *work, const char *portal)
+static void mark_different_person(struct person_work *work, const char *portal)
 {
     struct person_state *after = work->after;
     const struct person_sender *sender = &work->event->sender;
@@ -197,7 +197,7 @@ struct wf_verdict person_compare_only(struct person_work *work)
     } else if (event->sender.is_alike) {
         recognize(work, event->meta.actor);
     } else if (note_difference(work)) {
-        set_apart(work, event->meta.actor);
+        mark_different_person(work, event->meta.actor);
         return refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
     }
     bool is_open = person_portal_finding(work->after, event->meta.actor) == PERSON_OPEN;
@@ -208,7 +208,7 @@ struct wf_verdict person_compare_only(struct person_work *work)
 
 /* A new keeper's name and address have both differed, so it means someone else.  Restores the one
  * that it changed first, and removes it as keeper. */
-static void take_back(struct person_work *work)
+static void roll_back_new_keeper(struct person_work *work)
 {
     struct person_state *after = work->after;
     if (work->event->kind == PERSON_EVENT_NAME)
@@ -219,7 +219,7 @@ static void take_back(struct person_work *work)
     memset(after->keeper, 0, sizeof after->keeper);
 }
 
-bool person_compare_first(struct person_work *work)
+bool person_compare_keepers_text(struct person_work *work)
 {
     const struct person_event *event = work->event;
     struct person_known *known = &work->after->known;
@@ -231,8 +231,8 @@ bool person_compare_first(struct person_work *work)
         (known->replaced_at && work->now - known->replaced_at > COMPARED_WITHIN)) {
         recognize(work, event->meta.actor);
     } else if (note_difference(work)) {
-        take_back(work);
-        set_apart(work, event->meta.actor);
+        roll_back_new_keeper(work);
+        mark_different_person(work, event->meta.actor);
         (void)refuse_and_keep(work, PERSON_REASON_DIFFERENT_PERSON);
         return false;
     } else if (!known->replaced_at) {
@@ -255,7 +255,7 @@ static struct wf_verdict rule_on_portal(struct person_work *work, const char *po
     }
     claim_of(work->after, portal, "")->is_ruled = true;
     if (!is_same) {
-        set_apart(work, portal);
+        mark_different_person(work, portal);
         return wf_applied();
     }
     for (int32_t i = 0; i < known->claim_count; i++) {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 /* A hold shorter than this, as between a portal's name and address, is taken to stop no letter. */
-#define UNNOTICED_FOR (1 * WF_MINUTE)
+#define HOLD_GRACE_PERIOD (1 * WF_MINUTE)
 
 static int32_t find(const struct person_known *known, const char *association)
 {
@@ -42,7 +42,7 @@ void person_hold(struct person_work *work, const char *portal, const char *assoc
         known->hold_count++;
         memcpy(hold->association, association, strlen(association));
         memcpy(hold->portal, portal, strlen(portal));
-        hold->noticed_at = work->now + UNNOTICED_FOR;
+        hold->noticed_at = work->now + HOLD_GRACE_PERIOD;
     }
     if (!ends_links || hold->has_ended_links)
         return;
@@ -51,7 +51,7 @@ void person_hold(struct person_work *work, const char *portal, const char *assoc
     person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
 }
 
-void person_notice_hold(struct person_work *work, const char *association)
+void person_note_letter_during_hold(struct person_work *work, const char *association)
 {
     struct person_known *known = &work->after->known;
     if (person_is_held_at(work->after, association))

@@ -42,7 +42,7 @@ struct wf_verdict person_rule_standing_fact(struct person_work *work)
         !person_needs_case(work->event))
         person_remember_portal(work->after, work->event->is.fact.association,
                                work->event->meta.actor);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     person_push(work, PERSON_PASS_ON, 0);
     return wf_applied();
 }
@@ -62,7 +62,7 @@ struct wf_verdict person_rule_transferred(struct person_work *work)
         reason = PERSON_REASON_TRANSFER_NOT_POSSIBLE;
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     person_push(work, PERSON_PASS_ON, 0);
     return wf_applied();
 }
@@ -116,7 +116,7 @@ static bool forget_span(struct person_state *state, const struct person_standing
 }
 
 /* Reopens a period if the endorsement is active again without a gap. */
-static bool go_on(struct person_state *state, const struct person_standing *standing)
+static bool reopen_span(struct person_state *state, const struct person_standing *standing)
 {
     for (int32_t i = state->span_count; i-- > 0;) {
         struct person_span *span = &state->spans[i];
@@ -160,7 +160,7 @@ static void person_note_span(struct person_work *work, const struct person_stand
         return;
     } else if (!active) {
         span->until = standing->since - 1;
-    } else if (!go_on(after, standing)) {
+    } else if (!reopen_span(after, standing)) {
         begin_span(after, standing);
     }
     person_tell_spans(work);
@@ -211,7 +211,7 @@ struct wf_verdict person_rule_verified(struct person_work *work)
     int32_t place = find_verified(after, verified);
     if (place == PERSON_SPANS)
         return person_refuse(PERSON_REASON_SPANS_FULL);
-    person_meet(work);
+    person_set_known_and_keeper(work);
     if (place == after->span_count)
         after->span_count++;
     after->spans[place] = *verified;

@@ -89,8 +89,9 @@ static bool writes_unasked(const Endorse__V1__AccountAct *act)
 }
 
 /* Someone who has died gets no letter.  A sign-in link still goes, so a false death locks no one out. */
-static int spare_the_dead(struct intake *intake, const char *id, Endorse__V1__AccountAct *act,
-                          GPtrArray *others, struct wf_error *error)
+static int skip_deceased_recipients(struct intake *intake, const char *id,
+                                    Endorse__V1__AccountAct *act, GPtrArray *others,
+                                    struct wf_error *error)
 {
     if (!others->len && !writes_unasked(act))
         return 0;
@@ -111,8 +112,8 @@ static int spare_the_dead(struct intake *intake, const char *id, Endorse__V1__Ac
 
 /* Keeps staff who see papers from renaming themselves or claiming a record.  Their own paper is
  * hidden from them, so posing as an examinee would show which paper is that examinee's. */
-static int keep_blind(struct intake *intake, const struct wf_event_meta *meta,
-                      const Endorse__V1__AccountAct *act, struct wf_error *error)
+static int refuse_unblinding_change(struct intake *intake, const struct wf_event_meta *meta,
+                                    const Endorse__V1__AccountAct *act, struct wf_error *error)
 {
     char here[STAFF_PLACE_MAX + 1];
     struct own own;
@@ -139,7 +140,7 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
                             ? account_team(intake, "", STAFF_ANY_ROLE, error)
                             : json_array();
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
-    if (!team || keep_blind(intake, meta, &act, error) ||
+    if (!team || refuse_unblinding_change(intake, meta, &act, error) ||
         add_witnesses(intake, meta, &act, ids, error))
         return -1;
     FOR_EACH_IN (member, team) {
@@ -148,7 +149,7 @@ static int pack_with_coordinators(struct intake *intake, const struct wf_event_m
             !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
             g_ptr_array_add(ids, g_strdup(id));
     }
-    if (spare_the_dead(intake, meta->self.id, &act, ids, error))
+    if (skip_deceased_recipients(intake, meta->self.id, &act, ids, error))
         return -1;
     if (ids->len > ACCOUNT_COORDINATORS)
         return wf_fail(error, WF_INVALID,

@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* An act in a day's last minute belongs to the next day, so that every program knows of it before it counts. */
-#define TIME_TO_SPREAD WF_MINUTE
+#define PROPAGATION_DELAY WF_MINUTE
 
 struct work {
     const struct wf_association *association;
@@ -90,7 +90,7 @@ struct wf_verdict fees_step(const void *policy, const void *before, const void *
     if (!may_act && work.event->kind != FEES_EVENT_TICK)
         return wf_refused(BRANDING_REASON_NOT_YOURS);
     if (may_act)
-        work.deed.on = wf_policy_local_date(book, work.association, now + TIME_TO_SPREAD);
+        work.deed.on = wf_policy_local_date(book, work.association, now + PROPAGATION_DELAY);
     memcpy(work.deed.actor, meta->actor, sizeof work.deed.actor);
     memcpy(work.deed.reason, work.event->reason, sizeof work.deed.reason);
     memcpy(after, before, sizeof *work.after);

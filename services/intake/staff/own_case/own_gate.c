@@ -290,7 +290,7 @@ static bool is_inactive_at(const struct person_state *person, const char *associ
 }
 
 /* Refuses to turn the inactive registry off if it lists the asker. */
-static int judge_hiding(struct own *own, struct wf_error *error)
+static int judge_inactive_registry_off(struct own *own, struct wf_error *error)
 {
     g_autoptr(GPtrArray) closed = own_closed_records(own);
     int result = 0;
@@ -384,7 +384,7 @@ static int refresh(struct intake *intake, const struct wf_staff_request *request
 
 /* Caches for a second which records are closed to the actor.  The search for namesakes grows with
  * the number of people, and would slow each row of an import. */
-static void recall_closed(struct own *own, const char *actor)
+static void use_cached_closed_records(struct own *own, const char *actor)
 {
     struct intake *intake = own->intake;
     wf_time age = wf_worker_now(intake->worker) - intake->staff->gate_closed_at;
@@ -420,7 +420,7 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
     own_open_as_read(&own, service, wf_staff_account(request->actor),
                      wf_staff_association(request->actor, place));
     if (request->is_bulk_step)
-        recall_closed(&own, request->actor);
+        use_cached_closed_records(&own, request->actor);
     int result = judge(&own, request, arguments, error);
     if (result == 0)
         result = office_admit(&own, request, error);
@@ -434,7 +434,7 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
     if (result == 0 && request->message == WF_MESSAGE_ACCOUNT_ACT)
         result = judge_account_act(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_INACTIVE_LIST_HIDDEN)
-        result = judge_hiding(&own, error);
+        result = judge_inactive_registry_off(&own, error);
     own_close(&own);
     return result;
 }
