@@ -46,10 +46,8 @@ int wf_branding_wording(struct wf_store *intake, const char *id, struct wf_buffe
                         bool *has_draft, struct wf_error *error) WF_MUST_CHECK;
 
 /* The hash indexes that intake writes, each in the partition of the ID that follows its name. */
-#define WF_BRANDING_DETAILS                                                                        \
-/* the fields of wf_branding_fields.def, "logo", "version", "inactive-list", "own-pages",
-     * "pay-text", "pay-link" */
-"face:details:"
+/* The fields of wf_branding_fields.def, "logo", "version", "inactive-list", "own-pages", "pay-text", and "pay-link". */
+#define WF_BRANDING_DETAILS "face:details:"
 #define WF_BRANDING_LOGO "face:logo:"       /* "value": the file */
 #define WF_BRANDING_WORDING "face:wording:" /* "value": the text in use; "draft": there is one */
 /* In partition 0, written by deploy/state.sh into a new store: each association whose policy had an inactive
