@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Finds links between the docs that lead nowhere, and topics of the manual that a program names but its first page lacks.
+"""Finds links and comments' citations that lead nowhere, and topics of the manual that a program names but its first page lacks.
 
 Usage: links.py [FOLDER]   With a folder, it checks the installed pages there."""
 import pathlib
@@ -11,6 +11,8 @@ from typing import Iterator
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LINK = re.compile(r'(?:\]\(|src=")(?!https?:)([^)"]+)')
 TOPIC = re.compile(r'\\?"([A-Z][^"\\]+)\\?" in the manual|manual [^"\n]*under \\"([^"\\]+)')
+CITATION = re.compile(r'([\w/-]+\.md), ((?:"[^"]+"(?:, | and |, and )?)+)')
+NUMBERED = re.compile(r"(?:\b(?:SPEC|AUDIT|GATEWAY|DESK|STAFF)|\.md,?) \(?(?:section )?\d")
 # Released manuals were one page with these headings, and operators may have links to them.
 RELEASED_ANCHORS = """systems install a-first-event back-up how-long-backups-stay copy-them-off-the-machine restore repair-damage
     upgrade settings go-public three-machines set-up when-something-fails what-was-measured switch-by-plan what-changes staff rules
@@ -43,6 +45,20 @@ def broken_links(page: pathlib.Path) -> Iterator[str]:
             yield f"{page}: {link} leads nowhere"
 
 
+def broken_citations(name: str) -> Iterator[str]:
+    """A comment cites like this: SPEC.md, "Checkpoints". The page is looked for beside the file, and then in each folder above."""
+    source = ROOT / name
+    text = re.sub(r"\s*\n\s*(?:\*|//)?\s*", " ", source.read_text(encoding="utf-8"))
+    for found in NUMBERED.findall(text):
+        yield f"{name}: cite a page and its heading, and no number: {found}"
+    for path, cited in CITATION.findall(text):
+        page = next((folder / path for folder in source.parents if (folder / path).exists()), None)
+        headings = re.findall(r"(?m)^#+ (?:[\d.]+ )?(.*)", prose(page)) if page else []
+        for heading in re.findall(r'"([^"]+)"', cited):
+            if heading not in headings:
+                yield f'{name}: {path} has no heading "{heading}"'
+
+
 def lost_topics(manual: pathlib.Path) -> Iterator[str]:
     for anchor in sorted(set(RELEASED_ANCHORS) - anchors(manual)):
         yield f"{manual}: the released anchor #{anchor} is gone"
@@ -58,6 +74,8 @@ def main() -> None:
     else:
         pages = [ROOT / name for name in git("ls-files", "--cached", "--others", "--exclude-standard", "*.md")]
         faults = list(lost_topics(ROOT / "deploy/README.md"))
+        sources = [name for name in git("ls-files", "common", "services", "proto") if name.endswith((".c", ".h", ".def", ".proto"))]
+        faults += [fault for name in sources if (ROOT / name).exists() for fault in broken_citations(name)]
     faults += [fault for page in pages if page.exists() for fault in broken_links(page)]
     sys.exit("\n".join(faults) or None)
 

@@ -201,7 +201,7 @@ def members_read():
         who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
         who = "TO_ADVISOR" if re.fullmatch(r"files_advis?\w+\.html", path.name) else who
         declared = {name for _, name, audiences in members("application") if re.search(who, " ".join(audiences))}
-        read = re.findall(r"{{[#^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else READING, path.read_text())
+        read = re.findall(r"{{[#?^&]?(?!typed_|error_|invalid_)(\w+)}}" if path.suffix == ".html" else READING, path.read_text())
         for name in sorted(set(read) - declared - made - OF_FORMS):
             yield f"{path} reads {name}, which application_members.def does not declare for its reader"
 
