@@ -18,8 +18,7 @@
 
 enum { GATEWAY_ASK_MS = 10 * 1000, GATEWAY_OPS_MS = 1000, GATEWAY_READY_MS = 5 * 1000 };
 
-/* Each kind of visitor has its own share of connections, so that none can starve another.  GATEWAY
- * 1.3. */
+/* Each kind of visitor has its own share of connections, so that none can starve another. */
 enum gateway_share {
     GATEWAY_PUBLIC,
     GATEWAY_RATERS,
