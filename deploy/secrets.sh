@@ -103,6 +103,11 @@ make_secrets() {
 
 # The secrets that an operator gets from a mail provider.  The checksum of their file leaves them out.
 given_secrets="smtp-password smtp-client-secret smtp-refresh-token imap-password"
+# Each association's Stripe key is one too.  In a container, its variable tells us the association.
+for variable in "${!ENDORSE_STRIPE_KEY_@}"; do
+    variable=${variable#ENDORSE_} variable=${variable%_FILE} variable=${variable,,}
+    given_secrets+=" ${variable//_/-}"
+done
 
 # In a container, ENDORSE_SMTP_PASSWORD or the file ENDORSE_SMTP_PASSWORD_FILE replaces the courier's line, and an empty
 # value removes it.  The variables end here, so that the programs do not inherit them.
@@ -126,6 +131,12 @@ take_given_secrets() {
         sync "$file.new"
         mv "$file.new" "$file"
     done
+}
+
+# The demo's invented association takes cards on a pretend checkout, which only a sandbox accepts.
+add_pretend_checkout() {
+    local file=$state_dir/secrets/courier.secrets
+    has_secret stripe-key-example "$file" || echo "stripe-key-example pretend" >>"$file"
 }
 
 known_value() { # the value that a holder has already, or a new one

@@ -26,6 +26,7 @@ prepare_state() { # prepare_state DIR PORT WORKERS CONFIG
     make_folders
     rm -f "$run_dir"/*.sock
     make_secrets
+    [ -z "${demo:-}" ] || add_pretend_checkout
     check_format
     # It holds no secrets, and each program reads it as a user of its own.
     [ -z "$separate_users" ] || chmod a+r "$config_file"

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { WF_SECRETS_MAX = 32 };
+enum { WF_SECRETS_MAX = 72 }; /* the courier has a Stripe key for each association */
 
 struct wf_config {
     const struct wf_domain *domain;
@@ -128,7 +128,8 @@ const char *wf_config_secret(const struct wf_config *config, const char *name)
 {
     /* For a mail password, the last line counts, because operators append new ones. For any other
      * secret, the first line counts, because stored data depends on it. */
-    bool last_counts = g_str_has_prefix(name, "smtp-") || g_str_has_prefix(name, "imap-");
+    bool last_counts = g_str_has_prefix(name, "smtp-") || g_str_has_prefix(name, "imap-") ||
+                       g_str_has_prefix(name, "stripe-");
     const char *value = NULL;
     for (unsigned i = 0; i < config->secret_count; i++) {
         if (strcmp(config->secrets[i].name, name) == 0 && (!value || last_counts))

@@ -2,6 +2,7 @@
 
 #include "bounce_mailbox.h"
 #include "bounce_to_letter.h"
+#include "cards.h"
 #include "effect_codec.h"
 #include "endpoint_codec.h"
 #include "mail_branding.h"
@@ -74,6 +75,8 @@ const struct wf_setting courier_settings[] = {
     {"mails_in_hand_most", WF_SETTING_NUMBER, "256", 1, 100000,
      "How many letters the courier works on at once; more wait in their sender's outbox."},
     WF_SHARED_WEBHOOK_ALLOW_PRIVATE,
+    {"stripe_url", WF_SETTING_TEXT, "https://api.stripe.com", 0, 0,
+     "Address of Stripe's API, which gets the associations' keys. Change it only for a stand-in."},
 };
 const size_t courier_setting_count = sizeof courier_settings / sizeof courier_settings[0];
 
@@ -90,6 +93,10 @@ const struct wf_handler courier_handlers[] = {
     {WF_MESSAGE_ENDPOINT_SET, &endpoint_machine, NULL, endpoint_decode_set, NULL},
     {WF_MESSAGE_WEBHOOK_REQUESTED, &endpoint_machine, NULL, endpoint_decode_requested, NULL},
     {WF_MESSAGE_WEBHOOK_ATTEMPTED, &endpoint_machine, NULL, endpoint_decode_attempted, NULL},
+    {WF_MESSAGE_CARD_ORDERED, &payer_machine, NULL, payer_decode, NULL},
+    {WF_MESSAGE_CARD_CHECK_WANTED, &payer_machine, NULL, payer_decode, NULL},
+    {WF_MESSAGE_CARD_REPORTED, &payer_machine, NULL, payer_decode, NULL},
+    {WF_MESSAGE_CARD_TASK_SETTLED, &payer_machine, NULL, payer_decode, NULL},
 };
 const size_t courier_handler_count = sizeof courier_handlers / sizeof courier_handlers[0];
 
@@ -103,7 +110,7 @@ static bool is_url(const char *text)
 static int read_settings(struct courier *courier, const struct wf_config *config,
                          struct wf_error *error)
 {
-    static const char *const urls[] = {"public_url", "desk_url", "staff_url"};
+    static const char *const urls[] = {"public_url", "desk_url", "staff_url", "stripe_url"};
     courier->public_url = wf_config_text(config, "public_url");
     courier->links_fail =
         wf_config_text(config, "smtp_url")[0] && mail_relay_is_here(courier->public_url);
@@ -182,6 +189,10 @@ void courier_start(struct courier *courier, struct wf_worker *worker,
     courier->people = outside->people;
     courier->mailer = outside->mailer;
     courier->client = outside->client;
+    courier->stripe = outside->stripe;
+    courier->stripe_accounts = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
+    courier->stripe_calls = g_hash_table_new_full(NULL, NULL, g_free, NULL);
+    courier->card_tests = json_object();
     courier->returns = mail_returns_create(courier, outside->maildir, outside->hosted);
     *outside = (struct courier_outside){0};
     courier->release = pace_queue_create(worker);
@@ -199,6 +210,10 @@ void courier_close(void **service)
     mail_returns_destroy(&courier->returns);
     wf_mailer_destroy(&courier->mailer);
     wf_http_client_destroy(&courier->client);
+    wf_http_client_destroy(&courier->stripe);
+    g_clear_pointer(&courier->stripe_calls, g_hash_table_unref);
+    g_clear_pointer(&courier->stripe_accounts, g_hash_table_unref);
+    json_decref(courier->card_tests);
     mail_sender_destroy(&courier->mail_sender);
     pace_queue_destroy(&courier->release);
     mail_erasure_destroy(&courier->erasure);
@@ -243,6 +258,9 @@ void courier_perform(void *service, struct wf_worker *worker, const struct wf_ad
             mail_sender_add(courier->mail_sender, aggregate->id, effect, has_turn);
         else if (effect->listed)
             mail_erasure_add(courier->erasure, aggregate->id);
+    } else if (strcmp(aggregate->kind, payer_machine.kind) == 0) {
+        WF_ASSERT(size == sizeof(struct card_job));
+        card_perform(courier, job);
     } else {
         WF_ASSERT(size == sizeof(struct endpoint_job));
         webhook_sender_add(courier->webhook_sender, aggregate->id, job);
@@ -257,6 +275,6 @@ wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now)
     wf_time mail = mail_sender_turn(courier->mail_sender, now);
     wf_time webhook = webhook_sender_turn(courier->webhook_sender, now);
     wf_time erasure = mail_erasure_turn(courier->erasure, now);
-    mail = erasure < mail ? erasure : mail;
-    return mail < webhook ? mail : webhook;
+    wf_time cards = courier->stripe ? cards_turn(courier, now) : WF_NEVER;
+    return MIN(MIN(mail, erasure), MIN(webhook, cards));
 }

@@ -47,9 +47,15 @@ struct courier {
     struct webhook_sender *webhook_sender;
     struct mail_runs *runs;    /* one block of undelivered_causes.c, or NULL */
     struct mail_probe *probes; /* test emails, the latest first */
+
+    /* Payments by card (cards.h) have a client of their own, so that Stripe and webhooks never wait for each other. */
+    struct wf_http_client *stripe;
+    struct _GHashTable *stripe_accounts, *stripe_calls;
+    struct json_t *card_tests; /* the reports of running tests, by their keys */
+    wf_time cards_look_at;     /* monotonic */
 };
 
-enum { COURIER_MAILS_AT_ONCE = 16, COURIER_WEBHOOKS_AT_ONCE = 64 };
+enum { COURIER_MAILS_AT_ONCE = 16, COURIER_WEBHOOKS_AT_ONCE = 64, STRIPE_CALLS_AT_ONCE = 256 };
 
 extern const struct wf_setting courier_settings[];
 extern const size_t courier_setting_count;
@@ -72,7 +78,7 @@ wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now);
 struct courier_outside {
     struct wf_store *people;
     struct wf_mailer *mailer;
-    struct wf_http_client *client;
+    struct wf_http_client *client, *stripe;
     struct wf_mailbox *maildir, *hosted; /* where bounces arrive, or NULL */
 };
 void courier_start(struct courier *courier, struct wf_worker *worker,

@@ -54,6 +54,9 @@ static int open_outside(struct courier_outside *outside, const struct courier *c
     if (wf_program_open_reader(&outside->people, config, WF_COURIER, WF_INTAKE, error) ||
         open_mailer(&outside->mailer, courier, worker, error))
         return -1;
+    struct curl_http_settings stripe = {webhooks.reach, STRIPE_CALLS_AT_ONCE, 10 * WF_SECOND};
+    if (curl_http_client_create(&outside->stripe, wf_worker_bus(worker), &stripe, error))
+        return -1;
     return curl_http_client_create(&outside->client, wf_worker_bus(worker), &webhooks, error);
 }
 
@@ -76,6 +79,7 @@ static int start(void *service, struct wf_worker *worker, struct wf_error *error
     wf_store_destroy(&outside.people);
     wf_mailer_destroy(&outside.mailer);
     wf_http_client_destroy(&outside.client);
+    wf_http_client_destroy(&outside.stripe);
     return -1;
 }
 
@@ -91,7 +95,7 @@ int main(int argc, char **argv)
     struct wf_domain domain = {
         .service = WF_COURIER,
         .program = "endorse-courier",
-        .summary = "Sends mail and webhooks, tries again, and tells how it ended.",
+        .summary = "Sends mail and webhooks, and takes payments by card through Stripe.",
         .handlers = courier_handlers,
         .handler_count = courier_handler_count,
         .questions = effect_questions,

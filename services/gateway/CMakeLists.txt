@@ -25,6 +25,6 @@ list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 wf_library(wf_gateway SOURCES ${sources}
   DEPENDS wf_document_page wf_ethics wf_health wf_held_page wf_page wf_branding wf_forms wf_language wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
   PRIVATE wf_mail PkgConfig::GLIB PkgConfig::QRENCODE PkgConfig::SODIUM)
-target_include_directories(wf_gateway PUBLIC apply ops portal rate registry renew sandbox)
+target_include_directories(wf_gateway PUBLIC apply ops pay portal rate registry renew sandbox)
 wf_embed(wf_gateway gateway_assets ${templates})
 wf_program(endorse-gateway LINKS wf_gateway wf_policy_rules wf_program_main wf_redis_store)

@@ -3,6 +3,9 @@
 
 #include "wf_arena.h"
 #include "wf_branding.h"
+#include "wf_card.h"
+
+#include "staff_texts.def"
 
 bool staff_is_own_case(const struct page_answer *answer)
 {
@@ -85,6 +88,8 @@ static const json_t *card_of(struct page *page, const char *person)
 
 const char *staff_name(struct page *page, const char *person)
 {
+    if (person && strcmp(person, CARD_ACCOUNT) == 0)
+        return TEXT_CARD_ACCOUNT;
     return wf_text_in(card_of(page, person), "name");
 }
 

@@ -1,5 +1,7 @@
 #include "import_reading.h"
 
+#include "wf_card.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -315,6 +317,18 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
     return true;
 }
 
+/* The payer's name and address at Stripe may be anyone's, so the row is known by its description alone. */
+static bool is_card_payment(const struct import_reading *reading, size_t row)
+{
+    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
+        const char *found = strstr(wf_table_cell(reading->table, row, place), CARD_DESCRIPTION);
+        if (found &&
+            strspn(found + strlen(CARD_DESCRIPTION), "0123456789abcdef") == CARD_ORDER_LENGTH)
+            return true;
+    }
+    return false;
+}
+
 static void read_row(struct import_reading *reading, size_t at)
 {
     bool is_endorsed = reading->answers->kind == IMPORT_ENDORSEMENTS;
@@ -331,6 +345,8 @@ static void read_row(struct import_reading *reading, size_t at)
         reading->answers->kind == IMPORT_PAYMENTS && import_mentions_refund(reading, &row);
     if (import_is_left_out(reading, row.number))
         import_leave_out(&row, TEXT_OUT_ASKED);
+    else if (reading->answers->kind == IMPORT_PAYMENTS && is_card_payment(reading, at))
+        import_leave_out(&row, TEXT_OUT_BY_CARD);
     else if (!*row.name && (is_endorsed || !*row.email))
         import_leave_out(&row, TEXT_OUT_NAMELESS);
     if (row.is_left_out) {

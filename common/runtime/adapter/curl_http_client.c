@@ -22,7 +22,8 @@ struct transfer {
     enum wf_reach reach;
     bool is_https;
     bool address_refused;
-    size_t received;
+    size_t received, kept_most;
+    struct wf_buffer kept;
     wf_http_done_f *done;
     void *context;
 };
@@ -32,6 +33,7 @@ static void transfer_free(struct curl_transfer *base)
     struct transfer *transfer = (struct transfer *)base;
     curl_easy_cleanup(base->easy);
     curl_slist_free_all(transfer->headers);
+    wf_buffer_fini(&transfer->kept);
     free(transfer);
 }
 
@@ -46,13 +48,16 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-/* Discards the response body, and cuts off a receiver that keeps sending. */
-static size_t drop_body(char *data, size_t size, size_t count, void *context)
+/* Keeps the response body only if it is wanted, and cuts off a receiver that keeps sending. */
+static size_t take_body(char *data, size_t size, size_t count, void *context)
 {
-    (void)data;
     struct transfer *transfer = context;
     transfer->received += size * count;
-    return transfer->received > ANSWER_MOST ? 0 : size * count;
+    if (transfer->received <= transfer->kept_most)
+        wf_buffer_append(&transfer->kept, data, size * count);
+    else if (transfer->received > ANSWER_MOST)
+        return 0;
+    return size * count;
 }
 
 static void judge(const struct transfer *transfer, CURLcode code, struct wf_http_answer *answer)
@@ -81,7 +86,7 @@ static void judge(const struct transfer *transfer, CURLcode code, struct wf_http
 static void transfer_done(struct curl_transfer *base, CURLcode code)
 {
     struct transfer *transfer = (struct transfer *)base;
-    struct wf_http_answer answer = {0};
+    struct wf_http_answer answer = {.body = wf_buffer_bytes(&transfer->kept)};
     judge(transfer, code, &answer);
     transfer->done(transfer->context, &answer);
     transfer_free(base);
@@ -103,10 +108,12 @@ static void set_up(const struct curl_client *client, struct transfer *transfer,
     curl_easy_setopt(easy, CURLOPT_TIMEOUT_MS, (long)client->timeout);
     curl_easy_setopt(easy, CURLOPT_OPENSOCKETFUNCTION, open_socket);
     curl_easy_setopt(easy, CURLOPT_OPENSOCKETDATA, transfer);
-    curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, drop_body);
+    curl_easy_setopt(easy, CURLOPT_WRITEFUNCTION, take_body);
     curl_easy_setopt(easy, CURLOPT_WRITEDATA, transfer);
     curl_easy_setopt(easy, CURLOPT_USERAGENT, "endorse-courier");
     curl_easy_setopt(easy, CURLOPT_HTTPHEADER, transfer->headers);
+    if (post->is_get)
+        return;
     curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)post->body.length);
     curl_easy_setopt(easy, CURLOPT_COPYPOSTFIELDS, (const char *)post->body.data);
 }
@@ -122,6 +129,7 @@ static int post(struct wf_http_client *port, const struct wf_http_post *post, wf
     transfer->base.drop = transfer_free;
     transfer->reach = client->reach;
     transfer->is_https = strncasecmp(post->url, "https:", 6) == 0;
+    transfer->kept_most = post->answer_most;
     transfer->done = done;
     transfer->context = context;
     /* "Expect:" without a value: no waiting for 100 before a small body. */

@@ -2,6 +2,7 @@
  * turn. See proto/SPEC.md, "Acts". */
 #include "wf_applicant.h"
 #include "wf_bulk_key.h"
+#include "wf_card.h"
 #include "wf_loop.h"
 #include "wf_share.h"
 #include "wf_staff.h"
@@ -84,6 +85,15 @@ static bool is_of_applicant(const Endorse__V1__Request *request, const struct wf
     return is_theirs && from == WF_GATEWAY && wf_is_applicant(request->actor);
 }
 
+/* The courier enters what Stripe has confirmed, and nothing else that staff may send. */
+static bool is_card_payment(const Endorse__V1__Request *request, const struct wf_message_row *row,
+                            enum wf_service from)
+{
+    return from == WF_COURIER && wf_is_card_actor(request->actor) &&
+           (row == wf_message_row(WF_MESSAGE_FEE_PAID) ||
+            row == wf_message_row(WF_MESSAGE_STANDING_FEE_PAID));
+}
+
 static bool passes_intake(const Endorse__V1__Request *request, const struct wf_message_row *row)
 {
     struct wf_address to;
@@ -114,7 +124,8 @@ static const char *refusal(struct wf_worker *worker, const Endorse__V1__Request 
     if (is_bulk_step(request))
         from = wf_is_staff(request->actor) ? WF_STAFF : WF_ENDORSECTL;
     bool is_event = is_of_portal(request, row, from) || is_of_staff(request, row, from) ||
-                    is_of_applicant(request, row, from) || is_of_operator(row, from);
+                    is_of_applicant(request, row, from) || is_of_operator(row, from) ||
+                    is_card_payment(request, row, from);
     if (request->dry_key[0] && !is_event)
         return "only a portal's event can have a dry run";
     *status = WF_REPLY_DENIED;

@@ -13,7 +13,7 @@ DOCUMENT = re.compile("[0-9a-f]{32}-[0-9a-f]{32}")
 DOCUMENT_MARK = b"EndDoc2\n"  # common/domain/documents/wf_documents.c
 HEAD, SHORTEST_STREAM = 40, 42  # bytes
 LOST_DOCUMENTS = "documents/lost.json"
-GIVEN_SECRET = rb"(?:smtp-password|smtp-client-secret|smtp-refresh-token|imap-password) "  # operators edit these lines
+GIVEN_SECRET = rb"(?:smtp-password|smtp-client-secret|smtp-refresh-token|imap-password|stripe-key-[\w-]+) "  # operators edit these lines
 SUM_MARK = b"#sha256 "
 SUM_LINE = re.compile(rb"(?ms)^(#sha256 [^\n]*|.{8}[0-9a-f]{64})$\n?")  # also with a damaged mark: no secret's name is so short
 
@@ -48,9 +48,9 @@ def is_whole_document(content: bytes) -> bool:
 
 
 def secrets_digest(content: bytes) -> str:
-    """Leaves out what operators add: comments, and the secrets for email."""
+    """Leaves out what operators add: comments, and the secrets for email and Stripe."""
     lines = SUM_LINE.sub(b"", content).splitlines(keepends=True)
-    return digest(b"".join(sorted(line for line in lines if line.strip() and not line.startswith((b"#", b"smtp-", b"imap-")))))
+    return digest(b"".join(sorted(line for line in lines if line.strip() and not line.startswith((b"#", b"smtp-", b"imap-", b"stripe-")))))
 
 
 def with_checksum(content: bytes) -> bytes:

@@ -1,5 +1,6 @@
 #include "mail_letter.h"
 
+#include "cards.h"
 #include "mail_format1.h"
 #include "mail_html.h"
 #include "mail_message.h"
@@ -327,16 +328,36 @@ static bool names_categories(const char *argument)
         argument);
 }
 
+/* The link to our own page on which the letter's reader finds "Pay by card", or "". */
+static const char *page_with_cards(const struct courier *courier, const struct mail_look *look,
+                                   struct mail_filled *filled)
+{
+    const struct effect_mail *mail = &filled->mail;
+    bool is_renewal = mail->asker.service == WF_RENEWAL;
+    bool has_button = is_renewal ? !look->branding.contact.renewal_url[0] &&
+                                       (g_str_has_prefix(mail->template_name, "renewal-") ||
+                                        strcmp(mail->template_name, "reinstatement-received") == 0)
+                                 : !g_str_has_prefix(mail->template_name, "application-emerging");
+    return has_button && courier->config && cards_are_offered(courier, mail->association)
+               ? wf_buffer_string(
+                     &filled->texts[is_renewal ? VALUE_RENEWAL_LINK : VALUE_OWN_PAGE_LINK])
+               : "";
+}
+
 /* Appends how to pay to the list of what is missing, so that an association's own texts have it
  * too. */
-static void add_how_to_pay(const struct mail_look *look, const struct effect_mail *mail,
-                           const char *argument, struct wf_buffer *list)
+static void add_how_to_pay(const struct courier *courier, const struct mail_look *look,
+                           struct mail_filled *filled, const char *argument)
 {
     const struct wf_paying *paying = &look->branding.paying;
-    if (!effect_value(mail, "owes-fee") || !g_str_has_prefix(argument, "missing") ||
-        !(paying->text[0] || paying->link[0]))
+    struct wf_buffer *list = &filled->texts[filled->count];
+    if (!effect_value(&filled->mail, "owes-fee") || !g_str_has_prefix(argument, "missing"))
         return;
-    wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_HOW_TO_PAY));
+    const char *page = page_with_cards(courier, look, filled);
+    if (page[0] || paying->text[0] || paying->link[0])
+        wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_HOW_TO_PAY));
+    if (page[0])
+        wf_buffer_format(list, "\n%s\n%s", wf_in(look->locale, TEXT_PAY_BY_CARD), page);
     if (paying->text[0])
         wf_buffer_format(list, "\n%s", paying->text);
     if (paying->link[0])
@@ -368,7 +389,8 @@ static void extend_membership(const char *locale, struct wf_buffer *list)
     }
 }
 
-static void add_arguments(const struct mail_letter *letter, struct mail_filled *filled)
+static void add_arguments(const struct courier *courier, const struct mail_letter *letter,
+                          struct mail_filled *filled)
 {
     const char *locale = letter->look->locale;
     for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MOST; i++) {
@@ -383,7 +405,7 @@ static void add_arguments(const struct mail_letter *letter, struct mail_filled *
             write_argument(value, locale, &filled->texts[filled->count]);
         if (letter->news.has_moved && g_str_has_prefix(filled->mail.template_name, "renewal-"))
             extend_membership(locale, &filled->texts[filled->count]);
-        add_how_to_pay(letter->look, &filled->mail, argument->name, &filled->texts[filled->count]);
+        add_how_to_pay(courier, letter->look, filled, argument->name);
         filled->values[filled->count++].name = is_opened ? "words" : argument->name;
     }
 }
@@ -439,7 +461,7 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
 #include "mail_placeholders.def"
 #undef MAIL_VALUE
     write_values(courier, letter, filled->texts);
-    add_arguments(letter, filled);
+    add_arguments(courier, letter, filled);
     for (size_t i = 0; i < filled->count; i++)
         filled->values[i].value = wf_buffer_string(&filled->texts[i]);
     write_notes(courier, letter, filled->values[VALUE_CONTACT].value, &filled->body);

@@ -1,5 +1,6 @@
 #include "undelivered_list.h"
 
+#include "cards.h"
 #include "courier_acts.h"
 #include "mail_preview.h"
 #include "mail_probe.h"
@@ -135,6 +136,10 @@ const struct wf_question effect_questions[] = {
     {WF_MESSAGE_LETTERS_ASKED, NULL, NULL, mail_answer_letters},
     {WF_MESSAGE_LETTER_PREVIEW, NULL, NULL, mail_answer_preview},
     {WF_MESSAGE_DELIVERIES_WANTED, &endpoint_machine, NULL, webhook_deliveries_answer},
+    {WF_MESSAGE_CARD_ORDER_ASKED, &payer_machine, NULL, card_answer_order},
+    {WF_MESSAGE_CARDS_OFFERED, NULL, NULL, card_answer_offered},
+    {WF_MESSAGE_CARDS_READ, NULL, NULL, card_answer_list},
+    {WF_MESSAGE_CARDS_TEST, NULL, NULL, card_answer_test},
 };
 const struct wf_watched effect_watched[] = {
     {.condition = WF_CONDITION_MAILS_FAILED, .noun = "letter"},

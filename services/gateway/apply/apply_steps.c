@@ -2,6 +2,7 @@
  * See SPEC-applicants.md, "The task list" and "Afterward". */
 #include "apply_trainings.h"
 
+#include "pay.h"
 #include "wf_labels.h"
 #include "wf_locale.h"
 
@@ -80,6 +81,14 @@ void apply_sign(struct page *page)
 
 /* ---- fees, and other things that the coordinator confirms ---- */
 
+/* The requirement "processing-fee" is met by a payment of the kind FEE_PROCESSING. */
+static const char *fee_kind(struct page *page, const json_t *requirement)
+{
+    const char *code = wf_text_in(requirement, "code");
+    return page_format(page, "FEE_%s",
+                       page_own(page, g_ascii_strup(code, (gssize)strcspn(code, "-"))));
+}
+
 void apply_fees(struct page *page)
 {
     struct visit visit;
@@ -87,18 +96,28 @@ void apply_fees(struct page *page)
         return;
     const json_t *all = json_object_get(visit.model, "requirements");
     const char *currency = wf_text_in(visit.model, "currency"), *locale = page->web.locale;
-    json_t *fees = json_array();
+    json_t *fees = json_array(), *unpaid = page_keep(page, json_array());
     int64_t owed = 0;
     FOR_EACH_IN (one, all) {
         if (strcmp(wf_text_in(one, "unit"), "minor-units") != 0 || wf_number_in(one, "needed") == 0)
             continue;
-        owed +=
+        int64_t rest =
             wf_flag_in(one, "met") ? 0 : wf_number_in(one, "needed") - wf_number_in(one, "have");
+        owed += rest;
         wf_put_text(one, "label",
                     apply_in(&visit, wf_label("requirement", wf_text_in(one, "code"), "")));
         wf_put_text(one, "amount", wf_money(locale, currency, wf_number_in(one, "needed")));
         (void)json_array_append(fees, one);
+        if (rest > 0)
+            wf_append(unpaid, pay_fee(fee_kind(page, one), wf_text_in(one, "label"), rest));
     }
+    bool takes_cards = pay_is_offered(page, unpaid);
+    if (page->web.is_post && takes_cards)
+        pay_begin(page, wf_text_in(visit.person, "id"), wf_text_in(visit.model, "id"), unpaid,
+                  currency);
+    else if (page->web.is_post)
+        apply_done(&visit, "/fees", NULL);
+    wf_put_flag(visit.model, "takes_cards", takes_cards);
     apply_add_section(&visit, "fees");
     wf_put(visit.model, "fees", fees);
     wf_put_text(visit.model, "owed", wf_money(locale, currency, owed));

@@ -34,6 +34,8 @@ json_t *renew_typed(const struct renewal *renewal);
 void renew_show_hours(struct renewal *renewal);
 void renew_show_request(struct renewal *renewal);
 bool renew_lacks(const struct renewal *renewal, const char *requirement);
+/* What "Pay by card" would take, for pay_begin(); NULL: the page has no such button. */
+json_t *renew_card_fees(const struct renewal *renewal);
 bool renew_can_send(const struct renewal *renewal);
 bool renew_can_remove(const struct renewal *renewal, const json_t *entry);
 bool renew_can_edit(const struct renewal *renewal, const json_t *entry);

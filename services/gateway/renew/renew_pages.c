@@ -3,6 +3,7 @@
 
 #include "page_mail.h"
 #include "page_merge.h"
+#include "pay.h"
 #include "wf_category_names.h"
 #include "wf_language.h"
 #include "wf_locale.h"
@@ -93,12 +94,40 @@ static void put_sum(const struct renewal *renewal, json_t *model, const char *na
     wf_put_text(model, name, minor > 0 ? wf_money(renewal->page->web.locale, currency, minor) : "");
 }
 
+/* All that is owed goes to the account as one payment, and the account divides it among its charges. */
+json_t *renew_card_fees(const struct renewal *renewal)
+{
+    const json_t *need = need_of(renewal, "renewal-fee");
+    int64_t fee = is_open(renewal)
+                      ? MAX(wf_number_in(need, "needed") - wf_number_in(need, "have"), 0)
+                      : 0,
+            debt = wf_number_in(json_object_get(renewal->standing, "account"), "debtMinor");
+    bool is_return = fee > 0 && wf_flag_in(renewal->standing, "isReturn");
+    const char *name = debt > 0    ? TEXT_RENEW_FEE_WITH_DEBT
+                       : is_return ? TEXT_RENEW_FEE_RETURN
+                       : wf_number_in(renewal->standing, "due") < renewal->today
+                           ? TEXT_RENEW_FEE_LATE
+                           : TEXT_RENEW_FEE;
+    json_t *fees =
+        page_keep(renewal->page,
+                  json_pack("[o]", pay_fee(is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL",
+                                           wf_in(renewal->page->web.locale, name), fee + debt)));
+    return pay_is_offered(renewal->page, fees) ? fees : NULL;
+}
+
 static void put_paying(const struct renewal *renewal, json_t *model)
 {
     const struct wf_paying *paying =
         &gateway_branding(renewal->page->gateway, renewal->association)->paying;
     g_auto(GStrv) texts = g_strsplit(paying->text, "\n", 0);
-    if (!renew_lacks(renewal, "renewal-fee") || !(paying->text[0] || paying->link[0]))
+    const json_t *by_card = renew_card_fees(renewal);
+    const char *currency = gateway_edition(renewal->page->gateway, renewal->association)->currency;
+    bool has_other_way =
+        renew_lacks(renewal, "renewal-fee") && (paying->text[0] || paying->link[0]);
+    wf_put_text(model, "by_card",
+                by_card ? wf_money(renewal->page->web.locale, currency, pay_total(by_card)) : "");
+    wf_put_flag(model, "can_pay", by_card || has_other_way);
+    if (!has_other_way)
         return;
     json_t *lines = json_array();
     for (char **text = texts; *text; text++)

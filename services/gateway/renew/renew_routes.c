@@ -3,6 +3,7 @@
 
 #include "import_entries_on_record.h"
 #include "page_merge.h"
+#include "pay.h"
 #include "wf_applicant.h"
 #include "wf_json.h"
 #include "wf_labels.h"
@@ -548,12 +549,24 @@ static void send_renewal(struct renewal *renewal)
         lead_back(renewal, "sent");
 }
 
+static void pay_by_card(struct renewal *renewal)
+{
+    json_t *fees = renew_card_fees(renewal);
+    if (fees)
+        pay_begin(renewal->page, person_of(renewal), "", fees,
+                  gateway_edition(renewal->page->gateway, renewal->association)->currency);
+    else
+        lead_back(renewal, ""); /* it was paid in another tab */
+}
+
 void serve_renew(struct page *page)
 {
     struct renewal renewal;
     bool is_sent = open_link(page, &renewal) && page->web.is_post;
     if (is_sent && page_field(page, "remove")[0])
         remove_hours(&renewal, page_field(page, "remove"));
+    else if (is_sent && page_field(page, "pay")[0])
+        pay_by_card(&renewal);
     else if (is_sent && renew_can_send(&renewal))
         send_renewal(&renewal);
     else if (is_sent)

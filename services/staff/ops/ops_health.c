@@ -1,4 +1,4 @@
-/* Health: the table of conditions as eight questions, and three that are asked only when something is wrong. */
+/* Health: the table of conditions as eight questions, and four that are asked only when something is wrong. */
 #include "ops.h"
 
 enum { PORTALS_SHOWN = 4 };
@@ -140,6 +140,7 @@ static const struct question {
     {TEXT_ASK_AUDIT, {"audit-"}, audit_fact, TEXT_NOT_CHECKED, NULL, NULL},
     {TEXT_ASK_FILES, {"files-", "folder-", "secrets-", "active-damaged"}, NULL, NULL, NULL, NULL},
     {TEXT_ASK_LINKS, {"public-url-"}, NULL, NULL, NULL, NULL},
+    {TEXT_ASK_CARDS, {"stripe-"}, NULL, NULL, NULL, NULL},
     {TEXT_ASK_MACHINES,
      {"copies-", "copy-", "agent-", "two-machines", "chain-"},
      NULL,

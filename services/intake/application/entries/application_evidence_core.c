@@ -1,6 +1,8 @@
 /* Evidence and facts of an application.  See SPEC-evidence.md, "Evidence and facts". */
 #include "application_rules.h"
 
+#include "application_judge.h"
+#include "wf_card.h"
 #include "wf_ethics.h"
 
 #include <string.h>
@@ -203,6 +205,23 @@ struct wf_verdict application_rule_transcript(struct application_work *work)
     return wf_applied();
 }
 
+/* An application has no credit, so a card payment that it does not need must come before the coordinator. */
+static bool is_owed(const struct application_work *work, const struct application_fee *fee)
+{
+    struct requirement_list list;
+    enum requirement_id id = fee->kind == FEE_KIND_REGISTRATION ? REQUIREMENT_REGISTRATION_FEE
+                             : fee->kind == FEE_KIND_PROCESSING ? REQUIREMENT_PROCESSING_FEE
+                                                                : REQUIREMENT_RETURN_FEE;
+    if (!application_judge(work->policy, work->after, work->now, &list))
+        return false;
+    for (int32_t i = 0; i < list.count; i++) {
+        const struct requirement_result *result = &list.results[i];
+        if (result->id == id)
+            return !result->met && result->needed - result->have >= fee->amount_minor;
+    }
+    return false;
+}
+
 static enum application_reason_id doubt_fee(const struct application_work *work,
                                             const struct application_fee *fee)
 {
@@ -211,6 +230,10 @@ static enum application_reason_id doubt_fee(const struct application_work *work,
     bool returns = fee->kind == FEE_KIND_REINSTATEMENT && work->after->registration.returning;
     if (fee->kind != FEE_KIND_REGISTRATION && fee->kind != FEE_KIND_PROCESSING && !returns)
         return APPLICATION_REASON_FEE_KIND;
+    if (wf_is_card_actor(work->event->meta.actor) && work->after->state >= APPLICATION_WITHDRAWN)
+        return APPLICATION_REASON_CARD_CLOSED;
+    if (wf_is_card_actor(work->event->meta.actor) && !is_owed(work, fee))
+        return APPLICATION_REASON_CARD_NOT_OWED;
     if (fee->paid_on != WF_NO_DATE && application_is_ahead(work, fee->paid_on))
         return APPLICATION_REASON_DATE_AHEAD;
     return edition && strcmp(fee->currency, edition->currency) != 0

@@ -1,5 +1,4 @@
-/* endorsectl mails test: has the running courier send one email, and prints its report. See
- * services/courier/SPEC-mail.md, "Test emails". */
+/* endorsectl mails test and cards test: the running courier tries each step, and this prints its report. */
 #include "ctl_record.h"
 #include "wf_validate.h"
 
@@ -67,6 +66,17 @@ static void print(const json_t *report)
     }
 }
 
+static int conclude(const struct ctl *ctl, const json_t *report)
+{
+    if (ctl->json)
+        ctl_json(report);
+    else
+        print(report);
+    if (has_result(report, "underway"))
+        return CTL_UNAVAILABLE;
+    return has_result(report, "accepted") ? CTL_OK : CTL_NO;
+}
+
 int ctl_mails_test(struct ctl *ctl, struct wf_error *error)
 {
     bool is_last = ctl_flag(ctl, "--last");
@@ -80,11 +90,20 @@ int ctl_mails_test(struct ctl *ctl, struct wf_error *error)
         return -1;
     if (is_last && !ctl->json)
         ctl_say(TEXT_TEST_OF, {"time", ctl_moment(wf_number_in(report, "askedAtMs"))});
-    if (ctl->json)
-        ctl_json(report);
-    else
-        print(report);
-    if (has_result(report, "underway"))
-        return CTL_UNAVAILABLE;
-    return has_result(report, "accepted") ? CTL_OK : CTL_NO;
+    return conclude(ctl, report);
+}
+
+int ctl_cards_test(struct ctl *ctl, struct wf_error *error)
+{
+    const char *key = ctl_random_key();
+    int64_t begun = ctl_monotonic_ms();
+    const json_t *report = NULL;
+    if (!ctl->json)
+        (void)fprintf(stderr, "%s\n", TEXT_TEST_CARDS);
+    do {
+        g_usleep(report ? LOOK_MS * G_TIME_SPAN_MILLISECOND : 0);
+        report = ctl_view(ctl, WF_MESSAGE_CARDS_TEST, "courier", ctl->words[0], 0,
+                          json_pack("{s:s}", "key", key), error);
+    } while (has_result(report, "underway") && ctl_monotonic_ms() - begun < PATIENCE_MS);
+    return report ? conclude(ctl, report) : -1;
 }

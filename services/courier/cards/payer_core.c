@@ -1,0 +1,401 @@
+#include "payer_core.h"
+
+#include "wf_grid.h"
+
+#define COPY(to, from) memcpy(to, from, sizeof(to))
+
+static const wf_time call_lost_after = 15 * WF_SECOND; /* a call times out sooner */
+static const wf_time first_retry = 200, longest_retry = 10 * WF_MINUTE, poll_every = 2 * WF_MINUTE;
+/* A checkout is handed out again only while it leaves the payer time to finish. */
+static const wf_time reused_for = 40 * WF_MINUTE, open_for = WF_HOUR;
+
+struct work {
+    const struct payer_event *event;
+    wf_time now;
+    struct payer *after;
+    struct order *order; /* NULL: the payer has no such order */
+};
+
+static int64_t least(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
+
+int64_t order_total(const struct order *order)
+{
+    return SUM(fee, fees, order, true, fee->amount_minor);
+}
+
+const struct card_task *payer_refused(const struct payer *payer, const char *order)
+{
+    const struct card_task *task = WITH_ID(tasks, payer, order);
+    return task && task->state == TASK_OPEN ? task : NULL;
+}
+
+static bool has_open_task(const struct payer *payer, const struct order *order)
+{
+    return ANY(task, tasks, payer, task->state == TASK_OPEN && strcmp(task->order, order->id) == 0);
+}
+
+static void enter(struct order *order, enum order_state state, wf_time due)
+{
+    order->state = state;
+    order->due = due;
+    order->failures = 0;
+    order->is_watched = false;
+}
+
+/* A full list gives up an order that was never paid, or else the oldest that needs nothing more. */
+static struct order *add_order(struct work *work)
+{
+    struct payer *after = work->after;
+    if (after->order_count == PAYER_ORDERS) {
+        struct order *old = FIRST(one, orders, after, one->state == ORDER_ENDED);
+        if (!old)
+            old = FIRST(one, orders, after,
+                        one->state == ORDER_RECORDED && !has_open_task(after, one));
+        if (!old)
+            return NULL;
+        DROP(old, orders, after);
+    }
+    COPY(after->association, work->event->association);
+    COPY(after->application, work->event->application);
+    work->order = &after->orders[after->order_count++];
+    *work->order = work->event->order;
+    return work->order;
+}
+
+static struct card_task *add_task(const struct work *work, struct card_task task)
+{
+    struct payer *after = work->after;
+    if (after->task_count == PAYER_TASKS) {
+        struct card_task *old = FIRST(one, tasks, after, one->state != TASK_OPEN);
+        if (!old)
+            return NULL;
+        DROP(old, tasks, after);
+    }
+    COPY(task.order, work->order->id);
+    task.state = TASK_OPEN;
+    after->tasks[after->task_count] = task;
+    return &after->tasks[after->task_count++];
+}
+
+/* No other order may be paid from now on.  One without a checkout just ends, since no payer has its address. */
+static void make_current(const struct work *work)
+{
+    COPY(work->after->current, work->order->id);
+    FOR_EACH (one, orders, work->after) {
+        if (one == work->order || one->state > ORDER_OPEN)
+            continue;
+        one->must_close = true;
+        enter(one, one->state == ORDER_OPEN ? ORDER_OPEN : ORDER_ENDED,
+              one->state == ORDER_OPEN ? work->now : 0);
+    }
+}
+
+/* ---- until it is paid ---- */
+
+static struct wf_verdict rule_nothing(struct work *work)
+{
+    (void)work;
+    return wf_ignored();
+}
+
+static struct wf_verdict rule_end(struct work *work)
+{
+    enter(work->order, ORDER_ENDED, 0);
+    return wf_applied();
+}
+
+/* An order that a restore brings back may have got a checkout since, so an old order never gets one. */
+static struct wf_verdict rule_go_on(struct work *work)
+{
+    bool is_stale =
+        work->order->state == ORDER_CREATING && work->now - work->order->since > WF_MINUTE;
+    return is_stale ? rule_end(work) : wf_applied();
+}
+
+static struct wf_verdict rule_watch(struct work *work)
+{
+    if (work->order->is_watched && work->order->failures < CARD_QUICK_TRIES)
+        return wf_ignored();
+    enter(work->order, ORDER_OPEN, work->now);
+    work->order->is_watched = true;
+    return wf_applied();
+}
+
+static bool can_reuse(const struct work *work, const struct order *one)
+{
+    const struct order *wanted = &work->event->order;
+    bool is_same = one->fee_count == wanted->fee_count;
+    for (int32_t i = 0; is_same && i < one->fee_count; i++)
+        is_same = one->fees[i].kind == wanted->fees[i].kind &&
+                  one->fees[i].amount_minor == wanted->fees[i].amount_minor;
+    return is_same && one->state <= ORDER_OPEN && !one->must_close &&
+           work->now - one->since < reused_for;
+}
+
+/* True if the order was paid, and the gateway could not see that when it read what is owed. */
+static bool is_paid_unseen(const struct work *work, const struct order *one)
+{
+    return one->state == ORDER_PAID || payer_refused(work->after, one->id) ||
+           (one->state == ORDER_RECORDED && one->since >= work->event->order.since);
+}
+
+static struct wf_verdict rule_order(struct work *work)
+{
+    work->order = FIRST(one, orders, work->after, is_paid_unseen(work, one));
+    if (!work->order)
+        work->order = FIRST(one, orders, work->after, can_reuse(work, one));
+    if (!work->order) {
+        if (!add_order(work))
+            return wf_refused(PAYER_REASON_FULL);
+        work->order->since = work->now;
+        enter(work->order, ORDER_QUEUED, 0);
+    }
+    if (work->order->state == ORDER_OPEN) /* it may have been paid in another tab */
+        (void)rule_watch(work);
+    make_current(work);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_unpaid(struct work *work)
+{
+    enter(work->order, ORDER_OPEN,
+          work->now + (work->order->must_close ? first_retry : poll_every));
+    return wf_applied();
+}
+
+static struct wf_verdict rule_opened(struct work *work)
+{
+    COPY(work->order->checkout, work->event->id);
+    COPY(work->after->url, work->event->url);
+    return rule_unpaid(work);
+}
+
+/* After a day, Stripe has closed the checkout by itself.  If it was paid, the sweep finds it. */
+static struct wf_verdict rule_failed(struct work *work)
+{
+    struct order *order = work->order;
+    wf_time wait = first_retry << least(order->failures, 20);
+    order->due = work->now + least(wait, longest_retry);
+    order->failures++;
+    if ((order->state == ORDER_CREATING && order->failures >= CARD_QUICK_TRIES) ||
+        (order->state == ORDER_OPEN && work->now - order->since > WF_DAY))
+        return rule_end(work);
+    return wf_applied();
+}
+
+/* ---- recording the payment ---- */
+
+/* Passes the order's next fee, which is on record unless the event has a reason.  False: there is no room for the task. */
+static bool pass_fee(const struct work *work)
+{
+    struct order *order = work->order;
+    struct order_fee *fee = &order->fees[order->fees_sent];
+    if (work->event->task.reason[0]) {
+        struct card_task refused = {.kind = TASK_REFUSED, .on = order->on};
+        COPY(refused.reason, work->event->task.reason);
+        memcpy(refused.id, order->id, sizeof order->id);
+        struct card_task *task = WITH_ID(tasks, work->after, order->id);
+        if (!task && !(task = add_task(work, refused)))
+            return false;
+        task->amount_minor += task->parts[order->fees_sent] = fee->amount_minor;
+    } else {
+        fee->held_minor = fee->amount_minor;
+    }
+    bool is_last = ++order->fees_sent == order->fee_count;
+    enter(order, is_last ? ORDER_RECORDED : ORDER_PAID, is_last ? 0 : work->now);
+    order->since = work->now;
+    return true;
+}
+
+static struct wf_verdict rule_recorded(struct work *work)
+{
+    return work->event->place == work->order->fees_sent && pass_fee(work) ? wf_applied()
+                                                                          : wf_ignored();
+}
+
+/* A payment that does not match its order has a reason, and all of it goes to the coordinator. */
+static struct wf_verdict rule_paid(struct work *work)
+{
+    COPY(work->order->payment, work->event->id);
+    enter(work->order, ORDER_PAID, work->now);
+    make_current(work);
+    while (work->event->task.reason[0] && work->order->state == ORDER_PAID) {
+        if (!pass_fee(work))
+            return wf_ignored();
+    }
+    return wf_applied();
+}
+
+/* A restore has lost the order, and Stripe has kept it. */
+static struct wf_verdict rule_found(struct work *work)
+{
+    return add_order(work) ? rule_paid(work) : wf_ignored();
+}
+
+static struct wf_verdict rule_pretend(struct work *work)
+{
+    return strcmp(work->order->checkout, CARD_PRETEND) == 0 ? rule_paid(work) : wf_ignored();
+}
+
+/* ---- money that went back ---- */
+
+/* Takes what it can of `*rest` out of `*have`. */
+static int64_t take(int64_t *have, int64_t *rest)
+{
+    int64_t part = least(*have, *rest);
+    *have -= part;
+    *rest -= part;
+    return part;
+}
+
+/* A refund first cancels fees that were refused, since that is the usual answer to them.  The rest comes from the fee
+ * of just that amount, or else from the last fee first. */
+static void divide(const struct work *work, struct card_task *task)
+{
+    struct order *order = work->order;
+    struct card_task *refused = WITH_ID(tasks, work->after, order->id);
+    int64_t rest = task->amount_minor, unrefunded = 0;
+    if (refused && refused->state == TASK_OPEN && task->kind == TASK_REFUND) {
+        for (int32_t i = 0; i < order->fee_count; i++) {
+            (void)take(&refused->parts[i], &rest);
+            unrefunded += refused->parts[i];
+        }
+        refused->state = unrefunded ? TASK_OPEN : TASK_DISMISSED;
+        task->state = rest ? TASK_OPEN : TASK_DISMISSED;
+    }
+    struct order_fee *exact = FIRST(fee, fees, order, fee->held_minor == rest);
+    if (exact)
+        task->parts[PLACE_OF(exact, fees, order)] = take(&exact->held_minor, &rest);
+    for (int32_t i = order->fee_count; i-- > 0;)
+        task->parts[i] += take(&order->fees[i].held_minor, &rest);
+}
+
+static void hold_again(const struct work *work, const struct card_task *task)
+{
+    for (int32_t i = 0; i < work->order->fee_count; i++)
+        work->order->fees[i].held_minor += task->parts[i];
+}
+
+/* Each sweep reports every refund and dispute again.  One that is reversed before anyone has dealt with it needs nothing. */
+static struct wf_verdict rule_went_back(struct work *work)
+{
+    const struct card_task *news = &work->event->task;
+    struct card_task *task = WITH_ID(tasks, work->after, news->id);
+    if (task && news->is_reversed && !task->is_reversed) {
+        task->is_reversed = true;
+        task->state = task->state == TASK_OPEN ? TASK_DISMISSED : TASK_OPEN;
+        hold_again(work, task);
+        return wf_applied();
+    }
+    if (task || news->is_reversed || !(task = add_task(work, *news)))
+        return wf_ignored();
+    task->on = (wf_date)wf_most(task->on, work->order->on);
+    divide(work, task);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_foreign(struct work *work)
+{
+    (void)work;
+    return wf_refused(PAYER_REASON_FOREIGN);
+}
+
+/* Only a dismissal can be undone here.  What was recorded is undone where it was entered. */
+static struct wf_verdict rule_settle(struct work *work)
+{
+    const struct payer_event *event = work->event;
+    struct card_task *task = WITH_ID(tasks, work->after, event->id);
+    if (!wf_is_staff_of(event->meta.actor, work->after->association))
+        return rule_foreign(work);
+    if (task->state != (event->task.state == TASK_OPEN ? TASK_DISMISSED : TASK_OPEN))
+        return wf_ignored();
+    task->state = event->task.state;
+    if (task->kind == TASK_REFUSED && task->state == TASK_RECORDED)
+        hold_again(work, task);
+    return wf_applied();
+}
+
+/* ---- the machine ---- */
+
+static struct order *due_order(struct payer *payer, wf_time now)
+{
+    return FIRST(one, orders, payer, one->due && one->due <= now);
+}
+
+static struct order *order_of(struct payer *payer, const struct payer_event *event, wf_time now)
+{
+    if (event->kind == PAYER_ON_TICK)
+        return due_order(payer, now);
+    if (event->kind != PAYER_ON_SETTLED)
+        return WITH_ID(orders, payer, event->order.id);
+    const struct card_task *task = WITH_ID(tasks, payer, event->id);
+    return task ? WITH_ID(orders, payer, task->order) : NULL;
+}
+
+/* Ends every step: starts the order that waited, and makes one call that is due.  If a crash loses the call's result, the
+ * deadline repeats the call. */
+static void advance(const struct work *work, struct payer_effects *effects)
+{
+    struct payer *after = work->after;
+    if (!ANY(one, orders, after, one->state == ORDER_OPEN)) {
+        struct order *queued = FIRST(one, orders, after, one->state == ORDER_QUEUED);
+        memset(after->url, 0, sizeof after->url);
+        if (queued)
+            enter(queued, ORDER_CREATING, work->now);
+    }
+    struct order *order = due_order(after, work->now);
+    if (!order)
+        return;
+    order->must_close |= order->state == ORDER_OPEN && work->now - order->since >= open_for;
+    order->due = work->now + call_lost_after;
+    COPY(effects->called, order->id);
+}
+
+struct wf_verdict payer_step(const void *policy, const void *before, const void *event, wf_time now,
+                             void *after, void *effects)
+{
+    static struct wf_verdict (*const cells[][ORDER_ENDED + 1])(struct work *) = {
+#define WF_CELLS(event, ...) WF_ROW(ORDER_ENDED + 1, rule_, __VA_ARGS__),
+#include "payer_cells.def"
+#undef WF_CELLS
+    };
+    struct payer payer = *(const struct payer *)before;
+    struct work work = {event, now, &payer, order_of(&payer, event, now)};
+    (void)policy;
+    struct wf_verdict verdict = cells[work.event->kind][work.order ? work.order->state : 0](&work);
+    if (verdict.step != WF_APPLIED)
+        return verdict;
+    COPY(((struct payer_effects *)effects)->changed, work.order->id);
+    advance(&work, effects);
+    *(struct payer *)after = payer;
+    return verdict;
+}
+
+wf_time payer_next_deadline(const void *policy, const void *state)
+{
+    wf_time next = WF_NEVER;
+    (void)policy;
+    FOR_EACH (one, orders, (const struct payer *)state)
+        next = one->due ? least(next, one->due) : next;
+    return next;
+}
+
+bool payer_holds(const void *state, const char **broken)
+{
+    const struct payer *payer = state;
+    *broken = NULL;
+    if (SUM(one, orders, payer, one->state == ORDER_CREATING || one->state == ORDER_OPEN, 1) > 1)
+        *broken = "two checkouts can be paid";
+    FOR_EACH (one, orders, payer) {
+        bool calls = one->state >= ORDER_CREATING && one->state <= ORDER_PAID;
+        if (one->state < ORDER_QUEUED || one->state > ORDER_ENDED || calls != (one->due != 0))
+            *broken = "an order's deadline does not fit its state";
+        if (one->fee_count < 1 || one->fee_count > ORDER_FEES || one->fees_sent < 0 ||
+            one->fees_sent + (one->state == ORDER_PAID) > one->fee_count)
+            *broken = "an order's fees are miscounted";
+    }
+    return !*broken;
+}
