@@ -1,4 +1,4 @@
-/* gateway.h - the running gateway, shared by its handlers.  GATEWAY. */
+/* gateway.h - the running gateway, shared by its handlers.  See SPEC.md. */
 #ifndef GATEWAY_H
 #define GATEWAY_H
 
@@ -155,8 +155,9 @@ void gateway_send_tagged(struct page *page, const char *type, struct wf_bytes bo
 
 /* ---- gateway_limits.c ---- */
 
-/* Counts against a limit, once in a request.  `email` is valid, or NULL for no mailbox.  False: that would pass the limit.
- * The second makes that a problem of the form, and counts nothing if the form has one. */
+/* Counts one use against a limit, once per request.  `email` is valid, or NULL for no mailbox.
+ * False: the limit would be exceeded.  The second function also makes that a problem of the form,
+ * and counts nothing if the form already has a problem. */
 bool gateway_take(struct page *page, enum gateway_limit limit, const char *email, unsigned amount);
 bool gateway_allows(struct page *page, enum gateway_limit limit, const char *email,
                     unsigned amount);

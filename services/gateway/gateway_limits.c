@@ -40,7 +40,7 @@ static bool is_disk_short(const struct gateway *gateway)
            (uint64_t)disk.f_bavail * disk.f_frsize < disk_kept;
 }
 
-/* It also forgets the uses that count no more. */
+/* Whether one more use stays within the limit.  Also drops the uses that have left their window. */
 static bool fits(struct gateway *gateway, enum gateway_limit limit, const struct use *wanted)
 {
     struct row row = rows[limit];

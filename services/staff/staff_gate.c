@@ -77,7 +77,9 @@ bool staff_is_signed_in(struct page *page)
     return page->me != NULL;
 }
 
-/* Only intake can say whether it still holds, and there is no waiting for that before a body is read. */
+/* Whether the cookie's session was valid when it was last used.  Only intake knows whether it still
+ * is, but the server must admit an upload before reading its body, and cannot wait for intake
+ * then. */
 bool staff_was_signed_in(const struct staff_server *server, const struct wf_http_request *request)
 {
     char cookie[256], hex[2 * crypto_hash_sha256_BYTES + 1];

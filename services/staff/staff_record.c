@@ -40,7 +40,8 @@ static void tell_changes(struct page *page, const char *about)
         page_problem(page, NULL, TEXT_CHANGED_NEXT);
 }
 
-/* A copy that the Record takes; "" for NULL. */
+/* A copy of `text`, cut to `most` bytes and made valid UTF-8, as the Record requires; "" for
+ * NULL. */
 static const char *cut(struct page *page, const char *text, int most)
 {
     return page_own(page, g_utf8_make_valid(page_format(page, "%.*s", most, text ? text : ""), -1));
@@ -149,7 +150,7 @@ static const char *subject_of(struct page *page)
                                                      : NULL;
 }
 
-/* What was only looked at is not shown unless its entry is stored. */
+/* Records that someone looked at a page.  The page is shown only once that entry is stored. */
 static void enter_look(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
@@ -175,7 +176,7 @@ void staff_record_end(struct page *page)
             enter_look(page);
         return;
     }
-    /* Without any answer the entry stays begun. */
+    /* If no act was answered, the entry keeps the state "begun", since its result is unknown. */
     if (!run->logged.what || (page->web.acts_unsure && !page->web.acts_ok) ||
         (!acts && (page->web.run.failure || !page->web.run.leads_to)))
         return;

@@ -30,7 +30,8 @@ struct call {
     bool is_ok;
 };
 
-/* The number keeps it apart from the same question of the page itself, whose answer stays. */
+/* Asks a question for the thread.  Its number differs from that of the same question asked by the
+ * page, because the thread's answers are dropped and the page's must stay. */
 static void make_question(struct page *page, void *argument)
 {
     struct call *call = argument;

@@ -145,13 +145,13 @@ static struct sealed_file file_of(struct page *page, const json_t *told)
 /* ---- uploads ---- */
 
 struct upload {
-    unsigned turn, repeats; /* the second counts only earlier turns */
+    unsigned turn, repeats; /* the file's index in the form; repeats among earlier files */
     char digest[WF_DOCUMENT_HEX + 1];
     char attempt[PAGE_HEX + 1]; /* a form that failed may be sent again, and is then tried anew */
     struct wf_bytes content;
     struct sealed_file file;
     struct wf_error error;
-    bool is_repeat, is_there; /* it is listed already; and its file opens */
+    bool is_repeat, is_there; /* intake lists it already; its stored file opens */
     bool was_removed;
     int64_t written_at; /* monotonic microseconds; 0: it was not written */
     enum { COPY_AWAITED, COPY_MADE, COPY_MISSED } copy;
@@ -173,7 +173,9 @@ static bool is_acceptable(struct wf_document_visit *visit, struct wf_bytes conte
            fail(visit, 415, "file", "file-type", is_heic ? TEXT_FILE_HEIC : TEXT_FILE_TYPE);
 }
 
-/* Only the agent of three machines copies files.  A Redis replica of one's own would have the record alone. */
+/* False if a replica must confirm each write but nothing copies files.  Only the agent of a
+ * three-machine installation does; a Redis replica that an operator set up would hold the
+ * document's record without its file. */
 static bool can_be_copied(struct page *page)
 {
     g_autofree char *agent =
@@ -223,7 +225,8 @@ static void write_file(struct page_work *work, void *context)
         upload->written_at = g_get_monotonic_time();
 }
 
-/* The agent says up to which moment the next machine has our files (services/admin/machines/SPEC.md, "Files"). */
+/* Waits until the next machine has a copy of the file.  The agent reports the time up to which it
+ * has copied our files.  See services/admin/machines/SPEC.md, "Files". */
 static void await_copy(struct page *page, struct upload *upload)
 {
     g_autofree char *path =
@@ -320,8 +323,9 @@ static struct page_file file_in_turn(struct wf_document_visit *visit)
     return file;
 }
 
-/* The same bytes for the same purpose get the same ID, so intake takes them as a repeat.  A repeat needs the document's
- * first name, and a removed document is put back for it. */
+/* Derives the document's ID from its bytes and purpose, so that intake takes a second upload as a
+ * repeat.  A repeat must carry the file name of the first upload.  If that document was removed, it
+ * is restored. */
 static bool identify(struct wf_document_visit *visit, struct upload *upload,
                      Endorse__V1__DocumentAct *begin)
 {

@@ -18,7 +18,8 @@ struct wf_document_visit {
     const char *reviewer;  /* their ID, if a reviewer asks; else "" */
     const char *applicant; /* their ID, if they ask on their own pages; else NULL */
 
-    /* Set when a function fails for good.  Until then, its failure means that the page waits. */
+    /* Set when a function below has failed.  If a function returns false or NULL and this is not
+     * set, the page is only waiting for an answer. */
     struct wf_document_failure {
         unsigned status; /* of HTTP; 0: none */
         const char *field, *reason, *text;
@@ -35,16 +36,17 @@ struct wf_document_upload {
     const char *kind;  /* a name of the enum DocumentKind */
     const char *entry; /* or "" */
 };
-/* Stores the form's field "file", and returns the document once it is as safe as a receipt.  It takes the page's stash
- * and its work. */
+/* Stores the form's field "file", and returns the document once it is as durable as an accepted
+ * event.  It uses page_stash() and page_await_work(), so the caller cannot use them. */
 json_t *wf_document_add(struct wf_document_visit *visit, struct wf_document_upload upload);
 /* A form may have several files in this field instead.  None is stored unless all are of a kind that we take. */
 #define WF_DOCUMENT_FILES "file[]"
-/* Whose turn it is among them, from 0. */
+/* The index, from 0, of the file that this run of the page stores. */
 unsigned wf_document_turn(struct page *page);
-/* How many files, up to that one, were there already and whole. */
+/* How many of the form's files, up to the current one, were already stored and undamaged. */
 unsigned wf_document_repeats(struct page *page);
-/* Call it once all is done for that file.  True: it was the last.  Otherwise the page runs anew for the next. */
+/* Call this when the current file is dealt with.  Returns true if it was the last; otherwise the
+ * page runs again for the next file. */
 bool wf_document_end_turn(struct page *page);
 /* What to say of a form that the server refused for its size, before any page saw it. */
 const char *wf_document_too_large(void);

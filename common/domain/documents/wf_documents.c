@@ -116,7 +116,7 @@ int wf_document_read(struct wf_document_place place, const uint8_t key[static 32
     FILE *file = fopen(path, "rbe");
     if (!file)
         return wf_fail(error, WF_BROKEN, "cannot read %s: %s", path, g_strerror(errno));
-    /* The stream proves itself, so the digest is not needed here. */
+    /* The encrypted stream authenticates itself, so the head's digest is not checked here. */
     bool has_head =
         fread(sealed, sizeof(struct head), 1, file) == 1 && memcmp(sealed, MARK, strlen(MARK)) == 0;
     bool is_good = (has_head || fseek(file, 0, SEEK_SET) == 0) &&

@@ -6,7 +6,7 @@
 
 enum { BOUNDARY_MAX = 70 };
 
-/* Takes what comes before the mark, and moves behind it. */
+/* Returns in `taken` the bytes before `mark`, and advances `rest` past the mark. */
 static bool take_until(struct wf_bytes *rest, const char *mark, struct wf_bytes *taken)
 {
     const uint8_t *found =

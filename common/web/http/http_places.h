@@ -15,7 +15,7 @@ struct http_places {
     uint64_t turns;
     struct http_seat {
         bool taken;
-        bool yields; /* it waits for its client, and not for us */
+        bool yields; /* may be evicted: the server is waiting for the client */
         uint8_t share;
         uint64_t client;
         uint64_t turn; /* order of arrival in the share */

@@ -120,20 +120,23 @@ const struct page_answer *page_query(struct page *page, const struct page_call *
 /* A StaffQuestion (staff.proto), which the owner answers with JSON text.  `arguments` is taken and may be NULL.
  * NULL: it has not come, so return, or ask for more first. */
 json_t *page_ask(struct page *page, enum wf_message message, const char *to, json_t *arguments);
-/* Sends an act once, however often the page runs or the form is sent, and waits for its result.  Never NULL.
- * Nothing leaves while the form has a problem or a question is open.  A failure becomes a problem of the form.
- * Acts of one run leave in order without waiting for each other, so a bulk act is a loop. */
+/* Sends an act once, however often the page runs or the form is sent, and waits for its result.
+ * Never NULL.  No act is sent while the form has a problem or a question is unanswered.  A failure
+ * becomes a problem of the form.  The acts of one run are sent in order without waiting for each
+ * other, so a page can send many in a loop. */
 const struct page_answer *page_act(struct page *page, const struct page_call *call);
-/* An act that only keeps books, such as noting that ratings are read.  It leaves in a GET too, and whatever
- * problems the form has.  It is not counted, and its failure is the page's to deal with. */
+/* An act for bookkeeping only, such as noting that ratings were read.  Unlike page_act(), it is
+ * also sent in a GET and when the form has problems.  It does not count among the form's acts, and
+ * the page must handle its failure. */
 const struct page_answer *page_side_act(struct page *page, const struct page_call *call);
 /* NULL unless the answer is ok and is such a message. */
 const void *page_unpack(const struct page_answer *answer,
                         const ProtobufCMessageDescriptor *descriptor);
 unsigned page_instances(const struct page *page, enum wf_service service);
 bool page_is_waiting(const struct page *page);
-/* For long work, which keeps its progress with page_stash().  The first drops all answers, which must have come.
- * The second runs the page again after so many ms; with WF_NEVER, only after another call names a time. */
+/* For long work, which keeps its progress with page_stash().  page_forget() drops all answers,
+ * which must have arrived.  page_pause() runs the page again after that many ms; with WF_NEVER, the
+ * page sleeps until a later call gives a time. */
 void page_forget(struct page *page);
 void page_pause(struct page *page, wf_time delay);
 
@@ -144,8 +147,9 @@ bool page_pack(struct page *page, const struct page_call *call, struct wf_buffer
 
 struct page_work;
 typedef void page_work_f(struct page_work *work, void *context);
-/* Runs the function once, on a thread of its own, and is false until that has returned.  A page has one such work.  The
- * context must be the page's stash, and is the thread's alone meanwhile.  The thread calls nothing here but the next. */
+/* Runs the function once, on a thread of its own, and returns false until it has finished.  A page
+ * can have one such thread.  `context` must be the page's stash, which only the thread may touch
+ * meanwhile.  Of this header, the thread may call only page_work_call(). */
 bool page_await_work(struct page *page, page_work_f *function, void *context);
 /* Waits while the page runs `call`, as often as it takes to get all its answers, which are dropped afterward.  False: the
  * page has ended, and the thread must return. */

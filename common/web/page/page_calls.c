@@ -150,7 +150,8 @@ static void give_up(struct call *call)
            call->is_pending ? TEXT_PENDING : text);
 }
 
-/* When an owner is silent, the rest of a bulk act does not wait its turn to find that out. */
+/* After an act has timed out, the unsent calls with the same message fail at once.  Otherwise each
+ * act of a long list would wait for its own timeout. */
 static void give_up_the_like(const struct call *call)
 {
     GQueue *unsent = &page_base(call->page)->unsent;
@@ -246,8 +247,8 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
     } else if (!is_question &&
                (reply == WF_REPLY_OK || reply == WF_REPLY_REFUSED || reply == WF_REPLY_DUPLICATE)) {
         take_result(call, outcome);
-    } else if (!is_question &&
-               reply == WF_REPLY_CONFLICT) { /* the same form, with another time in its act */
+    } else if (!is_question && reply == WF_REPLY_CONFLICT) {
+        /* The form was sent before, and its act then carried another time. */
         settle(call, call->kind == SIDE_ACT ? WF_REPLY_OK : reply, outcome->reason,
                TEXT_SENT_BEFORE);
     } else {
@@ -320,7 +321,8 @@ wf_time page_calls_send(struct page *page)
     return WF_NEVER;
 }
 
-/* An act is known by its form and place; a question by its payload too. */
+/* The key that identifies a call across runs.  An act's key comes from the form's ID, the message,
+ * the address, and the number.  The key of a question or a dry run also covers the payload. */
 static void make_key(struct page *page, const struct page_call *wanted, enum call_kind kind,
                      char key[static PAGE_HEX + 1])
 {

@@ -135,7 +135,8 @@ static const char *attribute(struct page *page, const char *tag, const char *nam
     return page_own(page, g_strndup(at, strcspn(at, "\"")));
 }
 
-/* Appends the tag, without its ">", with or without the mark. */
+/* Appends an HTML tag without its ">".  The attribute `mark`, such as " checked", is removed, and
+ * added again if `is_set`. */
 static void append_marked(struct wf_buffer *out, const char *tag, const char *mark, bool is_set)
 {
     bool is_quoted = false;

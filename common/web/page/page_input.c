@@ -108,7 +108,8 @@ static void add_upload(struct page_base *web, const char *field, struct wf_bytes
     g_ptr_array_add(g_hash_table_lookup(web->uploads, field), upload);
 }
 
-/* "<base64> <file name>".  A newly chosen file wins. */
+/* Restores a file that an earlier form carried along in a hidden field, as "<base64> <file name>".
+ * A file that was newly chosen for the field takes precedence. */
 static void add_carried(struct page_base *web, const char *field, struct wf_bytes value)
 {
     g_autofree char *text = g_strndup((const char *)value.data, value.length);

@@ -33,8 +33,9 @@ const char *page_mail_letter_delay(struct page *page, const char *letter)
                                                           : "";
 }
 
-/* Every page asks about an applicant's link, whose wait anyone can learn with an address of their own.  Only known
- * addresses use up the staff's share, so its state would give them away. */
+/* The delay shown is always that of an applicant's link, which anyone can measure with their own
+ * address.  The staff's share of the mail limit is used only by known addresses, so showing its
+ * state would reveal whether an address is known. */
 const char *page_mail_delay(struct page *page, enum page_link link)
 {
     const char *locale = page_base(page)->locale;

@@ -8,7 +8,8 @@
 
 enum { PASSED_KEPT = 64 };
 
-/* A list is the sum of its texts, so its order does not count.  Whatever is empty is 0. */
+/* A list's digest is the sum of its texts' digests, so order does not matter.  An empty value gives
+ * 0. */
 static uint32_t digest_of(const json_t *value)
 {
     const char *text =
@@ -35,7 +36,8 @@ const char *page_seen(struct page *page, json_t *stored)
     return page_own_buffer(page, &seen);
 }
 
-/* Owners store "1.5" for a typed "1,5", so comparing values would not recognize every second click. */
+/* Remembers for a minute each form that passed, so that the second click of a double click passes
+ * too.  Comparing values would not do, since owners store "1.5" for a typed "1,5". */
 bool page_passes(struct page *page, bool is_overtaken)
 {
     static struct {
@@ -95,7 +97,8 @@ const char *page_merge(struct page *page, json_t *stored)
     json_t *value = NULL;
     bool is_disputed = false;
     (void)page_keep(page, stored);
-    /* What is taken stays for the later runs, so it must not come from a run that lacks an answer. */
+    /* Merged values stay in the form's fields for later runs, so a run that still lacks an answer
+     * must not merge. */
     if (!web->is_post || !page_field(page, PAGE_SEEN_FIELD)[0] || web->run.awaits_answer ||
         web->run.failure)
         return page_seen(page, stored);
@@ -109,6 +112,7 @@ const char *page_merge(struct page *page, json_t *stored)
         else if (changer != ONLY_THE_FORM && !json_is_object(value))
             take(web->fields, name, value);
     }
-    /* A form whose fate is unknown must stay the same form, so that its acts keep their keys. */
+    /* If it is unknown whether the acts were stored, the form must come back unchanged, so that a
+     * retry has the same idempotency keys. */
     return web->acts_unsure ? page_field(page, PAGE_SEEN_FIELD) : page_seen(page, stored);
 }

@@ -19,7 +19,8 @@
 const char *page_merge(struct page *page, json_t *stored);
 /* Only the hidden field's value.  Borrows `stored`. */
 const char *page_seen(struct page *page, json_t *stored);
-/* False if the form is overtaken, unless by itself, as the second click of a double click is. */
+/* Whether the form may be saved.  False if the record has changed since the form was drawn
+ * (`is_overtaken`), unless this same form changed it, as in a double click. */
 bool page_passes(struct page *page, bool is_overtaken);
 
 #endif

@@ -5,7 +5,8 @@
 
 #include <sodium.h>
 
-/* Shorter than owners remember an act's key. */
+/* A form expires before owners forget its acts' idempotency keys, so resending it repeats
+ * nothing. */
 static const wf_time form_life = 21 * WF_DAY;
 
 /* Behind TLS the prefix keeps other hosts of the domain from setting it. */

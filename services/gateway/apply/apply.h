@@ -39,7 +39,8 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
 /* Only someone who is signed in gets the room and the time for a document. */
 void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
                           const struct http_params *params, struct wf_http_place *place);
-/* Each of these answers the request, or waits, unless it returns true.  The first needs no sign-in. */
+/* These open a page.  Unless they return true, they have answered the request or the page waits.
+ * Only apply_open_site() works without a sign-in. */
 bool apply_open_site(struct page *page, struct visit *visit);
 bool apply_open(struct page *page, struct visit *visit);
 void apply_set_session(const struct visit *visit, const struct apply_session *session);

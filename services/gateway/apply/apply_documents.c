@@ -159,7 +159,8 @@ static bool add_degrees(struct visit *visit)
     wf_put(visit->model, "degrees", degrees);
     wf_put_flag(visit->model, "wants_official", visit->edition->transcripts_official);
     apply_add_section(visit, "documents");
-    /* An upload gives the coordinator a notice too, but that is no message to take back. */
+    /* An upload also sends the coordinator a notice, but the applicant wrote no message, so the
+     * page must not offer to take one back. */
     wf_put_flag(visit->model, "waits_by_upload",
                 !wf_text_in(json_object_get(visit->model, "notice"), "note")[0] &&
                     ANY_IN(one, degrees, wf_flag_in(one, "unofficial")));

@@ -89,8 +89,9 @@ static struct supervisor supervisor_in(const json_t *entry, bool is_rsc)
                                wf_text_in(entry, "providerEmail")};
 }
 
-/* As with a rater, only a name with its address leads to a record.  Anyone else gets a new one, which the coordinator can
- * link.  An entry keeps its supervisor while the name and the address stay. */
+/* As with a rater, a supervisor is matched to an existing record only by name and email address
+ * together.  Anyone else gets a new record, which the coordinator can link.  An edited entry keeps
+ * its supervisor while the name and the address are unchanged. */
 static bool name_supervisor(struct visit *visit, const json_t *old, json_t *data, bool is_rsc,
                             bool *is_new)
 {
@@ -125,7 +126,8 @@ static bool is_decided(struct page *page, const struct page_call *call)
     return answer->has_come && !is_busy;
 }
 
-/* The record may exist from an earlier entry, with the name in other letters, so a refusal does no harm. */
+/* The supervisor's record may exist from an earlier entry, with the name spelled differently, so a
+ * refusal to create it does no harm. */
 static bool add_supervisor(struct page *page, struct supervisor who)
 {
     struct page_call call = {.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
@@ -139,7 +141,8 @@ static bool add_supervisor(struct page *page, struct supervisor who)
     return is_decided(page, &call);
 }
 
-/* Supervision that lasted too long would not count at all, so the form asks for its hours in the months that count. */
+/* Supervision counts only within a window of months, and an entry that is longer would not count at
+ * all.  So the form asks how many hours fell inside the window, and splits the entry in two. */
 static void divide(struct visit *visit, const json_t *latest, json_t *data, json_t *earlier)
 {
     struct page *page = visit->page;
@@ -162,7 +165,9 @@ static void divide(struct visit *visit, const json_t *latest, json_t *data, json
                      {"hours", apply_hours_words(visit, wf_number_in(data, "hoursHundredths"))}));
 }
 
-/* Two entries can share days, so the form only asks.  Sent twice, it meets its own.  Returns the latest that may count. */
+/* Notes an overlap with another entry of the same supervisor.  Overlaps can be right, so the form
+ * only asks.  An entry that this same form saved before is skipped.  Returns the other entry that
+ * ends last among those that may count. */
 static const json_t *compare_hours(struct visit *visit, const json_t *old, const json_t *data)
 {
     const json_t *all = apply_some_entries(visit, "rsc", ""), *latest = NULL;
@@ -295,7 +300,8 @@ static void mark_chosen(struct page *page, const json_t *areas)
     }
 }
 
-/* Whoever goes on to the next entry does not see the list, which says that the last one does not count. */
+/* Warns that the entry just saved may not count.  The list of entries says so too, but an applicant
+ * who goes straight on to the next entry does not see the list. */
 static void add_uncounted(struct visit *visit, const struct apply_kind *kind)
 {
     const char *id = page_field(visit->page, "saved");

@@ -4,7 +4,8 @@
 #include "apply_texts.def"
 #include "page_mail.h"
 
-/* Each requirement of a section stands between spaces.  One that no section names is listed below them. */
+/* The sections of the task list.  `requirements` has a space on both sides of each code, for
+ * searching.  A requirement that no section names is listed below the sections. */
 static const struct section {
     const char *name, *title, *path, *topic, *requirements;
     bool is_always_shown;
@@ -221,7 +222,8 @@ void apply_add_tasks(struct visit *visit)
 
 /* ---- the page ---- */
 
-/* The key changes once an hour, so no one can fill their own mailbox or a journal. */
+/* Emails the proof of registration.  The idempotency key changes once an hour, so repeated clicks
+ * cannot flood the mailbox or the journal. */
 static void mail_proof(struct visit *visit)
 {
     struct page *page = visit->page;

@@ -50,7 +50,7 @@ static const struct work {
 
 /* ---- the question ---- */
 
-/* Bits by figure: those that decide anything at the association. */
+/* A bit for each figure that some requirement of this association depends on. */
 static unsigned figures_that_matter(const struct wf_edition *edition)
 {
     unsigned bits = 0;
@@ -69,7 +69,8 @@ static int64_t said_of(const json_t *said, enum figure_id id)
     return wf_number_in(said, figures[id].name);
 }
 
-/* The first figure that the others need or contradict, with what a person is told.  NULL: there is none. */
+/* The first figure that is missing or contradicts the others, such as total training hours below
+ * the sum of their parts.  Sets the sentence for the visitor.  NULL: all is consistent. */
 static const struct figure *find_fault(const struct wf_edition *edition, const json_t *said,
                                        const char **sentence)
 {

@@ -43,7 +43,8 @@ static json_t *ask(void *page, enum wf_message message, const char *to, json_t *
     return page_ask(page, message, to, arguments);
 }
 
-/* A copy keeps the ID that these pages gave an entry, so the two stay known as one when either is changed. */
+/* The ID that an entry shares with its copies, so that they stay linked when one is edited.  An ID
+ * that these pages made is kept; any other is replaced by a hash of the source and the ID. */
 static const char *lasting_id(struct page *page, const char *source, const char *id)
 {
     const char *bare = id + (g_str_has_prefix(id, RENEW_OWN) ? strlen(RENEW_OWN) : 0);
@@ -103,7 +104,8 @@ static bool are_alike(const json_t *one, const json_t *other)
            !ends_before(one, other) && !ends_before(other, one);
 }
 
-/* Each that is there stands for one entry of a source, since two sessions of a day can look the same. */
+/* Whether the target (`there`) already has this entry of `source`.  An entry of the target matches
+ * at most one entry of each source, since two real sessions of one day can look the same. */
 static bool is_there(json_t *entry, const json_t *there, const char *source)
 {
     json_t *twin = wf_list_find(there, "id", wf_text_in(entry, "id"));
@@ -124,7 +126,7 @@ static bool is_there(json_t *entry, const json_t *there, const char *source)
     return twin != NULL;
 }
 
-/* A copy would name someone anew who asked to be forgotten. */
+/* Copying an entry whose supervisor was erased would store that person's name again. */
 static bool names_the_erased(const json_t *entry)
 {
     return strcmp(wf_text_in(entry, "providerName"), WF_ERASED_TEXT) == 0 ||
@@ -225,7 +227,8 @@ void apply_compare_copies(struct visit *visit, const json_t *entries)
 
 /* ---- copying them ---- */
 
-/* "All" leaves out those that may be there under another name. */
+/* The offers that the applicant chose.  "All" leaves out those that resemble an entry of the
+ * target, since they may be the same under another name. */
 static json_t *chosen_of(struct page *page, const json_t *offers)
 {
     const char *wanted = page_field(page, "add");
@@ -267,8 +270,9 @@ static struct page_call copy_of(struct visit *visit, const json_t *entry, bool i
         .is_optional = true};
 }
 
-/* Hours that a renewal has used stay, and so do those that a portal or the staff entered.  None move into an earlier
- * period, where the person could not reach them to take that back. */
+/* Whether an edit of `training` may also be applied to its copy `other`.  Not to hours that a
+ * renewal has used, or that a portal or staff entered.  Nor may the edit move hours into an earlier
+ * renewal period, where the person could no longer change them back. */
 static bool can_follow(const struct visit *visit, const json_t *renewal, const json_t *other,
                        const json_t *training)
 {

@@ -52,7 +52,9 @@ static void say_refusal(struct visit *visit, const struct page_answer *answer)
                  answer->reply == WF_REPLY_BUSY ? TEXT_MAYBE_SAVED : TEXT_NOT_TAKEN);
 }
 
-/* The letters of an act that can be repeated at will.  A submission or an appeal cannot, and must not miss its deadline. */
+/* How many letters this act counts against the mail limit.  Only acts that an applicant can repeat
+ * at will count.  A submission or an appeal cannot be repeated, and a limit must not make it miss
+ * its deadline. */
 static unsigned letters_of(const struct visit *visit, enum wf_message message)
 {
     if (message == WF_MESSAGE_APPLICATION_WITHDRAWN)
@@ -66,7 +68,7 @@ bool apply_act(struct visit *visit, struct page_call call)
 {
     const char *own = visit->page->session->sign_in.email;
     unsigned letters = letters_of(visit, call.message);
-    /* No act leaves once a limit has given the form a problem. */
+    /* Reaching a limit adds a problem to the form, which keeps the act from being sent. */
     if (call.message == WF_MESSAGE_APPLICATION_REGISTERED)
         (void)gateway_allows(visit->page, LIMIT_STARTS, own, 1);
     if (letters)

@@ -51,7 +51,8 @@ static void complain(struct paste *paste, const char *cell, const char *sentence
     wf_put_flag(paste->row, "is_open", true);
 }
 
-/* A row has one box to say that it is right, and the box stays while its question does. */
+/* Asks the applicant to confirm a doubtful row.  One checkbox answers all of a row's doubts, and it
+ * is shown as long as the row has one. */
 static void doubt(struct paste *paste, const char *question)
 {
     wf_put_flag(paste->row, "is_doubted", true);

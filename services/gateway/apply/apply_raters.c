@@ -160,7 +160,8 @@ static const char *recognize(struct visit *visit, const char *name, const char *
     return wf_text_in(known, "person");
 }
 
-/* No record is begun for a request that would be refused.  The waiver goes first, so that the rater never sees another. */
+/* The rater's record is created only if intake would accept the request.  The applicant's waiver is
+ * saved before the request, so that the rater never sees an outdated choice. */
 static bool name_rater(struct visit *visit, const json_t *replaced)
 {
     struct page *page = visit->page;

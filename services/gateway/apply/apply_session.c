@@ -273,7 +273,8 @@ static const char *watcher_of(const struct visit *visit, const char *email)
                                                          visit->association->id, email)));
 }
 
-/* A watcher outlives an erasure, so its journal names no person. */
+/* The watcher aggregate of an address survives a person's erasure, so the act is sent without an
+ * actor, to keep their ID out of its journal. */
 static bool tell_watcher(struct visit *visit, enum wf_message message, const char *email,
                          const ProtobufCMessage *payload)
 {
@@ -319,7 +320,8 @@ static bool is_known(struct page *page, const char *email)
            wf_flag_in(first, "is_portals");
 }
 
-/* Beyond a limit, the page must not show what became of the request, since that would tell whom we know. */
+/* Once a limit is reached, the page looks the same whether or not a link was sent.  Otherwise it
+ * would reveal which addresses we know. */
 static void send_link(struct visit *visit, const char *email)
 {
     struct page *page = visit->page;

@@ -93,7 +93,8 @@ static bool has_two_values(const json_t *values)
     return has;
 }
 
-/* A program is told of what a browser would have mended. */
+/* Pages repair a malformed query silently, but a portal's program gets an error that names the
+ * fault. */
 const char *api_wrong_parameter(json_t *query, const char *text, const char *names,
                                 const char **reason, struct wf_buffer *detail)
 {

@@ -142,7 +142,7 @@ static void take_rows(void *context, const struct wf_outcome_rows *rows,
     struct outcomes *outcomes = context;
     struct gateway *gateway = outcomes->page->gateway;
     if (error && rows->is_lost) {
-        /* What comes before the gap is given first. */
+        /* Outcomes before the gap are delivered first; the next request reports the loss. */
         outcomes->lost = *error;
         outcomes->failure = json_array_size(outcomes->found) ? NULL : outcomes->lost.text;
     } else if (error && rows->is_copy_away) {

@@ -560,7 +560,8 @@ static void read_event(struct batch *batch, struct wf_bytes body,
     wf_buffer_fini(&text);
 }
 
-/* This and the next two return false when they have answered the request and freed the batch. */
+/* take_quota() and the next two functions return false when they have answered the request and
+ * freed the batch. */
 static bool take_quota(struct batch *batch, unsigned count)
 {
     wf_time now = batch->gateway->monotonic;

@@ -24,8 +24,9 @@ static void write_digest(struct wf_bytes bytes, char *digits, size_t size)
     (void)sodium_bin2hex(digits, size, digest, size / 2);
 }
 
-/* The idempotency key comes from the content, so a double click is one act (SPEC.md, "Acts").  Answers name the
- * draft they follow, so a return to earlier ones is a new act. */
+/* The idempotency key is a hash of the content, so a double click is one act.  The content includes
+ * the draft that the answers were based on, so changing back to earlier answers is a new act.  See
+ * SPEC.md, "Acts". */
 static const char *act_key(struct page *page, enum wf_message message,
                            const ProtobufCMessage *payload)
 {
@@ -89,7 +90,8 @@ static void send_not_taken(struct rate_visit *visit, unsigned status, const char
 
 static void act(struct rate_visit *visit, enum wf_message message, const ProtobufCMessage *payload)
 {
-    /* Something happened between the look and the act. */
+    /* These refusals mean that the request changed after we read it, so the caller reads it
+     * again. */
     static const char *const overtaken[] = {"draft-changed", "link-not-valid", "link-just-sent",
                                             NULL};
     struct page_call call = call_of(visit, message, payload);

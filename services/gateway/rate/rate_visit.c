@@ -141,7 +141,8 @@ void rate_send_door(struct rate_visit *visit, const char *problem)
     rate_send_page(visit, problem ? 503 : status, "rate_door.html", model);
 }
 
-/* Only a page whose save may have got through keeps its number. */
+/* Each drawn form has a random number, by which the draft knows which page wrote a field.  A form
+ * keeps its number only if its save may have been stored (rate_merge.h). */
 static void send_form(struct rate_visit *visit, unsigned status, struct rate_notice notice)
 {
     const struct rate_merge *merge = &visit->merge;

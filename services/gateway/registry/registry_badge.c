@@ -10,7 +10,7 @@
 
 #define DOCUMENT(name) ENDORSE__V1__BADGE_DOCUMENT__BADGE_DOCUMENT_##name
 
-/* Without a text, and unless the page has answered, there is no such document. */
+/* A NULL text gives 404, unless the page has already answered or is still waiting. */
 static void send_document(struct page *page, const char *type, const char *text)
 {
     if (text)

@@ -46,7 +46,8 @@ static bool read_link(struct wf_bytes bytes, char digits[static REGISTRY_HANDLE_
     return true;
 }
 
-/* What it says is not believed until intake has checked its signature. */
+/* Reads the entry's handle from a credential.  Nothing in the credential is trusted until intake
+ * has checked its signature. */
 static bool read_credential(const char *text, char digits[static REGISTRY_HANDLE_TEXT])
 {
     struct wf_buffer payload = {0};

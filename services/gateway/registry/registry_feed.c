@@ -177,8 +177,9 @@ static void compare_names(struct registry_feed *feed, const struct registry_sour
 
 /* ---- the turn ---- */
 
-/* Without the policy's word no one can change it, so those associations are read once.  A change has all rows read
- * again. */
+/* Reads whether each association shows its inactive registry.  Where the policy does not allow one,
+ * the setting cannot change and is read only once.  A changed setting makes the feed reload all
+ * rows. */
 static int look_at_inactive(struct registry_feed *feed, const struct registry_sources *sources,
                             struct wf_error *error)
 {

@@ -34,7 +34,8 @@ static bool open_link(struct page *page, const char *kind, struct wf_link *link)
     return page_may_answer(page) && registry_is_ready(page);
 }
 
-/* A refusal may point to an earlier link, which may still be waiting. */
+/* Says that email is delayed.  A 409 says so too, since it refers the visitor to an earlier link
+ * that may not have been sent yet. */
 static void add_delay(struct page *page, json_t *model, unsigned status)
 {
     if (wf_flag_in(model, "done") || status == 409)

@@ -46,7 +46,7 @@ static const char *locale_of(const struct registry_page *page)
     return page->locale ? page->locale : "en-US";
 }
 
-/* What both the association and the person agree to show. */
+/* The details that both the association and the person have agreed to show. */
 static struct registry_listing agreed(const struct registry_page *page,
                                       const struct registry_entry *entry)
 {
@@ -83,7 +83,7 @@ json_t *registry_row_model(const struct registry_page *page, const struct regist
     add_address(row, "entry", "/registry", "entry", entry);
     add_category(row, page, entry);
     add_apart(row, page, entry);
-    /* A status, never its reason. */
+    /* The registry shows that an endorsement is inactive, but never why. */
     wf_put_flag(row, "inactive", !is_active(entry));
     return row;
 }
@@ -342,7 +342,7 @@ static void add_moment(json_t *model, const struct registry_page *page)
     wf_put_text(model, "time", time);
 }
 
-/* A status, never its reason. */
+/* The entry's page shows its status, but never the reason for it. */
 static void add_status(json_t *model, const struct registry_page *page,
                        const struct registry_entry *entry)
 {

@@ -66,7 +66,8 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
 
 void registry_row_publish(struct registry_row *row, enum wf_inactive_list list)
 {
-    /* Release 0.3 wrote such rows for sanctions and leaves alone.  They are replaced before the list opens. */
+    /* Release 0.3 wrote the status "inactive" only for a sanction or a leave, so showing such a row
+     * would reveal the reason.  These rows are rewritten before the inactive registry opens. */
     bool is_older = strcmp(row->status, "inactive") == 0;
     if (is_older || (row->is_inactive && list != WF_INACTIVE_LIST_UNDECIDED))
         row->since = row->due = WF_NO_DATE;

@@ -43,7 +43,8 @@ static void show_start(struct page *page)
                             "mail_delay", is_sent ? page_mail_delay(page, PAGE_STAFF_LINK) : ""));
 }
 
-/* It asks first, so that an unknown address, or one that is tried again and again, leaves nothing in the store. */
+/* Intake is asked before the act is sent, so that an unknown address, or one that is tried again
+ * and again, writes nothing to the store. */
 static void mail_link(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;

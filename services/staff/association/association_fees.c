@@ -62,7 +62,8 @@ static json_t *cell_model(struct page *page, const struct wf_fees *fees, enum wf
     struct wf_fee_case at = wf_fee_case_on(page->policy, fees, kind, page->today);
     const char *key = field_name(page, kind, category);
     bool has_amount = category != 0 || !wf_fee_has_categories(kind);
-    at.today++; /* the page lists what was set or withdrawn today, so its amounts allow for that */
+    /* Amounts are read as of tomorrow, to include the changes that were made or withdrawn today. */
+    at.today++;
     return json_pack(
         "{ss ss ss ss ss ss ss}", "fee", fee_names[kind], "label", fee_name(page, kind, category),
         "amount",

@@ -21,7 +21,7 @@ void checks_doubt_repeat(struct page *page, const struct import_row *row, const 
                          json_t *doubts);
 void checks_doubt_slip(struct page *page, const struct import_row *row, int64_t owed,
                        json_t *doubts);
-/* What a form sends back to say that it has seen just this. */
+/* A digest of `seen`.  A form sends it back to prove that the coordinator saw exactly that. */
 const char *checks_mark(struct page *page, const json_t *seen);
 
 /* ---- checks_line.c ---- */

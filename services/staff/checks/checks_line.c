@@ -171,7 +171,8 @@ static const char *find_purpose(const struct check *at)
                : ask(at, "for", TEXT_CHECK_FOR_WHAT, json_incref(choices));
 }
 
-/* The first has the line's own ID, by which a saved line is known. */
+/* A line's first payment has the line's own ID, by which a saved line is recognized.  Further
+ * payments add a number to it. */
 static void add_payment(const struct check *at, json_t *payments, int64_t kind, int64_t amount)
 {
     size_t place = json_array_size(payments);
@@ -280,7 +281,8 @@ static void say_effect(const struct check *at, const json_t *effect)
         note(at, page_say(page, TEXT_STILL_OWED, {"amount", staff_money(page, owed)}));
 }
 
-/* Renewal tries the check after the person's others.  False: it would not take it. */
+/* Renewal does a dry run of this check after the person's earlier checks in the stack.  False: it
+ * would refuse the check. */
 static bool pay_account(const struct check *at, json_t *payments)
 {
     struct page *page = at->page;
@@ -329,7 +331,8 @@ static void doubt_number(const struct check *at, json_t *doubts)
     }
 }
 
-/* An answer stands for one person and one set of doubts. */
+/* Asks the coordinator to confirm a doubtful check.  The answer is bound to this person and these
+ * doubts, so the line asks again if either changes. */
 static bool is_meant(const struct check *at, int64_t owed)
 {
     struct page *page = at->page;
@@ -364,7 +367,8 @@ static void judge(struct check *at)
                                            checks_field(page, "date", at->line),
                                            checks_field(page, "number", at->line)},
                     &at->row);
-    /* With another number, a line that was saved is another check. */
+    /* The check number is part of the ID, so a saved line whose number is edited becomes a new
+     * check. */
     (void)g_strlcpy(
         at->row.whose.entry,
         checks_mark(page, page_keep(page, json_pack("[s s]", wf_text_in(at->line, "key"),

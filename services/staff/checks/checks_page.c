@@ -138,7 +138,8 @@ static void show(struct page *page, json_t *lines, json_t *model)
     page_show(page, "checks.html", TEXT_CHECKS_TITLE, json_incref(model));
 }
 
-/* A stand-in may not search people, and has too few to need a stack. */
+/* Stand-ins do not get this page: they may not search people, and have too few checks to need
+ * it. */
 static void checks_page(struct page *page)
 {
     json_t *model = page_keep(page, json_object()), *lines = page_keep(page, json_array());

@@ -44,7 +44,8 @@ bool paper_has_entries(struct page *page)
 
 /* ---- reading ---- */
 
-/* A form counts the hours through its own date, so a month ends there, and later days are a problem. */
+/* A renewal form counts hours only through its own date.  For a form dated March 10, "March" ends
+ * on March 10, and a later day is an error. */
 static bool read_line(struct page *page, int line, struct import_row *row)
 {
     static const struct wf_value problems[IMPORT_HOURS_FAULTS] = {
@@ -99,7 +100,8 @@ static void read_hours(struct staff_form *form, const struct staff_row *field_ro
     }
 }
 
-/* Shortening a membership can reopen a renewal, and only its own form says so. */
+/* This form cannot shorten a membership.  That could reopen a renewal, and only the membership form
+ * warns of it. */
 static void read_member(struct staff_form *form, const struct staff_row *row)
 {
     struct page *page = form->page;
@@ -160,7 +162,8 @@ const struct staff_field paper_check_field = {.read = read_check};
 
 /* ---- sending ---- */
 
-/* The owners' words for a changed entry are a portal's. */
+/* Owners refuse a changed entry in words meant for portals, so the refusal is reworded for
+ * staff. */
 static bool send_part(struct staff_form *form, struct page_call call, const char *part)
 {
     call.is_optional = true;

@@ -157,7 +157,8 @@ bool documents_add_part(struct page *page, json_t *file)
     return true;
 }
 
-/* A record that neither takes nor has documents here may be anyone's. */
+/* A person who has no documents here and may upload none could belong to another association, so
+ * their page is not found. */
 static json_t *open_person(struct page *page)
 {
     json_t *model = page_keep(page, json_pack("{s:b}", "is_person", true));

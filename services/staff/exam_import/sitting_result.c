@@ -222,7 +222,8 @@ static bool take_back(struct page *page, const json_t *entries, wf_date on)
 
 /* ---- the page ---- */
 
-/* Those on this page.  What did not come in, or did not go back, comes first. */
+/* The entries on this page of the list.  Those that failed to be imported, or to be undone, come
+ * first. */
 static json_t *slice_of(struct page *page, const json_t *entries, bool is_undone)
 {
     json_t *sorted = page_keep(page, json_array()), *rest = page_keep(page, json_array()),
@@ -285,7 +286,7 @@ static void show_result(struct page *page, const json_t *bulk, const json_t *und
     FOR_EACH_IN (entry, entries) {
         pending += wf_flag_in(entry, "is_pending") && !wf_flag_in(entry, "is_refused");
         taken += wf_flag_in(entry, "is_undone");
-        /* Those of other pages are looked into only when the form is sent. */
+        /* Entries on other pages of the list are checked in full only when the Undo is sent. */
         if (json_object_get(entry, "name") ? can_go(entry) : is_left(entry))
             wf_put_flag(model, "can_undo", true);
     }

@@ -40,7 +40,8 @@ static bool lacks_operations(struct page *page)
     return team && !wf_flag_in(team, "hasOperations");
 }
 
-/* The detail is left out, because it can name paths, or another association's records. */
+/* Adds a condition to Today without the finding's detail, which can name paths or another
+ * association's records. */
 static void add_condition(struct page *page, const struct wf_health *health,
                           enum wf_condition condition)
 {

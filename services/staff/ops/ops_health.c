@@ -177,7 +177,8 @@ static void add_line(json_t *item, const char *sentence, const char *detail, con
 static void add_finding(struct page *page, const struct wf_health *health,
                         enum wf_condition condition, json_t *item)
 {
-    /* These have a button here, so the table's advice for the terminal gives way. */
+    /* These conditions have a button in the workspace, so this advice replaces the command that the
+     * table of conditions recommends. */
     static const char *const helps[WF_CONDITION_COUNT] = {
         [WF_CONDITION_MAILS_FAILED] = TEXT_HELP_MAILS,
         [WF_CONDITION_DESK_MAILS_FAILED] = TEXT_HELP_MAILS,
@@ -185,7 +186,8 @@ static void add_finding(struct page *page, const struct wf_health *health,
         [WF_CONDITION_PAUSED] = TEXT_HELP_PAUSED};
     const struct wf_condition_row *row = wf_condition_row(condition);
     const struct wf_finding *finding = &health->findings[condition];
-    /* Its own count and time include the exam's letters. */
+    /* The finding's count and time include the exam's confidential dead letters, so the line is
+     * made from the visible ones. */
     if (condition == WF_CONDITION_PARKED) {
         add_line(item, ops_dead_summary(page, ops_dead_letters(page, health, "")), "",
                  TEXT_HELP_DEAD);
@@ -198,7 +200,8 @@ static void add_finding(struct page *page, const struct wf_health *health,
                  "", helps[condition]);
         return;
     }
-    /* Only trouble tells its time: that of a paper or a reader's email could reveal whose it is. */
+    /* Only trouble shows when it began.  For a lesser condition, such as a waiting paper or a
+     * reader's email, the time could reveal whom it concerns. */
     const char *age =
         row->is_trouble && finding->since ? wf_age_words(health->now - finding->since) : "";
     const char *sentence =

@@ -228,7 +228,8 @@ static void add_letter(struct page *page, const json_t *letter, json_t *model)
     wf_put_text(row, "day", staff_day_of(page, wf_number_in(letter, "since")));
 }
 
-/* The email that was refused may be another association's, so this one's list cannot tell. */
+/* Says that no email leaves at all.  This comes from the health findings, since the refused email
+ * may be another association's and so missing from this list. */
 static void add_outage(struct page *page, json_t *model)
 {
     struct wf_health health;

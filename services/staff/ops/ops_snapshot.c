@@ -27,7 +27,8 @@ static void look(struct wf_worker *worker, json_t *rows, struct wf_health *healt
 void ops_look(struct page *page, struct wf_health *health)
 {
     look(page->web.worker, page_keep(page, json_array()), health);
-    /* These follow a change of address or an erasure at once, so they would tell staff who reads exams. */
+    /* These conditions appear right after a reader's change of address or erasure, so they would
+     * reveal to staff who the exam readers are. */
     health->findings[WF_CONDITION_DESK_ADDRESS_WAITS] = (struct wf_finding){0};
     health->findings[WF_CONDITION_DESK_NO_REDACTOR] = (struct wf_finding){0};
     health->findings[WF_CONDITION_ONLY_DOUBTS_CHECKED] = (struct wf_finding){0};

@@ -104,7 +104,8 @@ static bool tie_typed(struct page *page, const char *account)
 
 /* ---- the owner ---- */
 
-/* Only an open question can be answered with no. */
+/* "This record is not mine" is accepted only for a record that is still in question.  Someone
+ * cannot untie a record that is already tied to their own account. */
 static bool deny(struct page *page, const json_t *model)
 {
     const char *id = page_field(page, "record");
@@ -218,7 +219,8 @@ static void namesakes(struct page *page)
 
 /* ---- the question, and Today ---- */
 
-/* It stands on the first page after a sign-in and on the home page, and holds nothing up. */
+/* Asks staff which records are their own.  The question appears on the first page after a sign-in
+ * and on the home page, and blocks nothing. */
 static void ask(struct page *page)
 {
     bool is_first = page_cookie(page, "new")[0];

@@ -251,7 +251,8 @@ static void show_imported(struct page *page, struct trial *trial, const char *un
         return;
     for (size_t i = 0; i < trial->list.rows->len; i++)
         imported += import_has_part(trial_row(trial, i), IMPORT_PART_FACT);
-    if (trial->is_sent_before && imported > 0) { /* they were refused then, or undone since */
+    if (trial->is_sent_before && imported > 0) {
+        /* These rows were refused when the form was first sent, or have been undone since. */
         lead_to_first(page);
         return;
     }

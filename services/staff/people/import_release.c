@@ -93,7 +93,8 @@ json_t *people_imports(struct page *page)
     return newest_first;
 }
 
-/* The importer's own row has made no record, so only the title of their bulk act remembers it. */
+/* Reminds a coordinator that their own row was left out of an import.  That row made no record, so
+ * the only trace of it is the title of the bulk act. */
 static void add_own_row(struct page *page, const json_t *histories)
 {
     const json_t *bulks = staff_bulks(page);
@@ -115,7 +116,8 @@ static void add_own_row(struct page *page, const json_t *histories)
                                         .since = since});
 }
 
-/* The file is not kept, so only the same file can answer them. */
+/* A line on Today for rows whose questions were left unanswered.  The uploaded file is not kept, so
+ * the coordinator must choose it again. */
 static void add_unanswered(struct page *page, const char *id, const json_t *history)
 {
     int64_t count = wf_number_in(history, "unanswered");
@@ -151,7 +153,7 @@ void people_imports_today(struct page *page, json_t *held)
         add_unanswered(page, id, history);
         if (count == 0)
             continue;
-        /* Without a bulk act there is no time of day, so its name tells it apart. */
+        /* An import without a bulk act has no time of day, so the line identifies it by its ID. */
         const char *detail =
             page_say(page, begun ? TEXT_TODO_IMPORT_AT : TEXT_TODO_IMPORT_NAMED,
                      {"day", staff_day(page, begun ? staff_date_of(page, begun) : on)},
@@ -198,7 +200,7 @@ static const char *title_of(const struct taking *taking)
 static void record(struct page *page, void *context)
 {
     const struct taking *taking = context;
-    /* The result names them, and after the Undo some have no name anymore. */
+    /* Names are fetched before the act: the result page shows them, and the Undo erases some. */
     for (size_t i = 0; i < MIN(json_array_size(taking->plan.items), (size_t)NAMES_SHOWN); i++)
         (void)staff_name(page, wf_text_in(json_array_get(taking->plan.items, i), "id"));
     staff_record(page, &(struct staff_record_entry){
@@ -227,7 +229,8 @@ static void take(struct page_work *thread, void *context)
     }
     FOR_EACH_IN (left, taking->left_out)
         (void)json_object_del(taking->plan.lapsing, json_string_value(left));
-    /* Among others, the asker's own record is refused by intake, and so stands in the result. */
+    /* If the plan includes the asker's own record among others, it is sent anyway.  Intake refuses
+     * that item, and the result lists the refusal. */
     if (is_planned && taking->is_sent &&
         json_array_size(taking->left_out) < MAX(json_array_size(taking->plan.items), 1))
         staff_work_do(&taking->work, taking->plan.bulk,
@@ -302,7 +305,7 @@ static json_t *named_in(struct page *page, const struct taking *taking, json_t *
                      count > NAMES_SHOWN ? wf_number(count - NAMES_SHOWN) : "");
 }
 
-/* As keys, those for whom the plan leaves something. */
+/* The set of IDs for which the plan leaves at least part of the import in place. */
 static json_t *staying(struct page *page, const struct taking *taking)
 {
     json_t *all = page_keep(page, json_copy(taking->plan.spared)), *kept = taking->plan.kept;
@@ -315,7 +318,7 @@ static json_t *staying(struct page *page, const struct taking *taking)
     return all;
 }
 
-/* As keys, those for whom it leaves everything. */
+/* The set of IDs for which the plan changes nothing. */
 static json_t *untouched(struct page *page, const struct taking *taking)
 {
     json_t *all = staying(page, taking), *losing = taking->plan.losing;
@@ -324,7 +327,7 @@ static json_t *untouched(struct page *page, const struct taking *taking)
     return all;
 }
 
-/* As keys, those of the items that are not among `except`. */
+/* The set of the IDs of the plan's items, without those in `except`. */
 static json_t *whom(struct page *page, const struct taking *taking, const json_t *except)
 {
     json_t *ids = page_keep(page, json_object());
@@ -453,7 +456,8 @@ static void show_result(struct page *page, const struct taking *taking)
     }
     (void)json_object_update(stays, not_done);
     json_t *done = whom(page, taking, not_done);
-    /* To name the others would hide that something was taken from one of those for whom something stays. */
+    /* If someone lost only part of their import, no one is listed as undone.  A list without that
+     * person would suggest that nothing was taken from them. */
     for (size_t i = 0; taking->is_undo && i < json_array_size(taking->work.results); i++) {
         const json_t *item = json_array_get(taking->work.results, i);
         if (wf_number_in(item, "changed") &&

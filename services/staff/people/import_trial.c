@@ -153,7 +153,8 @@ static bool judge_in_page(struct trial *trial, GPtrArray *rows, page_work_call_f
     return true;
 }
 
-/* The gate would refuse the asker's own row only after a part of it has made a record. */
+/* Leaves out the importing coordinator's own row in advance.  Intake's gate would refuse it only
+ * after the row's first event had created a record. */
 static void judge_askers(struct page *page, void *argument)
 {
     const struct some_rows *some = argument;

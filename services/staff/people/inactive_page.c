@@ -46,8 +46,8 @@ static void show(struct page *page)
     page_show(page, "people_inactive.html", TEXT_INACTIVE_REGISTRY, model);
 }
 
-/* Earlier releases did not tell the registry who is inactive.  Those standings catch up first, so that the list
- * opens whole.  True once all have. */
+/* Earlier releases did not write inactive endorsements to the registry's index.  Those standings
+ * are indexed first, so that the list is complete when it opens.  True once all are. */
 static bool index_older(struct page *page)
 {
     g_autoptr(GPtrArray) ids =

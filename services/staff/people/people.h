@@ -1,7 +1,7 @@
-/* people.h - what the pages of renewals, people, imports, and lists share.  SPEC.md.
- *
- * Intake knows who people are, and renewal knows where their renewals stand.  A list is renewal's choice in
- * intake's order.  Whatever asks returns NULL until its answers have come. */
+/* people.h - what the pages of renewals, people, imports, and lists share.  See SPEC.md.  Intake
+ * knows who people are, and renewal knows where their renewals stand.  For a list, renewal selects
+ * the people and intake sorts them by name.  A function that asks an owner returns NULL until its
+ * answers have come. */
 #ifndef PEOPLE_H
 #define PEOPLE_H
 

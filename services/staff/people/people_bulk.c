@@ -78,7 +78,9 @@ static bool waives_debt(const json_t *facts)
            (strcmp(requirement, "debt") == 0 || strcmp(requirement, "reinstatement-fee") == 0);
 }
 
-/* A sent form means those whom its check page showed; from then on, renewal judges them.  False: not yet. */
+/* Collects the people that the form is about.  The check page leaves out those to whom the act does
+ * not apply.  Once the form is sent, all who were shown are included, and renewal decides for each.
+ * False: the answers have not come. */
 static bool choose(struct page *page, struct staff_bulk *bulk)
 {
     const struct staff_row *form = bulk->form.row;

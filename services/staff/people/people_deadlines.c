@@ -71,7 +71,8 @@ static void add_imports(struct page *page, const json_t *summary)
                                            {"date", people_day(page, summary, "undoEnded")})});
 }
 
-/* Applicants are people too, so an association without people has not begun. */
+/* Applicants count as people too, so an association without any people is new and gets the first
+ * steps. */
 static void add_first_steps(struct page *page, const json_t *summary)
 {
     static const char *const steps[][3] = {

@@ -316,7 +316,8 @@ static json_t *rows_of(struct page *page, const GPtrArray *lines, const GPtrArra
     return staff_sorted(page, rows, "rank");
 }
 
-/* The person's own row knows more, such as the cause of an ending, as long as that status lasts. */
+/* In words, how an endorsement left the registry.  While it still has that status, the person's
+ * record gives more detail than the figure's row, such as the cause of an ending. */
 static const char *how_left(json_t *row, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");

@@ -28,7 +28,7 @@ static void read_name(struct staff_form *form, const struct staff_row *row)
     wf_put_text(form->data, row->name, staff_typed(form, row, PEOPLE_NAME_MAX));
 }
 
-/* It may stay empty only if there was none. */
+/* The email address may be left empty only if the person had none before. */
 static void read_email(struct staff_form *form, const struct staff_row *row)
 {
     const char *email = page_field(form->page, row->name);
@@ -204,7 +204,8 @@ static bool holds_endorsement(const json_t *person)
     return ANY_IN(one, held, people_int(one, "status") != PEOPLE_STATUS(ARCHIVED));
 }
 
-/* A sanction is known by its date, so reporting it again does not take a lift back. */
+/* A sanction is identified by its date, so entering the same date again does not reinstate a
+ * sanction that was lifted.  The form then says so. */
 static bool send_sanction(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;

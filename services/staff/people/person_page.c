@@ -51,7 +51,9 @@ void people_page(struct page *page)
     g_autoptr(GPtrArray) near =
         typed[0] ? search(page, "near", true, &is_incomplete) : g_ptr_array_new();
     for (guint i = 0; near && found && i < found->len; i++) {
-        guint place = 0; /* A linked record's near name leads to someone who is found already. */
+        /* A similar name on a linked record can lead to a person who is already among the exact
+         * matches. */
+        guint place = 0;
         if (g_ptr_array_find_with_equal_func(near, found->pdata[i], g_str_equal, &place))
             (void)g_ptr_array_remove_index(near, place);
     }
@@ -189,7 +191,8 @@ static bool is_plainly_owed(const json_t *person)
            !wf_flag_in(person, "isPaused");
 }
 
-/* Of an open renewal only the dates, since a list shows what is missing. */
+/* What the person's renewal waits for.  For an open renewal this gives only the dates, since the
+ * page lists what is missing. */
 static const char *waiting_for(struct page *page, const json_t *person)
 {
     wf_date due = people_int(person, "due");
@@ -254,7 +257,8 @@ static json_t *person_model(struct page *page, const json_t *person)
     return model;
 }
 
-/* An application keeps the number that it was made under. */
+/* Adds the records that were joined into this one, and their applications, which still carry the ID
+ * of the record that they were made under. */
 static void add_ended(struct page *page, json_t *model, const json_t *person)
 {
     json_t *ended = json_object_get(person, "endedRecords");
@@ -413,7 +417,8 @@ static json_t *lacking(struct page *page, int kind, const json_t *one, const jso
     return lines;
 }
 
-/* An answer names how many entries it is about, so it does not cover one that came since.  NULL: nothing is alike. */
+/* Asks whether entries that are on both records are duplicates.  The answer includes their count,
+ * so it does not cover an entry that was added since.  NULL: no entries are alike. */
 static json_t *question_of(struct page *page, int kind, const json_t *apart, const json_t *once)
 {
     json_t *alike = page_keep(page, lacking(page, kind, apart, NULL, once));

@@ -150,7 +150,8 @@ static void add_choice(json_t *choices, const char *value, const char *words, co
                                  state, "is_likeliest", is_likeliest));
 }
 
-/* Money for a return pays that first, so the form asks only where a return and something else could both be meant. */
+/* The choices of what a payment is for.  Money goes to a reinstatement first, so there are choices
+ * only if the payment could be for either a reinstatement or something else. */
 static json_t *choices_of(struct page *page, const json_t *person)
 {
     const json_t *missed = missed_of(person);
@@ -238,7 +239,8 @@ void payment_add_open_files(struct page *page, const json_t *person, json_t *fac
     wf_put(facts, "open_files", THOSE_IN(file, files, !staff_is(file, "stage", "closed")));
 }
 
-/* The answer stands for one date. */
+/* Asks whether the payment was meant for an earlier renewal.  The answer is bound to the payment's
+ * date, so the form asks again if the date changes. */
 static void ask_meant(struct staff_form *form, const json_t *person, wf_date on)
 {
     struct page *page = form->page;

@@ -18,7 +18,9 @@ static void add_date(struct page *page, json_t *dates, const char *label, wf_dat
                                    "date", date));
 }
 
-/* An import gives everyone more time.  The time that a few late payers got is not the association's date. */
+/* The due date that the page shows for the association.  If most people owe a renewal, it is their
+ * actual date, since an import extends everyone's.  Otherwise it is the policy's date: the
+ * extensions of a few late payers must not look like the association's deadline. */
 static wf_date common_due(const json_t *summary)
 {
     int64_t owing = people_count(summary, "owing");
@@ -100,7 +102,8 @@ static const char *filter_of(struct page *page)
     return filter;
 }
 
-/* An import gives more time without anyone granting it, and reminders name that day. */
+/* Shows a person's own due date where it differs from the usual one.  An import extends dates
+ * without a grant by staff, and reminders name the extended date. */
 static void add_own_dates(struct page *page, json_t *models, const json_t *rows,
                           const json_t *summary)
 {
@@ -225,7 +228,7 @@ static void todo_list(struct page *page, const char *list, int64_t count, struct
     staff_todo(page, &todo);
 }
 
-/* How many of them could be reminded, if an email reached them. */
+/* How many of these people are due a reminder, whether or not an email can reach them. */
 static int64_t count_remindable(const json_t *rows)
 {
     int64_t remindable = 0;
@@ -385,7 +388,8 @@ static void todo_doubles(struct page *page, const json_t *pairs)
     }
 }
 
-/* Renewal keeps the day of a completion and not its time, so those of the visit's own day may be no news. */
+/* A caveat for the count of renewals since the last visit.  Renewal stores only the day of a
+ * completion, so the coordinator may already have seen those from the day of that visit. */
 static const char *maybe_seen(struct page *page, int64_t completed)
 {
     wf_date visit = staff_deadline_span(page).visit;

@@ -104,7 +104,8 @@ static void show_progress(struct page *page)
             NULL);
         return;
     }
-    /* Each look of an auditor is an entry in the Record. */
+    /* The page does not refresh itself for an auditor, since each of their page views adds an entry
+     * to the Record. */
     bool refreshes = !is_done && !page_field(page, "still")[0] && page->role != STAFF_AUDITOR;
     int64_t refused = wf_number_in(bulk, "refused"), unanswered = wf_number_in(bulk, "unanswered");
     wf_time begun = wf_number_in(bulk, "begunAt");
@@ -137,7 +138,8 @@ static void show_progress(struct page *page)
         http_field(&page->web.run.response, "Refresh", "2");
 }
 
-/* Whoever sent a small one has seen its result, unless it took long. */
+/* Whether the sender may have missed the result.  A small bulk act shows its result at once, unless
+ * it took long. */
 static bool may_be_unseen(const json_t *bulk)
 {
     return wf_number_in(bulk, "items") > WATCHED_ITEMS ||

@@ -131,7 +131,8 @@ static void show_list(struct page *page)
     page_show(page, "readers_list.html", TEXT_READERS, model);
 }
 
-/* Exam knows who lets offers end, and intake names those of them who read for this office. */
+/* Exam knows which readers let offers expire unanswered.  Intake gives the names of those who read
+ * for this exam office. */
 static void name_silent_readers(struct page *page)
 {
     const struct page_answer *loads =

@@ -8,7 +8,8 @@
 
 #include "readers_texts.def"
 
-#define READERS_NO_END "2199-12-31" /* a qualification must have a last day */
+/* Stands for "no end", since a qualification must have a last day. */
+#define READERS_NO_END "2199-12-31"
 
 /* The reader in the path, with words and load, as a model that the page keeps.  NULL: not yet. */
 json_t *readers_open(struct page *page);

@@ -139,7 +139,8 @@ void readers_correct(struct page *page)
     page_show(page, "readers_address.html", TEXT_CORRECT, json_incref(reader));
 }
 
-/* Invited anew, they would be a stranger to the pool, and could get the other place of a paper that they scored. */
+/* A reader who still holds papers cannot be erased.  If invited again, they would be a new person
+ * to the pool, and could be given a second place on a paper that they had already scored. */
 void readers_erase(struct page *page)
 {
     json_t *reader = open_invited(page);

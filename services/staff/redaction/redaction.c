@@ -80,7 +80,8 @@ static bool release(struct page *page, const json_t *row, struct check_choice *c
         ->is_ok;
 }
 
-/* The kit checks boxes as they were sent, but those numbers meant other passages. */
+/* The page kit restores checkboxes as they were sent.  But the passages have been renumbered since,
+ * so the sent values are replaced by the current choice. */
 static void forget_sent_boxes(struct page *page, const struct check_choice *choice)
 {
     json_t *numbers = json_array();

@@ -113,7 +113,8 @@ static bool enter_first_score(struct staff_form *form, struct page_call call)
     return false;
 }
 
-/* A score with the same verdict must not revoke an endorsement on its way.  An earlier attempt needs no withdrawal. */
+/* The old score is withdrawn first only if the new one changes the verdict of the current attempt.
+ * Otherwise a mere correction would revoke the endorsement for a moment. */
 static bool withdraw_other_score(struct staff_form *form, struct page_call call)
 {
     if (turns_verdict(form) && !wf_flag_in(form->facts, "isEarlier"))

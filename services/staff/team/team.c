@@ -310,7 +310,8 @@ static const struct staff_link links[] = {
     {0},
 };
 
-/* The holder reads it too, if the death is a mistake and they still sign in. */
+/* A line on Today for each staff member who is recorded as dead.  They see it too if they still
+ * sign in, which helps to catch a mistake. */
 static void today(struct page *page)
 {
     const json_t *team = staff_colleagues(page, roles_offered(page));

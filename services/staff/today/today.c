@@ -57,7 +57,8 @@ static void show_today(struct page *page)
     size_t count = json_array_size(lines.open), offset = staff_offset(page);
     wf_time visit = today_visit_before(page);
     json_t *shown = json_array(), *open = by_person(page, lines.open);
-    if (offset < count) /* A page begins with a name. */
+    /* The first line of each page repeats the person's name. */
+    if (offset < count)
         wf_put_flag(json_array_get(open, offset), "is_again", false);
     for (size_t i = offset; i < MIN(count, offset + staff_page_rows(page)); i++)
         json_array_append(shown, json_array_get(open, i));

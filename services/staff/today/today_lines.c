@@ -80,8 +80,9 @@ wf_time staff_last_visit(const struct page *page)
     return visit ? visit : page->web.now - FIRST_VISIT_DAYS * WF_DAY;
 }
 
-/* A look at the page does not take a line away, so that it is still there for whoever has time for it.  A
- * coordinator without an earlier visit has seen nothing, so theirs go back a year.  Auditors' visits are not noted. */
+/* The days whose deadlines Today reports.  A past deadline stays for at least SOON_DAYS, even after
+ * it was seen, so that it can be dealt with later.  On a coordinator's first visit the span goes
+ * back a year.  Auditors' visits are not stored. */
 struct staff_span staff_deadline_span(const struct page *page)
 {
     wf_date visit = staff_date_of(page, staff_last_visit(page));

@@ -129,7 +129,7 @@ static void begin(struct staff_server *server, page_f *work, const char *associa
     page_run(&visit->page);
 }
 
-/* One at a time, so that people at work do not notice. */
+/* Gathers one account's email at a time, so that pages stay fast for people at work. */
 void staff_daily_turn(struct staff_server *server)
 {
     wf_time now = wf_worker_now(server->site.worker);

@@ -66,10 +66,11 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
         (void)json_object_set(row, "newest", payment);
 }
 
-/* An application's money pays no renewal, so its rows add up to nothing, unless it is owed after an approval. */
+/* Adds the rows of an application's fees.  That money pays no renewal, so the rows sum to zero,
+ * unless a fee is still owed after the approval. */
 static void add_file(struct page *page, json_t *rows, const json_t *file)
 {
-    /* One's own application is refused. */
+    /* Intake refuses to show staff their own application, so this question may fail. */
     const json_t *evidence = files_try(page, wf_text_in(file, "id"), "evidence", 0)->json;
     const json_t *fees = json_object_get(evidence, "fees"),
                  *rules = json_object_get(evidence, "requirements");
