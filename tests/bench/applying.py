@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""deploy/bench applying: how long pages take among full portfolios.  tests/bench/README.md explains the fields."""
+"""deploy/bench applying: how long pages take among full portfolios.  tests/bench/README.md describes the method."""
 import argparse
 import concurrent.futures
 import html

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""deploy/bench doors: events a second through each door of the shipped programs.  tests/bench/README.md explains the fields."""
+"""deploy/bench doors: events a second through each door of the shipped programs.  tests/bench/README.md describes the method."""
 import argparse
 import json
 import os

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""deploy/bench idle: what an installation costs while no one uses it.  tests/bench/README.md explains the fields."""
+"""deploy/bench idle: what an installation costs while no one uses it.  tests/bench/README.md describes the method."""
 import argparse
 import contextlib
 import json

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""deploy/bench sittings: the exam office at its full size.  tests/bench/README.md explains the fields."""
+"""deploy/bench sittings: the exam office at its full size.  tests/bench/README.md describes the method."""
 import argparse
 import csv
 import io

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""deploy/bench staff: how long the workspace's pages take.  tests/bench/README.md explains the fields."""
+"""deploy/bench staff: how long the workspace's pages take.  tests/bench/README.md describes the method."""
 import argparse
 import collections
 import concurrent.futures

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""deploy/bench store: measures an installation with so many ended applications.  tests/bench/README.md explains the fields."""
+"""deploy/bench store: measures an installation with so many ended applications.  tests/bench/README.md describes the method."""
 import argparse
 import contextlib
 import datetime
