@@ -227,7 +227,7 @@ static void note_answers(void *context, int fd, int ready)
     eventfd_t count;
     (void)context;
     (void)ready;
-    (void)eventfd_read(fd, &count); /* the next turn takes them */
+    (void)eventfd_read(fd, &count); /* this only clears the wake-up; turn() collects the answers */
 }
 
 /* Cut the connections first, so half a message is never accepted and no thread waits for a relay. */

@@ -328,7 +328,7 @@ static bool read_place(const char *place, size_t *column)
     return true;
 }
 
-/* "A2:A5".  Merges follow the last row. */
+/* Reads a range of merged cells, such as "A2:A5". A sheet lists these after all its rows. */
 static void read_merge(struct book *book, const char *range)
 {
     const char *first = strpbrk(range, "123456789"), *end = strchr(range, ':'),

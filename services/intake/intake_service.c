@@ -46,7 +46,9 @@ static int reload(void *service, struct wf_error *error)
     if (intake_read_texts(intake, error))
         return -1;
     if (policy_watch_files(intake) && intake->holds_door)
-        person_doubts_look(intake); /* The answer to the reload counts the newest records too. */
+        person_doubts_look(
+            intake); /* If a policy file is gone, the answer to the reload must say whether even the newest
+     * records need it. */
     return 0;
 }
 

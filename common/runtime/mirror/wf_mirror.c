@@ -72,7 +72,9 @@ static void take_stamp(void *context, struct wf_bytes member, struct wf_bytes va
     memcpy(id, member.data, MIN(member.length, sizeof id - 1));
     const char *known = g_hash_table_lookup(search->known, id);
     if (known && strlen(known) == value.length && memcmp(known, value.data, value.length) == 0)
-        (void)g_hash_table_remove(search->changed, id); /* a seed may have listed it */
+        (void)g_hash_table_remove(
+            search->changed,
+            id); /* an index in source->seeds has no stamps, and may have listed the ID */
     else
         (void)g_hash_table_insert(search->changed, g_strdup(id),
                                   g_strndup((const char *)value.data, value.length));

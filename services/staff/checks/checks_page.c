@@ -53,8 +53,8 @@ static const char *total_of(struct page *page, const json_t *lines, json_t *mode
     return count > 0 ? page_format(page, "%s, %s", checks, staff_money(page, sum)) : "";
 }
 
-/* Returns the lines that stay on the page, or NULL if there is no more to do.  A bulk act that is slow does not lead to
- * its own page, since the other lines would be lost. */
+/* Returns the lines that stay on the page, or NULL if there is no more to do.  If saving is slow, we do not
+ * lead to the bulk act's progress page, since the lines that need correcting would be lost. */
 static json_t *save(struct page *page, const json_t *lines, json_t *model)
 {
     struct staff_sending *saving = page_stashed(page);
