@@ -71,7 +71,7 @@ static const struct {
     {WF_INTAKE, "wording"},     {WF_INTAKE, "fees"},       {WF_INTAKE, "account"},
     {WF_INTAKE, "deeds"},       {WF_INTAKE, "restores"},   {WF_INTAKE, "watcher"},
     {WF_INTAKE, "listing"},     {WF_INTAKE, "erasure"},    {WF_COURIER, "erasure"},
-    {WF_INTAKE, "bulk"},        {WF_INTAKE, "documents"},
+    {WF_INTAKE, "bulk"},        {WF_INTAKE, "documents"},  {WF_COURIER, "payer"},
 };
 
 static bool is_kind_of(enum wf_service service, const char *kind)
