@@ -6,8 +6,8 @@
 
 static const wf_time call_lost_after = 15 * WF_SECOND; /* a call times out sooner */
 static const wf_time first_retry = 200, longest_retry = 10 * WF_MINUTE, poll_every = 2 * WF_MINUTE;
-/* A checkout is handed out again only while it leaves the payer time to finish. */
-static const wf_time reused_for = 40 * WF_MINUTE, open_for = WF_HOUR;
+/* A checkout is reused only while it leaves time to pay.  An old order gets none, since a restore may have lost its first. */
+static const wf_time reused_for = 40 * WF_MINUTE, open_for = WF_HOUR, starts_within = WF_MINUTE;
 
 struct work {
     const struct payer_event *event;
@@ -107,12 +107,10 @@ static struct wf_verdict rule_end(struct work *work)
     return wf_applied();
 }
 
-/* An order that a restore brings back may have got a checkout since, so an old order never gets one. */
 static struct wf_verdict rule_go_on(struct work *work)
 {
-    bool is_stale =
-        work->order->state == ORDER_CREATING && work->now - work->order->since > WF_MINUTE;
-    return is_stale ? rule_end(work) : wf_applied();
+    (void)work;
+    return wf_applied();
 }
 
 static struct wf_verdict rule_watch(struct work *work)
@@ -132,7 +130,7 @@ static bool can_reuse(const struct work *work, const struct order *one)
         is_same = one->fees[i].kind == wanted->fees[i].kind &&
                   one->fees[i].amount_minor == wanted->fees[i].amount_minor;
     return is_same && one->state <= ORDER_OPEN && !one->must_close &&
-           work->now - one->since < reused_for;
+           work->now - one->since < (one->state == ORDER_OPEN ? reused_for : starts_within);
 }
 
 /* True if the order was paid, and the gateway could not see that when it read what is owed. */
@@ -177,8 +175,7 @@ static struct wf_verdict rule_opened(struct work *work)
 static struct wf_verdict rule_failed(struct work *work)
 {
     struct order *order = work->order;
-    wf_time wait = first_retry << least(order->failures, 20);
-    order->due = work->now + least(wait, longest_retry);
+    order->due = work->now + least(first_retry << least(order->failures, 20), longest_retry);
     order->failures++;
     if ((order->state == ORDER_CREATING && order->failures >= CARD_QUICK_TRIES) ||
         (order->state == ORDER_OPEN && work->now - order->since > WF_DAY))
@@ -310,6 +307,8 @@ static struct wf_verdict rule_settle(struct work *work)
     struct card_task *task = WITH_ID(tasks, work->after, event->id);
     if (!wf_is_staff_of(event->meta.actor, work->after->association))
         return rule_foreign(work);
+    if (work->order->state == ORDER_PAID) /* its next fee may still join the task */
+        return wf_later(WF_SECOND);
     if (task->state != (event->task.state == TASK_OPEN ? TASK_DISMISSED : TASK_OPEN))
         return wf_ignored();
     task->state = event->task.state;
@@ -341,10 +340,12 @@ static void advance(const struct work *work, struct payer_effects *effects)
 {
     struct payer *after = work->after;
     if (!ANY(one, orders, after, one->state == ORDER_OPEN)) {
-        struct order *queued = FIRST(one, orders, after, one->state == ORDER_QUEUED);
+        struct order *next = FIRST(one, orders, after, one->state <= ORDER_CREATING);
         memset(after->url, 0, sizeof after->url);
-        if (queued)
-            enter(queued, ORDER_CREATING, work->now);
+        if (next && work->now - next->since > starts_within)
+            enter(next, ORDER_ENDED, 0);
+        else if (next && next->state == ORDER_QUEUED)
+            enter(next, ORDER_CREATING, work->now);
     }
     struct order *order = due_order(after, work->now);
     if (!order)
@@ -376,11 +377,10 @@ struct wf_verdict payer_step(const void *policy, const void *before, const void 
 
 wf_time payer_next_deadline(const void *policy, const void *state)
 {
-    wf_time next = WF_NEVER;
+    const struct payer *payer = state;
     (void)policy;
-    FOR_EACH (one, orders, (const struct payer *)state)
-        next = one->due ? least(next, one->due) : next;
-    return next;
+    wf_time next = FOLD(one, orders, payer, true, wf_earlier(one_result, one->due));
+    return next ? next : WF_NEVER;
 }
 
 bool payer_holds(const void *state, const char **broken)
