@@ -43,6 +43,7 @@ STAFF = {"coordinator": ("coordinator", HOME), "concerned": ("coordinator", HOME
          **{f"other-{role}": (role, OTHER) for role in ("registrar", "chief-reader")},
          "overseer": ("auditor", None), **{f"other-{role}": (role, OTHER) for role in ("coordinator", "reviewer", "auditor")}}
 GROUPS = {"signed-in": STAFF, "auditors": ("auditor", "overseer"), "exam-office": ("registrar", "chief-reader", "committee")}
+CARD_ACCOUNT, CARD_ORDER = "staff." + "0" * 20, "c" * 32
 PORTS = {"gateway": 0, "desk": 1, "staff": 3}
 PATIENCE = 10  # seconds for a link or a code to appear
 FAULTS_MOST = 20
@@ -51,7 +52,7 @@ CASES = {"application", "person", "standing", "ratings", "account"}
 NAME, ADDRESS, SECRET, IDS = "Zebrawood", "quillfeather", "marzipan", r"\b(?:APP|PER|IMP)-\d+|inkwell"
 HIDDEN = {"concerned": [SECRET], "advisor": [SECRET], "registrar": [], "chief-reader": [], "committee": [NAME, ADDRESS],
           "anyone": [ADDRESS, SECRET], "operations": [NAME, ADDRESS, SECRET]} | dict.fromkeys(
-    ["portal", "coordinator", "auditor", "overseer", "reviewer", "link", "token", "redactor", "reader", "applicant"], [])
+    ["portal", "coordinator", "auditor", "overseer", "reviewer", "link", "token", "redactor", "reader", "applicant", "card"], [])
 SERVED = {"200", "202", "303", "ok", "applied", "pending"}
 REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", "not_found", "closed"}
 
@@ -60,7 +61,7 @@ REFUSED = {"401", "403", "404", "410", "422", "sent-away", "refused", "denied", 
 STORED = """
 local all = {}
 for _, key in ipairs(redis.call('KEYS', '{*}:a:*')) do
-  if key:find('^{courier') then
+  if key:find('^{courier') and not key:find(':a:payer:') then
     all[key] = ''
   elseif not key:find(':a:deeds:') and not key:find(':a:portal:other$') then
     local fields, kept = redis.call('HGETALL', key), {}
@@ -129,7 +130,7 @@ def table_faults(rows):
             yield f"access.txt:{row.line}: the product has no {row.what}"
         elif message := MESSAGES.get(row.what):
             doors = message.senders & {"portal", "staff", "gateway", "endorsectl"} or {"programs"}
-            said = {"staff" if who in STAFF else who for who in row.who}
+            said = {"staff" if who in STAFF else who for who in row.who} - {"card"}
             if said != doors and said != doors | ({"staff"} if "portal" in doors else set()):
                 yield f"access.txt:{row.line}: the senders of {row.what} are {' '.join(sorted(doors))}"
             elif not row.how and ("portal" in doors or "staff" in doors and message.kind in CASES):
@@ -152,6 +153,10 @@ def examples():
 class House:
     def __init__(self, system):
         self.system, self.ctl, self.owners = system, system.doors.ctl, Owners(system)
+        system.stop()
+        with pathlib.Path(system.state, "secrets", "courier.secrets").open("a", encoding="utf-8") as secrets:
+            secrets.write(f"stripe-key-{HOME.lower()} pretend\n")
+        system.start()
         morning = datetime.datetime(YEAR, 11, 2, 15, tzinfo=datetime.UTC)
         self.step_clock(f"{(morning - datetime.datetime.now(datetime.UTC)) // datetime.timedelta(hours=1)}h")
         for portal, *associations in ("home", HOME, "CT-AIMH"), ("other", OTHER):
@@ -161,7 +166,7 @@ class House:
                         "nobody": HttpPortal(system, "home", "home." + "x" * 43)}
         self.zmq = ZmqPortal(system, "other")
         self.staff, self.readers, self.applicants, self.tokens = {}, {}, {}, {}
-        self.last_import = ""
+        self.last_import = self.own_order = ""
         self.sent_by_other = ""  # its own log names these IDs
         for who, (role, association) in STAFF.items():
             domain = "inkwell" if association == HOME and who != "unassigned" else "office"
@@ -207,6 +212,10 @@ class House:
             return self.applicants["other-applicant"].links().pop().split("=")[1]
         if name == "own-document":
             return re.search(r"item=(\w+)", self.applicants["applicant"].get(f"/my/{HOME}/applications/{self.value('own')}/documents").html)[1]
+        if name == "own-order":
+            return self.own_order
+        if name in ("card", "payer"):
+            return CARD_ORDER[:32 if name == "card" else 16]
         if name == "import":
             return self.last_import
         if name == "bulk":
@@ -279,6 +288,19 @@ class House:
 
     def step_applicant(self, who, email):
         self.applicants[who] = Applicant(self, email).sign_in()
+
+    def step_own_order(self):
+        page = self.applicants["applicant"].get(f"/my/{HOME}/applications/{self.value('own')}/fees").submit("Pay by card")
+        self.own_order = re.search(r"/sandbox/checkout/(\w+)", page.html)[1]
+
+    def step_card(self, application, person):
+        """Pays a fee on the pretend checkout, as the gateway would have it done, whether it is owed or not."""
+        order = {"association": HOME, "personId": person, "applicationId": application, "currency": "USD",
+                 "orderedOn": dated("2026-11-02"), "fees": [{"kind": "FEE_REGISTRATION", "amountMinor": 2500}]}
+        for name, data in ("CARD_ORDERED", order), ("CARD_CHECK_WANTED", {"pretendsToPay": True}):
+            reply = self.owners.send_as_program("gateway", "", name, f"courier/payer/{self.value('payer')}", data | {"orderId": CARD_ORDER})
+            assert reply.word == "ok", reply
+            self.owners.wait_quiet()
 
     def step_sign_in(self, who):
         self.staff[who].sign_in()
@@ -395,6 +417,10 @@ class Trial:
         if "portal" in message.senders:
             yield Attempt("other-applicant", "at the owner", functools.partial(
                 house.owners.send_as_applicant, HOME, "STRANGER", self.row.what, *self.as_sent_by("other-applicant", [to, data])))
+            for who, actor in (("card", f"{HOME}/{CARD_ACCOUNT}"), ("other-card", f"{OTHER}/{CARD_ACCOUNT}"),
+                               ("courier", f"{HOME}/{house.staff['coordinator'].account}")):
+                yield Attempt(who, "from the courier", functools.partial(
+                    house.owners.send_as_program, "courier", f"staff/{actor}", self.row.what, *self.as_sent_by(who, [to, data]), who in self.row.who))
 
     def of_closed_message(self):
         house, message = self.house, self.message

@@ -88,21 +88,24 @@ class Owners:
 
     def ask(self, member, name, to, data, key="", is_dry=False):
         """A question, or with a key an act.  `member` has an association, an account, and a role.  What is about one
-        record goes through intake, whoever owns it."""
-        message = MESSAGES[name]
+        record goes through intake, unless the courier owns it."""
+        message, owner = MESSAGES[name], to.split("/")[0]
         if message.payload == "StaffQuestion":
             data = {"association": member.association, "account": member.account, "person": member.person,
                     "role": ROLES[member.role], "json": json.dumps(data)}
         request = proto("Request")(request=1, type=message.type, to=to, actor=f"staff/{member.association}/{member.account}",
                                    payload=packed(message.payload, data), **{"from": "staff", "dry_key" if is_dry else "key": key})
-        return wait_until(f"an answer to {name}", lambda: self.exchange("intake" if "/" in to else to, request))
+        return wait_until(f"an answer to {name}", lambda: self.exchange(owner if owner in (to, "courier") else "intake", request))
+
+    def send_as_program(self, program, actor, name, to, data, is_dry=False):
+        request = proto("Request")(request=1, type=MESSAGES[name].type, to=to, actor=actor, payload=packed(MESSAGES[name].payload, data),
+                                   **{"from": program, "dry_key" if is_dry else "key": uuid.uuid4().hex})
+        reply = wait_until(f"an answer to {name}", lambda: self.exchange(to.split("/")[0], request))
+        return Reply(word_of(reply, "status"), f"{reply.reason} {reply.text}")
 
     def send_as_applicant(self, association, person, name, to, data):
         """As the gateway would for someone who is signed in."""
-        request = proto("Request")(request=1, type=MESSAGES[name].type, to=to, actor=f"self/{association}/{person}", key=uuid.uuid4().hex,
-                                   payload=packed(MESSAGES[name].payload, data), **{"from": "gateway"})
-        reply = wait_until(f"an answer to {name}", lambda: self.exchange("intake", request))
-        return Reply(word_of(reply, "status"), f"{reply.reason} {reply.text}")
+        return self.send_as_program("gateway", f"self/{association}/{person}", name, to, data)
 
     def ask_as_applicant(self, association, person, name, to, arguments):
         question = packed("StaffQuestion", {"association": association, "person": person, "json": json.dumps(arguments)})
