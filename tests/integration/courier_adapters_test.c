@@ -73,24 +73,22 @@ static const char *text_of(json_t *list, size_t index, const char *name)
 struct answered {
     unsigned count;
     struct wf_http_answer last;
+    char body[8]; /* its beginning, since the answer only lends it */
 };
 static void http_done(void *context, const struct wf_http_answer *answer)
 {
     struct answered *answered = context;
     answered->count++;
     answered->last = *answer;
+    if (answer->body.length)
+        (void)snprintf(answered->body, sizeof answered->body, "%.*s", (int)answer->body.length,
+                       (const char *)answer->body.data);
 }
 
-static void post_and_wait(const struct curl_http_settings *settings, const char *url,
+static void call_and_wait(const struct curl_http_settings *settings, struct wf_http_post post,
                           struct answered *answered)
 {
-    static const char *const headers[] = {"Content-Type: application/cloudevents+json",
-                                          "webhook-id: msg-1"};
     struct wf_http_client *client = NULL;
-    struct wf_http_post post = {.url = url,
-                                .headers = headers,
-                                .header_count = 2,
-                                .body = {(const uint8_t *)"{\"a\":1}", 7}};
     wf_time end = monotonic() + 2 * WF_MINUTE;
     *answered = (struct answered){0};
     ck_assert_int_eq(curl_http_client_create(&client, bus, settings, &error), 0);
@@ -103,6 +101,16 @@ static void post_and_wait(const struct curl_http_settings *settings, const char 
             ck_assert_int_eq(wf_bus_wait(bus, wait < 1000 ? wait : 1000, &error), 0);
     }
     wf_http_client_destroy(&client);
+}
+
+static void post_and_wait(const struct curl_http_settings *settings, const char *url,
+                          struct answered *answered)
+{
+    static const char *const headers[] = {"Content-Type: application/cloudevents+json",
+                                          "webhook-id: msg-1"};
+    struct wf_http_post post = {
+        .url = url, .headers = headers, .header_count = 2, .body = wf_bytes_of("{\"a\":1}")};
+    call_and_wait(settings, post, answered);
 }
 
 static const struct http_case {
@@ -152,6 +160,35 @@ START_TEST(spec_3_2_headers_and_body_arrive_and_redirects_are_not_followed)
     ck_assert_str_eq(json_string_value(json_object_get(headers, "webhook-id")), "msg-1");
     ck_assert_ptr_null(json_object_get(headers, "expect"));
     json_decref(list);
+}
+END_TEST
+
+static const struct kept_case {
+    const char *path;
+    bool is_get;
+    size_t answer_most;
+    const char *kept;
+} kept_cases[] = {{"/method", true, 3, "GET"},
+                  {"/method", false, 100, "POST"},
+                  {"/method", false, 0, ""},
+                  {"/method", true, 2, ""},
+                  {"/endless", true, 1000000, "xxxxxxx"}};
+
+START_LOOP_TEST(a_body_is_kept_as_far_as_it_is_wanted, 0, sizeof kept_cases / sizeof kept_cases[0])
+{
+    const struct kept_case *expected = &kept_cases[_i];
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .most = 4, .timeout = 5000};
+    struct answered answered;
+    char url[128];
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", http.port, expected->path);
+    struct wf_http_post post = {.url = url,
+                                .body = wf_bytes_of(""),
+                                .is_get = expected->is_get,
+                                .answer_most = expected->answer_most};
+    call_and_wait(&settings, post, &answered);
+    ck_assert_int_eq(answered.last.status, 200);
+    ck_assert_str_eq(answered.body, expected->kept);
+    ck_assert_uint_le(answered.last.body.length, expected->answer_most);
 }
 END_TEST
 

@@ -4,7 +4,7 @@
 
 FOLDER/received.jsonl gets one line for each request: {"path", "headers", "body"}.
   /ok, /right, /back 204    /gone 410    /busy 429 with Retry-After    /status/NNN    /redirect 302 to /ok
-  /endless a body that never ends    /hang no answer
+  /endless a body that never ends    /hang no answer    /method answers with GET or POST
   /switch answers with the number in FOLDER/status (200 when there is none)"""
 import json
 import os
@@ -62,10 +62,17 @@ class Handler(BaseHTTPRequestHandler):
                     self.wfile.write(b"x" * 65536)
             except OSError:
                 self.close_connection = True
+        elif self.path == "/method":
+            self.send_response(200)
+            self.send_header("Content-Length", str(len(self.command)))
+            self.end_headers()
+            self.wfile.write(self.command.encode())
         elif self.path == "/hang":
             threading.Event().wait(600)
         else:
             self.answer(404)
+
+    do_GET = do_POST
 
 
 server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)

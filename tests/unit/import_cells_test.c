@@ -165,6 +165,11 @@ static const struct {
     /* This association has no emeritus status */
     {IMPORT_ENDORSEMENTS, HEAD ",Status\nB,IFS" DAYS ",Retired", "Status: Retired=emeritus",
      "2 ? Status: Retired"},
+    /* A payment by card in Endorse is known by its description, with a whole order's ID */
+    {IMPORT_PAYMENTS,
+     PAYMENTS ",Description\nB" PAID ",Endorse order 0123456789abcdef0123456789abcdef\n" PAID
+              ",Endorse order fedcba9876543210fedcba9876543210\nC" PAID ",Endorse order 17",
+     NULL, "2 - paid by card in Endorse*; 3 - paid by card in Endorse*; 4 ? Description: *"},
     /* PayPal, Stripe, Wild Apricot, and MemberClicks */
     {IMPORT_PAYMENTS,
      "Date,Time,TimeZone,Name,Type,Status,Currency,Gross,Fee,Net,From Email Address,To Email "

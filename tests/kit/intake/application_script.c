@@ -1,5 +1,6 @@
 #include "application_script.h"
 #include "wf_bulk_key.h"
+#include "wf_card.h"
 
 #include "application_policies.h"
 #include "application_verbs.h"
@@ -191,6 +192,10 @@ bool application_script_event(struct application_script *script, const char *tex
     if (strncmp(text, "V: ", 3) == 0) { /* a testing vendor */
         portal = "portal/V";
         event->is_by_vendor = true;
+        text += 3;
+    }
+    if (strncmp(text, "C: ", 3) == 0) { /* the courier, with a card payment */
+        portal = "staff/One/" CARD_ACCOUNT;
         text += 3;
     }
     char staff[WF_ID_MAX + 1];
