@@ -14,9 +14,9 @@ DEPLOY = pathlib.Path(__file__).resolve().parent.parent
 NOT_FOR_OPERATORS = re.compile(r"state_dir|run_dir|redis_socket|instances?|secrets_file|\w+_fd|\w+_config|data_format|hold_deadlines|group_sockets|restored_ms|replicas_confirm")
 # The default of these is worked out at each start, as the manual page's introduction says.
 DERIVED = re.compile(r"(policy|forms|ethics|mail|rules|exam_forms)_dir|door_endpoint")
-LINK = re.compile(r"!?\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown
+LINK = re.compile(r"(?P<picture>!?)\[(?P<text>[^][]*)\]\((?P<path>[^):#]+)(?P<anchor>(#[^)]*)?)\)")  # to another file, in Markdown
 
-Files = Iterator[tuple[str, str]]  # path below the prefix, and content
+Files = Iterator[tuple[str, str | bytes]]  # path below the prefix, and content
 
 
 class Program(NamedTuple):
@@ -153,10 +153,12 @@ def manual() -> Files:
     for page, place in places.items():
         def installed(link: re.Match[str]) -> str:
             goal = places.get((page.parent / link["path"]).resolve())
-            return f"[{link['text']}]({os.path.relpath(goal, os.path.dirname(place))}{link['anchor']})" if goal else link["text"]
+            if not goal:
+                return link["text"]
+            return f"{link['picture']}[{link['text']}]({os.path.relpath(goal, os.path.dirname(place))}{link['anchor']})"
 
-        text = page.read_text(encoding="utf-8")
-        yield f"share/doc/endorse/{place}", LINK.sub(installed, text) if page.suffix == ".md" else text
+        content = page.read_bytes()
+        yield f"share/doc/endorse/{place}", LINK.sub(installed, content.decode()) if page.suffix == ".md" else content
 
 
 def monitoring() -> Files:
@@ -171,7 +173,7 @@ def main(folder: str, prefix: str, output: str) -> None:
     for name, text in (*systemd_files(programs, prefix), *documents(folder, programs, prefix), *manual(), *monitoring()):
         path = pathlib.Path(output, name)
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text, encoding="utf-8")
+        path.write_bytes(text.encode() if isinstance(text, str) else text)
 
 
 if __name__ == "__main__":

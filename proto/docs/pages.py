@@ -124,16 +124,19 @@ def reasons(api: Api) -> str:
                    for title, row in api.codes.items())
 
 
-def page(name: str, html: str) -> str:
-    """Adds the tabs, and the table of contents before the first section."""
-    tabs = "".join('<li><a href="{}"{}>{}</a></li>'.format("/docs" if tab == "start" else f"/docs/{tab}",
-                                                           ' aria-current="page"' * (tab == name), title)
-                   for tab, title in TABS.items())
+def sections(html: str) -> str:
+    """Adds the table of contents before the first section."""
     contents = "".join(f'<li><a href="#{anchor(title)}">{title}</a></li>' for title in re.findall("<h2>(.*?)</h2>", html))
     html = re.sub("<h2>(.*?)</h2>", lambda match: f'<h2 id="{anchor(match[1])}">{match[1]}</h2>', html)
     head, mark, rest = html.partition("<h2")
-    return (f'<nav class="tabs docs-tabs" aria-label="Documentation"><ul>{tabs}</ul></nav>\n<div class="docs"><div>{head}</div>\n'
-            f'<nav aria-label="On this page"><ul>{contents}</ul></nav>\n<div>{mark}{rest}</div></div>\n')
+    return f'<div>{head}</div>\n<nav aria-label="On this page"><ul>{contents}</ul></nav>\n<div>{mark}{rest}</div>'
+
+
+def page(name: str, html: str) -> str:
+    tabs = "".join('<li><a href="{}"{}>{}</a></li>'.format("/docs" if tab == "start" else f"/docs/{tab}",
+                                                           ' aria-current="page"' * (tab == name), title)
+                   for tab, title in TABS.items())
+    return f'<nav class="tabs docs-tabs" aria-label="Documentation"><ul>{tabs}</ul></nav>\n<div class="docs">{sections(html)}</div>\n'
 
 
 def pages(api: Api) -> dict[str, str]:

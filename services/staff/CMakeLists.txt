@@ -1,4 +1,4 @@
-# The kit is here; each folder with sources is an area (staff_page.h), and its area.cmake may add libraries.
+# The kit is here; each folder with sources is an area (staff_page.h), and its area.cmake may add libraries and files to embed.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/main\\.c$")
 file(GLOB areas CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */*.c)
@@ -13,7 +13,7 @@ endforeach()
 
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
 file(GLOB area_templates CONFIGURE_DEPENDS */templates/* ${CMAKE_SOURCE_DIR}/common/domain/check/*.html)
-set(templates ${own_templates} ${area_templates} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg
+set(templates ${own_templates} ${area_templates} ${staff_files} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg
   ${CMAKE_SOURCE_DIR}/common/domain/held/held.html ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
 wf_library(
   wf_staff

@@ -10,7 +10,7 @@ import zoneinfo
 from applicant import Applicant
 from journey import visitors
 from story import letters_to, play
-from system import System, wait_until
+from system import ROOT, System, wait_until
 from workspace import Member, Workspace
 
 import office
@@ -125,6 +125,18 @@ def invite_and_end(_, robin):
     robin.press("Save the change")
 
 
+def read_help(_, robin):
+    robin.press("Help")
+    robin.sees("Guide for coordinators", "The first day")
+    widths = robin.driver.execute_script("return [...document.images].map(picture => picture.naturalWidth)")
+    assert len(widths) == len(list(pathlib.Path(ROOT, "deploy/pictures/guide").iterdir())) and all(widths), widths
+    robin.picture("staff-help")
+    for words in ("a leave, sanction", "their account", "gets back the time", "A transfer"):
+        robin.press(words)
+        robin.picture("staff-help-rules")
+        robin.press("Guide for coordinators")
+
+
 def read_the_record(_, robin):
     robin.press("More")
     robin.press("Who did what")
@@ -166,6 +178,23 @@ def check_every_page(members):
                 assert not any(name in page.text for name, *_ in office.FILES), page
 
 
+def check_help_has_nothing_else(coordinator):
+    for path in ("/staff/Example/help/nothing", "/staff/help-pictures/nothing", "/staff/help-pictures/layout.html"):
+        assert coordinator.get(path).status == 404, path
+
+
+def check_the_guide_names_real_buttons():
+    """Each bold name is a whole text of the workspace's source: a string, or all that stands between two tags."""
+    source = "".join(path.read_text() for path in pathlib.Path(ROOT, "services/staff").rglob("*")
+                     if path.suffix in (".c", ".def", ".html"))
+    for template, words in (("{{kind}}", "refund"), ("{{kind}}", "dispute"), ("{{#is_debt}}debt{{/is_debt}}{{^is_debt}}", "")):
+        source += "".join(line.replace(template, words) for line in source.splitlines() if template in line)  # names made of parts
+    guide = " ".join(pathlib.Path(ROOT, "deploy/manual/coordinators.md").read_text().split())
+    names = set(re.findall(r"\*\*(.+?)\*\*", guide))
+    unknown = [name for name in names if not re.search(f'[">}}]{re.escape(name)}["<{{]', source)]
+    assert names and not unknown, f"the guide names buttons that the workspace lacks: {unknown}"
+
+
 def check_emails(system):
     assert letters_about(system, "kai@staff.example", "your review")
     now = datetime.datetime.now(zoneinfo.ZoneInfo("America/New_York"))
@@ -182,19 +211,22 @@ def check_without_renewal(system, coordinator):
 
 
 def main():
+    check_the_guide_names_real_buttons()
     for robin in visitors("a coordinator's first day"):
         system = System()
         pathlib.Path(system.state, "own", "policy").mkdir(parents=True)
         with system:
             play.open_office(system.doors)
             for task in (sign_in, find_who_waits_longest, read_the_ratings, ask_for_more, take_it_back, remind_everyone,
-                         import_ten, print_the_figures, read_the_rules, set_aside, invite_and_end, read_the_record):
+                         import_ten, print_the_figures, read_the_rules, set_aside, invite_and_end, read_help,
+                         read_the_record):
                 before = robin.clicks
                 task(system, robin)
                 print(f"{task.__name__}: {robin.clicks - before} clicks")
             members = enter_by_the_printed_links(system)
             check_the_files_look_real(system, members["Coordinator"])
             check_every_page(members)
+            check_help_has_nothing_else(members["Coordinator"])
             check_emails(system)
             check_without_renewal(system, members["Coordinator"])
 
