@@ -87,7 +87,7 @@ static int read_settings(struct gateway *gateway, struct wf_error *error)
     const char *staff_url = wf_config_text(config, "staff_url");
     gateway->links_workspace = *staff_url && (is_own(url) || !is_own(staff_url));
     gateway->portals.rate = wf_config_number(config, "portal_rate");
-    gateway->is_https = strncmp(url, "https://", 8) == 0;
+    gateway->is_https = gateway->site.is_secure = strncmp(url, "https://", 8) == 0;
     gateway->ops_links_after = gateway_wall(gateway);
     gateway->sandbox_mail = !*wf_config_text(config, "smtp_url");
     return wf_config_key(config, "person-key", gateway->person_key, error);

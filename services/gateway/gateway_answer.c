@@ -97,6 +97,8 @@ static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 
 const struct page_style gateway_style = {.size = sizeof(struct page),
                                          .assets = gateway_assets,
+                                         .cookie_prefix = "endorse-",
+                                         .cookie_path = "/pay",
                                          .show_failure = show_failure,
                                          .begin_run = begin_run,
                                          .before_answer = before_answer,

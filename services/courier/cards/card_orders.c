@@ -160,15 +160,14 @@ static void checked(struct stripe_account *account, void *context,
 {
     struct card_job *job = context;
     const char *status = answer->result == STRIPE_OK ? wf_text_in(answer->json, "status") : "";
-    if (strcmp(status, "open") == 0 && job->order.must_close) {
+    bool is_open = strcmp(status, "open") == 0;
+    if (is_open && job->order.must_close) {
         g_autofree char *path =
             g_strconcat(STRIPE_CHECKOUTS "/", job->order.checkout, "/expire", NULL);
         job->order.must_close = false;
         stripe_call(account, path, "", checked, job, sizeof *job);
-    } else if (strcmp(status, "open") == 0) {
-        report(account->courier, job, CARD_NEWS(OPEN), "", "");
-    } else if (strcmp(status, "expired") == 0) {
-        report(account->courier, job, CARD_NEWS(ENDED), "", "");
+    } else if (is_open || strcmp(status, "expired") == 0) {
+        report(account->courier, job, is_open ? CARD_NEWS(OPEN) : CARD_NEWS(ENDED), "", "");
     } else if (!status[0] || !card_report_paid(account, answer->json)) {
         report(account->courier, job, CARD_NEWS(FAILED), "", "");
     }

@@ -73,19 +73,20 @@ struct call {
     max_align_t context[];
 };
 
-/* Stripe also says 400 or 404 about one checkout, such as one that was paid just before we closed it.  That is no fault of the key. */
+/* Stripe also says 400 or 404 about one checkout, such as one that was paid just before we closed it.  That is no fault of the key.
+ * Nor does a good answer about one checkout show that the key may read the lists. */
 static void note_trouble(const struct call *call, const struct stripe_answer *answer)
 {
     struct stripe_account *account = call->account;
     char *refused = account->refused[call->writes],
          *trouble = answer->result == STRIPE_SILENT ? account->silent : refused;
     account->silent[0] = '\0';
-    if (answer->result == STRIPE_OK)
+    if (answer->result == STRIPE_OK && !call->names_checkout)
         refused[0] = '\0';
-    else if (!call->names_checkout || (answer->status != 400 && answer->status != 404))
+    if (answer->result != STRIPE_OK &&
+        !(call->names_checkout && (answer->status == 400 || answer->status == 404)))
         (void)g_snprintf(trouble, sizeof account->silent, "%s: %s", account->association,
                          answer->detail);
-    stripe_report(account->courier);
 }
 
 static void answered(void *context, const struct wf_http_answer *got)
@@ -98,6 +99,7 @@ static void answered(void *context, const struct wf_http_answer *got)
     else if (got->status / 100 == 4 && got->status != 409 && got->status != 429)
         answer.result = STRIPE_REFUSED;
     note_trouble(call, &answer);
+    stripe_report(call->account->courier);
     call->done(call->account, call->context, &answer);
     (void)g_hash_table_remove(call->account->courier->stripe_calls, call);
 }

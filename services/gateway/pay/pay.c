@@ -164,11 +164,11 @@ void serve_pay(struct page *page)
                         : is_in(order, "checking") || !next ? "unsure"
                                                             : wf_text_in(order, "state");
     /* The pages' form-action policy would block a redirect to Stripe that follows a form. */
-    if (goes_on && strcmp(state, "open") == 0)
+    bool is_ready = goes_on && strcmp(state, "open") == 0;
+    if (is_ready)
         http_field(&page->web.run.response, "Refresh",
                    page_format(page, "0; url=%s", wf_text_in(order, "url")));
-    show(page, "pay.html", order, goes_on && strcmp(state, "open") == 0 ? "ready" : state,
-         way_back(page, order));
+    show(page, "pay.html", order, is_ready ? "ready" : state, way_back(page, order));
 }
 
 void serve_pretend_checkout(struct page *page)

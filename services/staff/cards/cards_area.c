@@ -25,11 +25,6 @@ static const char *name_of(struct page *page, const json_t *order)
     return name[0] ? name : wf_text_in(order, "person");
 }
 
-static bool is_of(const json_t *task, const char *kind)
-{
-    return strcmp(wf_text_in(task, "kind"), kind) == 0;
-}
-
 static const char *kind_of(const json_t *part)
 {
     const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value(
@@ -41,9 +36,10 @@ static const char *title_of(struct page *page, const json_t *order, const json_t
 {
     bool is_reversed = wf_flag_in(task, "isReversed");
     return page_say(page,
-                    is_of(task, "refused")  ? TEXT_REFUSED
-                    : is_of(task, "refund") ? (is_reversed ? TEXT_REFUND_FAILED : TEXT_REFUNDED)
-                                            : (is_reversed ? TEXT_DISPUTE_WON : TEXT_DISPUTED),
+                    staff_is(task, "kind", "refused") ? TEXT_REFUSED
+                    : staff_is(task, "kind", "refund")
+                        ? (is_reversed ? TEXT_REFUND_FAILED : TEXT_REFUNDED)
+                        : (is_reversed ? TEXT_DISPUTE_WON : TEXT_DISPUTED),
                     {"name", name_of(page, order)},
                     {"amount", staff_money(page, wf_number_in(task, "amountMinor"))});
 }
@@ -99,7 +95,7 @@ static json_t *order_model(struct page *page, const json_t *order)
     wf_put_text(model, "name", name_of(page, order));
     wf_put_text(model, "day", staff_day(page, (wf_date)wf_number_in(order, "on")));
     wf_put_text(model, "amount", staff_money(page, wf_number_in(order, "amountMinor")));
-    wf_put_flag(model, "is_recording", strcmp(wf_text_in(order, "state"), "recording") == 0);
+    wf_put_flag(model, "is_recording", staff_is(order, "state", "recording"));
     wf_put_text(model, "record_url",
                 application[0] ? staff_url(page, "/applications/%s", application)
                                : staff_url(page, "/people/%s", wf_text_in(order, "person")));
@@ -161,14 +157,14 @@ static struct page_call entry_of(struct page *page, const json_t *order, const j
 {
     const char *application = wf_text_in(order, "application"),
                *day = staff_iso(page, (wf_date)wf_number_in(task, "on")),
-               *why = is_of(task, "refund") ? TEXT_WHY_REFUND : TEXT_WHY_DISPUTE;
+               *why = staff_is(task, "kind", "refund") ? TEXT_WHY_REFUND : TEXT_WHY_DISPUTE;
     int kind = (int)wf_number_in(part, "kind");
     const char *id = page_format(page, CARD_FEE_ID, wf_text_in(order, "payment"), kind);
     struct page_call call = {
         .to = application[0] ? page_format(page, "intake/application/%s", application)
                              : page_format(page, "intake/person/%s", wf_text_in(order, "person")),
         .number = (unsigned)kind};
-    if (is_of(task, "refused")) {
+    if (staff_is(task, "kind", "refused")) {
         call.message = application[0] ? WF_MESSAGE_FEE_PAID : WF_MESSAGE_STANDING_FEE_PAID;
         call.data = json_pack("{s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(part),
                               "currency", wf_text_in(order, "currency"), "paidOn", day);
@@ -213,10 +209,10 @@ static void settle(struct page *page)
     if (is_ready)
         staff_record(
             page, &(struct staff_record_entry){
-                      .what = is_undo                  ? TEXT_RECORD_REOPENED
-                              : !records               ? TEXT_RECORD_DISMISSED
-                              : is_of(task, "refused") ? TEXT_RECORD_ENTERED
-                                                       : TEXT_RECORD_WENT_BACK,
+                      .what = is_undo                             ? TEXT_RECORD_REOPENED
+                              : !records                          ? TEXT_RECORD_DISMISSED
+                              : staff_is(task, "kind", "refused") ? TEXT_RECORD_ENTERED
+                                                                  : TEXT_RECORD_WENT_BACK,
                       .about = application[0]
                                    ? page_format(page, "application/%s", application)
                                    : page_format(page, "person/%s", wf_text_in(order, "person"))});
