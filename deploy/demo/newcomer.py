@@ -55,4 +55,5 @@ def way_in(doors, wait_until):
     link = new_link(doors, wait_until)
     return (f"Try it as the applicant {NAME}. The link works once, for an hour:\n" +
             (f"  Applicant             {link}\n" if link else "") +
-            f"  Get a new link        {home(doors)}/sign-in (as {EMAIL}; then read the emails)\n")
+            f"  Get a new link        {home(doors)}/sign-in (as {EMAIL}; then read the emails)\n"
+            '  Pay by card           In the application, open "Fees". The checkout is pretend, and no money moves.\n')
