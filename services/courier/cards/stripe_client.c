@@ -99,7 +99,6 @@ static void answered(void *context, const struct wf_http_answer *got)
     else if (got->status / 100 == 4 && got->status != 409 && got->status != 429)
         answer.result = STRIPE_REFUSED;
     note_trouble(call, &answer);
-    stripe_report(call->account->courier);
     call->done(call->account, call->context, &answer);
     (void)g_hash_table_remove(call->account->courier->stripe_calls, call);
 }
