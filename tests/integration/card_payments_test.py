@@ -303,8 +303,7 @@ def late_fees_reinstatements_and_debts_are_paid(office):
         wait_until("the letter about the lapse", lambda name=name: "lapsed" in office.renewal_letters(name)[-1].text)
     pay_on_account(office, EMERY, 8000, "Reinstatement fee")  # with the missed renewal and its late fee
     act(office, FINLEY, "Enter a membership", until=f"{office.year + 1}-12-31", in_time="no")
-    act(office, FINLEY, "Enter hours", topic="diversity", amount="30", on=f"{office.year + 1}-03-02")
-    act(office, FINLEY, "Enter a reinstatement", ethics="yes", statement="yes")
+    act(office, FINLEY, "Enter a reinstatement", ethics="yes")
     act(office, FINLEY, "Enter a payment", reference="1051")
     act(office, FINLEY, "The check was returned")
     sees(office.renewer(FINLEY).fees(), "You still owe $80")
