@@ -126,7 +126,7 @@ static const json_t *open_order(struct page *page)
     const struct wf_association *association = wf_policy_association(
         page->gateway->policies, wf_text_in(answer ? answer->json : NULL, "association"));
     gateway_page_for(page, association);
-    if (association)
+    if (answer && association)
         return answer->json;
     bool is_unknown = !answer || answer->reply == WF_REPLY_NOT_FOUND;
     gateway_show_message(page, is_unknown ? 404 : 503, TEXT_PAY_TITLE,
