@@ -59,11 +59,11 @@ static const struct {
     {"register; @2026-07-01", "tick"},
     {"register", "extend 2026-09-30"},
     {"register; member; ethics; S: nudge; +30", "tick"},
-    {"A: register FA One p1 2026-03-02; A: notice", "S: notice 1 ends"},
+    {"A: register FA One p1 2026-03-02; ready by staff; A: submit; A: notice", "S: notice 1 ends"},
     {"A: register FA One p1 2026-03-02; member; A: ethics; A: agreement; A: training t1; S: rater "
      "r1 supervisor endorsed; known r1; report 1 completed",
-     "S: fee"},
-    {"A: register FA One p1 2026-03-02; S: fee pay1 processing 10050", "S: unpay"},
+     "C: fee"},
+    {"A: register FA One p1 2026-03-02; S: fee pay1 processing 10050; +11; tick", "S: unpay"},
     {"A: register MHM_P One p1 2026-03-02", "member"},
     {"S: register MHM_P; ready by staff", "S: submit"},
     {"decidable; S: ask; released; @2026-03-17", "tick"},
@@ -92,7 +92,7 @@ static const struct {
      "S: unrecord"},
     {"register; ready; rater r2; known r2; report 2 completed; waive r1; submit; assign; enrolled",
      "decide v1 defer 2026-03-02 reference-reflection-low"},
-    {"A: register FA One p1 2026-03-02; S: gather; member; S: fee; @2026-03-03", "tick"},
+    {"A: register FA One p1 2026-03-02; member; S: fee; @2026-03-03", "tick"},
 };
 
 static struct application_script script;

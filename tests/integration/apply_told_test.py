@@ -136,14 +136,16 @@ def their_word_sets_nothing(house, ada, robin):
     sees(robin.get(f"/staff/{MASS}"), "Ada Example is waiting for your confirmation")
     sees(robin.get(ada.staff_url), "says that they have paid", "number 7", "says that they are a member")
     sees(robin.get(ada.staff_url + "/do/answer?item=NOTICE_FEES").submit("Send the answer", note="No check has come."), "No check has come")
-    assert ada.url in house.letter(ada.email, "An answer")
+    house.pass_time("11m")
+    assert ada.url in house.letter(ada.email, "our answer is in your application")
     sees(ada.get(ada.url + "/fees"), "The coordinator answered", "No check has come").submit("I have paid")
     form = robin.get(ada.staff_url + "/do/confirm-fees")
     for _ in range(2):
         form.submit("Yes, it has arrived")
     assert ada.get(ada.url + "/fees").text.count("Payment:") == 2, "one payment for each fee"
+    house.pass_time("11m")
     for fee in "registration", "processing":
-        assert "as your receipt" in house.letter(ada.email, f"for the {fee} fee of your application")
+        assert f"for the {fee} fee. Paid" in " ".join(house.letter(ada.email, "as the receipt").split())
     robin.get(ada.staff_url + "/do/confirm-membership").submit("Yes, they are a member")
     house.until("the membership", lambda: "says that they" not in robin.get(ada.staff_url).text)
     assert ada.get(ada.url).text.count("With the coordinator") == 1, "only the provider is left"
@@ -427,6 +429,8 @@ def entries_end_at_their_limits(house, kit):
                  ["Title\tDate\tOther", "One\t2025-01-06\t2"]):
         refused(form.submit("Continue", text="\n".join(rows)))
     sees(form.submit("Continue", text="Title\tDate\tMinutes\nOne\t2/13/25\t45\nTwo\t3/2/25\t1:30"), "That is 2.25 hours")
+    guessed = form.submit("Continue", text="Title\tDate\tHours\tPresenter / Agency\nSleep\t2025-01-06\t2\tQuill Institute")
+    assert re.search(r'name="presenter\d+"[^>]* value="Quill Institute"', guessed.html), guessed
 
 
 def requests_to_raters_run_out(house, kit):

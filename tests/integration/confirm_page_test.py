@@ -4,6 +4,7 @@ import re
 
 import today_buttons
 from applicant import Applicant
+from story import answer_form, application
 from files_house import MASS, files_house
 from own_pages import switch_on_own_pages
 from renewal_office import open_office, sees
@@ -36,7 +37,7 @@ def letters_after(house, one, before):
     house.system.wait_quiet()
     house.pass_time("11m")
     house.system.wait_quiet()
-    return [letter for letter in house.letters(one.email) if letter not in before]
+    return [" ".join(letter.split()) for letter in house.letters(one.email) if letter not in before]
 
 
 def five_parts_bring_one_letter(house, robin):
@@ -63,18 +64,25 @@ def five_parts_bring_one_letter(house, robin):
     assert ada.get(ada.url + "/fees").text.count("Payment:") == 2
     assert "Unofficial" not in sees(robin.get(ada.staff_url), "Official transcript on file").text
     [letter] = letters_after(house, ada, before)
-    for words in "your membership", "your transcript", "supervisor's endorsement, which we confirmed", "rater's endorsement, which we could not confirm", "registration fee", "processing fee", "Still missing":
+    for words in "your membership: now in order", "a transcript: now in order", "supervisor's endorsement: now in order", "registration fee", "processing fee", "Still missing":
         assert words in letter, (words, letter)
     assert "has everything" not in letter
     sees(robin.get(ada.staff_url + "/confirm"), "Nothing on this file waits")
-    for take_back, missing in ((lambda: robin.post(ada.staff_url + "/do/unofficial", item=official.removeprefix("degree-")), "transcript"),
-                               (lambda: robin.post(ada.staff_url + "/do/membership", untilOn="2020-12-31"), "member")):
-        before = house.letters(ada.email)
+    person = robin.get(ada.staff_url).follow("Their endorsement")
+    for take_back, thing, stands, status in (
+            (lambda: robin.post(ada.staff_url + "/do/unofficial", item=official.removeprefix("degree-")), "a transcript", "now with the coordinator", "With the coordinator"),
+            (lambda: person.follow("Undo").submit("Undo"), "a supervisor's endorsement", "now with the coordinator", "With the coordinator"),
+            (lambda: robin.post(ada.staff_url + "/do/membership", untilOn="2020-12-31"), "your membership", "no longer in order", "To do")):
+        before, shown = house.letters(ada.email), ada.get(ada.url).text.count(status)
         take_back()
         [letter] = letters_after(house, ada, before)
-        assert "no longer counts" in " ".join(letter.split()) and missing in letter.split("Still missing")[1], letter
+        assert f"changed: - {thing}: our earlier confirmation no longer holds - {thing}: {stands} Still missing" in letter, letter
+        assert ada.get(ada.url).text.count(status) == shown + 1
+    for page in robin.get(TODAY), robin.get(ada.staff_url + "/confirm"):
+        assert "They wrote" not in page.text and "They ask" not in page.text
+    sees(robin.get(ada.staff_url), "recorded that a transcript is not official")
     page = robin.get(ada.staff_url + "/confirm")  # The transcript waits again, and would stay on Today.
-    sees(page.submit(SAVE, **answers(page, "official")), "Saved: Transcript")
+    sees(page.submit(SAVE, **answers(page, "official", "deny")), "Saved: Transcript")
 
 
 def takes_all_back(house, robin):
@@ -113,8 +121,7 @@ def the_letter_gives_the_answer(house, robin):
     page = robin.get(di.staff_url + "/confirm")
     page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership", "deny"))
     [letter] = letters_after(house, di, before)
-    letter = " ".join(letter.split())
-    for words in "supervisor's endorsement, which we could not confirm", "please add supervision", "the raters whom you named":
+    for words in "supervisor's endorsement: we could not confirm", "more hours of reflective supervision", "the raters whom you named":
         assert words in letter, (words, letter)
     for words in "count yet", "coordinator confirms it", "more ratings":
         assert words not in letter + sees(di.get(di.url + "/entries?of=rsc"), "could not confirm").text, (words, letter)
@@ -126,9 +133,38 @@ def the_file_gives_the_same_answer(house, robin):
     eve.add("rsc")
     house.system.wait_quiet()
     before = house.letters(eve.email)
-    robin.get(eve.staff_url + "/confirm").follow("Vet Sage").follow("Answer that you cannot").submit("I cannot confirm it")
+    form = robin.get(eve.staff_url + "/confirm").follow("Vet Sage")
+    form.follow("Answer that you cannot").submit("I cannot confirm it")
     [letter] = letters_after(house, eve, before)
-    assert "supervisor's endorsement, which we could not confirm" in " ".join(letter.split()), letter
+    assert "supervisor's endorsement: we could not confirm" in letter, letter
+    before = house.letters(eve.email)
+    robin.get(form.path).submit("Confirm the endorsement", reason="Found after all.")
+    [letter] = letters_after(house, eve, before)
+    assert "supervisor's endorsement: now in order" in letter and "hours of reflective supervision" not in letter, letter
+
+
+def an_endorsement_that_covers_a_part_names_the_remedy(house, robin):
+    fay = Applicant(house, "fay@home.example").sign_in()
+    fay.start("Fay Example", "FS-IMH")
+    assert len(options := [one.text for one in fay.get(fay.url + "/entry?of=rsc").all("option")]) == len(set(options)), options
+    fay.add("rsc", providerName="Pat Partial", providerEmail="pat@work.example", fromOn="2025-03-01", hoursHundredths="44")
+    fay.name_rater("Pat Partial", "pat@work.example")
+    answer_form(house.link_of("pat@work.example"), application(1, "portal").raters[0])
+    house.system.wait_quiet()
+    before = house.letters(fay.email)
+    form = robin.get(fay.staff_url + "/confirm").follow("Vet Pat")
+    form.submit("Confirm the endorsement", fromOn="2025-06-01", reason="On their registry.")
+    [letter] = letters_after(house, fay, before)
+    remedy = "covers only June 1, 2025 through December 1, 2025. Use Change"
+    for words in "supervisor's endorsement: we could not confirm", "rater's endorsement: now in order", "you have 0 of", remedy:
+        assert words in letter, (words, letter)
+    assert "do not need to do anything" not in letter and "Fay Example" not in robin.get(TODAY).text
+    entries = sees(fay.get(fay.url + "/entries?of=rsc"), remedy)
+    before = house.letters(fay.email)
+    robin.get(form.path).follow("Answer that you cannot").submit("I cannot confirm it")
+    assert letters_after(house, fay, before) == [], "nothing has changed, and the rater still counts"
+    entries.follow("Change").submit("Save", fromOn="2025-06-01", hoursHundredths="30")
+    sees(fay.get(fay.url + "/entries?of=rsc"), "Counts")
 
 
 def a_refusal_says_what_was_saved(house, robin):
@@ -141,12 +177,14 @@ def a_refusal_says_what_was_saved(house, robin):
     house.system.wait_quiet()
     before = house.letters(bea.email)
     wrong = {"about_membership-confirm-membership-boughtOn": "2020-05-10"}
+    assert "Saved" not in sees(page.submit(SAVE, **answers(page, "confirm-membership"), **wrong), "membership ended on", status=422).text
+    page = robin.get(bea.staff_url + "/confirm")
     page = sees(page.submit(SAVE, **answers(page, "confirm-fees", "confirm-membership"), **wrong), "stopped at “Membership”", "Saved: Fees.", "membership ended on", status=422)
     assert "about_fees" not in page.fields(SAVE)
     sees(page.submit(SAVE, about_membership="answer", **{"about_membership-answer-note": "Not on our list."}), "Saved: Membership.")
     page.follow("A payment").follow("Correct").submit("Take it out", reason="A slip.")
     [letter] = letters_after(house, bea, before)
-    assert letter.count("Pago:") == 1 and "su mensaje" in letter and "- su membresía\n" not in letter.split("Guarde")[0], letter
+    assert letter.count("Pago:") == 1 and "su mensaje" in letter and "su membresía:" not in letter.split("Guarde")[0], letter
     return bea
 
 
@@ -178,6 +216,7 @@ def main():
         a_degree_that_comes_back_needs_a_look(house, robin, *takes_all_back(house, robin))
         the_letter_gives_the_answer(house, robin)
         the_file_gives_the_same_answer(house, robin)
+        an_endorsement_that_covers_a_part_names_the_remedy(house, robin)
         today_names_each_person_once(house, robin, a_refusal_says_what_was_saved(house, robin))
 
 

@@ -50,12 +50,12 @@ static json_t *all_endorsements(const struct visit *visit)
     json_t *choices = json_array();
     for (int n = WF_AGE_LINES; n < WF_CATEGORIES * WF_AGE_LINES; n++) {
         int category = n / WF_AGE_LINES, line = n % WF_AGE_LINES;
-        if (wf_category_name(category, line)[0] && line)
-            wf_append(choices,
-                      json_pack("{s:s s:s}", "value",
-                                page_format(visit->page, "%s-%s", wf_category_code(category),
-                                            wf_age_line_code(line)),
-                                "label", wf_category_name(category, line)));
+        const char *name = wf_category_name(category, line), *ages = wf_age_line_code(line);
+        const char *code = page_format(visit->page, "%s-%s", wf_category_code(category), ages);
+        if (name[0] && strcmp(name, wf_category_name(category, WF_AGE_LINES - line)) == 0)
+            name = page_format(visit->page, "%s (%s)", name, line == 1 ? "0–3" : "3–6");
+        if (name[0] && line)
+            wf_append(choices, json_pack("{s:s s:s}", "value", code, "label", name));
     }
     return choices;
 }

@@ -116,8 +116,9 @@ static const struct record_member head[] = {
     RECORD(147, LONG, application_state, late_since),
     RECORD(148, LONG, application_state, extended_at),
     RECORD(160, LONG, application_state, gathered.until),
-    RECORD(161, INT, application_state, gathered.topics),
     RECORD(162, INT, application_state, gathered.fees),
+    RECORD(163, BOOL, application_state, gathered.has_answer),
+    RECORD(164, TEXT, application_state, gathered.told),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_exam, step),
@@ -207,6 +208,7 @@ static const struct record_member provider[] = {
     RECORD(2, BOOL, application_provider, known),
     RECORD(3, BOOL, application_provider, is_checked),
     RECORD(4, TEXT, application_provider, continues_as),
+    RECORD(5, BOOL, application_provider, is_dated),
 };
 static const struct record_member span[] = {
     RECORD(1, TEXT, application_span, person),      RECORD(2, TEXT, application_span, association),

@@ -99,6 +99,11 @@ enum application_topic { /* of a notice, and the section of a requirement */
                          NOTICE_EXAM,
                          NOTICE_ANSWER, /* waits for no one, so it is only logged */
 };
+/* The things that staff confirm have these places: each topic, then each rater, then each entry. */
+enum { THING_RATERS = NOTICE_EXAM, THING_ENTRIES = THING_RATERS + APPLICATION_RATERS };
+enum { THINGS = THING_ENTRIES + APPLICATION_ENTRIES };
+/* How such a thing stands.  Stored as a digit: never change the order. */
+enum application_stand { STAND_NONE = '0', STAND_LACKS, STAND_WAITS, STAND_DENIED, STAND_COUNTS };
 enum { APPEAL_CLERICAL = 1, APPEAL_RESCORE = 2 };
 enum {
     MAIL_IS_SENT = 1,
@@ -334,6 +339,7 @@ struct application_provider {
     bool known;      /* their record has answered */
     bool is_checked; /* this and the next: as in struct application_rater */
     char continues_as[WF_ID_MAX + 1];
+    bool is_dated; /* the dates of their endorsement came while they were on this application */
 };
 /* A period in which someone on the application was endorsed or vetted. */
 struct application_span {
@@ -411,7 +417,6 @@ union application_content {
         uint32_t request;
         bool is_undone;
         bool makes_way; /* the rater of this discounted paper rating may rate again */
-        bool gathers;   /* starts collecting staff's confirmations for one letter */
     } act;
     struct application_advising {
         char advisor[WF_ID_MAX + 1];
@@ -617,10 +622,11 @@ struct application_state {
     struct application_pending pending; /* not in effect yet; only staff may learn of it */
     wf_time overtaken_at;               /* when events made a pending decision void; 0: never */
     wf_time nudge_at, nudged_at;        /* a coordinator's reminder leaves, or left; 0: none */
-    struct application_gathered {       /* staff's confirmations, collected for one letter */
+    struct application_gathered {       /* staff's changes, collected for one letter */
         wf_time until;                  /* when the letter leaves; 0: none waits */
-        int32_t topics,
-            fees; /* a bit for each topic; how many of the last payments it acknowledges */
+        int32_t fees;                   /* how many of the last payments it acknowledges */
+        bool has_answer;                /* to a notice */
+        char told[THINGS + 1];          /* how each thing stood when the applicant last knew */
     } gathered;
     /* For an application that was sent back: when staff last added evidence, when a letter that
      * asks for an answer failed, and when staff last wrote a note. */

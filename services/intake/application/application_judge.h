@@ -21,9 +21,6 @@ bool application_count_waiting(const struct intake_policy *policy,
 bool application_is_coming(const struct intake_policy *policy,
                            const struct application_state *state, wf_time now,
                            const struct requirement_list *list, int32_t place);
-/* Shifts for a topic's bit in `gathered.topics`: the coordinator could not confirm a person; or a
- * notice was settled while the letter was being collected.  Stored. */
-enum { GATHERED_DENIED = 8, GATHERED_SETTLED = 16 };
 /* Judges a submitted application as an approval today would, or an approved one as its approval
  * did, with the corrections since. */
 bool application_judge_approval(const struct intake_policy *policy,
@@ -135,8 +132,10 @@ enum application_topic application_topic_of(enum requirement_id requirement);
 /* Since when the oldest notice has waited for staff; 0: none does. */
 wf_time application_first_notice(const struct application_state *state);
 
-/* The `index` of a reminder's effect: the draft is no longer complete, or a confirmation was
- * undone. */
-enum { REMINDER_WAS_COMPLETE = 1, REMINDER_TAKEN_BACK };
+/* The `index` of a reminder's effect if the draft is no longer complete. */
+enum { REMINDER_WAS_COMPLETE = 1 };
+/* The `index` of application-checked has five bits for each topic: one for each stand that a thing
+ * has newly taken, and that of STAND_NONE if a thing counted before. */
+#define APPLICATION_NEWS(topic, stand) (1 << (5 * ((topic)-NOTICE_FEES) + (stand)-STAND_NONE))
 
 #endif

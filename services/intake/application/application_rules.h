@@ -114,7 +114,6 @@ static inline bool application_by_hand(const struct application_work *work)
 enum application_reason_id application_why_applicant_may_not(const struct application_work *work);
 /* Ends an applied step: closes the notices that it settles, and tells an applicant who can now submit. */
 void application_update_notices(struct application_work *work);
-struct wf_verdict application_gather(struct application_work *work);
 void application_send_gathered(struct application_work *work);
 
 /* Applies one event, new or held, to work->after. */

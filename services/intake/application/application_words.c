@@ -469,9 +469,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_say(out, TEXT_DROPPED, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_NUDGE:
-        wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE
-                            : is->act.gathers ? TEXT_GATHERS
-                                              : TEXT_NUDGE);
+        wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE : TEXT_NUDGE);
         break;
     case APPLICATION_EVENT_RESEND:
         wf_say(out, TEXT_RESEND, {"number", wf_number(is->act.request)});

@@ -612,21 +612,6 @@ static bool is_rater_in_question(const SHOWING *at, int32_t place)
            is_in_question(at, at->state->raters[place].id, true);
 }
 
-/* The coordinator has answered, and the entry still lacks a provider who was endorsed. */
-static bool is_entry_unconfirmed(const SHOWING *at, int32_t place)
-{
-    const struct application_provider *provider =
-        application_provider_of(at->state, at->state->entries[place].provider);
-    for (int32_t i = 0; provider && provider->is_checked && i < at->list->doubt_count; i++) {
-        const struct requirement_doubt *doubt = &at->list->doubts[i];
-        if (doubt->of == REQUIREMENT_OF_ENTRIES && doubt->place == place)
-            return (doubt->why >= REQUIREMENT_DOUBT_PROVIDER_UNKNOWN &&
-                    doubt->why <= REQUIREMENT_DOUBT_PROVIDER_CATEGORY) ||
-                   (doubt->why == REQUIREMENT_DOUBT_INTERNSHIP && at->list->takes_internships);
-    }
-    return false;
-}
-
 /* True if the coordinator's confirmation of a rater or provider could meet this requirement. */
 static bool is_with_coordinator(const SHOWING *at, int32_t place)
 {

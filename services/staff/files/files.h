@@ -62,8 +62,6 @@ const char *files_say_wait(struct page *page, const json_t *row);
 /* files_form.c */
 extern const struct staff_row files_forms[];
 const struct page_answer *files_send_act(struct staff_form *form, struct page_call call);
-/* True if the applicant gets one letter for all that follows.  If not, each act sends what it does by itself. */
-bool files_gather_letters(struct page *page);
 const char *files_say_owed(struct page *page, const json_t *file);
 
 /* files_entry_form.c */

@@ -163,16 +163,6 @@ static void add_question(struct sheet *sheet, json_t *question)
 
 /* ---- saving ---- */
 
-bool files_gather_letters(struct page *page)
-{
-    const struct page_answer *answer = page_side_act(
-        page, &(struct page_call){
-                  .message = WF_MESSAGE_FILE_ACT,
-                  .to = files_address(page, page->id),
-                  .data = json_pack("{s:s s:s}", "kind", "FILE_REMIND", "requirement", "checked")});
-    return answer->is_ok && !answer->is_unchanged;
-}
-
 static void save(struct sheet *sheet)
 {
     struct page *page = sheet->page;
@@ -186,15 +176,13 @@ static void save(struct sheet *sheet)
     files_log(page, (struct staff_record_entry){.what = did, .reason = reason});
     if (page_has_problems(page) || page_is_waiting(page))
         return;
-    bool mails = files_gather_letters(page);
     for (guint i = 0; i < sheet->chosen->len && !page_is_waiting(page); i++) {
         struct choice *choice = sheet->chosen->pdata[i];
         const char *title = wf_text_in(choice->part, "part_title");
         if (!staff_form_send(&choice->form)) {
             if (wf_number_in(choice->part, "acts"))
                 saved = page_join(page, saved, "; ", TEXT_PART_BEGUN);
-            saved = page_say(page, TEXT_PARTS_STOPPED, {"part", title},
-                             {"parts", saved[0] ? saved : TEXT_NO_PARTS});
+            saved = page_say(page, TEXT_PARTS_STOPPED, {"part", title}, {"parts", saved});
             page_problem(page, wf_text_in(choice->part, "key"), saved);
             staff_record_result(page, saved);
             return;
@@ -204,7 +192,9 @@ static void save(struct sheet *sheet)
     }
     page_done(page, files_url(page, ""),
               page_say(page, TEXT_PARTS_SAVED, {"parts", saved},
-                       {"name", mails ? wf_text_in(sheet->file, "applicant_name") : ""}));
+                       {"name", wf_flag_in(sheet->file, "by_applicant")
+                                    ? wf_text_in(sheet->file, "applicant_name")
+                                    : ""}));
 }
 
 void files_confirm(struct page *page)

@@ -590,9 +590,6 @@ static bool carry_out(struct staff_form *form)
     if (namesake[0])
         form->reason = page_say(page, TEXT_NAMESAKE_DENIED, {"number", namesake});
     staff_form_record(form);
-    /* Only the gathered letter says that an endorsement could not be confirmed. */
-    if (wf_flag_in(form->facts, "gathers") && !files_gather_letters(page) && page_is_waiting(page))
-        return false;
     /* The asker's word that the applicant only has their name is stored, and someone else is asked to confirm it. */
     bool is_ok =
         (!newcomer || add_person(page, newcomer, &is_added)) &&
@@ -730,7 +727,6 @@ void files_form(struct page *page)
     if (files_is_about_named(page->second_id) &&
         !files_add_named(page, file, named, files_url(page, "/do")))
         return;
-    wf_put_flag(file, "gathers", strcmp(page->second_id, "deny") == 0);
     wf_put_flag(file, "offers_refund",
                 strcmp(page->second_id, "drop-fee") == 0 && wf_flag_in(file, "can_refund"));
     if (strcmp(page->second_id, "category") == 0 && !page->web.is_post)

@@ -732,11 +732,6 @@ ACTING(unrecord, EXAM_UNRECORDED)
 ACTING(unretake, RETAKE_CALLED_OFF)
 ACTING(discount, DISCOUNT)
 ACTING(unextend, EXTENSION_UNDONE)
-static void verb_gather(const struct words *words, struct application_event *event)
-{
-    verb_nudge(words, event);
-    event->is.act.gathers = true;
-}
 /* advise [advisor] [section] [words, or - for none] */
 static void verb_advise(const struct words *words, struct application_event *event)
 {
@@ -830,7 +825,6 @@ static const struct {
     {"looked", verb_looked, false},
     {"note", verb_note, false},
     {"nudge", verb_nudge, false},
-    {"gather", verb_gather, false},
     {"advise", verb_advise, false},
     {"record", verb_record, false},
     {"dismiss", verb_dismiss, true},

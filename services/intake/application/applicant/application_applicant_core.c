@@ -3,6 +3,9 @@
 #include "application_judge.h"
 #include "application_rules.h"
 
+#include "wf_bulk_key.h"
+#include "wf_card.h"
+
 #include <string.h>
 
 enum { REMINDERS_MOST = 3 };
@@ -107,6 +110,13 @@ wf_time application_first_notice(const struct application_state *state)
     return first;
 }
 
+/* Whether what staff change reaches the applicant in one collected letter. */
+static bool gathers(const struct application_state *state)
+{
+    return state->by_applicant && !state->portal[0] && application_is_draft(state->state) &&
+           requirements_bar(state) == SANCTION_NONE;
+}
+
 struct wf_verdict application_rule_notice(struct application_work *work)
 {
     const struct application_notice *notice = &work->event->is.notice;
@@ -116,37 +126,50 @@ struct wf_verdict application_rule_notice(struct application_work *work)
     wf_time *since = &work->after->noticed_at[notice->topic];
     if (notice->ends && !*since)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (notice->ends && application_by_staff(work) && work->after->gathered.until)
-        work->after->gathered.topics |= 1 << NOTICE_ANSWER;
-    else if (notice->ends && application_by_staff(work) && !work->after->portal[0])
+    if (notice->ends && application_by_staff(work) && !work->after->portal[0] &&
+        !gathers(work->after))
         application_mail(work, APPLICATION_MAIL_ANSWERED, WF_NO_DATE);
     if (notice->ends || !*since)
         *since = notice->ends ? 0 : work->now;
     return wf_applied();
 }
 
-/* Returns a bit for each topic with an unmet requirement.  The waiting time after the registration
- * sets no bit, since it passes by itself; it moves *ready_on instead. */
-static unsigned unmet_topics(const struct application_work *work,
-                             const struct application_state *state, bool only_theirs,
-                             wf_date *ready_on)
+/* What the applicant's pages show of a draft. */
+struct glance {
+    unsigned lacks;   /* a bit for each topic with an unmet requirement */
+    wf_date ready_on; /* the waiting time after the registration moves this, and sets no bit */
+    char stands[THINGS + 1];
+};
+
+static struct glance glance_at(const struct application_work *work,
+                               const struct application_state *state, bool only_theirs)
 {
     struct requirement_list list;
-    unsigned lacks = 0;
+    struct glance seen = {.lacks = 1u << NOTICE_NONE};
+    memset(seen.stands, STAND_NONE, THINGS);
     if (!application_is_draft(state->state) ||
         !application_judge(work->policy, state, work->now, &list))
-        return 1u << NOTICE_NONE;
+        return seen;
     if (only_theirs)
         (void)application_count_waiting(work->policy, state, work->now, true, &list);
-    *ready_on = list.on;
+    seen.lacks = 0;
+    seen.ready_on = list.on;
     for (int32_t i = 0; i < list.count; i++) {
         const struct requirement_result *result = &list.results[i];
         if (!result->met && result->id == REQUIREMENT_REGISTER_LEAD)
-            *ready_on += (wf_date)(result->needed - result->have);
+            seen.ready_on += (wf_date)(result->needed - result->have);
         else if (!result->met)
-            lacks |= 1u << application_topic_of(result->id);
+            seen.lacks |= 1u << application_topic_of(result->id);
     }
-    return lacks;
+    for (int i = NOTICE_FEES; i < THING_RATERS && state->member_known; i++)
+        seen.stands[i] = (char)(!(seen.lacks >> i & 1) ? STAND_COUNTS
+                                : state->noticed_at[i] ? STAND_WAITS
+                                                       : STAND_LACKS);
+    for (int32_t i = 0; i < state->rater_count; i++)
+        seen.stands[THING_RATERS + i] = (char)requirements_stand_of_rater(state, &list, i);
+    for (int32_t i = 0; i < state->entry_count; i++)
+        seen.stands[THING_ENTRIES + i] = (char)requirements_stand_of_entry(state, &list, i);
+    return seen;
 }
 
 /* Judges a copy in which an exception confirms each entry that the coordinator is asked about. */
@@ -209,146 +232,82 @@ static bool mails_applicant(const struct application_work *work)
     return does;
 }
 
-static bool awaits_raters(const struct application_state *state)
-{
-    return ANY(rater, raters, state, application_rating_is_open(rater));
-}
-
 /* An applicant who has named too few raters knows that more is to do, and needs no letter. */
-static bool has_named_enough(const struct application_work *work)
-{
-    struct requirement_list list;
-    bool has = application_judge(work->policy, work->after, work->now, &list);
-    for (int32_t i = 0; has && i < list.count; i++)
-        has = application_topic_of(list.results[i].id) != NOTICE_RATERS ||
-              work->after->rater_count >= list.results[i].needed;
-    return has;
-}
-
-static bool asks_coordinator(const struct application_work *work,
-                             const struct application_state *state, enum requirement_of of)
-{
-    struct requirement_list list;
-    return application_judge(work->policy, state, work->now, &list) &&
-           requirements_ask_coordinator(state, &list, of);
-}
-
-/* The coordinator has answered the last question about raters, or about providers, and the rest is the applicant's. */
-static bool is_handed_back(const struct application_work *work, unsigned lacks)
-{
-    const struct application_facts *facts = &work->event->is.facts;
-    if (work->event->kind != APPLICATION_EVENT_PERSON_FACTS || !facts->is_checked)
-        return false;
-    bool is_rater = facts->role == ROLE_RATER;
-    enum requirement_of of = is_rater ? REQUIREMENT_OF_RATERS : REQUIREMENT_OF_ENTRIES;
-    return lacks &
-               (is_rater ? 1u << NOTICE_RATERS : 1u << NOTICE_SUPERVISION | 1u << NOTICE_NONE) &&
-           asks_coordinator(work, work->before, of) && !asks_coordinator(work, work->after, of);
-}
-
-/* A requirement that rests on the coordinator's word was met, and this step took some of that away. */
-static bool is_taken_back(const struct application_work *work)
-{
-    struct requirement_list was, is;
-    bool is_taken = false;
-    if (strcmp(work->before->registration.person, work->after->registration.person) != 0 ||
-        !application_judge(work->policy, work->before, work->now, &was) ||
-        !application_judge(work->policy, work->after, work->now, &is))
-        return false;
-    for (int32_t i = 0; i < was.count && i < is.count; i++) {
-        const struct requirement_result *then = &was.results[i], *now = &is.results[i];
-        enum application_topic topic = application_topic_of(now->id);
-        is_taken |= then->id == now->id && then->met && !now->met && now->have < then->have &&
-                    (topic == NOTICE_MEMBERSHIP || topic == NOTICE_TRANSCRIPTS ||
-                     topic == NOTICE_SUPERVISION || now->id == REQUIREMENT_ENDORSED_RATERS);
-    }
-    return is_taken;
-}
-
-/* The last awaited rating is in. */
 static bool is_last_rating_in(const struct application_work *work)
 {
-    return awaits_raters(work->before) && !awaits_raters(work->after) && has_named_enough(work);
-}
-
-/* Opens or restarts the window in which staff's confirmations are collected for one letter.  A
- * timer closes it, because a confirmation that goes to a person's record arrives here later. */
-struct wf_verdict application_gather(struct application_work *work)
-{
-    struct application_state *after = work->after;
-    if (!after->by_applicant || after->portal[0] || !application_is_draft(after->state) ||
-        requirements_bar(after) != SANCTION_NONE)
-        return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (!after->gathered.until)
-        after->gathered.topics = after->gathered.fees = 0;
-    after->gathered.until = work->now + GATHERING;
-    return wf_applied();
-}
-
-/* Someone who is both a rater and a supervisor is reported twice, and only the first report brings their endorsement. */
-static int32_t topics_of_person(const struct application_work *work)
-{
-    const struct application_state *after = work->after;
-    const struct application_facts *facts = &work->event->is.facts;
-    int32_t roles = application_is_rater(after, facts->person) << NOTICE_RATERS |
-                    (application_provider_of(after, facts->person) != NULL) << NOTICE_SUPERVISION;
-    if (application_has_history(after, facts->person) &&
-        (after->span_count > work->before->span_count || after->gathered.topics & roles))
-        return roles;
-    return facts->is_checked ? roles << GATHERED_DENIED : 0;
-}
-
-/* Adds what this step confirmed to the collected letter.  True if that letter has news so far, in
- * which case the step needs no letter of its own. */
-static bool gather_step(struct application_work *work)
-{
-    const struct application_event *event = work->event;
-    struct application_state *after = work->after;
-    int32_t *topics = &after->gathered.topics;
-    if (!after->gathered.until)
-        return false;
-    *topics |= (after->fee_count > work->before->fee_count) << NOTICE_FEES;
-    *topics |= (after->member_until != work->before->member_until) << NOTICE_MEMBERSHIP;
-    if (event->kind == APPLICATION_EVENT_TRANSCRIPT && event->is.transcript.official)
-        *topics |= 1 << NOTICE_TRANSCRIPTS;
-    if (event->kind == APPLICATION_EVENT_PERSON_FACTS)
-        *topics |= topics_of_person(work);
-    return *topics % (1 << GATHERED_SETTLED) != 0;
-}
-
-static bool is_degree_on_file(const struct application_state *state, const char *id)
-{
-    bool is = false;
-    for (int32_t i = 0; i < state->entry_count; i++)
-        is |= !state->entries[i].withdrawn && strcmp(state->entries[i].id, id) == 0;
+    struct requirement_list list;
+    bool is = ANY(rater, raters, work->before, application_rating_is_open(rater)) &&
+              !ANY(rater, raters, work->after, application_rating_is_open(rater)) &&
+              application_judge(work->policy, work->after, work->now, &list);
+    for (int32_t i = 0; is && i < list.count; i++)
+        is = application_topic_of(list.results[i].id) != NOTICE_RATERS ||
+             work->after->rater_count >= list.results[i].needed;
     return is;
 }
 
-/* The bits of `gathered.topics` that are still true, since staff may have undone something. */
-static int32_t topics_still_true(const struct application_state *state, unsigned lacks)
+/* ---- one letter about what staff changed ---- */
+
+/* The differences as bits of APPLICATION_NEWS.  A thing that never counted and is no longer asked
+ * about is no news.  Transcripts, providers, and raters are news one by one, and not as topics. */
+static int32_t news_between(const struct application_entry *entries, const char *was,
+                            const char *is)
 {
-    int32_t topics = 1 << NOTICE_ANSWER | (state->gathered.fees > 0) << NOTICE_FEES |
-                     !(lacks >> NOTICE_MEMBERSHIP & 1) << NOTICE_MEMBERSHIP;
-    FOR_EACH (one, transcripts, state)
-        topics |= (one->official && is_degree_on_file(state, one->entry)) << NOTICE_TRANSCRIPTS;
-    FOR_EACH (one, providers, state)
-        topics |= (application_has_history(state, one->id) | one->is_checked << GATHERED_DENIED)
-                  << NOTICE_SUPERVISION;
-    FOR_EACH (one, raters, state)
-        topics |= (application_has_history(state, one->id) | one->is_checked << GATHERED_DENIED)
-                  << NOTICE_RATERS;
-    return topics;
+    int32_t news = 0;
+    for (int i = NOTICE_FEES; i < THINGS; i = i == NOTICE_MEMBERSHIP ? THING_RATERS : i + 1) {
+        if (was[i] == is[i] || was[i] <= STAND_NONE || is[i] == STAND_NONE ||
+            (is[i] == STAND_LACKS && was[i] != STAND_COUNTS))
+            continue;
+        int topic = i < THING_RATERS ? i : NOTICE_RATERS;
+        if (i >= THING_ENTRIES)
+            topic = entries[i - THING_ENTRIES].kind == ENTRY_EDUCATION ? NOTICE_TRANSCRIPTS
+                                                                       : NOTICE_SUPERVISION;
+        news |= APPLICATION_NEWS(topic, is[i]) |
+                (was[i] == STAND_COUNTS ? APPLICATION_NEWS(topic, STAND_NONE) : 0);
+    }
+    return news;
+}
+
+/* Opens or restarts the window if staff changed how something stands, and then returns true.  What
+ * they record about a person arrives as that person's facts.  The applicant knows of any other
+ * change, or gets another letter about it. */
+static bool gather(struct application_work *work, const char *was, const char *is)
+{
+    const struct application_event *event = work->event;
+    struct application_gathered *gathered = &work->after->gathered;
+    bool by_staff = event->kind == APPLICATION_EVENT_PERSON_FACTS ||
+                    (application_by_staff(work) && !wf_is_card_actor(event->meta.actor) &&
+                     !wf_is_bulk_step(event->meta.actor, event->meta.message_id));
+    bool answers = event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
+                   event->is.notice.topic != NOTICE_ANSWER &&
+                   work->before->noticed_at[event->is.notice.topic];
+    bool opens = by_staff && gathers(work->after) &&
+                 (answers || work->after->fee_count > work->before->fee_count ||
+                  news_between(work->after->entries, was, is));
+    if (opens && !gathered->until) {
+        memset(gathered, 0, sizeof *gathered);
+        memcpy(gathered->told, was, THINGS);
+    }
+    gathered->until = opens ? work->now + GATHERING : gathered->until;
+    gathered->has_answer |= opens && answers;
+    for (int i = 0; gathered->until && i < THINGS; i++) {
+        bool is_answered = answers && gathered->told[i] == STAND_WAITS;
+        if (was[i] != is[i] && (!by_staff || is_answered || was[i] == STAND_NONE))
+            gathered->told[i] = is[i];
+    }
+    return opens;
 }
 
 /* The letter's day is the first on which the draft can be submitted, if it lacks nothing. */
 void application_send_gathered(struct application_work *work)
 {
-    wf_date ready_on = WF_NO_DATE;
-    unsigned lacks = unmet_topics(work, work->after, false, &ready_on);
-    work->after->gathered.topics &= topics_still_true(work->after, lacks);
-    work->after->gathered.until = 0;
-    if (work->after->gathered.topics)
-        application_mail(work, APPLICATION_MAIL_CHECKED, lacks ? WF_NO_DATE : ready_on);
+    struct application_gathered *gathered = &work->after->gathered;
+    struct glance is = glance_at(work, work->after, false);
+    int32_t news = news_between(work->after->entries, gathered->told, is.stands);
+    gathered->until = 0;
+    memset(gathered->told, 0, THINGS);
+    if (news || gathered->fees || gathered->has_answer)
+        application_mail_about(work, APPLICATION_MAIL_CHECKED, is.lacks ? WF_NO_DATE : is.ready_on,
+                               news);
 }
 
 void application_update_notices(struct application_work *work)
@@ -356,7 +315,6 @@ void application_update_notices(struct application_work *work)
     const struct application_state *before = work->before;
     struct application_state *after = work->after;
     bool is_theirs = wf_is_applicant(work->event->meta.actor);
-    wf_date ready_on = WF_NO_DATE;
     if (is_theirs) {
         after->by_applicant = true;
         after->registration.imported = false; /* so that the applicant gets letters */
@@ -367,36 +325,33 @@ void application_update_notices(struct application_work *work)
         memset(after->noticed_at, 0, sizeof after->noticed_at);
     if (after->exam.step != before->exam.step)
         after->noticed_at[NOTICE_EXAM] = 0;
-    unsigned lacked = unmet_topics(work, before, false, &ready_on),
-             lacks = unmet_topics(work, after, false, &ready_on);
+    struct glance was = glance_at(work, before, false), is = glance_at(work, after, false);
     for (int topic = NOTICE_FEES; topic < NOTICE_EXAM; topic++) {
         wf_time *since = &after->noticed_at[topic];
-        int32_t settled = after->gathered.until ? 1 << (GATHERED_SETTLED + topic) : 0;
-        if ((lacked & ~lacks) >> topic & 1 && *since) {
+        if ((was.lacks & ~is.lacks) >> topic & 1)
             *since = 0;
-            after->gathered.topics |= settled;
-        } else if ((lacks & ~lacked) >> topic & 1 && !*since && after->gathered.topics & settled) {
+        else if ((is.lacks & ~was.lacks) >> topic & 1 && !*since &&
+                 after->gathered.told[topic] == STAND_WAITS)
             *since = work->now; /* reopens the notice; no letter had closed it */
-        }
     }
     if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
-        lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])
-        after->noticed_at[NOTICE_TRANSCRIPTS] =
-            work->now; /* only the coordinator can make it official */
+        is.lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])
+        after->noticed_at[NOTICE_TRANSCRIPTS] = work->now; /* only staff can make it official */
+    if (memcmp(before->noticed_at, after->noticed_at, sizeof after->noticed_at) != 0)
+        is = glance_at(work, after, false);
     /* Someone else's step can complete the draft or make it incomplete.  The applicant learns that
      * only from a letter. */
-    if (gather_step(work) || !after->by_applicant || after->portal[0] || is_theirs ||
-        before->state != after->state || !application_is_draft(after->state) ||
+    if (gather(work, was.stands, is.stands) || !after->by_applicant || after->portal[0] ||
+        is_theirs || before->state != after->state || !application_is_draft(after->state) ||
         mails_applicant(work))
         return;
-    unsigned theirs = unmet_topics(work, after, true, &ready_on);
-    if (lacked && !lacks)
-        application_mail(work, APPLICATION_MAIL_READY, ready_on);
-    else if (lacks && (!lacked || is_taken_back(work)))
+    if (was.lacks && !is.lacks)
+        application_mail(work, APPLICATION_MAIL_READY, is.ready_on);
+    else if ((!was.lacks || is_last_rating_in(work)) && glance_at(work, after, true).lacks)
         application_mail_about(work, APPLICATION_MAIL_REMINDER,
                                application_last_day(work->policy, after),
-                               lacked ? REMINDER_TAKEN_BACK : REMINDER_WAS_COMPLETE);
-    else if (theirs && (is_last_rating_in(work) || is_handed_back(work, theirs)))
-        application_mail(work, APPLICATION_MAIL_REMINDER,
-                         application_last_day(work->policy, after));
+                               was.lacks ? 0 : REMINDER_WAS_COMPLETE);
+    /* That letter rests on what staff changed, so an undo from now on needs a letter of its own. */
+    if (after->gathered.until && mails_applicant(work))
+        after->gathered.until = work->now;
 }

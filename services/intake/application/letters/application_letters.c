@@ -36,7 +36,6 @@ struct draft {
     struct application_exam exam; /* that attempt */
     wf_time now;
     wf_date today;
-    int32_t loss;       /* REMINDER_..., or 0: the letter must name what no longer counts */
     bool spares_raters; /* one line stands for all that awaited raters can supply */
     json_t *arguments;
     struct wf_buffer text; /* the argument being written */
@@ -149,11 +148,8 @@ static void put_missing(struct draft *draft)
                                id == REQUIREMENT_LAPSED;
     }
     /* Do not ask for what the applicant has reported in a notice, least of all a payment. */
-    struct application_state told = *draft->state;
-    if (draft->loss == REMINDER_TAKEN_BACK) /* undoing a transcript opens a notice too */
-        told.noticed_at[NOTICE_TRANSCRIPTS] = 0;
-    bool is_reported = application_count_waiting(draft->policy, &told, draft->now,
-                                                 told.by_applicant && !draft->loss, &list);
+    bool is_reported = application_count_waiting(draft->policy, draft->state, draft->now,
+                                                 draft->state->by_applicant, &list);
     bool is_coming = false;
     for (int32_t i = 0; draft->spares_raters && i < list.count; i++) {
         if (!list.results[i].met &&
@@ -202,33 +198,34 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
     put(draft, "case", wf_number(g_str_hash(effect->event)));
 }
 
-static void put_gathered(struct draft *draft, const char *checked, const char *payments,
-                         const char *locale)
+static void put_gathered(struct draft *draft, int32_t news, const char *checked,
+                         const char *payments, const char *locale)
 {
-    static const char *const topics[] = {[NOTICE_FEES] = TEXT_CHECKED_FEES,
-                                         [NOTICE_MEMBERSHIP] = TEXT_CHECKED_MEMBERSHIP,
-                                         [NOTICE_TRANSCRIPTS] = TEXT_CHECKED_TRANSCRIPT,
-                                         [NOTICE_SUPERVISION] = TEXT_CHECKED_PROVIDER,
-                                         [NOTICE_RATERS] = TEXT_CHECKED_RATER,
-                                         [NOTICE_ANSWER] = TEXT_CHECKED_MESSAGE,
-                                         [GATHERED_DENIED + NOTICE_SUPERVISION] =
-                                             TEXT_DENIED_PROVIDER,
-                                         [GATHERED_DENIED + NOTICE_RATERS] = TEXT_DENIED_RATER};
+    static const char *const topics[] = {TEXT_CHECKED_FEES, TEXT_CHECKED_MEMBERSHIP,
+                                         TEXT_CHECKED_TRANSCRIPT, TEXT_CHECKED_PROVIDER,
+                                         TEXT_CHECKED_RATER};
+    static const char *const stands[] = {TEXT_NOW_TAKEN_BACK, TEXT_NOW_LACKS, TEXT_NOW_WAITS,
+                                         TEXT_NOW_DENIED, TEXT_NOW_COUNTS};
     const struct application_state *state = draft->state;
-    for (size_t i = 0; i < G_N_ELEMENTS(topics); i++) {
-        if (state->gathered.topics >> i & 1)
-            wf_buffer_text(next_item(draft), wf_in(locale, topics[i]));
+    for (size_t bit = 0; bit < G_N_ELEMENTS(topics) * G_N_ELEMENTS(stands); bit++) {
+        if (news >> bit & 1)
+            wf_buffer_format(next_item(draft), "%s: %s",
+                             wf_in(locale, topics[bit / G_N_ELEMENTS(stands)]),
+                             wf_in(locale, stands[bit % G_N_ELEMENTS(stands)]));
     }
+    if (state->gathered.has_answer)
+        wf_buffer_text(next_item(draft), wf_in(locale, TEXT_CHECKED_MESSAGE));
     put_text(draft, checked);
     for (int32_t i = MAX(state->fee_count - state->gathered.fees, 0); i < state->fee_count; i++)
         application_describe_fee(&state->fees[i], locale, next_item(draft));
     put_text(draft, payments);
 }
 
-static void put_checked(struct draft *draft, wf_date ready_on)
+static void put_checked(struct draft *draft, int32_t news, wf_date ready_on)
 {
-    put_gathered(draft, "checked", "payments", application_locale(draft->policy, draft->state));
-    put_gathered(draft, "checked-es", "payments-es", SPANISH);
+    put_gathered(draft, news, "checked", "payments",
+                 application_locale(draft->policy, draft->state));
+    put_gathered(draft, news, "checked-es", "payments-es", SPANISH);
     put_day(draft, ready_on != WF_NO_DATE ? "complete-on" : "confirmed-on", draft->today);
     if (ready_on > draft->today)
         put_day(draft, "submit-from", ready_on);
@@ -242,12 +239,8 @@ static void put_reminder(struct draft *draft, const struct application_effect *e
     const struct application_state *state = draft->state;
     bool is_asked = state->state == APPLICATION_MORE_INFORMATION;
     put_day(draft, "until", effect->day);
-    draft->loss = effect->index == REMINDER_WAS_COMPLETE || effect->index == REMINDER_TAKEN_BACK
-                      ? effect->index
-                      : 0;
     put(draft, "task",
         effect->index == REMINDER_WAS_COMPLETE ? TEXT_TASK_COMPLETE_AGAIN
-        : effect->index == REMINDER_TAKEN_BACK ? TEXT_TASK_TAKEN_BACK
         : is_asked                             ? TEXT_TASK_ANSWER
         : application_is_draft(state->state)   ? TEXT_TASK_SUBMIT
                                                : TEXT_TASK_EXAM);
@@ -805,7 +798,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "until", application_last_day(draft->policy, state));
         break;
     case APPLICATION_MAIL_CHECKED:
-        put_checked(draft, effect->day);
+        put_checked(draft, effect->index, effect->day);
         break;
     case APPLICATION_MAIL_ANSWERED:
     case APPLICATION_MAIL_ETHICS:

@@ -5,6 +5,7 @@
 #include "application_exam.h"
 #include "application_judge.h"
 #include "wf_bulk_key.h"
+#include "wf_card.h"
 #include "wf_days.h"
 
 #include <string.h>
@@ -213,7 +214,7 @@ static void mail_about_payment(struct application_work *work, enum application_m
 }
 
 /* Sends receipts and their withdrawals, except for an import or its Undo.  While confirmations are
- * being collected, that one letter serves as the receipt. */
+ * being collected, that one letter serves as the receipt, until a card payment brings all at once. */
 static void mail_receipts(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -221,8 +222,11 @@ static void mail_receipts(struct application_work *work)
     const struct application_event *event = work->event;
     bool mails = began_here(after) && !wf_is_bulk_step(event->meta.actor, event->meta.message_id);
     int32_t told = before->fee_count - (after->gathered.until ? after->gathered.fees : 0);
-    for (int32_t i = before->fee_count; i < after->fee_count; i++) {
-        if (after->gathered.until)
+    bool by_card = wf_is_card_actor(event->meta.actor) && after->fee_count > before->fee_count;
+    if (by_card)
+        after->gathered.fees = 0;
+    for (int32_t i = by_card ? told : before->fee_count; i < after->fee_count; i++) {
+        if (after->gathered.until && !by_card)
             after->gathered.fees++;
         else if (mails)
             mail_about_payment(work, APPLICATION_MAIL_RECEIPT, &after->fees[i]);

@@ -102,6 +102,10 @@ bool application_take_spans(struct application_work *work)
         application_require_recheck(after);
     memset(&after->spans[kept], 0, (size_t)dropped * sizeof after->spans[0]);
     after->span_count = kept;
+    FOR_EACH (provider, providers, after) {
+        if (strcmp(provider->id, facts->person) == 0)
+            provider->is_dated = provider->known && dropped == 0;
+    }
     return true;
 }
 
@@ -180,12 +184,12 @@ static struct wf_verdict provider_facts(struct application_work *work)
         return wf_ignored();
     struct application_provider *provider = &work->after->providers[place];
     bool news = !provider->known;
+    news |= application_take_spans(work);
     provider->known = true;
     if (take_identity(&work->event->is.facts, provider->continues_as, &provider->is_checked)) {
         application_require_recheck(work->after);
         news = true;
     }
-    news |= application_take_spans(work);
     return news ? wf_applied() : wf_ignored();
 }
 

@@ -147,6 +147,19 @@ enum requirement_question requirements_question_of_rater(const struct applicatio
 enum requirement_question requirements_question_of_entry(const struct application_state *state,
                                                          const struct requirement_list *list,
                                                          int32_t place);
+struct requirement_answer { /* the coordinator's, about an entry's provider */
+    bool is_given;          /* so the hours no longer wait */
+    wf_date from, until;    /* days of an applicant's own entry that it covers; 0: none */
+};
+struct requirement_answer requirements_answer(const struct application_state *state, int32_t place);
+/* How a rater's endorsement stands, and a degree's transcript or the endorsement of an entry's
+ * provider.  The applicant's pages and letters both use these, so that they agree. */
+enum application_stand requirements_stand_of_rater(const struct application_state *state,
+                                                   const struct requirement_list *list,
+                                                   int32_t place);
+enum application_stand requirements_stand_of_entry(const struct application_state *state,
+                                                   const struct requirement_list *list,
+                                                   int32_t place);
 /* Whether a question is open about any of its raters, or of its entries. */
 bool requirements_ask_coordinator(const struct application_state *state,
                                   const struct requirement_list *list, enum requirement_of of);

@@ -2,6 +2,8 @@
  * See SPEC-evidence.md, "Who counts as endorsed". */
 #include "requirements_core.h"
 
+#include <string.h>
+
 static enum requirement_doubt_id doubt_of(const struct requirement_list *list,
                                           enum requirement_of of, int32_t place)
 {
@@ -23,13 +25,19 @@ static bool lacks_any(const struct requirement_list *list, enum requirement_id f
     return does;
 }
 
+/* Whether the item at `place` counts toward the requirement. */
+static bool counts_for(const struct requirement_list *list, enum requirement_id id, int32_t place)
+{
+    bool does = false;
+    for (int32_t i = 0; i < list->count; i++)
+        does |= list->results[i].id == id && requirement_set_has(&list->results[i].by, place);
+    return does;
+}
+
 bool requirements_miss_endorsement(const struct requirement_list *list, int32_t place)
 {
-    for (int32_t i = 0; i < list->count; i++) {
-        if (list->results[i].id == REQUIREMENT_ENDORSED_RATERS)
-            return !list->results[i].met && !requirement_set_has(&list->results[i].by, place);
-    }
-    return false;
+    return lacks_any(list, REQUIREMENT_ENDORSED_RATERS, REQUIREMENT_ENDORSED_RATERS) &&
+           !counts_for(list, REQUIREMENT_ENDORSED_RATERS, place);
 }
 
 static bool awaits_rater(const struct application_state *state, bool must_be_endorsed)
@@ -64,6 +72,21 @@ enum requirement_question requirements_question_of_rater(const struct applicatio
                : QUESTION_NONE;
 }
 
+struct requirement_answer requirements_answer(const struct application_state *state, int32_t place)
+{
+    const struct application_entry *entry = &state->entries[place];
+    const struct application_provider *provider = application_provider_of(state, entry->provider);
+    FOR_EACH (span, spans, state) {
+        wf_date from = span->from > entry->from ? span->from : entry->from;
+        bool ends_early = span->until != WF_NO_DATE && span->until < entry->until;
+        wf_date until = ends_early ? span->until : entry->until;
+        if (state->by_applicant && provider && (provider->is_checked || provider->is_dated) &&
+            from <= until && strcmp(span->person, entry->provider) == 0)
+            return (struct requirement_answer){true, from, until};
+    }
+    return (struct requirement_answer){.is_given = provider && provider->is_checked};
+}
+
 /* No question is asked until the provider's record has answered, since that may settle it. */
 enum requirement_question requirements_question_of_entry(const struct application_state *state,
                                                          const struct requirement_list *list,
@@ -71,7 +94,7 @@ enum requirement_question requirements_question_of_entry(const struct applicatio
 {
     const struct application_entry *entry = &state->entries[place];
     const struct application_provider *provider = application_provider_of(state, entry->provider);
-    if (!provider || !provider->known || provider->is_checked)
+    if (!provider || !provider->known || requirements_answer(state, place).is_given)
         return QUESTION_NONE;
     enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, place);
     bool is_needed =
@@ -105,4 +128,43 @@ bool requirements_ask_coordinator(const struct application_state *state,
     for (int32_t i = 0; of == REQUIREMENT_OF_ENTRIES && i < state->entry_count; i++)
         does |= requirements_question_of_entry(state, list, i) == QUESTION_OPEN;
     return does;
+}
+
+enum application_stand requirements_stand_of_rater(const struct application_state *state,
+                                                   const struct requirement_list *list,
+                                                   int32_t place)
+{
+    const struct application_rater *rater = &state->raters[place];
+    if (counts_for(list, REQUIREMENT_ENDORSED_RATERS, place))
+        return STAND_COUNTS;
+    if (requirements_question_of_rater(state, list, place) == QUESTION_OPEN)
+        return STAND_WAITS;
+    bool is_denied = rater->is_checked && rater->state == RATING_IS_COMPLETED &&
+                     !application_rating_is_set_aside(rater);
+    return is_denied && requirements_miss_endorsement(list, place) ? STAND_DENIED : STAND_LACKS;
+}
+
+enum application_stand requirements_stand_of_entry(const struct application_state *state,
+                                                   const struct requirement_list *list,
+                                                   int32_t place)
+{
+    const struct application_entry *entry = &state->entries[place];
+    const struct application_provider *provider = application_provider_of(state, entry->provider);
+    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, place);
+    if (entry->withdrawn)
+        return STAND_LACKS;
+    if (entry->kind == ENTRY_EDUCATION)
+        return counts_for(list, REQUIREMENT_TRANSCRIPTS, place) ? STAND_COUNTS
+               : state->noticed_at[NOTICE_TRANSCRIPTS]          ? STAND_WAITS
+                                                                : STAND_LACKS;
+    if (!provider || !provider->known)
+        return STAND_NONE;
+    if (requirements_question_of_entry(state, list, place) == QUESTION_OPEN)
+        return STAND_WAITS;
+    if ((why >= REQUIREMENT_DOUBT_PROVIDER_UNKNOWN && why <= REQUIREMENT_DOUBT_PROVIDER_CATEGORY) ||
+        (why == REQUIREMENT_DOUBT_INTERNSHIP && list->takes_internships))
+        return requirements_answer(state, place).is_given ? STAND_DENIED : STAND_LACKS;
+    if (why == REQUIREMENT_DOUBT_PROVIDER_BEYOND || why == REQUIREMENT_DOUBT_OUTSIDE_WINDOW)
+        return requirements_is_open_claim(state, entry) ? STAND_NONE : STAND_COUNTS;
+    return why ? STAND_NONE : STAND_COUNTS;
 }

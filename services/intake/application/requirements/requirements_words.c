@@ -192,15 +192,6 @@ void requirements_say_missing(const struct application_state *state,
     wf_judgement_free(judgement);
 }
 
-/* Whether the coordinator has answered about the entry's provider, so the hours no longer wait. */
-static bool is_answered(const struct application_state *state,
-                        const struct requirement_doubt *doubt)
-{
-    return doubt->of == REQUIREMENT_OF_ENTRIES &&
-           ANY(one, providers, state,
-               one->is_checked && strcmp(one->id, state->entries[doubt->place].provider) == 0);
-}
-
 void requirements_say_doubt(const struct application_state *state,
                             const struct requirement_list *list,
                             const struct requirement_doubt *doubt, const char *locale,
@@ -210,13 +201,19 @@ void requirements_say_doubt(const struct application_state *state,
     const char *text = requirement_doubt_row(doubt->why)->text;
     bool is_outside = doubt->why == REQUIREMENT_DOUBT_OUTSIDE_WINDOW;
     bool may_move = is_outside && requirements_ask_coordinator(state, list, REQUIREMENT_OF_ENTRIES);
+    struct requirement_answer answer = {0};
+    if (doubt->of == REQUIREMENT_OF_ENTRIES)
+        answer = requirements_answer(state, doubt->place);
     if (may_move)
         text = TEXT_PERIOD_WAITS;
     else if (is_outside && state->entries[doubt->place].until < doubt->from)
         text = TEXT_BEFORE_PERIOD;
-    else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && is_answered(state, doubt))
+    else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && answer.is_given)
         text = TEXT_CLAIM_DENIED;
-    wf_buffer_text(out, wf_in(locale, text));
+    else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED && answer.until)
+        text = TEXT_COVERED_PART;
+    wf_say(out, wf_in(locale, text), {"from", wf_day(locale, answer.from)},
+           {"until", wf_day(locale, answer.until)});
     if (doubt->until != 0 && !may_move) {
         wf_buffer_text(out, " ");
         wf_say(out, wf_in(locale, TEXT_WOULD_DAYS), {"from", wf_day(locale, doubt->from)},
@@ -259,8 +256,8 @@ void requirements_say_uncounted(const struct application_state *state,
         is_said[doubt->why] = true;
         requirements_say_doubt(state, list, doubt, list->locale, &reason);
         wf_buffer_text(out, "\n- ");
-        wf_say(out,
-               wf_in(list->locale, is_answered(state, doubt) ? TEXT_LEFT_OUT : TEXT_NOT_COUNTED),
+        bool is_final = requirements_answer(state, doubt->place).is_given;
+        wf_say(out, wf_in(list->locale, is_final ? TEXT_LEFT_OUT : TEXT_NOT_COUNTED),
                {"reason", wf_buffer_string(&reason)});
         wf_buffer_fini(&reason);
     }

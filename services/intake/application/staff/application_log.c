@@ -56,6 +56,7 @@ static void put_object(json_t *entry, const struct application_event *event,
     if (((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
          is->act.is_undone) ||
         (kind == APPLICATION_EVENT_FEE_REFUNDED && is->correction.is_undone) ||
+        (kind == APPLICATION_EVENT_TRANSCRIPT && !is->transcript.official) ||
         (kind == APPLICATION_EVENT_EXAM_HOLD && !is->sitting.is_held))
         wf_put_flag(entry, "undone", true);
 }
@@ -135,8 +136,7 @@ void application_log_plan(const struct application_news *news,
     json_t *entry = json_object();
     /* An advisor's comments are not logged, to save room: the log outlives the application's
      * end. */
-    bool gathers = event->kind == APPLICATION_EVENT_NUDGE && event->is.act.gathers;
-    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) && !gathers &&
+    if (wf_is_staff(event->meta.actor) && !application_is_unchanged(news) &&
         event->kind != APPLICATION_EVENT_ADVICE) {
         bool edits = event->kind == APPLICATION_EVENT_ENTRY && event->is.entry.replaces;
         put_text(entry, "did", edits ? "entry-edited" : application_event_name(event->kind));

@@ -81,7 +81,6 @@ static void fill_act(struct wf_payload_reader *reader, const Endorse__V1__FileAc
     act->request = from->request;
     act->is_undone = from->undone;
     act->makes_way = strcmp(from->requirement, "rated-again") == 0;
-    act->gathers = strcmp(from->requirement, "checked") == 0;
 }
 
 static void fill_exception(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,

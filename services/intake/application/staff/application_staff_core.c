@@ -171,8 +171,6 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
     wf_date last = application_last_day(work->policy, after);
     if (work->event->is.act.is_undone)
         return undo_reminder(work);
-    if (work->event->is.act.gathers)
-        return application_gather(work);
     if (after->pending.kind)
         return application_refuse(APPLICATION_REASON_DECISION_HELD);
     if (after->nudge_at != 0 ||
