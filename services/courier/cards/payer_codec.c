@@ -64,7 +64,7 @@ int payer_decode(void *service, const ProtobufCMessage *payload, void *event_at,
         const Endorse__V1__CardCheckWanted *from = (const void *)payload;
         event->kind = from->pretends_to_pay ? PAYER_ON_PRETEND : PAYER_ON_WATCHED;
         PAYLOAD_FIELD(&reader, event->order.id, card_check_wanted, from, order_id);
-        (void)g_snprintf(event->id, sizeof event->id, CARD_PRETEND "_%s", event->order.id);
+        (void)g_snprintf(event->id, sizeof event->id, "pi_" CARD_PRETEND "_%s", event->order.id);
     } else if (event->meta.message == WF_MESSAGE_CARD_TASK_SETTLED) {
         const Endorse__V1__CardTaskSettled *from = (const void *)payload;
         event->kind = PAYER_ON_SETTLED;

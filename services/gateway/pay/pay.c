@@ -34,12 +34,14 @@ static const char *payer_of(struct page *page, const char *order)
     return page_format(page, "courier/payer/%.*s", CARD_PAYER_LENGTH, order);
 }
 
-static const struct page_answer *ask_order(struct page *page, const char *order, unsigned look)
+/* Anyone can work out a payer's ID, so only an order that we have just placed may lead to the current one. */
+static const struct page_answer *ask_order(struct page *page, const char *order, unsigned look,
+                                           bool is_placed)
 {
     return page_query(page, &(struct page_call){.message = WF_MESSAGE_CARD_ORDER_ASKED,
                                                 .to = payer_of(page, order),
                                                 .data = json_pack("{s:s s:b}", "order", order,
-                                                                  "current", page->web.is_post),
+                                                                  "current", is_placed),
                                                 .number = look,
                                                 .delay = look > 1 ? LOOK_MS : 0,
                                                 .is_optional = true});
@@ -106,7 +108,7 @@ void pay_begin(struct page *page, const char *person, const char *application, j
                                            .data = order,
                                            .key = id,
                                            .is_optional = true});
-    const json_t *current = answer->is_ok ? ask_order(page, id, 0)->json : NULL;
+    const json_t *current = answer->is_ok ? ask_order(page, id, 0, true)->json : NULL;
     if (!current) {
         show(page, "pay.html", NULL, "unavailable", page->web.path);
         return;
@@ -122,7 +124,7 @@ void pay_begin(struct page *page, const char *person, const char *application, j
 static const json_t *open_order(struct page *page)
 {
     const char *id = page->web.params.values[0];
-    const struct page_answer *answer = wf_is_card_order(id) ? ask_order(page, id, 0) : NULL;
+    const struct page_answer *answer = wf_is_card_order(id) ? ask_order(page, id, 0, false) : NULL;
     const struct wf_association *association = wf_policy_association(
         page->gateway->policies, wf_text_in(answer ? answer->json : NULL, "association"));
     gateway_page_for(page, association);
@@ -154,7 +156,7 @@ void serve_pay(struct page *page)
     if (!goes_on && (is_in(order, "open") || is_in(order, "unsure")))
         send_check(page, order, false);
     for (unsigned look = 1; next && look <= LOOKS && !page_is_waiting(page); look++) {
-        next = ask_order(page, page->web.params.values[0], look)->json;
+        next = ask_order(page, page->web.params.values[0], look, false)->json;
         order = next ? next : order;
         if (!is_in(order, "starting") && !is_in(order, "checking") && !is_in(order, "recording"))
             break;

@@ -1,5 +1,7 @@
 #include "person_payment.h"
 
+#include "wf_card.h"
+
 #include "files/files.h"
 #include "import_entries_on_record.h"
 #include "people.h"
@@ -67,7 +69,8 @@ static const char *place_among_alike(struct page *page, const json_t *person, co
 json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
 {
     int64_t amount = wf_number_in(payment, "amount"), refunded = wf_number_in(payment, "refunded");
-    return json_pack("{s:b s:s s:s s:s s:s s:s s:s s:s s:s}", "can_refund",
+    return json_pack("{s:b s:b s:s s:s s:s s:s s:s s:s s:s s:s}", "is_by_card",
+                     wf_is_card_fee(wf_text_in(payment, "id")), "can_refund",
                      refunded < amount && people_int(payment, "returnedOn") == 0, "place",
                      place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"),
                      "amount", staff_money(page, amount), "refunded", payment_money(page, refunded),
