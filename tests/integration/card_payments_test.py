@@ -147,8 +147,8 @@ def money_that_is_not_owed_goes_to_today(office):
 
     cy, ready, payment = pay_twice("Cy Sample")
     page = sees(task_of(office, ready), "had been paid in another way")
-    sees(page.submit("Record the payment anyway"), "It is recorded")
-    sees(page.submit("Record the payment anyway"), "We did nothing twice")
+    sees(page.submit("Record the payment"), "It is recorded")
+    page.submit("Record the payment")
     assert recorded(cy) == {payment: 9500}
     di, ready, payment = pay_twice("Di Sample")
     office.stripe.refund(payment, 7500)
@@ -165,18 +165,17 @@ def refunds_are_recorded_with_a_click(office, ada, payment, ready):
     office.stripe.refund(payment, 1000)
     office.sweep()
     assert sees(today(office), "Ada Sample was refunded $10").text.count("Open the payment") == 1, "other sales are ignored"
-    dismissed = sees(task_of(office, ready).submit("I have dealt with it by hand"), "nothing was recorded")
+    page = sees(task_of(office, ready).submit("Leave the record as it is"), "nothing was recorded", "Stripe has $85 of it, and their record has $95")
     lacks(today(office), "was refunded")
-    page = sees(dismissed.submit("Undo"), "back on Today", "Processing fee: $10")
     sees(page.submit("Record the refund"), "It is recorded")
     sees(ada.fees(), "How to pay $10")
     office.stripe.refund(payment)
     office.sweep()
-    sees(task_of(office, ready), "refunded $85", "Registration fee: $20", "Processing fee: $65").submit("Record the refund")
+    sees(task_of(office, ready), "refunded $85", "record $85 as refunded").submit("Record the refund")
     sees(ada.fees(), "How to pay $95")
     ada.record().submit("Send a reminder").submit("Send in 30 minutes")
     office.sweep()
-    letter, = wait_until("her reminder", lambda: office.texts_to(ada.email, "You can pay by card on this page:"))
+    letter = wait_until("her reminder", lambda: office.texts_to(ada.email, "You can pay by card on this page:"))[-1]
     assert ada.home in letter.partition("You can pay by card on this page:")[2].split()[0], letter
     lacks(today(office), "Open the payment")
     office.stripe.page_most = 100
@@ -200,14 +199,39 @@ def a_renewal_is_paid_and_disputed(office):
     dispute = office.stripe.dispute(payment)
     office.sweep()
     assert today(office).text.count(f"{AVERY} disputed $25") == 1, "an inquiry has taken no money"
-    task_of(office, ready).submit("Record the dispute")
+    task_of(office, ready).submit("Record the refund")
     office.system.wait_quiet()
     sees(avery.fees(), "Pay by card")
     office.stripe.conclude(dispute, "won")
     office.sweep()
     sees(today(office), f"{AVERY} lost a dispute")
-    sees(task_of(office, ready).follow("undo that refund").follow("Undo the refund").submit("Undo", reason=WHY), "Balance $0")
-    task_of(office, ready).submit("Mark as done")
+    sees(task_of(office, ready).submit("Record the payment"), "both have $25")
+    sees(avery.record(), "Balance $0")
+    lacks(today(office), "Open the payment")
+
+
+def corrections_by_hand_are_seen(office, one, ready, payment):
+    """Whatever a coordinator enters or takes back, the payment's page shows the difference from Stripe, and one click ends it."""
+    def by_hand(link, button, **fields):
+        path = f"{one.record().path}/{link}?entry={payment}-3"
+        sees(office.robin.get(path).submit(button, reason=WHY, **fields))
+        office.system.wait_quiet()
+
+    def mends(difference, button, agreed):
+        sees(office.get("/cards"), f"Their record has {difference.rpartition(' ')[2]} of it")
+        sees(sees(task_of(office, ready), difference).submit(button), f"both have {agreed}")
+        lacks(office.get("/cards"), "Their record has")
+
+    by_hand("undo-payment", "Remove")
+    mends("Stripe has $25 of it, and their record has $0", "Record the payment", "$25")
+    office.stripe.refund(payment, 1000)
+    by_hand("refund", "Save", amount="4")
+    office.sweep()
+    mends("Stripe has $15 of it, and their record has $21", "Record the refund", "$15")
+    by_hand("refund", "Save", amount="10")
+    mends("Stripe has $15 of it, and their record has $5", "Record the payment", "$15")
+    by_hand("undo-refund", "Undo")
+    mends("Stripe has $15 of it, and their record has $25", "Record the refund", "$15")
     lacks(today(office), "Open the payment")
 
 
@@ -215,8 +239,10 @@ def a_check_meanwhile_leaves_a_credit(office):
     blake = office.renewer(BLAKE)
     ready = blake.fees().submit("Pay by card")
     act(office, BLAKE, "Enter a payment", reference="1042")
-    office.stripe.pay(checkout_of(ready))
-    sees(sees(office.back(ready), ARRIVED).follow("Back to my renewal"), "You have a credit of $25")
+    payment = office.stripe.pay(checkout_of(ready))
+    lacks(sees(sees(office.back(ready), ARRIVED).follow("Back to my renewal"), "You have a credit of $25"), "cannot pay")
+    assert blake.record().text.count("The check was returned") == 1
+    corrections_by_hand_are_seen(office, blake, ready, payment)
 
 
 def the_export_asks_nothing_and_doubles_nothing(office):
@@ -263,7 +289,7 @@ def a_restore_finds_payments_again(office):
     wait_until("the lost application's payment", lambda: "paid $95 by card that we could not apply" in today(office).text)
     sees(office.get("/cards"), lost, "9 payments")
     task = today(office).follow("Open the payment")
-    sees(task.submit("I have dealt with it by hand"), "It is off Today")
+    sees(task.submit("Mark as done"), "It is off Today")
     office.sweep()
     sees(today(office), "Gil Sample was refunded $20")
     assert len(recorded(office.renewer(AVERY))) == 1
@@ -301,6 +327,7 @@ def late_fees_reinstatements_and_debts_are_paid(office):
     office.robin.sign_in()
     for name in EMERY, FINLEY:  # Their first links have ended.
         wait_until("the letter about the lapse", lambda name=name: "lapsed" in office.renewal_letters(name)[-1].text)
+    assert "You can pay by card" in office.renewal_letters(EMERY)[-1].text
     pay_on_account(office, EMERY, 8000, "Reinstatement fee")  # with the missed renewal and its late fee
     act(office, FINLEY, "Enter a membership", until=f"{office.year + 1}-12-31", in_time="no")
     act(office, FINLEY, "Enter a reinstatement", ethics="yes")

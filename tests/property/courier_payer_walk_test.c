@@ -12,15 +12,16 @@ struct checkout {
     bool is_paid, differs;
     bool is_shown;     /* a tab has its address */
     bool is_forgotten; /* by a restore, so the courier cannot close it */
-    int64_t returned, ever_refunded;
+    int64_t returned, ever_returned;
 };
 struct fee_on_record {
     enum { UNASKED, TAKEN, REFUSED } answer; /* a repeat gets the first one */
-    int64_t recorded, dismissed;
+    int64_t recorded;
 };
 struct installation {
     struct payer payer;
     struct fee_on_record fees[CHECKOUTS][ORDER_FEES];
+    bool is_settled[CHECKOUTS]; /* a coordinator has dealt with its refused fees */
 };
 
 static struct world {
@@ -55,7 +56,15 @@ static bool fails(uint32_t one_in)
 /* A checkout, its address, and its payment are all named by the checkout's number. */
 static unsigned number_of(const char *id)
 {
-    return (unsigned)strtoul(strchr(id, '_') + 1, NULL, 10);
+    return (unsigned)strtoul(id + strcspn(id, "0123456789"), NULL, 10);
+}
+
+static const struct order *order_with(const char *id)
+{
+    const struct order *order = WITH_ID(orders, payer, id);
+    if (!order)
+        abort();
+    return order;
 }
 
 static bool is_payable(const struct checkout *checkout)
@@ -155,18 +164,6 @@ static void check_step(void)
     HOLDS(!ANY(one, orders, payer, one->state <= ORDER_PAID) ||
               payer_next_deadline(NULL, payer) <= world.now + 10 * WF_MINUTE,
           "an order waits without a deadline");
-    FOR_EACH (order, orders, payer) {
-        for (int32_t i = 0; order->payment[0] && i < order->fee_count; i++) {
-            const struct fee_on_record *fee = &world.live.fees[number_of(order->payment)][i];
-            int64_t to_refund = SUM(task, tasks, payer,
-                                    task->kind != TASK_REFUSED && !task->is_reversed &&
-                                        strcmp(task->order, order->id) == 0,
-                                    task->parts[i]);
-            HOLDS(order->fees[i].held_minor >= 0 &&
-                      order->fees[i].held_minor + to_refund <= fee->recorded,
-                  "more can be refunded than is on record");
-        }
-    }
 }
 
 static bool tell(const struct payer_event *event)
@@ -180,7 +177,7 @@ static bool tell(const struct payer_event *event)
     }
     *payer = after;
     if (effects.called[0])
-        call(WITH_ID(orders, payer, effects.called));
+        call(order_with(effects.called));
     if (!draw(8))
         check_stored();
     return true;
@@ -253,7 +250,7 @@ static void give_back(void)
                                                 .kind = draw(4) ? TASK_REFUND : TASK_DISPUTE,
                                                 .amount_minor = amount};
     checkout->returned += amount;
-    checkout->ever_refunded += world.returns[at].task.kind == TASK_REFUND ? amount : 0;
+    checkout->ever_returned += amount;
 }
 
 static void reverse(void)
@@ -281,22 +278,13 @@ static void sweep(void)
     }
 }
 
-/* The coordinator deals with the parts that she sees. */
 static void settle(void)
 {
     const struct card_task task = payer->tasks[draw((uint32_t)payer->task_count + 1)];
     struct payer_event event = {.meta.actor = "staff/One/staff.1", .kind = PAYER_ON_SETTLED};
     memcpy(event.id, task.id, sizeof task.id);
-    event.task.state = TASK_OPEN + draw(3);
-    if (!tell(&event) || task.kind != TASK_REFUSED)
-        return;
-    const struct order *order = WITH_ID(orders, payer, task.order);
-    for (int32_t i = 0; i < order->fee_count; i++) {
-        struct fee_on_record *fee = &world.live.fees[number_of(order->payment)][i];
-        fee->recorded += event.task.state == TASK_RECORDED ? task.parts[i] : 0;
-        fee->dismissed = event.task.state == TASK_DISMISSED ? task.parts[i] : 0;
-        HOLDS(fee->recorded <= order->fees[i].amount_minor, "a fee is recorded twice");
-    }
+    if (tell(&event) && task.kind == TASK_REFUSED)
+        world.live.is_settled[number_of(order_with(task.order)->payment)] = true;
 }
 
 static void back_up(void)
@@ -324,14 +312,17 @@ static void check_payment(unsigned number)
     const struct order *order = WITH_ID(orders, payer, checkout->order.id);
     HOLDS(order && order->state == ORDER_RECORDED && number_of(order->payment) == number,
           "a payment is lost");
-    const struct card_task *open = payer_refused(payer, order->id);
-    int64_t unseen = order_total(order);
-    for (int32_t i = 0; i < order->fee_count; i++) {
-        const struct fee_on_record *fee = &world.live.fees[number][i];
-        unseen -= fee->recorded + (open ? open->parts[i] : fee->dismissed);
-    }
-    HOLDS(unseen >= 0, "a fee is on record and has a task too");
-    HOLDS(unseen <= checkout->ever_refunded, "a fee is neither on record nor in a task");
+    const struct card_task *refused = WITH_ID(tasks, payer, order->id);
+    int64_t unrecorded = order_total(order);
+    for (int32_t i = 0; i < order->fee_count; i++)
+        unrecorded -= world.live.fees[number][i].recorded;
+    HOLDS(unrecorded == (refused ? refused->amount_minor : 0),
+          "a fee is neither on record nor in a task");
+    HOLDS(!refused || refused->is_open || world.live.is_settled[number] ||
+              unrecorded <= checkout->ever_returned,
+          "a task has ended by itself");
+    HOLDS(payer_went_back(payer, order->id) == checkout->returned,
+          "what went back differs from Stripe");
 }
 
 static void come_to_rest(void)

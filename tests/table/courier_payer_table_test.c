@@ -91,13 +91,13 @@ START_LOOP_TEST(a_case_holds, 0, table.count)
     order->must_close = strstr(was, "closing");
     strcpy(order->checkout, strstr(was, "pretend") ? CARD_PRETEND : "cs_1");
     event.place = (int32_t)courier_case_number(what, "fee", 0);
-    event.task = (struct card_task){.id = "x", .kind = TASK_REFUND, .state = TASK_DISMISSED};
+    event.task = (struct card_task){.id = "x", .kind = TASK_REFUND};
     event.task.is_reversed = strstr(what, "reversed");
     strcpy(event.task.reason, strstr(what, "with a reason") ? "No." : "");
     strcpy(event.meta.actor, strstr(what, "stranger") ? "staff/Two/staff.2" : COORDINATOR);
     if (event.kind == PAYER_ON_SETTLED)
         payer.tasks[payer.task_count++] =
-            (struct card_task){.id = "x", .order = "a", .kind = TASK_REFUSED, .state = TASK_OPEN};
+            (struct card_task){.id = "x", .order = "a", .kind = TASK_REFUSED, .is_open = true};
 
     enum wf_step verdict = step(event, now);
     g_autoptr(GString) found = g_string_new(verdict == WF_APPLIED   ? states[order->state]
@@ -108,7 +108,7 @@ START_LOOP_TEST(a_case_holds, 0, table.count)
         g_string_append(found, order->must_close ? ", closes" : ", calls");
     else if (verdict == WF_APPLIED && order->due)
         g_string_append_printf(found, ", waits %g", (double)(order->due - now) / WF_SECOND);
-    if (verdict == WF_APPLIED && ANY(task, tasks, &payer, task->state == TASK_OPEN))
+    if (verdict == WF_APPLIED && ANY(task, tasks, &payer, task->is_open))
         g_string_append(found, ", task");
     ck_assert_msg(strcmp(found->str, row->column[3]) == 0, "line %d: %s", row->line, found->str);
 }
@@ -170,10 +170,10 @@ START_TEST(a_full_list_gives_up_an_unpaid_order_and_never_one_with_an_open_task)
         payer.orders[i] = order_of((char[]){(char)('A' + i), 0}, 1);
         payer.orders[i].state = ORDER_RECORDED;
         payer.orders[i].since = 0;
-        payer.tasks[i] = (struct card_task){.order = {(char)('A' + i)}, .state = TASK_OPEN};
+        payer.tasks[i] = (struct card_task){.order = {(char)('A' + i)}, .is_open = true};
     }
     ck_assert_int_eq(step(about("b", PAYER_ON_ORDERED), AT), WF_REFUSED);
-    payer.tasks[1].state = payer.tasks[2].state = TASK_DISMISSED;
+    payer.tasks[1].is_open = payer.tasks[2].is_open = false;
     payer.orders[2].state = ORDER_ENDED;
     apply(about("b", PAYER_ON_ORDERED), AT);
     ck_assert(WITH_ID(orders, &payer, "B") && !WITH_ID(orders, &payer, "C"));
@@ -207,79 +207,59 @@ static struct payer_event returned(char id, int64_t amount, bool is_reversed)
     return event;
 }
 
-static enum wf_step settle(const char *id, unsigned state)
+static enum wf_step settle(const char *id)
 {
     struct payer_event event = about("a", PAYER_ON_SETTLED);
     (void)g_strlcpy(event.id, id, sizeof event.id);
-    event.task.state = state;
     return step(event, AT);
 }
 
 static void tasks_are(const char *expected)
 {
-    static const char *const names[] = {"", "open", "recorded", "dismissed"};
     g_autoptr(GString) found = g_string_new(NULL);
     FOR_EACH (task, tasks, &payer)
-        g_string_append_printf(found, "%s %d+%d; ", names[task->state], (int)task->parts[0],
-                               (int)task->parts[1]);
-    g_string_append_printf(found, "held %d+%d", (int)payer.orders[0].fees[0].held_minor,
-                           (int)payer.orders[0].fees[1].held_minor);
+        g_string_append_printf(found, "%s %d; ", task->is_open ? "open" : "done",
+                               (int)task->amount_minor);
+    g_string_append_printf(found, "back %d", (int)payer_went_back(&payer, "a"));
     ck_assert_str_eq(found->str, expected);
 }
 
-static const struct division {
+static const struct going_back {
     unsigned refused;
     int64_t amounts[2];
     const char *tasks;
-} divisions[] = {
-    {0, {4000}, "open 1500+2500; held 0+0"},
-    {0, {1500}, "open 1500+0; held 0+2500"},
-    {0, {1000}, "open 0+1000; held 1500+1500"},
-    {0, {3000}, "open 500+2500; held 1000+0"},
-    {0, {2000, 2000}, "open 0+2000; open 1500+500; held 0+0"},
-    {0, {1000, -4000}, "open 0+1000; open 1500+1500; held 0+0"},
-    {1, {1500}, "dismissed 0+0; dismissed 0+0; held 0+2500"},
-    {1, {1000}, "open 500+0; dismissed 0+0; held 0+2500"},
-    {1, {2000}, "dismissed 0+0; open 0+500; held 0+2000"},
-    {3, {2000, 2000}, "dismissed 0+0; dismissed 0+0; dismissed 0+0; held 0+0"},
-    {2, {-4000}, "open 0+2500; open 1500+0; held 0+0"},
+} goings_back[] = {
+    {0, {4000}, "open 4000; back 4000"},
+    {0, {1000, -3000}, "open 1000; open 3000; back 4000"},
+    {1, {1500}, "done 1500; done 1500; back 1500"},
+    {1, {1000}, "open 1500; done 1000; back 1000"},
+    {1, {2000}, "done 1500; open 2000; back 2000"},
+    {3, {2000, 2000}, "done 4000; done 2000; done 2000; back 4000"},
+    {2, {-4000}, "open 2500; open 4000; back 4000"},
 };
 
-START_LOOP_TEST(a_refund_is_divided_among_the_fees, 0, G_N_ELEMENTS(divisions))
+START_LOOP_TEST(a_refund_of_refused_fees_needs_no_one, 0, G_N_ELEMENTS(goings_back))
 {
-    const struct division *division = &divisions[_i];
-    pay(division->refused);
-    for (int i = 0; i < 2 && division->amounts[i]; i++) {
-        struct payer_event event = returned((char)('r' + i), division->amounts[i], false);
+    const struct going_back *one = &goings_back[_i];
+    pay(one->refused);
+    for (int i = 0; i < 2 && one->amounts[i]; i++) {
+        struct payer_event event = returned((char)('r' + i), one->amounts[i], false);
         apply(event, AT);
         ck_assert_int_eq(step(event, AT), WF_IGNORED);
     }
-    tasks_are(division->tasks);
+    tasks_are(one->tasks);
 }
 END_TEST
 
-START_LOOP_TEST(a_reversal_is_a_task_only_if_the_refund_was_dealt_with, TASK_OPEN,
-                TASK_DISMISSED + 1)
+START_LOOP_TEST(a_reversal_is_a_task_only_if_the_refund_was_dealt_with, 0, 2)
 {
     pay(0);
     apply(returned('r', 1500, false), AT);
-    (void)settle("r", (unsigned)_i);
+    for (int again = 0; _i && again < 2; again++)
+        ck_assert_int_eq(settle("r"), again ? WF_IGNORED : WF_APPLIED);
     apply(returned('r', 1500, true), AT);
     ck_assert_int_eq(step(returned('r', 1500, true), AT), WF_IGNORED);
-    tasks_are(_i == TASK_OPEN ? "dismissed 1500+0; held 1500+2500" : "open 1500+0; held 1500+2500");
-}
-END_TEST
-
-START_TEST(only_a_dismissal_is_undone_and_a_refused_fee_is_recorded_once)
-{
-    pay(2);
-    ck_assert_int_eq(settle("a", TASK_DISMISSED), WF_APPLIED);
-    ck_assert_int_eq(settle("a", TASK_RECORDED), WF_IGNORED);
-    ck_assert_int_eq(settle("a", TASK_OPEN), WF_APPLIED);
-    ck_assert_int_eq(settle("a", TASK_RECORDED), WF_APPLIED);
-    ck_assert_int_eq(settle("a", TASK_RECORDED), WF_IGNORED);
-    ck_assert_int_eq(settle("a", TASK_OPEN), WF_IGNORED);
-    tasks_are("recorded 0+2500; held 1500+2500");
+    tasks_are(_i ? "open 1500; back 0" : "done 1500; back 0");
 }
 END_TEST
 

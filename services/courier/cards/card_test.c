@@ -69,7 +69,7 @@ static void begin(struct courier *courier, const struct wf_association *associat
     struct stripe_account *account = stripe_account_of(courier, association->id);
     wf_date today = wf_time_to_utc_date(wf_worker_now(courier->worker));
     struct card_job job = {
-        .order = {.id = "test", .on = today, .fee_count = 1, .fees = {{1, 100, 0, "Test"}}}};
+        .order = {.id = "test", .on = today, .fee_count = 1, .fees = {{1, 100, "Test"}}}};
     g_autofree char *code = g_ascii_strdown(association->id, -1);
     (void)add_step(report, account && !account->unfit ? "ok" : "failed", "");
     if (!account) {

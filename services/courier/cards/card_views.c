@@ -22,36 +22,33 @@ static const char *state_name(const struct order *order)
     return is_checked ? "checking" : names[order->state];
 }
 
-static json_t *task_view(const struct order *order, const struct card_task *task)
+static json_t *task_view(const struct card_task *task)
 {
     const char *kind = task->kind == TASK_REFUSED  ? "refused"
                        : task->kind == TASK_REFUND ? "refund"
                                                    : "dispute";
-    json_t *parts = json_array();
-    for (int32_t i = 0; i < order->fee_count; i++) {
-        if (task->parts[i])
-            wf_append(parts, json_pack("{s:i s:I}", "kind", order->fees[i].kind, "amountMinor",
-                                       (json_int_t)task->parts[i]));
-    }
-    return json_pack("{s:s s:s s:i s:I s:o s:s s:b s:b s:b}", "id", task->id, "kind", kind, "on",
-                     task->on, "amountMinor", (json_int_t)task->amount_minor, "parts", parts,
-                     "reason", task->reason, "isOpen", task->state == TASK_OPEN, "isRecorded",
-                     task->state == TASK_RECORDED, "isReversed", task->is_reversed);
+    return json_pack("{s:s s:s s:i s:I s:s s:b s:b}", "id", task->id, "kind", kind, "on", task->on,
+                     "amountMinor", (json_int_t)task->amount_minor, "reason", task->reason,
+                     "isOpen", task->is_open, "isReversed", task->is_reversed);
 }
 
 json_t *card_view(const struct payer *payer, const struct order *order)
 {
-    json_t *tasks = json_array();
+    json_t *tasks = json_array(), *fees = json_array();
     FOR_EACH (task, tasks, payer) {
         if (strcmp(task->order, order->id) == 0)
-            wf_append(tasks, task_view(order, task));
+            wf_append(tasks, task_view(task));
     }
-    return json_pack("{s:s s:s s:s s:s s:s s:i s:I s:s s:s s:b s:o}", "order", order->id, "state",
-                     state_name(order), "association", payer->association, "application",
+    FOR_EACH (fee, fees, order)
+        wf_append(fees, json_pack("{s:i s:I}", "kind", fee->kind, "amountMinor",
+                                  (json_int_t)fee->amount_minor));
+    return json_pack("{s:s s:s s:s s:s s:s s:i s:I s:I s:s s:s s:b s:o s:o}", "order", order->id,
+                     "state", state_name(order), "association", payer->association, "application",
                      payer->application, "person", order->person, "on", order->on, "amountMinor",
-                     (json_int_t)order_total(order), "currency", order->currency, "payment",
-                     order->payment, "isRefused", payer_refused(payer, order->id) != NULL, "tasks",
-                     tasks);
+                     (json_int_t)order_total(order), "backMinor",
+                     (json_int_t)payer_went_back(payer, order->id), "currency", order->currency,
+                     "payment", order->payment, "isRefused",
+                     payer_refused(payer, order->id) != NULL, "fees", fees, "tasks", tasks);
 }
 
 /* Each association has a list for each month, such as "2027-01", and the list "open" of orders with an open task. */

@@ -68,9 +68,6 @@ int payer_decode(void *service, const ProtobufCMessage *payload, void *event_at,
     } else if (event->meta.message == WF_MESSAGE_CARD_TASK_SETTLED) {
         const Endorse__V1__CardTaskSettled *from = (const void *)payload;
         event->kind = PAYER_ON_SETTLED;
-        event->task.state = from->is_undone     ? TASK_OPEN
-                            : from->is_recorded ? TASK_RECORDED
-                                                : TASK_DISMISSED;
         PAYLOAD_FIELD(&reader, event->id, card_task_settled, from, task_id);
     } else {
         decode_news(&reader, (const void *)payload, event);
@@ -83,8 +80,7 @@ int payer_decode(void *service, const ProtobufCMessage *payload, void *event_at,
 #define FEE_MEMBERS(number, i)                                                                     \
     RECORD((number), INT, order, fees[i].kind),                                                    \
         RECORD((number) + 1, LONG, order, fees[i].amount_minor),                                   \
-        RECORD((number) + 2, LONG, order, fees[i].held_minor),                                     \
-        RECORD((number) + 3, TEXT, order, fees[i].name)
+        RECORD((number) + 2, TEXT, order, fees[i].name)
 
 static const struct record_member head[] = {
     RECORD(1, TEXT, payer, association), RECORD(2, TEXT, payer, application),
@@ -109,11 +105,9 @@ static const struct record_member order_members[] = {RECORD(1, TEXT, order, id),
                                                      FEE_MEMBERS(40, 2)};
 static const struct record_member task_members[] = {
     RECORD(1, TEXT, card_task, id),          RECORD(2, TEXT, card_task, order),
-    RECORD(3, INT, card_task, kind),         RECORD(4, INT, card_task, state),
+    RECORD(3, INT, card_task, kind),         RECORD(4, BOOL, card_task, is_open),
     RECORD(5, DATE, card_task, on),          RECORD(6, LONG, card_task, amount_minor),
-    RECORD(7, BOOL, card_task, is_reversed), RECORD(8, TEXT, card_task, reason),
-    RECORD(9, LONG, card_task, parts[0]),    RECORD(10, LONG, card_task, parts[1]),
-    RECORD(11, LONG, card_task, parts[2])};
+    RECORD(7, BOOL, card_task, is_reversed), RECORD(8, TEXT, card_task, reason)};
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("order", payer, order_count, orders, PAYER_ORDERS, order_members, NULL),
     RECORD_COLLECTION("task", payer, task_count, tasks, PAYER_TASKS, task_members, NULL)};

@@ -29,12 +29,19 @@ int64_t order_total(const struct order *order)
 const struct card_task *payer_refused(const struct payer *payer, const char *order)
 {
     const struct card_task *task = WITH_ID(tasks, payer, order);
-    return task && task->state == TASK_OPEN ? task : NULL;
+    return task && task->is_open ? task : NULL;
+}
+
+int64_t payer_went_back(const struct payer *payer, const char *order)
+{
+    return SUM(task, tasks, payer,
+               task->kind != TASK_REFUSED && !task->is_reversed && strcmp(task->order, order) == 0,
+               task->amount_minor);
 }
 
 static bool has_open_task(const struct payer *payer, const struct order *order)
 {
-    return ANY(task, tasks, payer, task->state == TASK_OPEN && strcmp(task->order, order->id) == 0);
+    return ANY(task, tasks, payer, task->is_open && strcmp(task->order, order->id) == 0);
 }
 
 static void enter(struct order *order, enum order_state state, wf_time due)
@@ -69,13 +76,13 @@ static struct card_task *add_task(const struct work *work, struct card_task task
 {
     struct payer *after = work->after;
     if (after->task_count == PAYER_TASKS) {
-        struct card_task *old = FIRST(one, tasks, after, one->state != TASK_OPEN);
+        struct card_task *old = FIRST(one, tasks, after, !one->is_open);
         if (!old)
             return NULL;
         DROP(old, tasks, after);
     }
     COPY(task.order, work->order->id);
-    task.state = TASK_OPEN;
+    task.is_open = true;
     after->tasks[after->task_count] = task;
     return &after->tasks[after->task_count++];
 }
@@ -189,7 +196,6 @@ static struct wf_verdict rule_failed(struct work *work)
 static bool pass_fee(const struct work *work)
 {
     struct order *order = work->order;
-    struct order_fee *fee = &order->fees[order->fees_sent];
     if (work->event->task.reason[0]) {
         struct card_task refused = {.kind = TASK_REFUSED, .on = order->on};
         COPY(refused.reason, work->event->task.reason);
@@ -197,9 +203,7 @@ static bool pass_fee(const struct work *work)
         struct card_task *task = WITH_ID(tasks, work->after, order->id);
         if (!task && !(task = add_task(work, refused)))
             return false;
-        task->amount_minor += task->parts[order->fees_sent] = fee->amount_minor;
-    } else {
-        fee->held_minor = fee->amount_minor;
+        task->amount_minor += order->fees[order->fees_sent].amount_minor;
     }
     bool is_last = ++order->fees_sent == order->fee_count;
     enter(order, is_last ? ORDER_RECORDED : ORDER_PAID, is_last ? 0 : work->now);
@@ -239,58 +243,26 @@ static struct wf_verdict rule_pretend(struct work *work)
 
 /* ---- money that went back ---- */
 
-/* Takes what it can of `*rest` out of `*have`. */
-static int64_t take(int64_t *have, int64_t *rest)
-{
-    int64_t part = least(*have, *rest);
-    *have -= part;
-    *rest -= part;
-    return part;
-}
-
-/* A refund first cancels fees that were refused, since that is the usual answer to them.  The rest comes from the fee
- * of just that amount, or else from the last fee first. */
-static void divide(const struct work *work, struct card_task *task)
-{
-    struct order *order = work->order;
-    struct card_task *refused = WITH_ID(tasks, work->after, order->id);
-    int64_t rest = task->amount_minor, unrefunded = 0;
-    if (refused && refused->state == TASK_OPEN && task->kind == TASK_REFUND) {
-        for (int32_t i = 0; i < order->fee_count; i++) {
-            (void)take(&refused->parts[i], &rest);
-            unrefunded += refused->parts[i];
-        }
-        refused->state = unrefunded ? TASK_OPEN : TASK_DISMISSED;
-        task->state = rest ? TASK_OPEN : TASK_DISMISSED;
-    }
-    struct order_fee *exact = FIRST(fee, fees, order, fee->held_minor == rest);
-    if (exact)
-        task->parts[PLACE_OF(exact, fees, order)] = take(&exact->held_minor, &rest);
-    for (int32_t i = order->fee_count; i-- > 0;)
-        task->parts[i] += take(&order->fees[i].held_minor, &rest);
-}
-
-static void hold_again(const struct work *work, const struct card_task *task)
-{
-    for (int32_t i = 0; i < work->order->fee_count; i++)
-        work->order->fees[i].held_minor += task->parts[i];
-}
-
-/* Each sweep reports every refund and dispute again.  One that is reversed before anyone has dealt with it needs nothing. */
+/* Each sweep reports every refund and dispute again.  One that is reversed before anyone has dealt with it needs nothing.
+ * Nor does a refund of fees that were refused, which is the usual answer to them. */
 static struct wf_verdict rule_went_back(struct work *work)
 {
     const struct card_task *news = &work->event->task;
     struct card_task *task = WITH_ID(tasks, work->after, news->id);
     if (task && news->is_reversed && !task->is_reversed) {
         task->is_reversed = true;
-        task->state = task->state == TASK_OPEN ? TASK_DISMISSED : TASK_OPEN;
-        hold_again(work, task);
+        task->is_open = !task->is_open;
         return wf_applied();
     }
     if (task || news->is_reversed || !(task = add_task(work, *news)))
         return wf_ignored();
     task->on = (wf_date)wf_most(task->on, work->order->on);
-    divide(work, task);
+    struct card_task *refused = WITH_ID(tasks, work->after, work->order->id);
+    if (refused && refused->is_open && task->kind == TASK_REFUND) {
+        int64_t back = payer_went_back(work->after, work->order->id);
+        refused->is_open = back < refused->amount_minor;
+        task->is_open = back > refused->amount_minor;
+    }
     return wf_applied();
 }
 
@@ -300,20 +272,16 @@ static struct wf_verdict rule_foreign(struct work *work)
     return wf_refused(PAYER_REASON_FOREIGN);
 }
 
-/* Only a dismissal can be undone here.  What was recorded is undone where it was entered. */
 static struct wf_verdict rule_settle(struct work *work)
 {
-    const struct payer_event *event = work->event;
-    struct card_task *task = WITH_ID(tasks, work->after, event->id);
-    if (!wf_is_staff_of(event->meta.actor, work->after->association))
+    struct card_task *task = WITH_ID(tasks, work->after, work->event->id);
+    if (!wf_is_staff_of(work->event->meta.actor, work->after->association))
         return rule_foreign(work);
     if (work->order->state == ORDER_PAID) /* its next fee may still join the task */
         return wf_later(WF_SECOND);
-    if (task->state != (event->task.state == TASK_OPEN ? TASK_DISMISSED : TASK_OPEN))
+    if (!task->is_open)
         return wf_ignored();
-    task->state = event->task.state;
-    if (task->kind == TASK_REFUSED && task->state == TASK_RECORDED)
-        hold_again(work, task);
+    task->is_open = false;
     return wf_applied();
 }
 

@@ -11,7 +11,7 @@ enum { ORDER_FEES = 3, PAYER_ORDERS = 16, PAYER_TASKS = 16, CARD_REF = 127, CARD
 enum { CARD_QUICK_TRIES = 5 }; /* they take three seconds, for which a payer waits */
 #define CARD_PRETEND "pretend" /* a sandbox's key, and the ID of its checkouts */
 
-/* Stored: never change a number.  The same holds for the enums of a task. */
+/* Stored: never change a number.  The same holds for the kind of a task. */
 enum order_state {
     ORDER_QUEUED = 1, /* it waits until an earlier checkout has been closed */
     ORDER_CREATING,
@@ -24,7 +24,6 @@ enum order_state {
 struct order_fee {
     int32_t kind;
     int64_t amount_minor;
-    int64_t held_minor; /* what is on record and has not been given to a refund or a dispute */
     char name[81];
 };
 
@@ -43,15 +42,15 @@ struct order {
     bool must_close;
 };
 
-/* What a coordinator has to look at. */
+/* News that a coordinator has to look at.  What there is to record is not kept here: the workspace works that out from
+ * the application or the account, which can also be corrected by hand. */
 struct card_task {
     char id[WF_ID_MAX + 1]; /* Stripe's; for refused fees, the order's */
     char order[CARD_ORDER_LENGTH + 1];
     enum { TASK_REFUSED = 1, TASK_REFUND, TASK_DISPUTE } kind;
-    enum { TASK_OPEN = 1, TASK_RECORDED, TASK_DISMISSED } state;
+    bool is_open;
     wf_date on;
     int64_t amount_minor;
-    int64_t parts[ORDER_FEES]; /* what there is to record for each fee of the order */
     bool is_reversed;
     char reason[256];
 };
@@ -82,8 +81,7 @@ struct payer_event {
     struct order order; /* only its ID, unless it is ordered or paid */
     char id[CARD_REF + 1], url[CARD_URL + 1];
     int32_t place;
-    struct card_task
-        task; /* of a refund or a dispute; otherwise only its reason or its new state */
+    struct card_task task; /* of a refund or a dispute; otherwise only its reason */
 };
 
 struct payer_effects {
@@ -98,6 +96,8 @@ struct wf_verdict payer_step(const void *policy, const void *before, const void 
 wf_time payer_next_deadline(const void *policy, const void *state);
 bool payer_holds(const void *state, const char **broken);
 int64_t order_total(const struct order *order);
+/* What Stripe has given back of the order, in refunds and disputes. */
+int64_t payer_went_back(const struct payer *payer, const char *order);
 /* The open task about fees of the order that intake refused, or NULL. */
 const struct card_task *payer_refused(const struct payer *payer, const char *order);
 

@@ -334,10 +334,13 @@ static const char *page_with_cards(const struct courier *courier, const struct m
 {
     const struct effect_mail *mail = &filled->mail;
     bool is_renewal = mail->asker.service == WF_RENEWAL;
-    bool has_button = is_renewal ? !look->branding.contact.renewal_url[0] &&
-                                       (g_str_has_prefix(mail->template_name, "renewal-") ||
-                                        strcmp(mail->template_name, "reinstatement-received") == 0)
-                                 : !g_str_has_prefix(mail->template_name, "application-emerging");
+    bool is_lapse = strcmp(mail->template_name, "standing-lapsed") == 0 &&
+                    !effect_value(&filled->mail, "by-application");
+    bool has_button =
+        is_renewal ? !look->branding.contact.renewal_url[0] &&
+                         (g_str_has_prefix(mail->template_name, "renewal-") ||
+                          strcmp(mail->template_name, "reinstatement-received") == 0 || is_lapse)
+                   : !g_str_has_prefix(mail->template_name, "application-emerging");
     return has_button && courier->config && cards_are_offered(courier, mail->association)
                ? wf_buffer_string(
                      &filled->texts[is_renewal ? VALUE_RENEWAL_LINK : VALUE_OWN_PAGE_LINK])

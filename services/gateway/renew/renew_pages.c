@@ -126,7 +126,8 @@ static void put_paying(const struct renewal *renewal, json_t *model)
         renew_lacks(renewal, "renewal-fee") && (paying->text[0] || paying->link[0]);
     wf_put_text(model, "by_card",
                 by_card ? wf_money(renewal->page->web.locale, currency, pay_total(by_card)) : "");
-    wf_put_flag(model, "can_pay", by_card || has_other_way);
+    wf_put_flag(model, "tells_of_joining",
+                by_card || has_other_way || !renew_lacks(renewal, "renewal-fee"));
     if (!has_other_way)
         return;
     json_t *lines = json_array();
@@ -322,8 +323,6 @@ void renew_show_overview(struct renewal *renewal)
     wf_put_flag(model, "has_confirmations",
                 need_of(renewal, "renewal-fee") || need_of(renewal, "membership") ||
                     need_of(renewal, "audit"));
-    wf_put_flag(model, "must_pay_or_join",
-                renew_lacks(renewal, "renewal-fee") || renew_lacks(renewal, "membership"));
     show(renewal, "renew.html", model);
 }
 

@@ -1,7 +1,8 @@
 /* Card payments: each month's list, and what about them waits for the coordinator.  See services/courier/cards/SPEC.md. */
+#include "import_entries_on_record.h"
+#include "people/import_trial.h"
 #include "staff_page.h"
 #include "wf_card.h"
-#include "wf_labels.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -71,31 +72,73 @@ static void today(struct page *page)
     }
 }
 
-static json_t *task_model(struct page *page, const json_t *order, json_t *task)
+/* ---- Stripe's figures beside the record's ---- */
+
+static const char *fee_id(struct page *page, const json_t *order, const json_t *fee)
 {
-    json_t *model = json_copy(task), *lines = staff_put_list(model, "lines");
-    FOR_EACH_IN (part, json_object_get(task, "parts")) {
-        wf_append(lines, json_sprintf("%s: %s", wf_label("fee", kind_of(part), TEXT_ON_ACCOUNT),
-                                      staff_money(page, wf_number_in(part, "amountMinor"))));
+    return page_format(page, CARD_FEE_ID, wf_text_in(order, "payment"),
+                       (int)wf_number_in(fee, "kind"));
+}
+
+static int64_t kept_at_stripe(const json_t *order)
+{
+    return MAX(wf_number_in(order, "amountMinor") - wf_number_in(order, "backMinor"), 0);
+}
+
+static int64_t held_on_record(const json_t *order)
+{
+    return SUM_IN(fee, json_object_get(order, "fees"), wf_number_in(fee, "heldMinor"));
+}
+
+/* Gives each fee of the orders its "heldMinor" on the application or the account, and "isOnRecord".  An order is not
+ * "isCompared" if its payer is unknown or is the coordinator herself.  False: the owners have not answered yet. */
+static bool compare(struct page *page, const json_t *orders)
+{
+    struct import_source source = people_source(page);
+    json_auto_t *people = NULL, *standings = NULL, *asked = json_array();
+    FOR_EACH_IN (order, orders) {
+        json_int_t on = wf_number_in(order, "on");
+        wf_append(asked, json_pack("{s:s s:I s:I s:i}", "person", wf_text_in(order, "person"), "on",
+                                   on, "until", on, "amount", 1));
     }
-    wf_put_text(model, "title", title_of(page, order, task));
-    wf_put_text(model, "day", staff_day(page, (wf_date)wf_number_in(task, "on")));
-    wf_put_flag(model, page_format(page, "is_%s", wf_text_in(task, "kind")), true);
-    wf_put_flag(model, "can_record", json_array_size(lines) && !wf_flag_in(task, "isReversed"));
-    return model;
+    if (!import_ask_entries(&source, IMPORT_PAYMENTS, asked, &people, &standings))
+        return false;
+    FOR_EACH_IN (order, orders) {
+        const json_t *found = json_array_get(people, order_at);
+        json_auto_t *entries = import_both_alike(found, json_array_get(standings, order_at));
+        wf_put_flag(order, "isCompared",
+                    json_object_get(found, "alike") && !staff_is(order, "state", "recording"));
+        FOR_EACH_IN (fee, json_object_get(order, "fees")) {
+            const json_t *entry = wf_list_find(entries, "id", fee_id(page, order, fee));
+            wf_put_flag(fee, "isOnRecord", entry != NULL);
+            wf_put_number(fee, "heldMinor",
+                          wf_number_in(entry, "amount") - wf_number_in(entry, "refunded"));
+        }
+    }
+    return true;
 }
 
 static json_t *order_model(struct page *page, const json_t *order)
 {
     const char *application = wf_text_in(order, "application");
-    json_t *model = json_copy((json_t *)order), *tasks = json_array();
-    FOR_EACH_IN (task, json_object_get(order, "tasks"))
-        wf_append(tasks, task_model(page, order, task));
-    wf_put(model, "tasks", tasks);
+    json_t *model = json_deep_copy(order);
+    int64_t kept = kept_at_stripe(order), held = held_on_record(order);
+    FOR_EACH_IN (task, json_object_get(model, "tasks")) {
+        wf_put_text(task, "title", title_of(page, order, task));
+        wf_put_text(task, "day", staff_day(page, (wf_date)wf_number_in(task, "on")));
+        wf_put_flag(task, "is_dispute", staff_is(task, "kind", "dispute"));
+    }
+    wf_put_flag(model, "is_open",
+                ANY_IN(task, json_object_get(order, "tasks"), wf_flag_in(task, "isOpen")));
     wf_put_text(model, "name", name_of(page, order));
     wf_put_text(model, "day", staff_day(page, (wf_date)wf_number_in(order, "on")));
     wf_put_text(model, "amount", staff_money(page, wf_number_in(order, "amountMinor")));
-    wf_put_flag(model, "is_recording", staff_is(order, "state", "recording"));
+    wf_put_text(model, "kept", staff_money(page, kept));
+    wf_put_text(model, "held", staff_money(page, held));
+    if (wf_flag_in(order, "isCompared") && kept != held)
+        wf_put(model, "differs",
+               json_pack("{s:b s:s}", "has_more", held > kept, "by",
+                         staff_money(page, ABS(held - kept))));
     wf_put_text(model, "record_url",
                 application[0] ? staff_url(page, "/applications/%s", application)
                                : staff_url(page, "/people/%s", wf_text_in(order, "person")));
@@ -110,15 +153,14 @@ static const char *month_of(struct page *page, wf_date day)
 static void show_month(struct page *page)
 {
     wf_date first = 0;
-    int64_t total = 0;
     if (!wf_date_parse(page_format(page, "%s-01", page_field(page, "month")), &first))
         (void)wf_date_parse(page_format(page, "%s-01", month_of(page, page->today)), &first);
     const json_t *offered = page_ask(page, WF_MESSAGE_CARDS_OFFERED, "courier", NULL),
                  *orders = ask_list(page, month_of(page, first));
-    if (!orders)
+    if (!orders || !compare(page, orders))
         return;
-    FOR_EACH_IN (order, orders)
-        total += wf_number_in(order, "amountMinor");
+    int64_t total = SUM_IN(order, orders, wf_number_in(order, "amountMinor")),
+            kept = SUM_IN(order, orders, kept_at_stripe(order));
     const char *next = month_of(page, first + 31);
     json_t *model = json_pack("{s:o s:s s:s s:s s:s s:b}", "rows",
                               staff_models(page, staff_sorted(page, orders, "on"), order_model),
@@ -129,119 +171,147 @@ static void show_month(struct page *page)
     wf_put_optional(model, "count",
                     total ? wf_counted(json_array_size(orders), TEXT_PAYMENT, TEXT_PAYMENTS)
                           : NULL);
+    wf_put_optional(model, "kept", kept < total ? staff_money(page, kept) : NULL);
     page_show(page, "cards.html", TEXT_TITLE, model);
 }
 
+/* NULL: the page waits, or has answered. */
 static const json_t *open_order(struct page *page)
 {
-    const json_t *order = wf_is_card_order(page->id)
-                              ? page_ask(page, WF_MESSAGE_CARD_ORDER_ASKED, payer_of(page),
-                                         json_pack("{s:s}", "order", page->id))
-                              : NULL;
+    json_t *order = wf_is_card_order(page->id)
+                        ? page_ask(page, WF_MESSAGE_CARD_ORDER_ASKED, payer_of(page),
+                                   json_pack("{s:s}", "order", page->id))
+                        : NULL;
     if (wf_text_in(order, "payment")[0])
-        return order;
+        return compare(page, page_keep(page, json_pack("[O]", order))) ? order : NULL;
     page_not_found(page);
     return NULL;
 }
 
-static void show_order(struct page *page)
-{
-    const json_t *order = open_order(page);
-    if (order)
-        page_show(page, "cards_order.html", TEXT_TITLE_ONE, order_model(page, order));
-}
+/* ---- making the record agree with Stripe ---- */
 
-/* The act that enters one fee's part of a task.  A dispute counts as a refund, since the money went back either way. */
-static struct page_call entry_of(struct page *page, const json_t *order, const json_t *task,
-                                 const json_t *part)
+enum correction { ENTER, REFUND, UNDO_REFUNDS };
+
+/* A dispute counts as a refund, since the money went back either way.  It has the day of Stripe's latest. */
+static struct page_call correction_of(struct page *page, const json_t *order, const json_t *fee,
+                                      enum correction what, int64_t minor)
 {
-    const char *application = wf_text_in(order, "application"),
-               *day = staff_iso(page, (wf_date)wf_number_in(task, "on")),
-               *why = staff_is(task, "kind", "refund") ? TEXT_WHY_REFUND : TEXT_WHY_DISPUTE;
-    int kind = (int)wf_number_in(part, "kind");
-    const char *id = page_format(page, CARD_FEE_ID, wf_text_in(order, "payment"), kind);
+    const char *application = wf_text_in(order, "application"), *id = fee_id(page, order, fee);
+    int64_t on = what == ENTER
+                     ? wf_number_in(order, "on")
+                     : MOST_IN(task, json_object_get(order, "tasks"), wf_number_in(task, "on"));
+    const char *day = staff_iso(page, (wf_date)MAX(on, wf_number_in(order, "on")));
     struct page_call call = {
         .to = application[0] ? page_format(page, "intake/application/%s", application)
                              : page_format(page, "intake/person/%s", wf_text_in(order, "person")),
-        .number = (unsigned)kind};
-    if (staff_is(task, "kind", "refused")) {
+        .number = (unsigned)wf_number_in(fee, "kind") << 2 | what};
+    if (what == ENTER) {
         call.message = application[0] ? WF_MESSAGE_FEE_PAID : WF_MESSAGE_STANDING_FEE_PAID;
-        call.data = json_pack("{s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(part),
+        call.data = json_pack("{s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(fee),
                               "currency", wf_text_in(order, "currency"), "paidOn", day);
     } else if (application[0]) {
         call.message = WF_MESSAGE_FILE_ACT;
-        call.data = json_pack("{s:s s:s s:s s:s}", "kind", "FILE_REFUND", "itemId", id, "untilOn",
-                              day, "why", why);
+        call.data = json_pack("{s:s s:s s:s s:s s:b}", "kind", "FILE_REFUND", "itemId", id,
+                              "untilOn", day, "why", TEXT_WHY, "undone", what == UNDO_REFUNDS);
     } else {
-        call.message = WF_MESSAGE_STANDING_FEE_REFUNDED;
-        call.data = json_pack("{s:s s:s s:s}", "paymentId", id, "refundedOn", day, "reason", why);
+        call.message = what == REFUND ? WF_MESSAGE_STANDING_FEE_REFUNDED
+                                      : WF_MESSAGE_STANDING_REFUND_WITHDRAWN;
+        call.data = json_pack("{s:s s:s* s:s}", "paymentId", id, "refundedOn",
+                              what == REFUND ? day : NULL, "reason", TEXT_WHY);
     }
-    wf_put_number(call.data, "amountMinor", wf_number_in(part, "amountMinor"));
+    wf_put(call.data, "amountMinor", minor ? json_integer(minor) : NULL);
     wf_put_optional(call.data, "association", application[0] ? "" : page->association);
     return call;
 }
 
-/* Only intake knows a coordinator's own case, so a dry run asks it before a task is dismissed. */
-static bool is_own_case(struct page *page, const json_t *order, const json_t *task)
+/* An application takes a second refund of the same amount on the same day for a repeat. */
+static bool correct(struct page *page, struct page_call call)
 {
-    struct page_call call = entry_of(
-        page, order, task, page_keep(page, json_pack("{s:i s:i}", "kind", 1, "amountMinor", 1)));
+    const struct page_answer *answer = page_act(page, &call);
+    if (answer->is_unchanged)
+        page_problem(page, NULL, TEXT_TAKEN_FOR_REPEAT);
+    return answer->is_ok && !answer->is_unchanged;
+}
+
+/* A record that holds too little first gets the whole payment back, because refunds can only be undone together.  A refund
+ * then comes from the fee of just that amount, or else from the last fee first. */
+static bool make_agree(struct page *page, const json_t *order)
+{
+    const json_t *fees = json_object_get(order, "fees");
+    bool lacks = held_on_record(order) < kept_at_stripe(order);
+    const char *held = lacks ? "amountMinor" : "heldMinor";
+    FOR_EACH_IN (fee, lacks ? fees : NULL) {
+        int64_t whole = wf_number_in(fee, "amountMinor");
+        bool is_there = wf_flag_in(fee, "isOnRecord");
+        if (wf_number_in(fee, "heldMinor") < whole &&
+            !correct(page, correction_of(page, order, fee, is_there ? UNDO_REFUNDS : ENTER,
+                                         is_there ? 0 : whole)))
+            return false;
+    }
+    int64_t rest = SUM_IN(fee, fees, wf_number_in(fee, held)) - kept_at_stripe(order);
+    const json_t *exact = FIRST_IN(fee, fees, wf_number_in(fee, held) == rest);
+    for (size_t i = json_array_size(fees); rest > 0 && i-- > 0;) {
+        const json_t *fee = exact ? exact : json_array_get(fees, i);
+        int64_t part = MIN(rest, wf_number_in(fee, held));
+        if (part > 0 && !correct(page, correction_of(page, order, fee, REFUND, part)))
+            return false;
+        rest -= part;
+    }
+    return true;
+}
+
+/* Only intake knows a coordinator's own case, so a dry run asks it first. */
+static bool may_settle(struct page *page, const json_t *order)
+{
+    struct page_call call =
+        correction_of(page, order, json_array_get(json_object_get(order, "fees"), 0), ENTER, 1);
     call.is_dry = call.is_optional = true;
     const struct page_answer *answer = page_act(page, &call);
     if (staff_is_own_case(answer) || answer->reply == WF_REPLY_BUSY)
         page_problem(page, NULL, answer->text);
-    return !answer->has_come || page_has_problems(page);
+    return answer->has_come && !page_has_problems(page);
 }
 
-static void settle(struct page *page)
+static void settle(struct page *page, const json_t *order)
+{
+    const char *application = wf_text_in(order, "application");
+    bool records = page_field(page, "record")[0] && wf_flag_in(order, "isCompared") &&
+                   held_on_record(order) != kept_at_stripe(order);
+    if (!may_settle(page, order))
+        return;
+    staff_record(page,
+                 &(struct staff_record_entry){
+                     .what = records ? TEXT_RECORD_AGREED : TEXT_RECORD_DISMISSED,
+                     .about = application[0]
+                                  ? page_format(page, "application/%s", application)
+                                  : page_format(page, "person/%s", wf_text_in(order, "person"))});
+    bool is_done = !records || make_agree(page, order);
+    FOR_EACH_IN (task, json_object_get(order, "tasks")) {
+        if (is_done && wf_flag_in(task, "isOpen"))
+            is_done = page_act(page, &(struct page_call){.message = WF_MESSAGE_CARD_TASK_SETTLED,
+                                                         .to = payer_of(page),
+                                                         .data = json_pack("{s:s}", "taskId",
+                                                                           wf_text_in(task, "id")),
+                                                         .number = (unsigned)task_at})
+                          ->is_ok;
+    }
+    if (is_done)
+        page_done(page, page->web.path, records ? TEXT_RECORDED : TEXT_DISMISSED);
+}
+
+static void serve_order(struct page *page)
 {
     const json_t *order = open_order(page);
-    const json_t *task = wf_list_find(json_object_get(order, "tasks"), "id", page->second_id);
-    const char *here = staff_url(page, "/cards/%s", page->id);
-    bool is_undo = g_str_has_suffix(page->web.path, "/undo");
-    bool records = !is_undo && page_field(page, "record")[0] && !wf_flag_in(task, "isReversed");
-    if (!task || wf_flag_in(task, "isOpen") == is_undo || wf_flag_in(task, "isRecorded")) {
-        page_done(page, here, TEXT_SETTLED_BEFORE);
-        return;
-    }
-    bool is_ready = !is_own_case(page, order, task);
-    const char *application = wf_text_in(order, "application");
-    if (is_ready)
-        staff_record(
-            page, &(struct staff_record_entry){
-                      .what = is_undo                             ? TEXT_RECORD_REOPENED
-                              : !records                          ? TEXT_RECORD_DISMISSED
-                              : staff_is(task, "kind", "refused") ? TEXT_RECORD_ENTERED
-                                                                  : TEXT_RECORD_WENT_BACK,
-                      .about = application[0]
-                                   ? page_format(page, "application/%s", application)
-                                   : page_format(page, "person/%s", wf_text_in(order, "person"))});
-    FOR_EACH_IN (part, records ? json_object_get(task, "parts") : NULL) {
-        struct page_call call = entry_of(page, order, task, part);
-        if (is_ready)
-            is_ready = page_act(page, &call)->is_ok;
-        else
-            json_decref(call.data);
-    }
-    if (!is_ready ||
-        !page_act(page, &(struct page_call){.message = WF_MESSAGE_CARD_TASK_SETTLED,
-                                            .to = payer_of(page),
-                                            .data = json_pack("{s:s s:b s:b}", "taskId",
-                                                              page->second_id, "isRecorded",
-                                                              records, "isUndone", is_undo)})
-             ->is_ok)
-        show_order(page);
-    else if (records || is_undo)
-        page_done(page, here, is_undo ? TEXT_REOPENED : TEXT_RECORDED);
-    else
-        page_done_undo(page, here, TEXT_DISMISSED, page_format(page, "%s/undo", page->web.path));
+    if (order && page->web.is_post)
+        settle(page, order);
+    if (order)
+        page_show(page, "cards_order.html", TEXT_TITLE_ONE, order_model(page, order));
 }
 
 static const struct staff_route routes[] = {
     {STAFF_GET, "/A/cards", READERS, show_month},
-    {STAFF_GET, "/A/cards/{}", READERS, show_order},
-    {STAFF_POST, "/A/cards/{}/{}", STAFF_COORDINATOR, settle},
-    {STAFF_POST, "/A/cards/{}/{}/undo", STAFF_COORDINATOR, settle},
+    {STAFF_GET, "/A/cards/{}", READERS, serve_order},
+    {STAFF_POST, "/A/cards/{}", STAFF_COORDINATOR, serve_order},
     {0},
 };
 static const struct staff_link links[] = {{STAFF_MORE_LISTS, 25, "/A/cards", TEXT_TITLE, TEXT_HINT},
