@@ -204,7 +204,7 @@ def a_renewal_is_paid_and_disputed(office):
     sees(avery.fees(), "Pay by card")
     office.stripe.conclude(dispute, "won")
     office.sweep()
-    sees(today(office), f"{AVERY} lost a dispute")
+    sees(today(office), f"You won the dispute with {AVERY}")
     sees(task_of(office, ready).submit("Record the payment"), "both have $25")
     sees(avery.record(), "Balance $0")
     lacks(today(office), "Open the payment")
@@ -242,7 +242,18 @@ def a_check_meanwhile_leaves_a_credit(office):
     payment = office.stripe.pay(checkout_of(ready))
     lacks(sees(sees(office.back(ready), ARRIVED).follow("Back to my renewal"), "You have a credit of $25"), "cannot pay")
     assert blake.record().text.count("The check was returned") == 1
+    sees(blake.record(), "Card payment")
+    sees(office.get("/cards"), "Perhaps also entered by hand")
     corrections_by_hand_are_seen(office, blake, ready, payment)
+    check = re.search(r"/refund\?entry=(?!pi_)[^\"]+", blake.record().html)[0]
+    sees(office.robin.get(blake.record().path + check).submit("Save", reason=WHY, amount="5"))
+    refund = office.stripe.refund(payment, 500)
+    office.sweep()
+    sees(task_of(office, ready), "Another of their payments has a refund")
+    office.stripe.conclude(refund, "failed")
+    office.sweep()
+    sees(today(office), f"{BLAKE} did not get a refund of $5")
+    task_of(office, ready).submit("Mark as done")
 
 
 def the_export_asks_nothing_and_doubles_nothing(office):

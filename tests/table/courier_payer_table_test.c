@@ -251,7 +251,7 @@ START_LOOP_TEST(a_refund_of_refused_fees_needs_no_one, 0, G_N_ELEMENTS(goings_ba
 }
 END_TEST
 
-START_LOOP_TEST(a_reversal_is_a_task_only_if_the_refund_was_dealt_with, 0, 2)
+START_LOOP_TEST(a_reversal_is_a_task_whether_or_not_the_refund_was_dealt_with, 0, 2)
 {
     pay(0);
     apply(returned('r', 1500, false), AT);
@@ -259,7 +259,7 @@ START_LOOP_TEST(a_reversal_is_a_task_only_if_the_refund_was_dealt_with, 0, 2)
         ck_assert_int_eq(settle("r"), again ? WF_IGNORED : WF_APPLIED);
     apply(returned('r', 1500, true), AT);
     ck_assert_int_eq(step(returned('r', 1500, true), AT), WF_IGNORED);
-    tasks_are(_i ? "open 1500; back 0" : "done 1500; back 0");
+    tasks_are("open 1500; back 0");
 }
 END_TEST
 

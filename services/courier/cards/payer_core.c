@@ -243,15 +243,14 @@ static struct wf_verdict rule_pretend(struct work *work)
 
 /* ---- money that went back ---- */
 
-/* Each sweep reports every refund and dispute again.  One that is reversed before anyone has dealt with it needs nothing.
- * Nor does a refund of fees that were refused, which is the usual answer to them. */
+/* Each sweep reports every refund and dispute again.  A reversal always needs a look, since the refund may have been
+ * entered by hand.  A refund of fees that were refused needs none, since that is the usual answer to them. */
 static struct wf_verdict rule_went_back(struct work *work)
 {
     const struct card_task *news = &work->event->task;
     struct card_task *task = WITH_ID(tasks, work->after, news->id);
     if (task && news->is_reversed && !task->is_reversed) {
-        task->is_reversed = true;
-        task->is_open = !task->is_open;
+        task->is_reversed = task->is_open = true;
         return wf_applied();
     }
     if (task || news->is_reversed || !(task = add_task(work, *news)))

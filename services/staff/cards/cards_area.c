@@ -90,6 +90,20 @@ static int64_t held_on_record(const json_t *order)
     return SUM_IN(fee, json_object_get(order, "fees"), wf_number_in(fee, "heldMinor"));
 }
 
+/* An entry by hand may stand for this very payment, or for its refund.  Only a person can tell. */
+static void note_lookalikes(json_t *order, const json_t *entries)
+{
+    FOR_EACH_IN (entry, entries) {
+        if (wf_is_card_fee(wf_text_in(entry, "id")))
+            continue;
+        if (wf_number_in(entry, "refunded") > 0)
+            wf_put_flag(order, "has_other_refund", true);
+        else if (wf_number_in(entry, "on") == wf_number_in(order, "on") &&
+                 wf_number_in(entry, "amount") == kept_at_stripe(order))
+            wf_put_flag(order, "has_twin", true);
+    }
+}
+
 /* Gives each fee of the orders its "heldMinor" on the application or the account, and "isOnRecord".  An order is not
  * "isCompared" if its payer is unknown or is the coordinator herself.  False: the owners have not answered yet. */
 static bool compare(struct page *page, const json_t *orders)
@@ -98,8 +112,9 @@ static bool compare(struct page *page, const json_t *orders)
     json_auto_t *people = NULL, *standings = NULL, *asked = json_array();
     FOR_EACH_IN (order, orders) {
         json_int_t on = wf_number_in(order, "on");
-        wf_append(asked, json_pack("{s:s s:I s:I s:i}", "person", wf_text_in(order, "person"), "on",
-                                   on, "until", on, "amount", 1));
+        wf_append(asked,
+                  json_pack("{s:s s:I s:I s:i}", "person", wf_text_in(order, "person"), "on",
+                            on - IMPORT_NEAR_DAYS, "until", on + IMPORT_NEAR_DAYS, "amount", 1));
     }
     if (!import_ask_entries(&source, IMPORT_PAYMENTS, asked, &people, &standings))
         return false;
@@ -108,6 +123,7 @@ static bool compare(struct page *page, const json_t *orders)
         json_auto_t *entries = import_both_alike(found, json_array_get(standings, order_at));
         wf_put_flag(order, "isCompared",
                     json_object_get(found, "alike") && !staff_is(order, "state", "recording"));
+        note_lookalikes(order, entries);
         FOR_EACH_IN (fee, json_object_get(order, "fees")) {
             const json_t *entry = wf_list_find(entries, "id", fee_id(page, order, fee));
             wf_put_flag(fee, "isOnRecord", entry != NULL);

@@ -56,7 +56,9 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
     const char *name = item_name(wf_text_in(entry, "item")),
                *check = wf_text_in(payment, "check_name");
     if (!name)
-        name = check[0] ? check : TEXT_ROW_PAYMENT;
+        name = check[0]                            ? check
+               : wf_flag_in(payment, "is_by_card") ? TEXT_ROW_CARD
+                                                   : TEXT_ROW_PAYMENT;
     json_t *row = add_row(rows, people_int(entry, "on"), name, wf_number_in(entry, "chargedMinor"),
                           wf_number_in(entry, "paidMinor"));
     wf_put_flag(row, "is_bounce", staff_is(entry, "item", "returned"));
