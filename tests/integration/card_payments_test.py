@@ -218,9 +218,9 @@ def corrections_by_hand_are_seen(office, one, ready, payment):
         office.system.wait_quiet()
 
     def mends(difference, button, agreed):
-        sees(office.get("/cards"), f"Their record has {difference.rpartition(' ')[2]} of it")
+        sees(office.get("/cards"), difference.replace(" of it", ""))
         sees(sees(task_of(office, ready), difference).submit(button), f"both have {agreed}")
-        lacks(office.get("/cards"), "Their record has")
+        lacks(office.get("/cards"), "their record has")
 
     by_hand("undo-payment", "Remove")
     mends("Stripe has $25 of it, and their record has $0", "Record the payment", "$25")
@@ -254,6 +254,18 @@ def a_check_meanwhile_leaves_a_credit(office):
     office.sweep()
     sees(today(office), f"{BLAKE} did not get a refund of $5")
     task_of(office, ready).submit("Mark as done")
+
+
+def a_join_keeps_the_payment_in_view(office):
+    """Devon has paid, and their record ends in that of Emery, who has paid too."""
+    stays, ended = office.id_of(EMERY), office.id_of(DEVON)
+    payment, = recorded(office.renewer(DEVON))
+    sees(sees(office.get(f"/people/{stays}/join?other={ended}"), "After the join").submit("Join", stays=stays, reason=WHY))
+    office.stripe.refund(payment, 1500)
+    office.sweep()
+    page = next(page for link in today(office).all("a") if "/cards/" in link.attributes.get("href", "")
+                and payment in (page := office.robin.get(link.attributes["href"])).text)
+    sees(page.submit("Record the refund"), "both have $35")
 
 
 def the_export_asks_nothing_and_doubles_nothing(office):
@@ -300,7 +312,7 @@ def a_restore_finds_payments_again(office):
     wait_until("the lost application's payment", lambda: "paid $95 by card that we could not apply" in today(office).text)
     sees(office.get("/cards"), lost, "9 payments")
     task = today(office).follow("Open the payment")
-    sees(task.submit("Mark as done"), "It is off Today")
+    sees(sees(task, "Look up the payer at Stripe").submit("Mark as done"), "It is off Today")
     office.sweep()
     sees(today(office), "Gil Sample was refunded $20")
     assert len(recorded(office.renewer(AVERY))) == 1
@@ -403,7 +415,7 @@ def main():
         office.robin.sign_in()
         for check in (a_renewal_is_paid_and_disputed, a_check_meanwhile_leaves_a_credit, the_export_asks_nothing_and_doubles_nothing,
                       an_outage_slows_nothing_else, a_restore_finds_payments_again, the_last_day_counts_however_late_we_learn_of_it,
-                      late_fees_reinstatements_and_debts_are_paid):
+                      late_fees_reinstatements_and_debts_are_paid, a_join_keeps_the_payment_in_view):
             step(check, office)
         pages += [page.html for page in map(office.robin.get, (BASE + "/more", BASE + "/cards"))] + [json.dumps(office.system.conditions())]
         step(nothing_leaks, office, pages, ada)

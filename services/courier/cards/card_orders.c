@@ -194,7 +194,9 @@ static void fee_answered(void *context, const struct wf_outcome *outcome)
     const Endorse__V1__EventResult *result = is_taken ? wf_result_of(outcome, &arena) : NULL;
     bool is_pending = result && result->kind == RESULT(PENDING);
     bool is_unanswered = !result && (outcome->reply == WF_REPLY_BUSY || recording->asks_result);
-    g_autofree char *reason = g_utf8_make_valid(result ? result->text : TEXT_CARD_NOT_TAKEN, -1);
+    /* Intake calls a record that it does not have another portal's, or another association's. */
+    bool is_known = result && !g_str_has_prefix(result->reason, "other-");
+    g_autofree char *reason = g_utf8_make_valid(is_known ? result->text : TEXT_CARD_NOT_TAKEN, -1);
     if (strlen(reason) >= sizeof((struct card_task){0}).reason)
         *g_utf8_find_prev_char(reason, reason + sizeof((struct card_task){0}).reason) = '\0';
     news.kind = is_pending || is_unanswered ? CARD_NEWS(FAILED) : CARD_NEWS(RECORDED);

@@ -42,12 +42,12 @@ json_t *card_view(const struct payer *payer, const struct order *order)
     FOR_EACH (fee, fees, order)
         wf_append(fees, json_pack("{s:i s:I}", "kind", fee->kind, "amountMinor",
                                   (json_int_t)fee->amount_minor));
-    return json_pack("{s:s s:s s:s s:s s:s s:i s:I s:I s:s s:s s:b s:o s:o}", "order", order->id,
-                     "state", state_name(order), "association", payer->association, "application",
-                     payer->application, "person", order->person, "on", order->on, "amountMinor",
-                     (json_int_t)order_total(order), "backMinor",
-                     (json_int_t)payer_went_back(payer, order->id), "currency", order->currency,
-                     "payment", order->payment, "isRefused",
+    return json_pack("{s:I s:s s:s s:s s:s s:s s:i s:I s:I s:s s:s s:b s:o s:o}", "at",
+                     (json_int_t)order->since, "order", order->id, "state", state_name(order),
+                     "association", payer->association, "application", payer->application, "person",
+                     order->person, "on", order->on, "amountMinor", (json_int_t)order_total(order),
+                     "backMinor", (json_int_t)payer_went_back(payer, order->id), "currency",
+                     order->currency, "payment", order->payment, "isRefused",
                      payer_refused(payer, order->id) != NULL, "fees", fees, "tasks", tasks);
 }
 

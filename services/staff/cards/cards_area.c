@@ -104,10 +104,24 @@ static void note_lookalikes(json_t *order, const json_t *entries)
     }
 }
 
+/* True if the payer's record was joined to another, whose ID the order then gets. */
+static bool follow_join(struct page *page, json_t *order)
+{
+    struct page_call call = {
+        .message = WF_MESSAGE_PEOPLE_READ,
+        .to = "intake",
+        .data = json_pack("{s:s s:s}", "view", "one", "person", wf_text_in(order, "person")),
+        .is_optional = true};
+    const char *joined = wf_text_in(page_query(page, &call)->json, "joinedTo");
+    wf_put_optional(order, "person", joined);
+    return joined[0];
+}
+
 /* Gives each fee of the orders its "heldMinor" on the application or the account, and "isOnRecord".  An order is not
  * "isCompared" if its payer is unknown or is the coordinator herself.  False: the owners have not answered yet. */
 static bool compare(struct page *page, const json_t *orders)
 {
+    bool has_joined = false;
     struct import_source source = people_source(page);
     json_auto_t *people = NULL, *standings = NULL, *asked = json_array();
     FOR_EACH_IN (order, orders) {
@@ -123,6 +137,7 @@ static bool compare(struct page *page, const json_t *orders)
         json_auto_t *entries = import_both_alike(found, json_array_get(standings, order_at));
         wf_put_flag(order, "isCompared",
                     json_object_get(found, "alike") && !staff_is(order, "state", "recording"));
+        has_joined |= !json_object_get(found, "alike") && follow_join(page, order);
         note_lookalikes(order, entries);
         FOR_EACH_IN (fee, json_object_get(order, "fees")) {
             const json_t *entry = wf_list_find(entries, "id", fee_id(page, order, fee));
@@ -131,7 +146,7 @@ static bool compare(struct page *page, const json_t *orders)
                           wf_number_in(entry, "amount") - wf_number_in(entry, "refunded"));
         }
     }
-    return true;
+    return has_joined ? compare(page, orders) : !page_is_waiting(page);
 }
 
 static json_t *order_model(struct page *page, const json_t *order)
@@ -178,12 +193,13 @@ static void show_month(struct page *page)
     int64_t total = SUM_IN(order, orders, wf_number_in(order, "amountMinor")),
             kept = SUM_IN(order, orders, kept_at_stripe(order));
     const char *next = month_of(page, first + 31);
-    json_t *model = json_pack("{s:o s:s s:s s:s s:s s:b}", "rows",
-                              staff_models(page, staff_sorted(page, orders, "on"), order_model),
-                              "month", wf_month(page->locale, first), "total",
-                              staff_money(page, total), "earlier", month_of(page, first - 1),
-                              "later", strcmp(next, month_of(page, page->today)) <= 0 ? next : "",
-                              "is_offered", wf_flag_in(offered, "isOffered"));
+    json_t *model = json_pack(
+        "{s:o s:s s:s s:s s:s s:b}", "rows",
+        staff_models(page, staff_sorted(page, staff_sorted(page, orders, "at"), "on"), order_model),
+        "month", wf_month(page->locale, first), "total", staff_money(page, total), "earlier",
+        month_of(page, first - 1), "later",
+        strcmp(next, month_of(page, page->today)) <= 0 ? next : "", "is_offered",
+        wf_flag_in(offered, "isOffered"));
     wf_put_optional(model, "count",
                     total ? wf_counted(json_array_size(orders), TEXT_PAYMENT, TEXT_PAYMENTS)
                           : NULL);

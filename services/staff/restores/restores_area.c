@@ -110,6 +110,9 @@ static void show_restore(struct page *page)
     wf_put_text(model, "until", moment(page, wf_number_in(model, "at")));
     wf_put_flag(model, "is_done", wf_number_in(model, "settled") & role_of(page));
     wf_put_flag(model, "is_ops", staff_is_at_ops(page));
+    struct page_call cards = {
+        .message = WF_MESSAGE_CARDS_OFFERED, .to = "courier", .is_optional = true};
+    wf_put_flag(model, "takes_cards", wf_flag_in(page_query(page, &cards)->json, "isOffered"));
     wf_put_flag(model, "has_exams", staff_roles_here(page) & STAFF_EXAM_OFFICE);
     wf_put_flag(model, "is_office", page->role & STAFF_EXAM_OFFICE);
     if (!(page->role & STAFF_EXAM_OFFICE))
