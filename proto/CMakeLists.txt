@@ -16,6 +16,7 @@ add_custom_command(
   COMMAND ${PROTOC_C} -I${CMAKE_CURRENT_SOURCE_DIR} --c_out=${generated} ${protos}
   VERBATIM)
 add_library(endorse_proto STATIC ${sources})
+target_compile_options(endorse_proto PRIVATE ${WF_LIGHT}) # tables, and calls of the library
 # SYSTEM keeps the project's warnings out of generated code; the source folder carries messages.def.
 target_include_directories(endorse_proto SYSTEM PUBLIC ${generated})
 target_include_directories(endorse_proto PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

@@ -12,15 +12,16 @@ endif()
 # Our headers are included in quotes.  With -I, each system header would first be looked for in fifty folders of ours.
 set(CMAKE_INCLUDE_FLAG_C "-iquote ")
 
+# A thin archive only lists its objects.
+set(CMAKE_C_CREATE_STATIC_LIBRARY "rm -f <TARGET>" "<CMAKE_AR> qcsT <TARGET> <OBJECTS>")
+
 set(WF_SANITIZE "" CACHE STRING "empty, address,undefined or thread")
 option(WF_WERROR "warnings stop the build; off for packages, whose compiler may be newer" ON)
 option(WF_FUZZ "build the libFuzzer harnesses (clang only)" OFF)
 
+set(WF_LIGHT "" CACHE STRING "compiler options for code that spends its time in libraries; empty: those of all code")
+
 find_program(MOLD mold)
-find_program(CCACHE ccache)
-if(CCACHE)
-  set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE})
-endif()
 
 add_library(wf_instrument INTERFACE) # reaches generated code too
 # A plain if(): the comma in "address,undefined" breaks a generator expression.
@@ -43,7 +44,34 @@ target_compile_options(
 if(CMAKE_C_COMPILER_ID MATCHES Clang)
   target_compile_options(wf_warnings INTERFACE -Wno-string-conversion) # WF_ASSERT(!"a sentence")
 endif()
-target_compile_definitions(wf_warnings INTERFACE _GNU_SOURCE)
+# Some libraries ask for the last three.  All files get them, because precompiled headers fit only the same options.
+target_compile_definitions(wf_warnings INTERFACE _GNU_SOURCE _FILE_OFFSET_BITS=64 _LARGEFILE64_SOURCE)
+target_compile_options(wf_warnings INTERFACE -pthread)
+
+# Reading the large headers would take a third of the build, so gcc reads them once.  ccache could keep nothing that was
+# compiled with them.  Behind -Wp, the option does not make clang-tidy open gcc's file.
+if(CMAKE_C_COMPILER_LAUNCHER OR NOT CMAKE_C_COMPILER_ID STREQUAL GNU)
+  set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
+endif()
+set(CMAKE_C_COMPILE_OPTIONS_USE_PCH -Wp,-include,<PCH_HEADER>)
+set(wf_options_full "")
+set(wf_options_light ${WF_LIGHT})
+set(wf_options_none -O0 -Wno-format-truncation)
+
+# wf_optimize(target full|light|none): the options of that level, and the headers that were precompiled with them.
+function(wf_optimize name level)
+  set(headers wf_headers_${level})
+  if(NOT TARGET ${headers})
+    file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/headers.c CONTENT "")
+    add_library(${headers} OBJECT EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/headers.c)
+    target_compile_options(${headers} PRIVATE ${wf_options_${level}})
+    target_precompile_headers(${headers} PRIVATE ${CMAKE_SOURCE_DIR}/deploy/cmake/precompiled.h)
+    target_include_directories(${headers} SYSTEM PRIVATE ${CMAKE_SOURCE_DIR}/deploy/cmake)
+    target_link_libraries(${headers} PRIVATE endorse_proto PkgConfig::GLIB PkgConfig::JANSSON PkgConfig::SODIUM wf_instrument wf_warnings)
+  endif()
+  target_compile_options(${name} PRIVATE ${wf_options_${level}})
+  target_precompile_headers(${name} REUSE_FROM ${headers})
+endfunction()
 
 # wf_library(name [DEPENDS public...] [PRIVATE private...]): every .c of the folder; headers of the
 # folder are visible to whoever links it, and to nobody else: a wrong include does not compile.
@@ -57,9 +85,12 @@ function(wf_library name)
     add_library(${name} STATIC ${A_SOURCES})
     target_include_directories(${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
     target_link_libraries(${name} PUBLIC ${A_DEPENDS} PRIVATE ${A_PRIVATE} wf_instrument wf_warnings)
-    # Of a service, only the core runs long enough under a sanitizer to pay for being optimized.
-    if(WF_SANITIZE AND NOT WF_FUZZ AND CMAKE_CURRENT_SOURCE_DIR MATCHES "/services/" AND NOT name MATCHES "_core$")
-      target_compile_options(${name} PRIVATE -O0 -Wno-format-truncation)
+    file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
+    # Of a service or an import, only the cores and the search for exam readers compute enough to pay for full optimization.
+    if(folder MATCHES "^(services|tests|common/domain/.*import)" AND NOT name MATCHES "_core$|^wf_exam$")
+      wf_optimize(${name} light)
+    else()
+      wf_optimize(${name} full)
     endif()
   else() # headers only
     add_library(${name} INTERFACE)
@@ -103,8 +134,10 @@ function(wf_test source)
   endif()
   add_dependencies(${A_LABEL}_tests ${name})
   # Most tests run for less time than it takes to optimize and link them.
-  if(NOT A_LABEL MATCHES "property|sim")
-    target_compile_options(${name} PRIVATE -O0)
+  if(A_LABEL MATCHES "property|sim")
+    wf_optimize(${name} light)
+  else()
+    wf_optimize(${name} none)
   endif()
   if(MOLD)
     target_link_options(${name} PRIVATE -fuse-ld=mold)

@@ -1,8 +1,5 @@
 #!/usr/bin/python3
-"""The README's first command in a bare Debian 13: deploy/run installs its packages, builds, and plays the demo.
-With a ccache folder as argument, the build starts from a copy of it."""
-import sys
-
+"""The README's first command in a bare Debian 13: deploy/run installs its packages, builds, and plays the demo."""
 from roots import bare_archive, call, inside, need_roots, root_from
 from system import ROOT, free_ports
 
@@ -12,9 +9,6 @@ if __name__ == "__main__":
         checkout = root / "src/endorse"
         checkout.mkdir(parents=True)
         call("xargs", "-0", "cp", "-a", "--parents", "-t", checkout, input=call("git", "ls-files", "-z", cwd=ROOT), cwd=ROOT)
-        if sys.argv[1:]:
-            call("cp", "-a", sys.argv[1], root / "root/.ccache")
-            inside(root, "apt-get update; apt-get install -y ccache")
         said = inside(root, f"cd /src/endorse; HOME=/root deploy/run --exit-after-demo --port {free_ports()}")
         assert "were endorsed" in said and "not supported" not in said, said
         assert (root / "usr/share/zoneinfo/US/Eastern").exists(), "a policy that Debian 12 accepts would be refused"
