@@ -11,11 +11,12 @@ static const char titles[] =
 static const char endorsements[] = "imh ecmh imhe ecmhe iecmhe fimhe imhs imhm imhmc imhmp imhmrf "
                                    "ifrs ecfa ecfs ecfrs ecmhs ecmhm "
                                    "ecmhmc ecmhmp ecmhmrf";
-static const char *const nicknames[] = {
-#define NICKNAMES(row) row,
+/* One text, so that one search finds a word's rows.  A NUL stands before and after each row. */
+static const char nicknames[] = "\0"
+#define NICKNAMES(row) row "\0"
 #include "nicknames.def"
 #undef NICKNAMES
-};
+    ;
 
 static bool equal(struct name_span a, struct name_span b)
 {
@@ -213,8 +214,13 @@ static bool is_latin(struct name_span word)
 
 static void add_nicknames(struct name_term *term)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(nicknames); i++) {
-        const char *row = nicknames[i];
+    const char *end = nicknames + sizeof nicknames, *at = nicknames;
+    size_t length = term->word.length;
+    while (length && (at = memmem(at, (size_t)(end - at), term->word.text, length))) {
+        const char *row = at;
+        while (row[-1])
+            row--;
+        at += strlen(at);
         if (!is_among(term->word, row))
             continue;
         while (*row && term->nickname_count < NAME_NICKNAMES_MAX)
