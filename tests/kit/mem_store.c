@@ -437,14 +437,16 @@ static int mem_secrets(struct wf_store *store, struct wf_secret_read *reads, siz
     return 0;
 }
 
-static int mem_forget(struct wf_store *store, unsigned partition, const char *name,
+static int mem_forget(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
                       struct wf_error *error)
 {
     struct mem_store *mem = mem_of(store);
     if (mem_fails(mem, error))
         return -1;
-    g_autofree char *key = mem_key(store, partition, "s:", MEM_TEXT(name));
-    g_hash_table_remove(mem->world->keys, key);
+    for (size_t i = 0; i < count; i++) {
+        g_autofree char *key = mem_key(store, keys[i].partition, "s:", MEM_TEXT(keys[i].name));
+        g_hash_table_remove(mem->world->keys, key);
+    }
     return 0;
 }
 

@@ -123,7 +123,7 @@ int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t c
                   struct wf_error *error);
 int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
                       struct wf_error *error);
-int redis_forget(struct wf_store *store, unsigned partition, const char *name,
+int redis_forget(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
                  struct wf_error *error);
 int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *error);
 int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, bool is_durable,

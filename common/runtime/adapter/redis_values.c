@@ -139,14 +139,15 @@ static int done(struct redis_store *redis, unsigned partition, int type, const c
     return 0;
 }
 
-int redis_forget(struct wf_store *store, unsigned partition, const char *name,
+int redis_forget(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
                  struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
-    redis_put_head(redis_link_of(redis, partition), 2);
-    redis_put_text(redis_link_of(redis, partition), "DEL");
-    redis_put_key(redis, partition, "s:", name);
-    return done(redis, partition, REDIS_REPLY_INTEGER, "destroy a key", error);
+    redis_put_head(&redis->links[0], 1 + count);
+    redis_put_text(&redis->links[0], "DEL");
+    for (size_t i = 0; i < count; i++)
+        redis_put_key(redis, keys[i].partition, "s:", keys[i].name);
+    return done(redis, 0, REDIS_REPLY_INTEGER, "destroy a key", error);
 }
 
 int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *error)

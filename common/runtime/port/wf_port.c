@@ -342,7 +342,14 @@ int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_
 int wf_store_forget(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_error *error)
 {
-    return store->ops->forget(store, partition, name, error);
+    return wf_store_forget_all(
+        store, &(struct wf_secret_read){.partition = partition, .name = name}, 1, error);
+}
+
+int wf_store_forget_all(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
+                        struct wf_error *error)
+{
+    return store->ops->forget(store, keys, count, error);
 }
 
 int wf_store_rewrite(struct wf_store *store, unsigned partition, struct wf_error *error)

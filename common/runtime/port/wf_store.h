@@ -273,6 +273,9 @@ int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_
                      struct wf_error *error) WF_MUST_CHECK;
 int wf_store_forget(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_error *error) WF_MUST_CHECK;
+/* Destroys many keys with one write to the disk. */
+int wf_store_forget_all(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
+                        struct wf_error *error) WF_MUST_CHECK;
 /* Makes the store rewrite its log, which removes destroyed keys from disk too.  WF_AGAIN while another
  * rewrite runs, since it may have started too early: retry. */
 int wf_store_rewrite(struct wf_store *store, unsigned partition,
@@ -354,7 +357,7 @@ struct wf_store_ops {
     int (*secrets)(struct wf_store *, struct wf_secret_read *, size_t, struct wf_error *);
     /* Stores new keys in one round trip, even when full.  WF_AGAIN if one of the names is taken. */
     int (*add_secrets)(struct wf_store *, const struct wf_secret_read *, size_t, struct wf_error *);
-    int (*forget)(struct wf_store *, unsigned, const char *, struct wf_error *);
+    int (*forget)(struct wf_store *, const struct wf_secret_read *, size_t, struct wf_error *);
     int (*rewrite)(struct wf_store *, unsigned, struct wf_error *);
     int (*beat)(struct wf_store *, const char *, struct wf_bytes, bool is_durable,
                 struct wf_error *);

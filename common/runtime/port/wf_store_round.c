@@ -132,17 +132,17 @@ static int round_secret(struct wf_store *store, unsigned partition, const char *
     return 0;
 }
 
-/* Destroys a key. The deferred keys are written first, because one may be the marker of this
+/* Destroys keys. The deferred keys are written first, because one may be the marker of this
  * erasure, which must be on disk before the key is gone. */
-static int round_forget(struct wf_store *store, unsigned partition, const char *name,
+static int round_forget(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
                         struct wf_error *error)
 {
     struct round *round = round_of(store);
     if (write_new(store, error))
         return -1;
-    (void)g_hash_table_remove(round->keys,
-                              &(struct wf_secret_read){.partition = partition, .name = name});
-    return round->adapter->forget(store, partition, name, error);
+    for (size_t i = 0; i < count; i++)
+        (void)g_hash_table_remove(round->keys, &keys[i]);
+    return round->adapter->forget(store, keys, count, error);
 }
 
 static int round_counts(struct wf_store *store, const char *name, uint64_t *counts,

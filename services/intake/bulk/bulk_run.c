@@ -16,10 +16,11 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
-    AT_ONCE = 5,  /* items in flight; other requests queue behind them */
-    QUIET_MS = 5, /* the usual gap between two questions of one page */
+    REFRESH_EVERY = 4, /* parts */
+    QUIET_MS = 5,      /* the usual gap between two questions of one page */
     YIELD_MOST_MS = 60,
     PAUSE_LEAST_MS = 4,
+    PAUSE_SHARED_MS = 50, /* an item whose pause is longer has waited for a quarter of a second */
     PAUSE_MOST_MS = 1000,
     TEXT_MOST = 600
 };
@@ -69,7 +70,7 @@ static void make_key(const struct task *task, char key[static WF_ID_MAX + 1])
 
 static void try_later(struct task *task, int phase)
 {
-    task->pause = CLAMP(2 * task->pause, PAUSE_LEAST_MS, PAUSE_MOST_MS);
+    task->pause = CLAMP(task->pause + task->pause / 4, PAUSE_LEAST_MS, PAUSE_MOST_MS);
     task->due = monotonic(task->run) + task->pause;
     task->phase = phase;
 }
@@ -232,17 +233,22 @@ static bool is_behind_another(const struct bulk_run *run, size_t place)
 
 static wf_time advance(struct bulk_run *run, wf_time now)
 {
-    wf_time next = WF_NEVER;
+    wf_time next = WF_NEVER, results_at = 0;
     size_t open = 0;
     /* Pause briefly for a page's questions, each of which would otherwise wait for a commit. */
     wf_time yields_until = MIN(run->intake->page_asked_at + QUIET_MS, run->sent_at + YIELD_MOST_MS);
     if (now < yields_until)
         return yields_until;
     run->sent_at = now;
-    for (size_t i = 0; i < run->count && open < AT_ONCE; i++) {
+    for (size_t i = 0; i < run->count; i++) {
         struct task *task = &run->tasks[i];
+        /* Results come in order, so while an item has none, it is too early to look for the later ones. */
+        if (task->phase == PENDING && results_at)
+            task->due = MAX(task->due, results_at);
         if (task->phase == PENDING && task->due <= now)
             look_for_result(task);
+        if (task->phase == PENDING && task->pause < PAUSE_SHARED_MS && !results_at)
+            results_at = task->due;
         while (task->phase == TO_SEND && task->due <= now && !is_behind_another(run, i))
             send_step(task);
         if ((task->phase == TO_SEND || task->phase == PENDING) && task->due > now)
@@ -310,9 +316,10 @@ void bulk_perform(struct intake *intake, const struct wf_address *aggregate, con
     intake->bulk->runs = run;
     (void)g_strlcpy(run->id, id, sizeof run->id);
     wf_arena_init(&run->arena, BULK_ARENA);
-    /* Refresh the directory after each part, or the next page would pay for all their changes. */
-    if (load(run, &error) || (person_directory_is_read(intake) &&
-                              person_directory_refresh(intake, &error) && error.code != WF_AGAIN))
+    /* Refresh the directory now and then, or the next page would pay for the changes of all parts. */
+    if (load(run, &error) ||
+        (bulk->parts_done % REFRESH_EVERY == 0 && person_directory_is_read(intake) &&
+         person_directory_refresh(intake, &error) && error.code != WF_AGAIN))
         free_run(&intake->bulk->runs);
     else
         (void)advance(run, monotonic(run));

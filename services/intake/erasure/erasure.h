@@ -30,6 +30,7 @@ intake_seal_f erasure_destroy_application;
 /* ---- erasure_keys.c ---- */
 
 intake_job_f erasure_person_job;
+wf_time erasure_removed_turn(struct intake *intake, wf_time now);
 /* Call it when a paper's or an application's key is destroyed, since other programs then destroy theirs. */
 void erasure_rewrite_soon(struct intake *intake);
 wf_time erasure_rewrite_turn(struct intake *intake, wf_time now);

@@ -10,6 +10,8 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
+#include <string.h>
+
 #define REWRITE_AFTER_PAPER (10 * WF_MINUTE)
 
 /* Carries out an erasure and reports it to the record.  On failure, the record's deadline
@@ -28,23 +30,41 @@ static void destroy_key(struct intake *intake, const struct wf_address *person,
                         &message.base);
 }
 
-/* Destroys the key of a record that an import's Undo removed, unless the ID is in use again. */
-static void drop_key(struct intake *intake, const char *person)
-{
-    struct wf_error error = {0};
-    g_autofree struct person_state *state = g_new(struct person_state, 1);
-    if (wf_current_read(intake->worker, &person_machine, person, state, &error) ||
-        (state->state == PERSON_NONE &&
-         wf_people_forget(wf_worker_store(intake->worker), person, &error)))
-        wf_log(WF_LOG_ERASURE, "person=%s cause=%s", person, error.text);
-}
-
 void erasure_person_job(struct intake *intake, const struct wf_address *person, const void *job)
 {
     if (strcmp(job, PERSON_REMOVED) == 0)
-        drop_key(intake, person->id);
+        intake->erasure->removed = g_slist_prepend(intake->erasure->removed, g_strdup(person->id));
     else
         destroy_key(intake, person, job);
+}
+
+/* Destroys the keys of the records that an import's Undo removed in this turn, unless an ID is in use again. */
+wf_time erasure_removed_turn(struct intake *intake, wf_time now)
+{
+    (void)now;
+    if (!intake->erasure->removed)
+        return WF_NEVER;
+    struct wf_error error = {0};
+    size_t count = 0, most = g_slist_length(intake->erasure->removed);
+    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    g_autofree struct wf_secret_read *keys = g_new0(struct wf_secret_read, most);
+    g_autofree char *names = g_malloc_n(most, WF_KEY_NAME);
+    for (const GSList *id = intake->erasure->removed; id; id = id->next) {
+        if (wf_current_read(intake->worker, &person_machine, id->data, state, &error)) {
+            wf_log(WF_LOG_ERASURE, "person=%s cause=%s", (const char *)id->data, error.text);
+        } else if (state->state == PERSON_NONE) {
+            char *name = names + count * WF_KEY_NAME;
+            wf_people_key_name(name, id->data);
+            keys[count++] =
+                (struct wf_secret_read){.partition = wf_partition(id->data), .name = name};
+        }
+    }
+    if (count && wf_store_forget_all(wf_worker_store(intake->worker), keys, count, &error)) {
+        for (size_t i = 0; i < count; i++)
+            wf_log(WF_LOG_ERASURE, "person=%s cause=%s", strchr(keys[i].name, ':') + 1, error.text);
+    }
+    g_clear_slist(&intake->erasure->removed, g_free);
+    return WF_NEVER;
 }
 
 void erasure_rewrite_soon(struct intake *intake)

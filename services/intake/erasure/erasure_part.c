@@ -26,6 +26,6 @@ const struct intake_part erasure_part = {
     .handlers = handlers,
     .questions = questions,
     .state_size = sizeof(struct erasure_floor),
-    .turns = {erasure_sweep_turn, erasure_rewrite_turn},
+    .turns = {erasure_removed_turn, erasure_sweep_turn, erasure_rewrite_turn},
     .closes = {erasure_sweep_close},
 };
