@@ -27,6 +27,10 @@ struct wf_machine {
     size_t state_size; /* of the plain structs the core works on */
     size_t event_size; /* begins with struct wf_event_meta */
     size_t effects_size;
+    /* Zeroing large structs would be most of a step's work.  So the runtime leaves alone the last bytes of the event and
+     * of the effects, which their writers zero as far as they use them, and `after` if the step assigns it whole. */
+    size_t event_tail, effects_tail;
+    bool assigns_after;
     /* true: an aggregate takes one message of one lane in its life (a mail); senders then keep no
      * sequence for it and always send 1. */
     bool one_shot;

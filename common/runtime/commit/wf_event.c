@@ -131,7 +131,7 @@ int wf_event_keep(struct wf_worker *worker, struct wf_work *work, const uint8_t 
 int wf_event_decode(struct wf_worker *worker, const struct wf_work *work, struct wf_bytes kept,
                     const uint8_t entropy[32], struct wf_error *error)
 {
-    memset(worker->event, 0, work->machine->event_size);
+    memset(worker->event, 0, work->machine->event_size - work->machine->event_tail);
     (void)begin_event(worker, work, entropy);
     if (!work->handler)
         return 0; /* a deadline has no payload to decode */

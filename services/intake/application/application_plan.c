@@ -555,6 +555,7 @@ const struct wf_machine application_machine = {
     .state_size = sizeof(struct application_state),
     .event_size = sizeof(struct application_event),
     .effects_size = sizeof(struct application_effects),
+    .assigns_after = true,
     .step = application_step,
     .next_deadline = application_next_deadline,
     .holds = application_holds,

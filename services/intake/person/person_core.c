@@ -30,8 +30,7 @@ struct person_effect *person_push(struct person_work *work, enum person_effect_i
                                   int32_t index)
 {
     struct person_effect *effect = &work->effects->list[work->effects->count++];
-    effect->kind = kind;
-    effect->index = index;
+    *effect = (struct person_effect){.kind = kind, .index = index};
     return effect;
 }
 

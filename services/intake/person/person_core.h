@@ -416,7 +416,6 @@ struct person_event {
             struct person_associations erased; /* JOINING: where the other one is erased */
             struct person_associations own;    /* JOINING: and whose it is */
         } join;
-        struct person_state said; /* SAID: a joined record, without links and standings */
         struct person_claim ruled;
         struct {
             struct person_death told;
@@ -458,6 +457,8 @@ struct person_event {
             char unchecked_at[32];
         } told;
     } is;
+    /* Only for SAID: a joined record, without links and standings.  For other events, it is not even zeroed. */
+    struct person_state said;
 };
 
 enum person_effect_id {

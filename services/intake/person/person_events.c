@@ -422,7 +422,8 @@ DECODING(said, PersonSaid)
                                         .length = from->fields[i]->value.len});
     wf_fields_sort(&fields);
     event->same_hours = from->alike_are_same;
-    if (person_read(&fields, &event->is.said, reader->error))
+    memset(&event->said, 0, sizeof event->said);
+    if (person_read(&fields, &event->said, reader->error))
         reader->bad = true;
     wf_fields_fini(&fields);
 }

@@ -587,7 +587,7 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
  * sign-in address stays with the record that has it. */
 static void person_end_reader(struct wf_plan *plan, const struct person_event *event)
 {
-    const struct person_state *said = &event->is.said;
+    const struct person_state *said = &event->said;
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     Endorse__V1__ExamReaderEnrolled none = ENDORSE__V1__EXAM_READER_ENROLLED__INIT; /* not active */
     message.person_id =
@@ -1118,6 +1118,9 @@ const struct wf_machine person_machine = {
     .state_size = sizeof(struct person_state),
     .event_size = sizeof(struct person_event),
     .effects_size = sizeof(struct person_effects),
+    .event_tail = sizeof(struct person_event) - offsetof(struct person_event, said),
+    .effects_tail = sizeof(struct person_effects) - offsetof(struct person_effects, list),
+    .assigns_after = true,
     .step = person_step,
     .next_deadline = person_next_deadline,
     .holds = person_holds,

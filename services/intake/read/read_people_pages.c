@@ -228,10 +228,10 @@ static json_t *try_join(const struct viewing *viewing, const char *id, const cha
 {
     if (viewing_load(viewing, other, error))
         return NULL;
-    event->is.said = *viewing->state;
+    event->said = *viewing->state;
     event->meta.self = wf_address_make(WF_INTAKE, "person", id);
     event->meta.from = wf_address_make(WF_INTAKE, "person", other);
-    (void)g_strlcpy(event->is.said.joined, id, sizeof event->is.said.joined);
+    (void)g_strlcpy(event->said.joined, id, sizeof event->said.joined);
     if (viewing_load(viewing, id, error))
         return NULL;
     int32_t own = viewing->state->activity_count;
@@ -239,7 +239,7 @@ static json_t *try_join(const struct viewing *viewing, const char *id, const cha
     person_try_join(&viewing->intake->policy, event, wf_worker_now(viewing->intake->worker),
                     viewing->state, effects);
     g_free(effects);
-    return list_doubles(&event->is.said, viewing->state, own);
+    return list_doubles(&event->said, viewing->state, own);
 }
 
 /* "joined" {person, other, sameHours}: {person, doubles}, as if the other record had ended in theirs */

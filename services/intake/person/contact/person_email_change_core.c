@@ -110,7 +110,7 @@ static const char *association_of_both(const struct person_state *stays,
 /* After a join, emails the ended record's address if it differs, since it is no longer used. */
 static void tell_joined(struct person_work *work, const struct person_state *before)
 {
-    const struct person_state *said = &work->event->is.said;
+    const struct person_state *said = &work->event->said;
     if (!may_be_written_to(said) || person_is_same_text(&said->email, &work->after->email))
         return;
     char *association = person_push(work, PERSON_TELL_FORMER, 0)->association;

@@ -336,7 +336,7 @@ static bool is_duplicate_in_join(const struct person_work *work,
         alike += is_same(&state->activities[i], activity);
     if (!work->event->same_hours)
         return place >= 0 && is_same(&state->activities[place], activity);
-    for (const struct person_activity *one = work->event->is.said.activities; one < activity; one++)
+    for (const struct person_activity *one = work->event->said.activities; one < activity; one++)
         alike -= is_same(one, activity);
     return alike > 0;
 }
@@ -362,7 +362,7 @@ static void note_former(struct person_work *work, struct person_activity *own,
  * `same_hours`, or if they are supervision by the same provider. */
 void person_pair_duplicate_hours(struct person_work *work)
 {
-    const struct person_state *said = &work->event->is.said;
+    const struct person_state *said = &work->event->said;
     bool has_twin[PERSON_ACTIVITIES] = {0}, is_twin[PERSON_ACTIVITIES] = {0};
     for (int round = 0; round < 2; round++) {
         for (int32_t i = 0; i < said->activity_count; i++) {

@@ -116,7 +116,7 @@ static void take_opposed(struct person_state *after, const struct person_state *
 /* Lists where the ended record's keeper had the person.  Its periods stand in for its standings, which are not sent. */
 static void list_kept_at(const struct person_work *work, struct person_associations *list)
 {
-    const struct person_state *said = &work->event->is.said;
+    const struct person_state *said = &work->event->said;
     const struct person_associations *serves = &work->event->sender.serves;
     for (int32_t i = 0; i < serves->count; i++) {
         const char *association = serves->ids[i];
@@ -140,7 +140,7 @@ static void take_keeper(struct person_work *work, const char *association)
      * other. */
     if (!has_portal && person_associations_have(&work->event->sender.keeper_serves, association))
         person_remember_portal(after, association, after->keeper);
-    person_remember_portal(after, association, work->event->is.said.keeper);
+    person_remember_portal(after, association, work->event->said.keeper);
 }
 
 /* Carries over the proof that the ended record's associations mean this person, which they had only
@@ -151,7 +151,7 @@ static void take_proofs(struct person_work *work, const struct person_associatio
     struct person_associations proven = {0};
     bool is_shared = false;
     for (int32_t i = 0; i < kept_at->count; i++) {
-        if (person_tie_to(&work->event->is.said, kept_at->ids[i], &sender->serves) != PERSON_OWN)
+        if (person_tie_to(&work->event->said, kept_at->ids[i], &sender->serves) != PERSON_OWN)
             continue;
         person_associations_add(&proven, kept_at->ids[i]);
         is_shared |=
@@ -199,7 +199,7 @@ static void tell_everybody(struct person_work *work)
 struct wf_verdict person_rule_take_over(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_state *said = &work->event->is.said;
+    const struct person_state *said = &work->event->said;
     if (strcmp(said->joined, work->event->meta.self.id) != 0 || after->other_count == PERSON_OTHERS)
         return wf_ignored();
     memcpy(after->others[after->other_count++].id, work->event->meta.from.id,
@@ -347,7 +347,7 @@ static struct wf_verdict undo(struct person_work *work)
 struct wf_verdict person_rule_mirror(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_state *said = &work->event->is.said;
+    const struct person_state *said = &work->event->said;
     if (strcmp(work->event->meta.from.id, after->joined) != 0)
         return wf_ignored();
     if (strcmp(said->joined, work->event->meta.self.id) == 0)

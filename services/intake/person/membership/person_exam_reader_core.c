@@ -100,13 +100,13 @@ void person_follow_sign_in(struct person_work *work, const struct person_state *
     struct person_state *after = work->after;
     bool is_portal = person_is_portal(person_actor_of(event));
     bool is_shared = event->kind == PERSON_EVENT_SAID && after->reader[0] &&
-                     strcmp(after->reader, event->is.said.reader) == 0 &&
+                     strcmp(after->reader, event->said.reader) == 0 &&
                      (!before->reader[0] || after->state == PERSON_JOINED);
     bool is_moved =
         event->kind == PERSON_EVENT_JOINING ||
         (after->state == PERSON_KNOWN && !person_is_same_text(&before->email, &after->email));
     if (is_shared)
-        share_reader(after, &event->is.said);
+        share_reader(after, &event->said);
     else if (before->reader[0] && is_moved && !is_portal)
         keep_sign_in(after, before);
     bool is_confirmed = (event->kind == PERSON_EVENT_ADDRESS && is_portal) ||
