@@ -4,11 +4,12 @@
 
 # Prints a setting as the programs read it: from the environment, the file, or the default.
 setting() { # setting NAME [DEFAULT]
-    local variable=ENDORSE_${1^^} line value=""
+    local variable=ENDORSE_${1^^} lines line value=""
     local pattern="^[[:space:]]*$1[[:space:]]*=[[:space:]]*(\"([^\"]*)\"|'([^']*)'|([^[:space:]#]+))"
-    while read -r line || [ -n "$line" ]; do
-        [[ $line == \#* || ! $line =~ $pattern ]] || value=${BASH_REMATCH[2]}${BASH_REMATCH[3]}${BASH_REMATCH[4]}
-    done <"$config_file"
+    mapfile -t lines <"$config_file"
+    for line in "${lines[@]/#\#*/}"; do
+        [[ $line != *"$1"* || ! $line =~ $pattern ]] || value=${BASH_REMATCH[2]}${BASH_REMATCH[3]}${BASH_REMATCH[4]}
+    done
     printf '%s\n' "${!variable:-${value:-${2:-}}}"
 }
 
@@ -79,13 +80,24 @@ name_variable() { # name_variable COMPLAINT
 
 # Every program checks the settings before any starts, so mistakes appear in the terminal.
 check_settings() { # check_settings SECRETS-FOLDER
-    local name said environment=()
+    local name said each environment=()
+    local -A answers
     for name in "${!derived[@]}"; do environment+=("ENDORSE_${name^^}=${derived[$name]}"); done
+    for name in $spokes; do # all at once, since each reads the policies
+        exec {each}< <(env "${environment[@]}" "$bin/endorse-$name" --config "$config_file" --state-dir "$state_dir" \
+            --secrets-file "$1/$name.secrets" --check-config yes 2>&1 && echo passed)
+        answers[$name]=$each
+    done
     for name in $spokes; do
-        said=$(env "${environment[@]}" "$bin/endorse-$name" --config "$config_file" --state-dir "$state_dir" \
-            --secrets-file "$1/$name.secrets" --check-config yes 2>&1) ||
+        each=${answers[$name]}
+        IFS= read -rd "" -u "$each" said || exec {each}<&-
+        answers[$name]=${said%$'\n'}
+    done
+    for name in $spokes; do
+        said=${answers[$name]}
+        [[ $said == *$'\n'passed ]] ||
             fail 78 "endorse-$name is misconfigured: $(tail -n 1 <<<"$said" | text_of_log_line)$(name_variable "$said")"
-        sed -n '/^note: /p' <<<"$said"
+        [[ $said != *"note: "* ]] || sed -n '/^note: /p' <<<"$said"
     done
 }
 

@@ -61,7 +61,9 @@ make_folders() {
     chmod 0700 "$state_dir/secrets" "$state_dir/redis" "$state_dir/audit"
     if [ -n "$separate_users" ]; then
         chgrp "$group" "$run_dir" && chmod 1770 "$run_dir"
-        chown -R "endorse-courier:$group" "$state_dir/mail" && chmod -R u=rwX,g=rX,o= "$state_dir/mail"
+        # A sandbox keeps every letter, so only those that are not the courier's yet are touched.
+        find "$state_dir/mail" \( -type d -o ! -user endorse-courier \) ! -type l \
+            -exec chown "endorse-courier:$group" {} + -exec chmod u=rwX,g=rX,o= {} +
         chown -R endorse-audit "$state_dir/audit"
         chgrp -hR "$group" "$state_dir/documents" && chmod 0750 "$state_dir/documents" && chmod 0770 "$state_dir"/documents/?
         own endorse-redis "$state_dir/redis"
@@ -136,8 +138,9 @@ configure_store() {
 }
 
 admin_redis() {
-    REDISCLI_AUTH=$(awk '$1 == "redis-password" { print $2 }' "$state_dir/secrets/admin.secrets") \
-        redis-cli --no-auth-warning -s "$run_dir/redis.sock" --user admin "$@"
+    local secret=""
+    has_secret redis-password "$state_dir/secrets/admin.secrets" || secret=""
+    REDISCLI_AUTH=$secret redis-cli --no-auth-warning -s "$run_dir/redis.sock" --user admin "$@"
 }
 
 # An inactive registry that a new store has from its first day needs no coordinator's confirmation

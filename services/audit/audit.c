@@ -18,6 +18,9 @@
 #include "audit_texts.def"
 
 enum { READ_PIECE = 256 * 1024 }; /* bytes read per turn, which bounds how long a question waits */
+/* At a start, people wait for the other programs to load.  So a large copy is read on only after a while. */
+enum { PIECES_AT_START = 64 };
+static const wf_time start_lasts = 5 * WF_SECOND;
 static const wf_time retry_after = 10 * WF_SECOND;
 static const wf_time redis_after = WF_SECOND;
 static const wf_time turn_after = WF_SECOND / 10;
@@ -411,8 +414,10 @@ static wf_time work(struct audit *audit, wf_time now)
         fail_disk(audit, &error, now);
         return audit->retry_at;
     }
+    if (audit->is_reading && ++audit->pieces_read == PIECES_AT_START)
+        audit->retry_at = now + start_lasts;
     if (audit->is_reading)
-        return now;
+        return MAX(now, audit->retry_at);
     wf_time next = is_due(audit, now) ? run_cycle(audit, now) : audit->next_cycle;
     return audit->is_index_behind ? now : MIN(next, audit->next_look);
 }

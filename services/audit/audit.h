@@ -20,6 +20,7 @@ struct audit {
     bool is_drained;             /* the last cycle of a drain is done */
     bool is_in_cycle;
     wf_time next_cycle, retry_at; /* monotonic */
+    uint64_t pieces_read;         /* of the copy, since the program started */
     wf_time followed;             /* wall-clock time of the last finished cycle, or 0 */
     char error[200];              /* why the last cycle failed, or "" */
     uint64_t told;                /* number of the last alarm that was logged */

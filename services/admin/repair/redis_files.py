@@ -1,4 +1,5 @@
 """Redis's files: a snapshot with its own checksum, a log without one, and the manifest that lists them.  SPEC 1."""
+import concurrent.futures
 import hashlib
 import mmap
 import os
@@ -78,19 +79,27 @@ def grown(path: Path, known: list[object] | None) -> list[object] | None:
         return [status.st_ino, file.tell(), running.hexdigest()]
 
 
+def judge(path: Path, known: list[object] | None, takes_notes: bool) -> tuple[list[object] | None, str]:
+    """Returns what to remember of a file, and its damage or ""."""
+    try:
+        if not known and not takes_notes:  # there is nothing to compare a checksum with, now or later
+            return None, "" if is_sound(path) else CHANGED
+        now = grown(path, known)
+        return now, "" if now and (now == known or is_sound(path)) else CHANGED
+    except PermissionError:
+        raise
+    except OSError:
+        return None, CHANGED if path.exists() else MISSING
+
+
 def check(here: Site, takes_notes: bool = True) -> list[Damage]:
     manifest, before = here.read(MANIFEST), notes.recall(here, "redis")
     paths = listed(here, (manifest or b"").decode("latin-1"))
     damages = [Damage(MANIFEST, MISSING if manifest is None else CHANGED)] if not paths and (manifest or files(here)) else []
     known = {}
-    for path in paths or ():
-        try:
-            now = grown(path, before.get(path.name))
-            why = "" if now and (now == before.get(path.name) or is_sound(path)) else CHANGED
-        except PermissionError:
-            raise
-        except OSError:
-            now, why = None, CHANGED if path.exists() else MISSING
+    with concurrent.futures.ThreadPoolExecutor() as pool:  # a start waits for this
+        verdicts = list(pool.map(lambda path: judge(path, before.get(path.name), takes_notes), paths or ()))
+    for path, (now, why) in zip(paths or (), verdicts):
         known[path.name] = before.get(path.name) if why else now
         damages += [Damage(f"{FOLDER}/{path.name}", why)] if why else []
     if here.read(MANIFEST) != manifest:  # a rewrite came in between
