@@ -213,14 +213,17 @@ def check_blindness_and_terminal(system, operator):
     assert ctl("dead", "try", "--all")["done"] == 2 and system.doors.run("dead", "retry", "--all") == 1
     first = ctl("dead", "list")[0]["id"]
     ctl("dead", "discard", first, "--reason", "A slip")
+    # Whoever reads the list of people next finds the damage again.  The program's own look could come at any moment here.
+    system.doors.run("people", "find", "Nobody", "--association", ASSOCIATION)
+    wait_until("the damage to show again", lambda: len(ctl("dead", "list")) == 2)
     ctl("dead", "restore", first)
-    assert ctl("--by", "Kim Sample", "dead", "repair", "--all", "--reason", "Bad block")["done"] == 2
+    assert ctl("--by", "Kim Sample", "dead", "repair", "--all", "--reason", "Bad block")["done"] == 3 and not ctl("dead", "list")
     assert portal.post(renamed).json["result"] == "applied"
     assert system.doors.run("queues", "pause", "--all") == system.doors.run("queues", "resume", "gateway") == 78
     ctl("queues", "drain", "--all", "--reason", "Before the move")
     shows(operator.get("/staff/ops/queues"), "Go on with everything")
     ctl("queues", "resume", "--all")
-    shows(operator.get("/staff/ops/record"), "Kim Sample", "Bad block", "(2 of 2)", "Before the move",
+    shows(operator.get("/staff/ops/record"), "Kim Sample", "Bad block", "(3 of 3)", "Before the move",
           "13 of 13 went through", "The disk failed last night", "accepted")
 
 
