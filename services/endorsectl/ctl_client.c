@@ -2,6 +2,7 @@
 #include "ctl_installation.h"
 
 #include "wf_arena.h"
+#include "wf_loading.h"
 #include "wf_prelude.h"
 #include "wf_time.h"
 #include "zmq_bus.h"
@@ -18,14 +19,20 @@
 
 #include "mend_texts.def"
 
-enum { PATIENCE_MS = 5000, ARENA_BYTES = 16 * 1024 * 1024 };
+enum {
+    PATIENCE_MS = 5000,
+    LOADING_PAUSE_MS = 100,
+    LOADING_TOLD_MS = 2000,
+    ARENA_BYTES = 16 * 1024 * 1024
+};
 
 struct ctl_client {
     struct wf_bus *bus;
     struct wf_arena arena;
     struct wf_buffer frame;
     uint64_t request;
-    json_t *views; /* the answers that ctl_view lent */
+    wf_time loading_told_at; /* monotonic */
+    json_t *views;           /* the answers that ctl_view lent */
 };
 
 static int open_client(struct ctl *ctl, struct wf_error *error)
@@ -108,9 +115,23 @@ static void fill_answer(const Endorse__V1__Reply *reply, struct ctl_answer *answ
     }
 }
 
-static int await_reply(struct ctl_client *client, const char *whom, struct ctl_answer *answer,
+/* If the text says that a program is still loading, shows that every few seconds, pauses, and returns true. */
+static bool waits_for_loading(struct ctl_client *client, const char *text)
+{
+    if (wf_loading_percent(text) < 0)
+        return false;
+    if (ctl_monotonic_ms() - client->loading_told_at >= LOADING_TOLD_MS) {
+        client->loading_told_at = ctl_monotonic_ms();
+        (void)fprintf(stderr, "%s\n", text);
+    }
+    g_usleep(LOADING_PAUSE_MS * G_TIME_SPAN_MILLISECOND);
+    return true;
+}
+
+static int await_reply(struct ctl *ctl, const char *whom, struct ctl_answer *answer,
                        struct wf_error *error)
 {
+    struct ctl_client *client = ctl->client;
     wf_time until = ctl_monotonic_ms() + PATIENCE_MS;
     for (wf_time left = PATIENCE_MS; left > 0; left = until - ctl_monotonic_ms()) {
         struct wf_frame frame;
@@ -121,8 +142,12 @@ static int await_reply(struct ctl_client *client, const char *whom, struct ctl_a
                 return 0;
             }
         }
-        if (wf_bus_wait(client->bus, left, error) < 0)
+        if (wf_bus_wait(client->bus, MIN(left, WF_SECOND), error) < 0)
             return -1;
+        /* The programs start only when Redis has loaded its data, and the request waits for them in its queue. */
+        while (ctl_monotonic_ms() >= until - PATIENCE_MS + WF_SECOND &&
+               waits_for_loading(client, ctl_store_loading(ctl)))
+            until = ctl_monotonic_ms() + PATIENCE_MS - WF_SECOND;
     }
     return wf_fail(error, WF_AGAIN,
                    "%s does not answer. See `endorsectl workers` and the program's log.", whom);
@@ -164,9 +189,13 @@ int ctl_ask_instance(struct ctl *ctl, enum wf_message message, enum wf_service s
     wf_buffer_fini(&packed);
     char whom[48];
     (void)snprintf(whom, sizeof whom, "endorse-%s, instance %u,", to, instance);
-    if (wf_bus_send(client->bus, service, instance, wf_buffer_bytes(&client->frame), error) < 0)
-        return -1;
-    return await_reply(client, whom, answer, error);
+    do {
+        if (wf_bus_send(client->bus, service, instance, wf_buffer_bytes(&client->frame), error) <
+                0 ||
+            await_reply(ctl, whom, answer, error) < 0)
+            return -1;
+    } while (waits_for_loading(client, answer->text));
+    return 0;
 }
 
 int ctl_ask(struct ctl *ctl, enum wf_message message, const char *to, unsigned partition,

@@ -1,6 +1,8 @@
 /* What deploy/run left in <state>/installation.json: where the doors are, how many of each program run. */
 #include "ctl_installation.h"
+#include "redis_store.h"
 #include "wf_keyring.h"
+#include "wf_loading.h"
 
 #include <errno.h>
 #include <glib.h>
@@ -83,6 +85,21 @@ int ctl_public_link(const struct ctl *ctl, const char *path, const char *token)
     else
         (void)puts(link);
     return CTL_OK;
+}
+
+const char *ctl_store_loading(const struct ctl *ctl)
+{
+    char password[128], socket[512];
+    struct wf_store *store = NULL;
+    struct wf_error error = {0};
+    (void)snprintf(socket, sizeof socket, "%s/redis.sock", ctl_installation_text(ctl, "run_dir"));
+    if (ctl_secret_line(ctl, "endorsectl.secrets", "redis-password", password, sizeof password,
+                        &error) == 0 &&
+        redis_store_open(&store, WF_ENDORSECTL, socket, "endorsectl", password, (int)WF_SECOND,
+                         &error) == 0)
+        wf_store_destroy(&store);
+    explicit_bzero(password, sizeof password);
+    return wf_loading_percent(error.text) >= 0 ? g_intern_string(error.text) : "";
 }
 
 bool ctl_has_machines(const struct ctl *ctl)

@@ -30,5 +30,7 @@ bool ctl_stands_by(const struct ctl *ctl);
 /* One line "name value" of <state>/secrets/<file>. */
 int ctl_secret_line(const struct ctl *ctl, const char *file, const char *name, char *value,
                     size_t size, struct wf_error *error) WF_MUST_CHECK;
+/* While Redis is loading its data, a sentence with the progress; otherwise "". */
+const char *ctl_store_loading(const struct ctl *ctl);
 
 #endif

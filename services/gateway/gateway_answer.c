@@ -3,6 +3,7 @@
 #include "api.h"
 #include "apply.h"
 #include "gateway_assets.h"
+#include "wf_loading.h"
 #include "wf_say.h"
 
 #include "gateway_texts.def"
@@ -59,6 +60,12 @@ static void show_failure(struct page *page, enum page_failure failure)
         api_busy(page, 503, WF_SECOND, NULL);
     else if (failure == PAGE_NOTHING)
         gateway_show_message(page, 404, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP, NULL);
+    else if (page->web.run.loading)
+        gateway_show_message(
+            page, 503, TEXT_PAGE_AWAY,
+            page_say(page, TEXT_PAGE_LOADING,
+                     {"percent", wf_number(wf_loading_percent(page->web.run.loading))}),
+            TEXT_PAGE_AWAY_HELP);
     else
         gateway_show_message(page, failure == PAGE_UNAVAILABLE ? 503 : 500, TEXT_PAGE_AWAY,
                              TEXT_PAGE_AWAY_HELP, NULL);

@@ -138,6 +138,9 @@ void staff_show_failure(struct page *page, enum page_failure failure)
                          json_pack("{s:b}", "narrow", true));
     else if (g_strcmp0(reason, wf_error_name(WF_BROKEN)) == 0)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_NEEDS_REPAIR);
+    else if (page->web.run.loading)
+        staff_show_again(page, 503, TEXT_TITLE_LOADING,
+                         page_say(page, TEXT_RELOAD, {"progress", page->web.run.loading}));
     else if (failure == PAGE_UNAVAILABLE)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_TRY_AGAIN);
     else

@@ -1,6 +1,7 @@
 /* links: wf_mirror */
 /* How much a mirror reads in one call, during which its program answers no one. */
 #include "check_main.h"
+#include "wf_loading.h"
 #include "wf_mirror.h"
 
 #include <stdio.h>
@@ -49,7 +50,7 @@ static const struct wf_store_ops ops = {
     .load = load_nothing, .hash = list_stamps, .counts = count_changes};
 static struct wf_store store = {.ops = &ops};
 static const struct wf_mirror_source source = {
-    .kind = "person", .index = "stamps", .take = take, .is_gradual = true};
+    .kind = "person", .index = "stamps", .take = take, .gradual = "people"};
 
 static struct wf_mirror *mirror_of(unsigned rows)
 {
@@ -61,22 +62,27 @@ static struct wf_mirror *mirror_of(unsigned rows)
 
 START_TEST(a_small_view_is_read_in_one_call)
 {
-    struct wf_mirror *mirror = mirror_of(100);
+    struct wf_mirror *mirror = mirror_of(15);
     ck_assert_int_eq(wf_mirror_refresh(mirror, &store, &(struct wf_error){0}), 0);
     ck_assert_uint_eq(taken, (size_t)partition_rows * WF_PARTITIONS);
     wf_mirror_destroy(&mirror);
 }
 END_TEST
 
-START_TEST(a_large_view_is_read_in_steps_and_misses_no_change)
+/* With a few, many, and very many in each partition. */
+START_LOOP_TEST(a_large_view_is_read_in_steps_that_tell_their_progress_and_miss_no_change, 0, 3)
 {
-    struct wf_mirror *mirror = mirror_of(500);
+    struct wf_mirror *mirror = mirror_of((unsigned[]){20, 500, 3000}[_i]);
     struct wf_error error = {0};
+    int told = -1;
     for (size_t before = 0; wf_mirror_refresh(mirror, &store, &error); before = taken) {
-        if (error.code != WF_AGAIN || taken - before > partition_rows)
+        if (error.code != WF_AGAIN || taken - before > 4000)
             ck_abort_msg("one call read %zu: %s", taken - before, error.text);
+        ck_assert_int_ge(wf_loading_percent(error.text), told);
+        told = wf_loading_percent(error.text);
         first_version = 2;
     }
+    ck_assert(told >= 50 && told < 100);
     ck_assert_uint_eq(taken, (size_t)partition_rows * WF_PARTITIONS + 1);
     wf_mirror_destroy(&mirror);
 }

@@ -145,7 +145,7 @@ static bool open_text(const uint8_t *key, const char *person_id, const char *wha
 
 /* One person's record, card, and key lookup.  Without a key name there is nothing to decrypt. */
 struct opening {
-    struct wf_load *load;
+    const struct wf_load *load;
     struct wf_person_card *card;
     char key_name[PLACE_MAX];
 };
@@ -208,14 +208,20 @@ int wf_people_load(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_person_card *cards, struct wf_load *loads, size_t count,
                    struct wf_error *error)
 {
-    g_autofree struct opening *openings = g_new0(struct opening, count);
-    size_t known = 0;
-    int result = 0;
     for (size_t i = 0; i < count; i++)
         loads[i] = (struct wf_load){.kind = kind_of(cards[i].id), .id = cards[i].id};
-    if (count > 0)
-        result = wf_store_load(intake, loads, count, error);
-    for (size_t i = 0; result == 0 && i < count; i++) {
+    if (count > 0 && wf_store_load(intake, loads, count, error))
+        return -1;
+    return wf_people_read_loaded(intake, master_key, cards, loads, count, error);
+}
+
+int wf_people_read_loaded(struct wf_store *intake, const uint8_t master_key[static 32],
+                          struct wf_person_card *cards, const struct wf_load *loads, size_t count,
+                          struct wf_error *error)
+{
+    g_autofree struct opening *openings = g_new0(struct opening, count);
+    size_t known = 0;
+    for (size_t i = 0; i < count; i++) {
         cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = cards[i].language[0] = '\0';
         cards[i].is_damaged = false;
         cards[i].has_died = wf_fields_find(&loads[i].fields, "died") != NULL;
@@ -231,9 +237,7 @@ int wf_people_load(struct wf_store *intake, const uint8_t master_key[static 32],
         openings[known] = (struct opening){.load = &loads[i], .card = &cards[i]};
         wf_people_key_name(openings[known++].key_name, cards[i].id);
     }
-    if (result == 0)
-        result = open_cards(intake, master_key, openings, known, error);
-    return result;
+    return open_cards(intake, master_key, openings, known, error);
 }
 
 int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],

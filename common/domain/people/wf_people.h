@@ -39,6 +39,10 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
 int wf_people_load(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_person_card *cards, struct wf_load *loads, size_t count,
                    struct wf_error *error) WF_MUST_CHECK;
+/* Like wf_people_read(), from records that the caller has loaded. */
+int wf_people_read_loaded(struct wf_store *intake, const uint8_t master_key[static 32],
+                          struct wf_person_card *cards, const struct wf_load *loads, size_t count,
+                          struct wf_error *error) WF_MUST_CHECK;
 
 /* Appends the person's decrypted profile, a packed PersonProfileChanged, or nothing if they have none
  * or were erased (intake only).  Wipe it after use. */

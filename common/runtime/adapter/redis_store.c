@@ -2,6 +2,8 @@
  * redis_values.c. */
 #include "redis_inner.h"
 
+#include "wf_loading.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
@@ -44,6 +46,26 @@ void redis_put_aggregate_key(struct redis_store *redis, const char *letter, cons
 
 /* ---- life ---- */
 
+/* After a refusal: if Redis is loading its data, the error says how far it is. */
+static int note_loading(struct redis_link *link, struct wf_error *error)
+{
+    static const char name[] = "loading_loaded_perc:";
+    if (!link->context)
+        return -1;
+    redis_put_head(link, 2);
+    redis_put_text(link, "INFO");
+    redis_put_text(link, "persistence");
+    unsigned replicas = link->replicas;
+    link->replicas = 0; /* a Redis that is loading refuses WAIT */
+    redisReply *reply = redis_link_expect(link, REDIS_REPLY_STRING, false, "", NULL);
+    link->replicas = replicas;
+    const char *found = reply ? strstr(reply->str, name) : NULL;
+    if (found)
+        (void)wf_fail_loading(error, "data", (unsigned)strtoul(found + strlen(name), NULL, 10));
+    freeReplyObject(reply);
+    return -1;
+}
+
 static int check_version(struct redis_link *link, struct wf_error *error)
 {
     redis_put_head(link, 3);
@@ -53,7 +75,7 @@ static int check_version(struct redis_link *link, struct wf_error *error)
     redisReply *reply = redis_link_expect(link, REDIS_REPLY_INTEGER, false,
                                           "tell the version of its functions", error);
     if (!reply)
-        return -1;
+        return note_loading(link, error);
     long long version = reply->integer;
     freeReplyObject(reply);
     if (version != REDIS_FUNCTIONS_VERSION)

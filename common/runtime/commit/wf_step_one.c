@@ -2,6 +2,7 @@
  * succeeded; wf_settle.c drops the entity if it has not. */
 #include "wf_commit_path.h"
 #include "wf_config.h"
+#include "wf_loading.h"
 #include "wf_say.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -232,8 +233,9 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_byte
                   const uint8_t entropy[32], struct wf_error *error)
 {
     const struct wf_machine *machine = work->machine;
-    memset(worker->after, 0, machine->state_size);
-    memset(worker->effects, 0, machine->effects_size);
+    if (!machine->assigns_after)
+        memset(worker->after, 0, machine->state_size);
+    memset(worker->effects, 0, machine->effects_size - machine->effects_tail);
     struct wf_verdict verdict =
         machine->step(worker->domain->policy(worker->service), worker->before, worker->event,
                       worker->business, worker->after, worker->effects);
@@ -290,6 +292,8 @@ bool wf_step_return_to_sender(struct wf_worker *worker, struct wf_work *work, co
         wf_work_end(worker, work, WF_END_DENIED, path[0] ? path : "denied", error->text);
     else
         return false;
+    if (wf_loading_percent(error->text) >= 0)
+        work->text = wf_pool_text(&worker->pool, error->text);
     return true;
 }
 

@@ -3,6 +3,7 @@
 #include "wf_applicant.h"
 #include "wf_bulk_key.h"
 #include "wf_card.h"
+#include "wf_loading.h"
 #include "wf_loop.h"
 #include "wf_share.h"
 #include "wf_staff.h"
@@ -26,6 +27,15 @@ static void reply(struct wf_worker *worker, const struct wf_frame *frame, uint64
     if (status == WF_REPLY_INVALID)
         wf_count(&worker->metrics, WF_METRIC_INVALID);
     wf_settle_reply(worker, &frame->peer, request, &outcome);
+}
+
+/* Passes on the text of a cause only if it tells how far the loading is. */
+static void reply_busy(struct wf_worker *worker, const struct wf_frame *frame, uint64_t request,
+                       const char *cause)
+{
+    cause = worker->is_store_lost ? worker->lost_cause.text : cause;
+    reply(worker, frame, request, WF_REPLY_BUSY, "busy",
+          wf_loading_percent(cause) >= 0 ? cause : "try again");
 }
 
 static bool is_shaped(const Endorse__V1__Request *request)
@@ -197,7 +207,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
         return;
     }
     if (!wf_owns(worker, wf_partition(self.id)) || wf_worker_is_busy(worker)) {
-        reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+        reply_busy(worker, frame, request->request, "");
         return;
     }
     if (request->dry_key[0]) {
@@ -205,7 +215,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
         return;
     }
     if (worker->halt && wf_actor_portal(request->actor)) {
-        reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+        reply_busy(worker, frame, request->request, "");
         return;
     }
     if (wf_share_holds_back(worker, request->actor)) {
@@ -253,7 +263,7 @@ static void take_question(struct wf_worker *worker, const struct wf_frame *frame
         return;
     }
     if (worker->is_store_lost || worker->is_draining) {
-        reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+        reply_busy(worker, frame, request->request, "");
         return;
     }
     if (question && question->machine) {
@@ -298,7 +308,7 @@ static bool is_admitted(struct wf_worker *worker, const struct wf_frame *frame,
     else if (error.code == WF_DENIED)
         reply(worker, frame, request->request, WF_REPLY_DENIED, asked.reason, error.text);
     else
-        reply(worker, frame, request->request, WF_REPLY_BUSY, "busy", "try again");
+        reply_busy(worker, frame, request->request, error.text);
     return false;
 }
 

@@ -1,5 +1,6 @@
 #include "wf_mirror.h"
 
+#include "wf_loading.h"
 #include "wf_say.h"
 
 #include <glib.h>
@@ -9,8 +10,9 @@
 
 #include "mirror_texts.def"
 
-enum { BATCH = 100, LOADS_MAX = 20000 }; /* other work waits during a refresh */
-enum { AT_ONCE = WF_PARTITIONS / 8, LARGE_PARTITION = 400 };
+/* Other work waits during a refresh, so one call loads only about this many aggregates. */
+enum { LOADS_MOST = 20000, GRADUAL_LOADS_MOST = 2000 };
+enum { BATCH = 100, AT_ONCE = WF_PARTITIONS / 8 };
 
 struct wf_mirror {
     const struct wf_mirror_source *source;
@@ -20,8 +22,6 @@ struct wf_mirror {
     GHashTable *doubted;    /* IDs to reload whatever their stamp; the value is "damaged" or "" */
     uint64_t marks[WF_PARTITIONS];
     unsigned seeded; /* how many partitions have been read once */
-    bool is_large;
-    gint64 rests_until;
 };
 
 static GHashTable *stamps_create(void)
@@ -175,58 +175,31 @@ static int refresh_doubted(struct wf_mirror *mirror, struct wf_store *store, str
     return -1;
 }
 
-/* Loads one more partition of a gradual view, and then rests for half the time that it took. A
- * large partition marks the whole view as large, so that loading goes on in such steps. */
-static int seed_one(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
-{
-    g_autoptr(GHashTable) found = stamps_create();
-    uint64_t marks[WF_PARTITIONS];
-    unsigned at = mirror->seeded;
-    gint64 began = g_get_monotonic_time();
-    if (began < mirror->rests_until)
-        return 0;
-    if (wf_store_counts(store, mirror->source->index, marks, error) ||
-        find_changed(mirror, store, at, at + 1, marks, found, error) ||
-        load_all(mirror, store, found, error))
-        return -1;
-    mirror->marks[mirror->seeded++] = marks[at];
-    mirror->is_large |= g_hash_table_size(found) > LARGE_PARTITION;
-    gint64 ended = g_get_monotonic_time();
-    mirror->rests_until = ended + (ended - began) / 2;
-    return 0;
-}
-
-static bool is_stepping(const struct wf_mirror *mirror)
-{
-    return mirror->source->is_gradual && (!mirror->seeded || mirror->is_large) &&
-           mirror->seeded < WF_PARTITIONS;
-}
-
-static int not_yet(struct wf_error *error)
-{
-    return wf_fail(error, WF_AGAIN, "the list is still being read");
-}
-
-/* A bulk act changes a few aggregates in every partition, so all are loaded together. */
+/* A bulk act changes a few aggregates in every partition, so their stamps are read together.  A partition that was never
+ * read may hold any number, so those begin one at a time, and double. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct wf_error *error)
 {
     g_autoptr(GHashTable) changed = stamps_create();
+    const char *title = mirror->source->gradual;
     uint64_t marks[WF_PARTITIONS];
     unsigned end = 0;
-    int result = 0;
     mirror->store = store;
-    if (is_stepping(mirror) && seed_one(mirror, store, error))
-        return -1;
-    if (is_stepping(mirror))
-        return not_yet(error);
     if (refresh_doubted(mirror, store, error) ||
         wf_store_counts(store, mirror->source->index, marks, error))
         return -1;
-    for (; !result && end < WF_PARTITIONS && g_hash_table_size(changed) < LOADS_MAX; end += AT_ONCE)
-        result = find_changed(mirror, store, end, end + AT_ONCE, marks, changed, error);
-    if (result || load_all(mirror, store, changed, error))
+    while (end < WF_PARTITIONS &&
+           g_hash_table_size(changed) < (title ? GRADUAL_LOADS_MOST : LOADS_MOST)) {
+        unsigned from = end;
+        end = from < mirror->seeded ? mirror->seeded : 2 * from - mirror->seeded + 1;
+        end = MIN(MIN(end, from + AT_ONCE), WF_PARTITIONS);
+        if (find_changed(mirror, store, from, end, marks, changed, error))
+            return -1;
+    }
+    if (load_all(mirror, store, changed, error))
         return -1;
     memcpy(mirror->marks, marks, end * sizeof *marks);
     mirror->seeded = MAX(mirror->seeded, end);
-    return end < WF_PARTITIONS ? not_yet(error) : 0;
+    return end < WF_PARTITIONS
+               ? wf_fail_loading(error, title ? title : "data", 100 * end / WF_PARTITIONS)
+               : 0;
 }

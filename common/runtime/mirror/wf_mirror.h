@@ -14,12 +14,12 @@ struct wf_mirror_source {
     const char *seeds[3]; /* hash indexes that list aggregates without a stamp; ends with NULL */
     /* Replaces what the view holds of these aggregates.  After a failure they are given again. */
     int (*take)(void *context, const struct wf_load *loads, size_t count, struct wf_error *error);
-    /* The owner keeps refreshing after WF_AGAIN, so a very large view may be read in short steps, with rests between. */
-    bool is_gradual;
+    /* What people are told is loading, such as "people".  Such a view is read in short steps, and its owner goes on
+     * refreshing in each turn until it is loaded.  NULL: in long steps, whenever someone asks. */
+    const char *gradual;
 };
 
 struct wf_mirror;
-enum { WF_MIRROR_STEP_MS = 100 }; /* how soon the owner of a gradual view goes on */
 
 /* Borrows the source and the context. */
 struct wf_mirror *wf_mirror_create(const struct wf_mirror_source *source, void *context);
@@ -32,7 +32,8 @@ void wf_mirror_touch(struct wf_plan *plan, const struct wf_mirror_source *source
 void wf_mirror_damaged(struct wf_mirror *mirror, const char *id);
 /* Makes the next refresh reload this aggregate, even if its stamp is unchanged. */
 void wf_mirror_invalidate(struct wf_mirror *mirror, const char *id);
-/* Brings the view up to what is committed.  WF_AGAIN: there is too much for one call, and the next goes on. */
+/* Brings the view up to what is committed.  If that is too much for one call, it fails as wf_loading.h says, and the
+ * next call goes on. */
 int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store,
                       struct wf_error *error) WF_MUST_CHECK;
 /* After a refresh, for an answer that must be complete: fails with WF_BROKEN if an aggregate is

@@ -112,6 +112,7 @@ struct wf_worker {
     bool is_store_lost;
     wf_time next_bad_log;
     wf_time reconnect_at, reconnect_ms, lost_since, full_until, progress_at;
+    struct wf_error lost_cause; /* why the last attempt to reconnect failed */
     int watched_fd;
 
     /* parts */

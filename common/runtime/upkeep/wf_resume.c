@@ -203,6 +203,7 @@ void wf_resume_lost(struct wf_worker *worker, const struct wf_error *error)
         return;
     worker->is_store_lost = true;
     worker->lost_since = worker->monotonic;
+    worker->lost_cause = *error;
     worker->reconnect_at = worker->monotonic;
     worker->reconnect_ms = first_reconnect;
     wf_count(&worker->metrics, WF_METRIC_STORE_LOST);
@@ -232,6 +233,7 @@ int wf_resume_try(struct wf_worker *worker, struct wf_error *error)
     }
     wf_outbox_forget(&worker->outbox);
     wf_timers_forget(&worker->timers);
+    worker->lost_cause = cause;
     if (cause.code == WF_CONFIG) {
         *error = cause;
         return -1;

@@ -36,7 +36,8 @@ enum page_failure { PAGE_NO_FAILURE, PAGE_UNAVAILABLE, PAGE_NOTHING, PAGE_BROKEN
 struct page_run {
     enum page_failure failure;
     const char *failure_reason; /* the owner's code, or NULL */
-    wf_time patience;           /* of calls that name none; 0: the usual */
+    const char *loading; /* if the owner is still loading, its text (wf_loading.h); else NULL */
+    wf_time patience;    /* of calls that name none; 0: the usual */
     const char *leads_to;
     struct wf_http_response response; /* status 0: none yet */
     GPtrArray *texts;

@@ -3,6 +3,7 @@
 
 #include "wf_config.h"
 #include "wf_json.h"
+#include "wf_loading.h"
 #include "wf_log.h"
 #include "wf_results.h"
 #include "wf_seal.h"
@@ -16,6 +17,7 @@ enum {
     FLYING_MOST = 64,
     PAUSE_LEAST_MS = 5,
     PAUSE_MOST_MS = 250,
+    LOADING_PAUSE_MS = 40,
     ARENA_LEAST = 64 * 1024,
     ARENA_FACTOR = 32
 };
@@ -31,6 +33,7 @@ struct call {
     enum wf_message message;
     char key[PAGE_HEX + 1];
     char *to, *actor, *given_key, *reason, *text;
+    char *loading; /* the text of the last reply, if the owner is still loading */
     unsigned instance;
     struct wf_buffer bytes;           /* the payload, then the answer's */
     struct wf_buffer result_question; /* packed in the run, since only a run knows who asks */
@@ -64,6 +67,7 @@ static void free_call(gpointer pointer)
     g_free(call->given_key);
     g_free(call->reason);
     g_free(call->text);
+    g_free(call->loading);
     g_free(call);
 }
 
@@ -145,7 +149,9 @@ static void settle(struct call *call, enum wf_reply reply, const char *reason, c
 
 static void give_up(struct call *call)
 {
-    const char *text = call->kind == ACT ? TEXT_UNSURE : TEXT_TRY_AGAIN;
+    const char *text = call->kind == ACT ? TEXT_UNSURE
+                       : call->loading   ? call->loading
+                                         : TEXT_TRY_AGAIN;
     settle(call, WF_REPLY_BUSY, call->is_pending ? "pending" : "no-answer",
            call->is_pending ? TEXT_PENDING : text);
 }
@@ -166,7 +172,8 @@ static void give_up_the_like(const struct call *call)
 
 static void try_later(struct call *call)
 {
-    call->pause = CLAMP(2 * call->pause, PAUSE_LEAST_MS, PAUSE_MOST_MS);
+    call->pause =
+        CLAMP(2 * call->pause, PAUSE_LEAST_MS, call->loading ? LOADING_PAUSE_MS : PAUSE_MOST_MS);
     call->send_at = monotonic(call->page) + call->pause;
     if (call->send_at < call->deadline) {
         g_queue_push_head(&page_base(call->page)->unsent, call);
@@ -240,7 +247,9 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
     bool is_question = call->kind == QUESTION;
     web->flying--;
     call->answer.retry_after_ms = outcome->retry_after_ms;
-    if (reply == WF_REPLY_BUSY && is_patient(call)) {
+    g_free(call->loading);
+    call->loading = wf_loading_percent(outcome->text) >= 0 ? g_strdup(outcome->text) : NULL;
+    if (reply == WF_REPLY_BUSY && (is_patient(call) || (call->loading && is_question))) {
         try_later(call);
     } else if (reply == WF_REPLY_BUSY) {
         give_up(call);
@@ -419,6 +428,7 @@ const struct page_answer *page_query(struct page *page, const struct page_call *
                        ? PAGE_NOTHING
                        : PAGE_UNAVAILABLE;
     run->failure_reason = answer->reason;
+    run->loading = ((const struct call *)answer)->loading;
     if (run->failure == PAGE_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
         wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
                answer->text);

@@ -165,7 +165,9 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
     size_t i = 0;
     const json_t *finding = NULL;
     const json_t *conditions = json_object_get(value, "conditions");
-    (void)puts(health->troubles    ? TEXT_TROUBLE
+    const char *loading = wf_text_in(value, "loading");
+    (void)puts(*loading            ? loading
+               : health->troubles  ? TEXT_TROUBLE
                : *health->starting ? TEXT_STARTING
                : health->watches   ? TEXT_WATCH
                                    : TEXT_WELL);
@@ -219,6 +221,9 @@ int ctl_status(struct ctl *ctl, struct wf_error *error)
         (int)(health.all.instances - health.all.reported), "rules", rules, "audit", audit,
         "conditions", wf_health_list(&health), "starting", health.starting, "workers", rows);
     wf_put_flag(value, "sandbox", health.is_sandbox);
+    const char *loading = health.troubles || *health.starting ? ctl_store_loading(ctl) : "";
+    if (*loading)
+        wf_put_text(value, "loading", loading);
     wf_put(value, "machines", machines_of(ctl, &health));
     if (ctl->json)
         ctl_json(value);

@@ -39,9 +39,17 @@ const struct registry_entry *gateway_find_entry(struct gateway *gateway, const c
 
 bool registry_is_ready(struct page *page)
 {
-    if (!page->gateway->registry.ready)
-        gateway_show_message(page, 503, TEXT_NOT_NOW, TEXT_LOADING, NULL);
-    return page->gateway->registry.ready;
+    const struct registry_feed *feed = &page->gateway->registry;
+    unsigned read = 0;
+    if (feed->ready)
+        return true;
+    for (unsigned p = 0; p < WF_PARTITIONS; p++)
+        read += feed->marks[p] != 0;
+    gateway_show_message(
+        page, 503, TEXT_NOT_NOW,
+        page_say(page, TEXT_LOADING, {"percent", wf_number(100 * read / (WF_PARTITIONS + 1))}),
+        NULL);
+    return false;
 }
 
 const struct registry_entry *registry_entry_wanted(struct page *page)

@@ -1,6 +1,7 @@
 #include "standing_roster.h"
 
 #include "wf_config.h"
+#include "wf_loading.h"
 #include "wf_member.h"
 #include "wf_mirror.h"
 #include "wf_worker.h"
@@ -83,7 +84,7 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
 
 /* deploy/redis/list-applications.lua names the index too. */
 static const struct wf_mirror_source source = {
-    .kind = "standing", .index = "standings", .take = take_standings};
+    .kind = "standing", .index = "standings", .take = take_standings, .gradual = "endorsements"};
 
 bool roster_open(const struct roster *roster, const char *person)
 {
@@ -239,6 +240,8 @@ wf_time roster_turn(void *context, struct wf_worker *worker, wf_time now)
     }
     if (failed && error.code != WF_AGAIN)
         round->at = now + WF_MINUTE;
+    else if (failed && wf_loading_percent(error.text) >= 0)
+        round->at = now;
     return round->at;
 }
 

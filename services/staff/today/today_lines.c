@@ -154,12 +154,15 @@ static bool read_area(struct page *page, size_t area)
             staff_remember(visit->server->today_read, key, json_integer(page->web.now));
         return true;
     }
+    const char *loading = page->web.run.loading;
     page->web.run.failure = PAGE_NO_FAILURE;
-    page->web.run.failure_reason = NULL;
+    page->web.run.failure_reason = page->web.run.loading = NULL;
     if (!json_array_size(visit->run.alarms))
         staff_alarm(page, TEXT_INCOMPLETE,
-                    page_say(page, TEXT_PART_UNREAD, {"date", last ? staff_day_of(page, last) : ""},
-                             {"time", staff_clock(page, last)}),
+                    loading ? page_say(page, TEXT_PART_LOADING, {"progress", loading})
+                            : page_say(page, TEXT_PART_UNREAD,
+                                       {"date", last ? staff_day_of(page, last) : ""},
+                                       {"time", staff_clock(page, last)}),
                     NULL);
     return false;
 }

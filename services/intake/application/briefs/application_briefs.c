@@ -3,6 +3,7 @@
 
 #include "application_codec.h"
 #include "application_floor.h"
+#include "wf_loading.h"
 #include "wf_mirror.h"
 #include "wf_staff.h"
 
@@ -50,7 +51,7 @@ static const struct wf_mirror_source source = {.kind = "application",
                                                .index = "file-stamps",
                                                .seeds = {APPLICATION_INDEX},
                                                .take = take_files,
-                                               .is_gradual = true};
+                                               .gradual = "applications"};
 
 void read_files_plan(struct wf_plan *plan, const struct intake_policy *policy, const char *id,
                      const struct application_state *before, const struct application_state *after,
@@ -119,7 +120,8 @@ wf_time read_files_turn(struct intake *intake, wf_time now)
     if (now >= intake->application->files->go_on_at) {
         bool is_left = wf_worker_is_busy(intake->worker) ||
                        (refresh(intake, &error) && error.code == WF_AGAIN);
-        intake->application->files->go_on_at = is_left ? now + WF_MIRROR_STEP_MS : WF_NEVER;
+        wf_time pause = wf_loading_percent(error.text) < 0 ? WF_SECOND : 0;
+        intake->application->files->go_on_at = is_left ? now + pause : WF_NEVER;
     }
     return intake->application->files->go_on_at;
 }

@@ -9,6 +9,7 @@
 #include "person_sender.h"
 #include "policy_watch.h"
 #include "wf_arena.h"
+#include "wf_loading.h"
 #include "wf_log.h"
 #include "wf_mirror.h"
 #include "wf_people.h"
@@ -702,14 +703,14 @@ static int take_person(struct intake *intake, const struct wf_load *load,
 
 /* Opens the people's names.  If the batch fails, reads each alone, so one bad key hides no
  * others. */
-static int read_cards(const struct intake *intake, struct wf_person_card *cards, size_t count,
-                      struct wf_error *error)
+static int read_cards(const struct intake *intake, struct wf_person_card *cards,
+                      const struct wf_load *loads, size_t count, struct wf_error *error)
 {
     struct wf_store *store = wf_worker_store(intake->worker);
-    if (wf_people_read(store, intake->person_key, cards, count, error) == 0)
+    if (wf_people_read_loaded(store, intake->person_key, cards, loads, count, error) == 0)
         return 0;
     for (size_t i = 0; i < count; i++) {
-        if (wf_people_read(store, intake->person_key, &cards[i], 1, error) &&
+        if (wf_people_read_loaded(store, intake->person_key, &cards[i], &loads[i], 1, error) &&
             error->code != WF_BROKEN)
             return -1;
     }
@@ -723,7 +724,8 @@ static int take_people(void *intake, const struct wf_load *loads, size_t count,
     for (size_t i = 0; i < count; i++)
         (void)g_strlcpy(cards[i].id, loads[i].id, sizeof cards[i].id);
     int result =
-        person_check_refresh(intake, error) || read_cards(intake, cards, count, error) ? -1 : 0;
+        person_check_refresh(intake, error) || read_cards(intake, cards, loads, count, error) ? -1
+                                                                                              : 0;
     for (size_t i = 0; result == 0 && i < count; i++)
         result = take_person(intake, &loads[i], &cards[i], error);
     explicit_bzero(cards, count * sizeof *cards);
@@ -732,7 +734,7 @@ static int take_people(void *intake, const struct wf_load *loads, size_t count,
 }
 
 const struct wf_mirror_source person_directory_source = {
-    "person", "directory", {"people", "person-portals"}, take_people, .is_gradual = true};
+    "person", "directory", {"people", "person-portals"}, take_people, .gradual = "people"};
 
 int person_directory_refresh(struct intake *intake, struct wf_error *error)
 {
@@ -793,8 +795,8 @@ wf_time person_directory_turn(struct intake *intake, wf_time now)
         intake->person->directory->refresh_at = now + WF_MINUTE;
         if (person_directory_refresh(intake, &error) < 0 && error.code != WF_AGAIN)
             wf_log(WF_LOG_STORE_LOST, "cause=%s", error.text);
-        if (error.code == WF_AGAIN && !wf_worker_is_busy(intake->worker))
-            intake->person->directory->refresh_at = now + WF_MIRROR_STEP_MS;
+        if (wf_loading_percent(error.text) >= 0 && !wf_worker_is_busy(intake->worker))
+            intake->person->directory->refresh_at = now;
     }
     return intake->person->directory->refresh_at;
 }
