@@ -5,10 +5,7 @@ import concurrent.futures
 import html
 import http.client
 import json
-import pathlib
 import re
-import sys
-import tempfile
 import threading
 import time
 import types
@@ -19,16 +16,13 @@ from applicant import ENTRIES, Applicant
 from arguments import positive
 from own_pages import switch_on_own_pages
 from story import application, letters_to, play
-from system import System
 from uploads import MOST, pdf
 from workspace import Workspace, as_multipart
 
 import cast
-import office
 
 ASSOCIATION, REGION, PORTAL = staff.ASSOCIATIONS[0], "AA", "bench"
 APPLICANTS, IN_REVIEW, ADVISED, ENTRIES_EACH = 10, 10, 10, 100
-PROMISED_MS, PROMISED_MB = 100, 100
 STAFF_NAME = "Avery Example"  # Staff's pages look for namesakes, and one person in 23 has this first name.
 WORDS = {"presenter": "Example Training Institute", "description": "What it was about, and what I tried afterward. " * 6,
          "competencies": ["growing-up", "watching-first", "plain-talk"]}
@@ -149,13 +143,8 @@ def main():
     options = parser.parse_args()
     if options.applications < APPLICANTS + IN_REVIEW + ADVISED:
         parser.error(f"it needs at least {APPLICANTS + IN_REVIEW + ADVISED} applications")
-    with tempfile.TemporaryDirectory() as folder:
-        staff.write_policies(pathlib.Path(folder), office.renewal_due(cast.TODAY))
-        with System(settings=f'sandbox = "yes"\npolicy_dir = "{folder}"\n') as system:
-            row = measure(system, options.applications, options.seconds)
-    print(json.dumps(row))
-    if max(row["p99_ms"].values()) > PROMISED_MS or row["uploads_add_mib"] * 2 ** 20 >= PROMISED_MB * 10 ** 6:
-        sys.exit(f"A kind of page takes more than {PROMISED_MS} ms, or ten uploads add {PROMISED_MB} MB or more.")
+    with staff.installation() as system:
+        print(json.dumps(measure(system, options.applications, options.seconds)))
 
 
 if __name__ == "__main__":

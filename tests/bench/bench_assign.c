@@ -311,7 +311,7 @@ const char bench_assign_help[] =
     "  cost_per_exam_us of one size; cost_per_exam_ratio: the highest of the three over the "
     "lowest\n"
     "  place_ms         of cpu_ms: without the repair\n"
-    "  arrival_us_...   one exam more, to the repaired plan, by the clock: the target is 50\n"
+    "  arrival_us_...   one exam more, to the repaired plan, by the clock\n"
     "What no plan can do without, measured beside it:\n"
     "  words_us         the ChaCha20 words that the draw of one exam takes\n"
     "  memory_ns        one read that waits for the one before, anywhere in 256 bytes an exam:\n"

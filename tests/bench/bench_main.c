@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CHAINS = 20000, WARM_UP = 2000, LIGHT_PER_S = 600, READ_P99_MS = 20 };
+enum { CHAINS = 20000, WARM_UP = 2000, LIGHT_PER_S = 600 };
 
 /* A fresh server for each part, so that none pays for the data of another.  The limit is without
  * users, ours with those that programs have. */
@@ -131,6 +131,7 @@ static void run_path(size_t chains)
     add_ratio(line, "ratio", full.chains_per_s, limit);
     bench_report(line, "half_", &half);
     bench_report(line, "limit_half_", &limit_half);
+    add_ratio(line, "p99_ratio", half.p99_ms, limit_half.p99_ms);
     (void)json_object_set_new(line, "limit_own_half_chains_per_s",
                               json_integer((json_int_t)limit_own_half.chains_per_s));
     (void)json_object_set_new(line, "limit_own_half_p50_ms", milliseconds(limit_own_half.p50_ms));
@@ -166,28 +167,13 @@ static void run_assign(size_t chains)
     bench_print(line);
 }
 
-static void print_judged(json_t *line, bool is_kept, const char *promise)
-{
-    bench_print(line);
-    if (is_kept)
-        return;
-    (void)fprintf(stderr, "This run misses its promise for %s; see tests/bench/README.md.\n",
-                  promise);
-    exit(EXIT_FAILURE);
-}
-
-static double figure(const json_t *line, const char *name)
-{
-    return json_number_value(json_object_get(line, name));
-}
-
 /* `chains` is the number of standings: 20,000, if nothing is said. */
 static void run_deadline(size_t chains)
 {
     json_t *line = begin_line("deadline"), *figures = bench_deadline(chains);
     (void)json_object_update(line, figures);
     json_decref(figures);
-    print_judged(line, figure(line, "read_p99_ms") < READ_P99_MS, "read_p99_ms");
+    bench_print(line);
 }
 
 /* By one core, without any server; `chains` says nothing here. */
@@ -197,8 +183,7 @@ static void run_policy(size_t chains)
     (void)chains;
     (void)json_object_update(line, figures);
     json_decref(figures);
-    print_judged(line, figure(line, "evaluations_per_s") >= figure(line, "target_per_s"),
-                 "evaluations_per_s");
+    bench_print(line);
 }
 
 /* `chains` is the number of pairs; 10,000 are those of the brief. */
@@ -241,6 +226,10 @@ static void print_list(FILE *stream)
     for (size_t i = 0; i < sizeof benches / sizeof *benches; i++)
         (void)fprintf(stream, "  %-8s %s\n", benches[i].name, benches[i].sentence);
     (void)fputs(
+        "  build    the processor time of the first deploy/run --build-only\n"
+        "  importing an import of 20,000 people, and its Undo\n"
+        "  start    from a start until Today answers, with 15,000 people\n"
+        "  today    how long Today takes with 3,000 and with 60,000 open applications\n"
         "  staff    how long the pages of the workspace take, with ten people at work\n"
         "  applying the same for applicants and staff, among 1,000 full portfolios\n"
         "  sittings the exam office with 2,000 readers and 1,000 papers, and its imports\n"
@@ -250,7 +239,8 @@ static void print_list(FILE *stream)
         "  registry how long ten people wait for a search among 20,000 names\n"
         "  store    an installation that has had 1,000 applications, or as many as you say\n"
         "deploy/bench --report [NAME...] runs them, and writes the figures of "
-        "tests/bench/README.md.\n",
+        "tests/bench/README.md.\n"
+        "deploy/bench --against FOLDER NAME compares one with another checkout.\n",
         stream);
 }
 

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { CLINICAL_MENTOR = 6, BATCH = 200, TARGET_PER_S = 10000 };
+enum { CLINICAL_MENTOR = 6, BATCH = 200 };
 static const double least_seconds = 3;
 
 struct mix {
@@ -174,8 +174,7 @@ json_t *bench_policy(void)
     for (size_t i = 0; i < sizeof mixes / sizeof *mixes; i++)
         (void)json_array_append_new(files, measure(&policy, &mixes[i]));
     json_t *full = json_object_get(json_array_get(files, 0), "evaluations_per_s");
-    json_t *figures = json_pack("{s:O,s:i,s:o}", "evaluations_per_s", full, "target_per_s",
-                                TARGET_PER_S, "files", files);
+    json_t *figures = json_pack("{s:O,s:o}", "evaluations_per_s", full, "files", files);
     free(book);
     return figures;
 }

@@ -10,11 +10,12 @@ import time
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 sys.path.insert(0, os.path.join(ROOT, "tests", "kit"))
 from arguments import positive  # noqa: E402
-from portals import HttpPortal, ZmqPortal  # noqa: E402
+from batches import PORTAL, over_http  # noqa: E402
+from portals import ZmqPortal  # noqa: E402
 from story import application  # noqa: E402
 from system import System  # noqa: E402
 
-PORTAL, BATCH, CREDIT = "bench", 500, 256
+CREDIT = 256
 
 
 def events_of(first, count, whole):
@@ -24,18 +25,6 @@ def events_of(first, count, whole):
         events += [event for event in application(first + len(events), PORTAL).opening()
                    if whole or not re.search(r"person|membership|rater|waiver", event["type"])]
     return events[:count]
-
-
-def over_http(system, events):
-    """One batch at a time.  Returns the seconds until the last receipt."""
-    portal = HttpPortal(system, PORTAL)
-    bodies = [json.dumps(events[at:at + BATCH]).encode() for at in range(0, len(events), BATCH)]
-    start = time.monotonic()
-    for body in bodies:
-        while (answer := portal.post(body, "application/cloudevents-batch+json")).status == 429:
-            time.sleep(int(answer.headers["Retry-After"]))
-        assert answer.status == 200 and answer.body.count(b'"result":"applied"') == body.count(b'"specversion"'), answer
-    return time.monotonic() - start
 
 
 def over_zeromq(system, events):

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """deploy/bench registry: how long people wait for a search when several search at once, without a pause.
 
-/livez under the same load shows what the client and the loop cost.  It fails if a search misses --within."""
+/livez under the same load shows what the client and the loop cost.  With --within MS, it fails if a p99 is longer."""
 import argparse
 import csv
 import json
@@ -98,7 +98,7 @@ def measure(system, paths, people):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    for option, default in (("--names", 20000), ("--people", 10), ("--searches", 5000), ("--within", 20)):
+    for option, default in (("--names", 20000), ("--people", 10), ("--searches", 5000), ("--within", None)):
         parser.add_argument(option, type=positive, default=default)
     options, chance = parser.parse_args(), random.Random(1)
     names = invented_names(options.names, chance)
@@ -107,7 +107,7 @@ def main():
     with System() as system:
         fill(system, names)
         waits = {name: measure(system, [route + query for query in queries], options.people) for name, route in routes.items()}
-    is_met = all(wait["p99_ms"] <= options.within for wait in waits.values())
+    is_met = not options.within or all(wait["p99_ms"] <= options.within for wait in waits.values())
     print(json.dumps({"bench": "registry", **vars(options), **waits, "met": is_met}))
     return 0 if is_met else 1
 

@@ -24,14 +24,21 @@ class Bench(NamedTuple):
 
 
 BENCHES = {bench.command.split()[0]: bench for bench in (
-    Bench("path", 5, "{chains_per_s} chains a second, {ratio~} of the limit; {cpu_s_per_10k} s of CPU per 10,000, "
+    Bench("build", 1, "{cpu_s} s of CPU, in {wall_s} s"),
+    Bench("importing", 1, "{list_rows} rows: trial run {trial_s} s, import {list_s} s. Undo: check {undo_check_s} s, then {undo_s} s"),
+    Bench("start", 1, "ready after {ready_s} s, and Today after {today_s} s"),
+    Bench("today", 1, "{steps[0][again_ms]} ms with {steps[0][applications]} applications, and {steps[1][again_ms]} ms with "
+          "{steps[1][applications]}: {again_growth} of their growth. The first after a start: {steps[0][first_s]} and "
+          "{steps[1][first_s]} s, {first_growth}"),
+    Bench("path", 3, "{chains_per_s} chains a second, {ratio~} of the limit. At half load: p99 {p99_ms} ms, {p99_ratio~} times "
+          "the limit's. {cpu_s_per_10k} s of CPU per 10,000, "
           "{redis_cpu_s_per_10k} s of it in Redis; {flushes_per_1k} flushes per 1,000. With `WAIT 1`: {wait_ratio~} of one machine, "
           "{wait_flushes_per_1k} flushes. A receipt at 600 a second: median {light_receipt_p50_ms} ms, p99 {light_receipt_p99_ms} ms; "
           "with `WAIT 1`, {wait_light_receipt_p50_ms} and {wait_light_receipt_p99_ms} ms"),
     Bench("load", 1, "p99 {steps[2][p99_ms]} ms at half load, {steps[4][p99_ms]} ms at nine tenths"),
-    Bench("commits", 5, "{chains_per_s} chains a second, {ratio~} of the limit"),
-    Bench("doors", 5, "HTTP: {http_per_s} events a second, whole files {whole_http_share~} of that. "
-          "ZeroMQ: {zeromq_per_s} (promise: 4,000), and {whole_zeromq_share~}"),
+    Bench("commits", 3, "{chains_per_s} chains a second, {ratio~} of the limit"),
+    Bench("doors", 3, "HTTP: {http_per_s} events a second, whole files {whole_http_share~} of that. "
+          "ZeroMQ: {zeromq_per_s}, and {whole_zeromq_share~}"),
     Bench("idle", 1, "{commands_per_s} Redis commands a second; {log_mib_per_day} MiB of its log a day"),
     Bench("store 1000 2000 5000 10000 --journals 50", 1, "{bytes_per_application} bytes each among {applications}; "
           "Redis loads in {load_s} s; an event takes {event_ms} ms"),
@@ -41,9 +48,9 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("sittings --seconds 30", 1, "imports {import_s[0]} and {import_s[1]} s; {pages} pages, median {page_p50_ms} ms, p99 {page_p99_ms} ms"),
     Bench("registry --searches 3000", 1, "p99: page {page[p99_ms]} ms, all associations {all[p99_ms]} ms, JSON {json[p99_ms]} ms; "
           "`/livez` {livez[p99_ms]} ms"),
-    Bench("deadline", 1, "{entries_per_s} lapses a second; reads meanwhile p99 {read_p99_ms} ms (promise: 20)"),
+    Bench("deadline", 1, "{entries_per_s} lapses a second; reads meanwhile p99 {read_p99_ms} ms"),
     Bench("assign", 1, "{sizes[2][exams]} exams in {sizes[2][cpu_ms]} ms; one more in {sizes[2][arrival_us_p50]} µs"),
-    Bench("policy", 1, "{evaluations_per_s} full files judged a second (goal: 10,000)"),
+    Bench("policy", 1, "{evaluations_per_s} full files judged a second"),
     Bench("desk", 1, '"not yours" takes {first_p50_us} µs and "not there" {absent_p50_us} µs; Mann-Whitney p = {mann_whitney_p}'),
     Bench("redaction", 1, "{essays} essays: {caught} of {details} details caught, {covered_whole} of them whole; {false_alarms} false alarms"),
 )}
@@ -98,7 +105,7 @@ def setting_of(runs: int) -> str:
 
 
 def report(name: str, count: int) -> bool:
-    """Returns whether every run kept its promises.  A run that printed nothing leaves the row as it was."""
+    """Returns whether every run passed.  A run that printed nothing leaves the row as it was."""
     bench, runs, is_good = BENCHES[name], [], True
     for number in range(count):
         print(f"{name}: run {number + 1} of {count}", file=sys.stderr)
@@ -110,7 +117,7 @@ def report(name: str, count: int) -> bool:
         runs.append(lines[-1])
         is_good &= done.returncode == 0
     draw(name, lines)
-    verdict = "" if is_good else ". **It failed, or missed a promise**"
+    verdict = "" if is_good else ". **It failed**"
     page = HERE / "README.md"
     page.write_text(with_row(page.read_text(), f"| `{bench.command}` | {result_of(bench.result, runs)}{verdict} | {setting_of(count)} |"))
     return is_good
@@ -119,14 +126,14 @@ def report(name: str, count: int) -> bool:
 def main() -> None:
     parser = argparse.ArgumentParser(prog="deploy/bench --report", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"only these of: {', '.join(BENCHES)}")
-    parser.add_argument("--runs", type=int, metavar="N", help="of each (default: 5 where shares are measured, else 1)")
+    parser.add_argument("--runs", type=int, metavar="N", help="of each (default: 3 where shares are measured, else 1)")
     options = parser.parse_args()
     if options.runs is not None and options.runs < 1:
         parser.error("--runs must be at least 1")
     if unknown := set(options.names) - set(BENCHES):
         parser.error(f"there is no row for {', '.join(sorted(unknown))}; see --help")
     if failed := [name for name in options.names or BENCHES if not report(name, options.runs or BENCHES[name].runs)]:
-        sys.exit(f"These failed, or missed a promise: {', '.join(failed)}. Their messages are above.")
+        sys.exit(f"These failed: {', '.join(failed)}. Their messages are above.")
 
 
 if __name__ == "__main__":

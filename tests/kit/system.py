@@ -13,6 +13,7 @@ import time
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 BUILD = os.environ.get("ENDORSE_BUILD") or os.path.join(ROOT, "build")
+RUN = os.path.join(os.environ.get("ENDORSE_CHECKOUT") or ROOT, "deploy", "run")  # deploy/bench --against names another
 sys.path.insert(0, os.path.join(ROOT, "deploy", "demo"))
 sys.path.append(os.path.join(ROOT, "services"))  # for the package admin
 from doors import Doors  # noqa: E402
@@ -126,7 +127,7 @@ class System:
             self.print_logs()
 
     def start(self):
-        command = [os.path.join(ROOT, "deploy", "run"), "--state", self.state, "--port", str(self.port), *self.options]
+        command = [RUN, "--state", self.state, "--port", str(self.port), *self.options]
         if self.settings:
             config = os.path.join(self.state, "test.conf")
             with open(config, "w", encoding="utf-8") as file:

@@ -9,6 +9,7 @@ TESTS = pathlib.Path(__file__).resolve().parents[1]
 CASES = {"fuzz/run": ["2s text", "0 text", "5 txet", "text 5"],
          "fault/plant": ["--seed 1 --count 0", "--seed 1 --report --at-least 150"],
          "bench/report.py": ["--runs 0 redaction", "redacton"],
+         "bench/against.py": ["..", "/dev/null path", "--runs 0 .. path"],
          "bench/doors.py": ["0", "3"],
          "bench/registry.py": ["--searches 0"],
          "integration/thirty_seeds_test.py": ["--jobs 0"],
