@@ -15,11 +15,24 @@ ASSOCIATION, PEOPLE = "MassAIMH", 3000
 PROGRESS = r"Endorse is still loading its {}: \d+% so far\."
 
 
+def start_search(system):
+    return subprocess.Popen([system.doors.endorsectl, "--state", system.state, "people", "find", "Nobody", "--association", ASSOCIATION],
+                            stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+
+
 def find_someone(system):
-    done = subprocess.run([system.doors.endorsectl, "--state", system.state, "people", "find", "Nobody", "--association", ASSOCIATION],
-                          capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done
-    return done.stderr
+    """Returns what the command said while it waited."""
+    with start_search(system) as command:
+        said = command.stderr.read()
+    assert command.returncode == 0, said
+    return said
+
+
+def check_command_waits(system):
+    with start_search(system) as command:
+        assert re.match(PROGRESS.format("data"), command.stderr.readline())
+        system.redis("CONFIG", "SET", "key-load-delay", "0")
+        assert command.wait() == 0, command.stderr.read()
 
 
 def check_many_people(system):
@@ -35,15 +48,13 @@ def check_slow_store(system, member):
     with next(pathlib.Path(system.state).glob("redis/appendonlydir/*.incr.aof")).open("ab") as log:
         pid = re.search(r"process_id:(\d+)", system.redis("INFO", "server"))[1]
         subprocess.run(["kill", "-STOP", pid], check=True)
-        log.write(b"*2\r\n$3\r\nDEL\r\n$1\r\nx\r\n" * 120000)
+        log.write(b"*2\r\n$3\r\nDEL\r\n$1\r\nx\r\n" * 1500000)
     pathlib.Path(system.state, "is-slow").touch()
     system.kill("redis")
     wait_until("the status", lambda: re.fullmatch(PROGRESS.format("data"), system.doors.ctl("status", may_fail=True).get("loading", "")))
-    with concurrent.futures.ThreadPoolExecutor() as pool:
-        command = pool.submit(find_someone, system)
-        page = member.get(f"/staff/{ASSOCIATION}/people")
-        assert page.status == 503 and re.search(PROGRESS.format("data"), page.text) and "not answer" not in page.text, page
-        assert re.match(PROGRESS.format("data"), command.result())
+    page = member.get(f"/staff/{ASSOCIATION}/people")
+    assert page.status == 503 and re.search(PROGRESS.format("data"), page.text) and "not answer" not in page.text, page
+    check_command_waits(system)
 
 
 def check_slow_start(system):
@@ -52,7 +63,7 @@ def check_slow_start(system):
     with concurrent.futures.ThreadPoolExecutor() as pool:
         started = pool.submit(system.start)
         wait_until("Redis", pathlib.Path(system.state, "run/redis.sock").exists)
-        assert re.match(PROGRESS.format("data"), find_someone(system))
+        check_command_waits(system)
         started.result()
 
 
@@ -61,7 +72,7 @@ def main():
         pathlib.Path(folder).chmod(0o755)
         system = System(path_first=folder)
         slow = pathlib.Path(folder, "redis-server")
-        slow.write_text(f'#!/bin/sh\n[ ! -e {system.state}/is-slow ] || set -- "$@" --key-load-delay 100\n'
+        slow.write_text(f'#!/bin/sh\n[ ! -e {system.state}/is-slow ] || set -- "$@" --key-load-delay -4\n'
                         f'exec {shutil.which("redis-server")} "$@"\n')
         slow.chmod(0o755)
         with system:

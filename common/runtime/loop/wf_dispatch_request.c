@@ -33,7 +33,8 @@ static void reply(struct wf_worker *worker, const struct wf_frame *frame, uint64
 static void reply_busy(struct wf_worker *worker, const struct wf_frame *frame, uint64_t request,
                        const char *cause)
 {
-    cause = worker->is_store_lost ? worker->lost_cause.text : cause;
+    if (worker->is_store_lost && worker->monotonic < worker->store_loading_until)
+        cause = worker->store_loading.text;
     reply(worker, frame, request, WF_REPLY_BUSY, "busy",
           wf_loading_percent(cause) >= 0 ? cause : "try again");
 }

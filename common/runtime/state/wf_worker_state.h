@@ -112,7 +112,8 @@ struct wf_worker {
     bool is_store_lost;
     wf_time next_bad_log;
     wf_time reconnect_at, reconnect_ms, lost_since, full_until, progress_at;
-    struct wf_error lost_cause; /* why the last attempt to reconnect failed */
+    struct wf_error store_loading; /* what Redis last told of its progress (wf_loading.h) */
+    wf_time store_loading_until;   /* how long that is believed */
     int watched_fd;
 
     /* parts */

@@ -1,4 +1,5 @@
 /* Loads outbox and timers from the store: at the start, after an outage, and in a slow sweep. */
+#include "wf_loading.h"
 #include "wf_upkeep.h"
 
 #include <string.h>
@@ -9,6 +10,8 @@ static const wf_time sweep_every = 10 * WF_SECOND;
 static const wf_time reload_after = WF_SECOND;
 static const wf_time first_reconnect = 50;
 static const wf_time longest_reconnect = 2 * WF_SECOND;
+/* A Redis that is loading may be too slow for an attempt to reconnect. */
+static const wf_time loading_believed = 10 * WF_SECOND;
 
 static void offer_entry(void *context, unsigned partition, struct wf_entry entry,
                         struct wf_bytes bytes)
@@ -203,7 +206,7 @@ void wf_resume_lost(struct wf_worker *worker, const struct wf_error *error)
         return;
     worker->is_store_lost = true;
     worker->lost_since = worker->monotonic;
-    worker->lost_cause = *error;
+    worker->store_loading_until = 0;
     worker->reconnect_at = worker->monotonic;
     worker->reconnect_ms = first_reconnect;
     wf_count(&worker->metrics, WF_METRIC_STORE_LOST);
@@ -233,7 +236,10 @@ int wf_resume_try(struct wf_worker *worker, struct wf_error *error)
     }
     wf_outbox_forget(&worker->outbox);
     wf_timers_forget(&worker->timers);
-    worker->lost_cause = cause;
+    if (wf_loading_percent(cause.text) >= 0) {
+        worker->store_loading = cause;
+        worker->store_loading_until = worker->monotonic + loading_believed;
+    }
     if (cause.code == WF_CONFIG) {
         *error = cause;
         return -1;

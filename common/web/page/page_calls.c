@@ -247,8 +247,11 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
     bool is_question = call->kind == QUESTION;
     web->flying--;
     call->answer.retry_after_ms = outcome->retry_after_ms;
-    g_free(call->loading);
-    call->loading = wf_loading_percent(outcome->text) >= 0 ? g_strdup(outcome->text) : NULL;
+    /* The last try may end before its answer, and the progress from before then still holds. */
+    if (strcmp(outcome->reason, "no-answer") != 0) {
+        g_free(call->loading);
+        call->loading = wf_loading_percent(outcome->text) >= 0 ? g_strdup(outcome->text) : NULL;
+    }
     if (reply == WF_REPLY_BUSY && (is_patient(call) || (call->loading && is_question))) {
         try_later(call);
     } else if (reply == WF_REPLY_BUSY) {
