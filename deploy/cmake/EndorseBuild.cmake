@@ -56,7 +56,7 @@ endif()
 set(CMAKE_C_COMPILE_OPTIONS_USE_PCH -Wp,-include,<PCH_HEADER>)
 set(wf_options_full "")
 set(wf_options_light ${WF_LIGHT})
-set(wf_options_none -O0 -Wno-format-truncation)
+set(wf_options_none -O0)
 
 # wf_optimize(target full|light|none): the options of that level, and the headers that were precompiled with them.
 function(wf_optimize name level)

@@ -41,6 +41,7 @@ if(NOT WF_SANITIZE)
     set_tests_properties(crash_loop_loses_and_doubles_nothing machines_test one_store_test PROPERTIES RUN_SERIAL FALSE COST 100)
     set_tests_properties(machines_history_test PROPERTIES LABELS long)
   endif()
+  wf_label_long_tests(fault)
   add_test(NAME planted_faults_are_noticed COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/planted_faults.py)
   set_tests_properties(planted_faults_are_noticed PROPERTIES TIMEOUT 1000)
   # These test the tests, which change less often than the product.

@@ -2,6 +2,7 @@
 # build/fuzz/<name>_fuzz; always, a replay of its corpus is a unit test, without clang.
 # tests/fuzz/run builds and runs them all.
 add_compile_definitions(FUZZ_DEPLOY="${PROJECT_SOURCE_DIR}/deploy")
+add_custom_target(fuzz_tests)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.c)
 foreach(source ${sources})
   get_filename_component(name ${source} NAME_WE)
@@ -17,8 +18,9 @@ foreach(source ${sources})
   target_link_libraries(${replay} PRIVATE ${links} wf_wire PkgConfig::GLIB wf_instrument wf_warnings)
   set_target_properties(${replay} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   add_dependencies(unit_tests ${replay})
+  add_dependencies(fuzz_tests ${replay})
   add_test(NAME ${replay} COMMAND ${replay} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${subject})
-  set_tests_properties(${replay} PROPERTIES LABELS unit TIMEOUT 60)
+  set_tests_properties(${replay} PROPERTIES LABELS "fuzz;unit" TIMEOUT 60)
   if(WF_FUZZ)
     add_executable(${name} ${source})
     target_link_libraries(${name} PRIVATE ${links} wf_wire PkgConfig::GLIB wf_instrument wf_warnings)
