@@ -49,6 +49,7 @@ static const char *cut(struct page *page, const char *text, int most)
 
 void staff_record(struct page *page, const struct staff_record_entry *logged)
 {
+    visit_of(page)->run.is_entry_begun = false;
     visit_of(page)->run.logged =
         (struct staff_record_entry){.what = cut(page, logged->what, WORDS_MOST),
                                     .about = cut(page, logged->about, WORDS_MOST),
@@ -127,10 +128,11 @@ void staff_record_also(struct page *page, const char *association)
 bool staff_record_begin(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
-    if (!visit->run.logged.what || !page->web.is_post)
+    if (!visit->run.logged.what || !page->web.is_post || visit->run.is_entry_begun)
         return true;
     const struct page_answer *entered =
         enter(page, RECORD_STATE(BEGUN), "", staff_wall(visit->server));
+    visit->run.is_entry_begun = entered->is_ok;
     /* Operations must be able to mend whatever keeps the Record from being written. */
     if (entered->is_ok || (entered->has_come && page->role == STAFF_OPERATIONS))
         return true;

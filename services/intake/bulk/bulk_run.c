@@ -16,7 +16,7 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
-    REFRESH_EVERY = 4, /* parts */
+    REFRESH_EVERY = 8, /* parts */
     QUIET_MS = 5,      /* the usual gap between two questions of one page */
     YIELD_MOST_MS = 60,
     PAUSE_LEAST_MS = 4,

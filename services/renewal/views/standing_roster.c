@@ -13,6 +13,8 @@ struct standing_rosters {
     GHashTable *associations; /* code -> its entries */
     struct standing standing; /* room to read one */
     char changed[32];         /* the association that changed last */
+    GHashTable
+        *summarized; /* an association's entries -> the day for which all have their summaries */
 };
 
 static void free_entry(void *item)
@@ -76,8 +78,9 @@ static int take_standings(void *context, const struct wf_load *loads, size_t cou
         figures_note(entry, &rosters->standing);
         standing_write(&rosters->standing, &entry->fields);
         memcpy(rosters->changed, rosters->standing.association, sizeof rosters->changed);
-        (void)g_hash_table_replace(entries_of(rosters, rosters->standing.association),
-                                   entry->person, entry);
+        GHashTable *entries = entries_of(rosters, rosters->standing.association);
+        (void)g_hash_table_replace(entries, entry->person, entry);
+        (void)g_hash_table_remove(rosters->summarized, entries);
     }
     return 0;
 }
@@ -112,6 +115,7 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
         service->rosters = g_new0(struct standing_rosters, 1);
         (void)g_strlcpy(service->rosters->changed, association, sizeof service->rosters->changed);
         service->rosters->mirror = wf_mirror_create(&source, service->rosters);
+        service->rosters->summarized = g_hash_table_new(NULL, NULL);
         service->rosters->associations = g_hash_table_new_full(
             g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_hash_table_destroy);
     }
@@ -122,7 +126,11 @@ int roster_read(struct standing_service *service, struct wf_store *store, wf_tim
                                wf_policy_local_date(service->policy.book, known, roster->now)};
     if (wf_mirror_refresh(service->rosters->mirror, roster->store, error))
         return -1;
-    g_hash_table_foreach(roster->entries, summarize, roster);
+    /* An Undo asks about its people a few at a time, and each question would go through all entries. */
+    void *today = GINT_TO_POINTER(roster->at.today);
+    if (g_hash_table_lookup(service->rosters->summarized, roster->entries) != today)
+        g_hash_table_foreach(roster->entries, summarize, roster);
+    (void)g_hash_table_insert(service->rosters->summarized, roster->entries, today);
     return 0;
 }
 
@@ -250,6 +258,7 @@ void roster_forget(struct standing_service *service)
     if (service->rosters == NULL)
         return;
     wf_mirror_destroy(&service->rosters->mirror);
+    g_hash_table_destroy(service->rosters->summarized);
     g_hash_table_destroy(service->rosters->associations);
     g_free(service->rosters);
     service->rosters = NULL;
