@@ -9,18 +9,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 enum { CHAINS = 20000, WARM_UP = 2000, LIGHT_PER_S = 600 };
 
 /* A fresh server for each part, so that none pays for the data of another.  The limit is without
- * users, ours with those that programs have. */
+ * users, ours with those that programs have.  Deleting the last part's files can hold up a flush for
+ * 100 ms, so the disk settles first. */
 static void start_bare(struct redis_fixture *redis)
 {
+    sync();
     redis_fixture_start(redis, "maxmemory 4gb");
 }
 
 static void start_shipped(struct redis_fixture *redis)
 {
+    sync();
     redis_fixture_start_users(redis, "maxmemory 4gb");
     redis_fixture_install(redis);
 }
