@@ -63,7 +63,7 @@ static void show_failure(struct page *page, enum page_failure failure)
     else if (page->web.run.loading)
         gateway_show_message(
             page, 503, TEXT_PAGE_AWAY,
-            page_say(page, TEXT_PAGE_LOADING,
+            page_say(page, wf_in(page->frame.locale, TEXT_PAGE_LOADING),
                      {"percent", wf_number(wf_loading_percent(page->web.run.loading))}),
             TEXT_PAGE_AWAY_HELP);
     else

@@ -245,6 +245,8 @@ def half_a_registry_denies_nobody(house, person):
     wait_until("the new gateway", lambda: status("/readyz") == 503)
     assert not (answered := {path: status(path) for path in paths if status(path) != 503}), answered
     assert all(house.get(path).headers["Retry-After"] for path in for_programs)
+    for language, progress in ("en", r"still loading: \d+% so far"), ("es", r"cargando: \d+.% hasta ahora"):
+        assert re.search(progress, house.get(f"/registry/{BY_PLACE}?lang={language}").body.decode()), language
     house.system.unblock_registry()
     wait_until("the whole registry", lambda: all(status(path) == 200 for path in paths))
 
