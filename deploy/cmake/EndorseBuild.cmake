@@ -44,7 +44,7 @@ target_compile_options(
 if(CMAKE_C_COMPILER_ID MATCHES Clang)
   target_compile_options(wf_warnings INTERFACE -Wno-string-conversion) # WF_ASSERT(!"a sentence")
 endif()
-# Some libraries ask for the last three.  All files get them, because precompiled headers fit only the same options.
+# Some libraries ask for large files and threads.  All files get them, because precompiled headers fit only the same options.
 target_compile_definitions(wf_warnings INTERFACE _GNU_SOURCE _FILE_OFFSET_BITS=64 _LARGEFILE64_SOURCE)
 target_compile_options(wf_warnings INTERFACE -pthread)
 

@@ -31,8 +31,7 @@ struct staff_run {
     const char *place_name;
     bool is_download;
     struct staff_record_entry logged;
-    bool
-        is_entry_begun; /* `logged` is stored, so further acts need not go through its people again */
+    bool is_entry_begun; /* `logged` is stored, so further acts need not list its people */
     const char *record_result;
     unsigned acts_kept; /* answered as refused, although they are stored */
 };

@@ -98,7 +98,10 @@ def check_silence_and_release(system, number):
 
 def check_undo(system, words, number):
     assert run(system, "undo", number)[0] == 78, "a reason is needed"
+    keys = set(system.redis("KEYS", "*:s:person:*").split())
     code, told = run(system, "undo", number, "--reason", "the wrong list")
+    removed = {key for key in keys if not system.redis("HGET", key.replace(":s:", ":a:"), "name")}
+    assert len(removed) > 1 and system.redis("EXISTS", *removed) == "0", "a removed person's key is destroyed"
     assert code == 0, told
     wait_until("an empty registry", lambda: not entries(system))
     assert run(system, "undo", number, "--reason", "twice")[0] == 1

@@ -13,8 +13,7 @@ struct standing_rosters {
     GHashTable *associations; /* code -> its entries */
     struct standing standing; /* room to read one */
     char changed[32];         /* the association that changed last */
-    GHashTable
-        *summarized; /* an association's entries -> the day for which all have their summaries */
+    GHashTable *summarized;   /* an association's entries -> the day of all their summaries */
 };
 
 static void free_entry(void *item)
