@@ -4,6 +4,7 @@
 #include "effect_codec.h"
 #include "pace_wait.h"
 #include "undelivered_of_person.h"
+#include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_json.h"
 
@@ -16,6 +17,7 @@
 #include <string.h>
 
 enum { RUNS_KEPT = 8, RUN_LETTERS_MOST = 2000, CAUSES_MOST = 100, NAMED_MOST = 100 };
+enum { ROW_ARENA = 64 * WF_KIB };
 
 /* The letters of one MailResend.  Only memory knows them; the letters do not depend on it. */
 struct mail_run {
@@ -31,30 +33,39 @@ struct mail_runs {
 
 /* ---- the list ---- */
 
-static void free_row(gpointer row)
-{
-    endorse__v1__mail_row__free_unpacked(row, NULL);
-}
+/* Gets a row that lasts only for the call. */
+typedef void row_f(void *context, Endorse__V1__MailRow *row);
 
-static void take_row(void *rows, struct wf_bytes id, struct wf_bytes value)
+struct reading {
+    row_f *each;
+    void *context;
+    struct wf_arena arena;
+};
+
+static void take_row(void *context, struct wf_bytes id, struct wf_bytes value)
 {
-    Endorse__V1__MailRow *row = endorse__v1__mail_row__unpack(NULL, value.length, value.data);
+    struct reading *reading = context;
+    void *row = wf_unpack(&endorse__v1__mail_row__descriptor, value, &reading->arena);
     (void)id;
     if (row)
-        g_ptr_array_add(rows, row);
+        reading->each(reading->context, row);
+    wf_arena_clear(&reading->arena);
 }
 
-/* NULL: the store did not answer. */
-static GPtrArray *read_rows(struct wf_worker *worker, struct wf_error *error)
+/* Today asks for these each time, and an outage leaves thousands, so no row is kept. */
+static int each_row(struct wf_worker *worker, row_f *each, void *context, struct wf_error *error)
 {
+    struct reading reading = {.each = each, .context = context};
     const struct wf_config *config = wf_worker_config(worker);
-    g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func(free_row);
+    bool owned[WF_PARTITIONS] = {0};
     unsigned partition = (unsigned)wf_config_number(config, "instance");
-    for (; partition < WF_PARTITIONS; partition += wf_config_instances(config, WF_COURIER)) {
-        if (wf_store_hash(wf_worker_store(worker), partition, "mails", take_row, rows, error))
-            return NULL;
-    }
-    return g_steal_pointer(&rows);
+    for (; partition < WF_PARTITIONS; partition += wf_config_instances(config, WF_COURIER))
+        owned[partition] = true;
+    wf_arena_init(&reading.arena, ROW_ARENA);
+    int result =
+        wf_store_hashes(wf_worker_store(worker), owned, "mails", take_row, &reading, error);
+    wf_arena_fini(&reading.arena);
+    return result;
 }
 
 static bool is_in(const Endorse__V1__MailRow *row, enum effect_state state)
@@ -112,29 +123,52 @@ static const char *fate_of_letter(const struct wf_fields *fields)
     return letter->state == EFFECT_WITHDRAWN ? "withdrawn" : "underway";
 }
 
-static GHashTable *rows_by_letter(const GPtrArray *rows)
+struct counting {
+    struct courier *courier;
+    const char *association; /* "": all */
+    const struct mail_run *run;
+    GHashTable *fates; /* of the listed letters by ID, if there is a run */
+    json_t *causes, *letters;
+    json_int_t paced;
+};
+
+/* A letter that was written instead of another tells the fate of that one. */
+static void note_fate(const struct counting *counting, const Endorse__V1__MailRow *row)
 {
-    GHashTable *table = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < rows->len; i++) {
-        Endorse__V1__MailRow *row = g_ptr_array_index(rows, i);
-        if (!g_hash_table_contains(table, row->id))
-            (void)g_hash_table_insert(table, row->id, row);
-        (void)g_hash_table_insert(table, row->instead_of, row);
-    }
-    return table;
+    char *fate = (char *)fate_of_row(counting->run, row);
+    if (!g_hash_table_contains(counting->fates, row->id))
+        (void)g_hash_table_insert(counting->fates, g_strdup(row->id), fate);
+    (void)g_hash_table_insert(counting->fates, g_strdup(row->instead_of), fate);
 }
 
-static int count_fates(struct wf_worker *worker, const struct mail_run *run, const GPtrArray *rows,
+static void count_row(void *context, Endorse__V1__MailRow *row)
+{
+    struct counting *counting = context;
+    if (counting->run)
+        note_fate(counting, row);
+    mail_pace_correct_row(counting->courier, row);
+    if (counting->association[0] && strcmp(counting->association, row->association) != 0)
+        return;
+    counting->paced += is_in(row, EFFECT_PACED);
+    if (!is_stuck(row))
+        return;
+    count_cause(counting->causes, row);
+    if (counting->association[0] && json_array_size(counting->letters) < NAMED_MOST)
+        wf_append(counting->letters,
+                  json_pack("{s:s,s:s,s:s,s:I}", "asker", row->asker, "code", row->detail, "state",
+                            row->state, "since", (json_int_t)row->at_ms));
+}
+
+static int count_fates(struct wf_worker *worker, const struct mail_run *run, GHashTable *listed,
                        json_t *fates, struct wf_error *error)
 {
-    g_autoptr(GHashTable) listed = rows_by_letter(rows);
     g_autofree struct wf_load *loads = g_new0(struct wf_load, run->count + 1);
     for (size_t i = 0; i < run->count; i++)
         loads[i] = (struct wf_load){.kind = effect_machine.kind, .id = run->ids[i]};
     int result = wf_store_load(wf_worker_store(worker), loads, run->count, error);
     for (size_t i = 0; i < run->count; i++) {
-        const Endorse__V1__MailRow *row = g_hash_table_lookup(listed, run->ids[i]);
-        wf_put_more(fates, row ? fate_of_row(run, row) : fate_of_letter(&loads[i].fields), 1);
+        const char *fate = g_hash_table_lookup(listed, run->ids[i]);
+        wf_put_more(fates, fate ? fate : fate_of_letter(&loads[i].fields), 1);
         wf_fields_fini(&loads[i].fields);
     }
     wf_put_number(fates, "asked", (json_int_t)run->count);
@@ -151,30 +185,16 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
         return effect_unsent_answer(wf_worker_store(worker), asked->unsent_of, reply, error);
     const struct mail_run *run = find_run(service, asked->run);
     json_auto_t *causes = json_object(), *fates = json_object(), *letters = json_array();
-    g_autoptr(GPtrArray) rows = read_rows(worker, error);
-    json_int_t paced = 0;
+    g_autoptr(GHashTable) listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    struct counting counting = {service, asked->association, run, listed, causes, letters, 0};
     (void)id;
     (void)state;
-    if (!rows || (run && count_fates(worker, run, rows, fates, error)))
+    if (each_row(worker, count_row, &counting, error) ||
+        (run && count_fates(worker, run, listed, fates, error)))
         return -1;
-    for (guint i = 0; i < rows->len; i++) {
-        Endorse__V1__MailRow *row = g_ptr_array_index(rows, i);
-        mail_pace_correct_row(service, row);
-        bool is_own = asked->association[0] && strcmp(asked->association, row->association) == 0;
-        if (asked->association[0] && !is_own)
-            continue;
-        paced += is_in(row, EFFECT_PACED);
-        if (!is_stuck(row))
-            continue;
-        count_cause(causes, row);
-        if (is_own && json_array_size(letters) < NAMED_MOST)
-            wf_append(letters,
-                      json_pack("{s:s,s:s,s:s,s:I}", "asker", row->asker, "code", row->detail,
-                                "state", row->state, "since", (json_int_t)row->at_ms));
-    }
     json_auto_t *answer = json_pack("{s:O,s:O,s:O,s:I}", "causes", causes, "letters", letters,
                                     "run", fates, "now", (json_int_t)wf_worker_now(worker));
-    wf_put_number(answer, "paced", paced);
+    wf_put_number(answer, "paced", counting.paced);
     wf_json_dump(answer, reply);
     return 0;
 }
@@ -191,6 +211,18 @@ static bool is_chosen(const Endorse__V1__MailResend *asked, const Endorse__V1__M
     if (!asked->state[0])
         return is_waiting || is_in(row, EFFECT_GIVEN_UP);
     return strcmp(asked->state, row->state) == 0 && strcmp(asked->code, row->detail) == 0;
+}
+
+struct choosing {
+    const Endorse__V1__MailResend *asked;
+    GPtrArray *ids;
+};
+
+static void choose_row(void *context, Endorse__V1__MailRow *row)
+{
+    const struct choosing *choosing = context;
+    if (is_chosen(choosing->asked, row))
+        g_ptr_array_add(choosing->ids, g_strdup(row->id));
 }
 
 static struct mail_run *begin_run(struct courier *courier, const char *name, wf_time now)
@@ -233,14 +265,11 @@ int mail_resend_answer(void *service, struct wf_worker *worker, const ProtobufCM
         return 0;
     if (wf_worker_is_busy(worker))
         return wf_fail(error, WF_AGAIN, "the courier is busy");
-    g_autoptr(GPtrArray) rows = read_rows(worker, error);
-    if (!rows)
+    g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
+    if (each_row(worker, choose_row, &(struct choosing){asked, ids}, error))
         return -1;
     struct mail_run *run = begin_run(service, asked->run, wf_worker_now(worker));
-    for (guint i = 0; i < rows->len && !(asked->only_one && run->count); i++) {
-        const Endorse__V1__MailRow *row = g_ptr_array_index(rows, i);
-        if (is_chosen(asked, row))
-            resend(worker, run, asked->actor, row->id);
-    }
+    for (guint i = 0; i < ids->len && !(asked->only_one && run->count); i++)
+        resend(worker, run, asked->actor, ids->pdata[i]);
     return 0;
 }
