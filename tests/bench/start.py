@@ -27,7 +27,7 @@ def main():
         system.add_portal("bench", HOME)
         member = Workspace(system).add("coordinator", HOME)
         add_people(system, people, DUE)
-        add_drafts(system, range(max(people // 5, 1)), "")
+        add_drafts(system, range(max(people // 5, 1)), lambda file: file.opening())
         ready, today = zip(*(restart(system, member) for _ in range(3)))
     print(json.dumps({"bench": "start", "people": people, "applications": people // 5, "ready_s": statistics.median(ready),
                       "today_s": statistics.median(today), "each_today_s": today}))

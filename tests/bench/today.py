@@ -27,13 +27,19 @@ def until_today(member, start):
     return round(time.monotonic() - start, 3)
 
 
-def add_drafts(system, numbers, kinds):
-    """Of each application's opening events, those whose type matches `kinds`."""
+def bare_opening(file):
+    """Only the applicant and the registration.  An imported application sends no letters, which would take long."""
+    registered = next(event for event in file.opening() if "application.registered" in event["type"])
+    registered["data"]["imported"] = True
+    return file.person_events(file.person, file.name, f"applicant{file.number}@home.example") + [registered]
+
+
+def add_drafts(system, numbers, opening):
     events = []
     for number in numbers:
         file = application(number, "bench", association=HOME, region=f"US-{HOME[-2:]}")
         file.name = name_of(-1 - number)
-        events += [event for event in file.opening() if re.search(kinds, event["type"] + " " + event["subject"])]
+        events += opening(file)
         if len(events) >= 10 * BATCH or number == numbers[-1]:
             over_http(system, events)
             events = []
@@ -49,7 +55,7 @@ def main():
         system.add_portal("bench", HOME)
         member = Workspace(system).add("coordinator", HOME)
         for size in sizes:
-            add_drafts(system, range(done, size), r"registered|name.changed.* (?!.*-r\d$)")
+            add_drafts(system, range(done, size), bare_opening)
             done = size
             system.stop()
             system.start()
