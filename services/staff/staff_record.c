@@ -98,8 +98,11 @@ static const struct page_answer *enter_at(struct page *page, const char *associa
     const struct page_answer *answer = NULL;
     do {
         unsigned number = (unsigned)state + (unsigned)next;
-        if (next > 0)
+        if (next > 0) {
             entry.id = (char *)page_format(page, "%s-%zu", page->web.form_id, next);
+            entry.what = (char *)page_say(page, TEXT_ENTRY_CONTINUED, {"what", logged->what});
+            entry.result = (char *)TEXT_ENTRY_CONTINUED_WHY;
+        }
         for (entry.n_people = 0; entry.n_people < PEOPLE_IN_ENTRY && next < count; next++)
             people[entry.n_people++] =
                 (char *)wf_text_in(json_array_get(logged->people, next), "id");
