@@ -140,13 +140,16 @@ def try_image(store):
     print("the image: a first email, health, TERM, KILL, the nightly backup, a restore, an upgrade, and the way back")
 
 
+def not_copied(folder, names):
+    return shutil.ignore_patterns("node_modules", *((".git", "build*", "var") if folder == ROOT else ()))(folder, names)
+
+
 def build_and_try():
     """The build needs Debian's mirror, so only a second process leaves the network."""
     roots.need_roots()
     base = roots.bare_archive("trixie")
     with tempfile.TemporaryDirectory(dir=roots.KEPT) as work:
-        checkout = shutil.copytree(ROOT, pathlib.Path(work, "checkout"), symlinks=True,
-                                   ignore=shutil.ignore_patterns(".git", "build", "build-*", "var", "node_modules"))
+        checkout = shutil.copytree(ROOT, pathlib.Path(work, "checkout"), symlinks=True, ignore=not_copied)
         (checkout / "deploy/var/private").mkdir(parents=True)
         Store(work).build(checkout, base, NAME)
         subprocess.run([sys.executable, __file__, work], check=True)
