@@ -2,6 +2,7 @@
 #include "ctl_installation.h"
 
 #include "wf_arena.h"
+#include "wf_health.h"
 #include "wf_loading.h"
 #include "wf_prelude.h"
 #include "wf_time.h"
@@ -107,6 +108,8 @@ static void fill_answer(const Endorse__V1__Reply *reply, struct ctl_answer *answ
     (void)snprintf(answer->reason, sizeof answer->reason, "%s", reply->reason);
     (void)snprintf(answer->text, sizeof answer->text, "%s", reply->text);
     answer->payload = (struct wf_bytes){.data = reply->payload.data, .length = reply->payload.len};
+    if (strcmp(reply->text, "try again") == 0)
+        (void)g_strlcpy(answer->text, TEXT_BUSY_NOW, sizeof answer->text);
     /* A parked act is answered OK because it is stored, but it was not applied, so it counts as a
      * failure. */
     if (answer->ok && strcmp(reply->reason, "parked") == 0) {
@@ -128,8 +131,20 @@ static bool waits_for_loading(struct ctl_client *client, const char *text)
     return true;
 }
 
-static int await_reply(struct ctl *ctl, const char *whom, struct ctl_answer *answer,
+static int fail_silent(const struct ctl *ctl, enum wf_service service, unsigned instance,
                        struct wf_error *error)
+{
+    const char *name = wf_service_name(service);
+    bool is_starting = wf_snapshot_is_starting(ctl_installation_text(ctl, "run_dir"),
+                                               ctl_format("%s.%u", name, instance));
+    return wf_fail(error, WF_AGAIN, "endorse-%s, instance %u, %s", name, instance,
+                   is_starting
+                       ? "is still starting. Try again in a moment."
+                       : "does not answer. See `endorsectl workers` and the program's log.");
+}
+
+static int await_reply(struct ctl *ctl, enum wf_service service, unsigned instance,
+                       struct ctl_answer *answer, struct wf_error *error)
 {
     struct ctl_client *client = ctl->client;
     wf_time until = ctl_monotonic_ms() + PATIENCE_MS;
@@ -149,8 +164,7 @@ static int await_reply(struct ctl *ctl, const char *whom, struct ctl_answer *ans
                waits_for_loading(client, ctl_store_loading(ctl)))
             until = ctl_monotonic_ms() + PATIENCE_MS - WF_SECOND;
     }
-    return wf_fail(error, WF_AGAIN,
-                   "%s does not answer. See `endorsectl workers` and the program's log.", whom);
+    return fail_silent(ctl, service, instance, error);
 }
 
 /* Fills client->frame. */
@@ -187,12 +201,10 @@ int ctl_ask_instance(struct ctl *ctl, enum wf_message message, enum wf_service s
     frame_request(ctl, ++client->request, message, ctl->to ? ctl->to : to, partition, key,
                   wf_buffer_bytes(&packed));
     wf_buffer_fini(&packed);
-    char whom[48];
-    (void)snprintf(whom, sizeof whom, "endorse-%s, instance %u,", to, instance);
     do {
         if (wf_bus_send(client->bus, service, instance, wf_buffer_bytes(&client->frame), error) <
                 0 ||
-            await_reply(ctl, whom, answer, error) < 0)
+            await_reply(ctl, service, instance, answer, error) < 0)
             return -1;
     } while (waits_for_loading(client, answer->text));
     return 0;

@@ -57,6 +57,16 @@ def check_slow_store(system, member):
     check_command_waits(system)
 
 
+def said_without(system, service):
+    folder = pathlib.Path(system.state, "run/service", service)
+    subprocess.run(["s6-svc", "-wD", "-d", folder], check=True)
+    with start_search(system) as command:
+        said = command.stderr.read()
+    subprocess.run(["s6-svc", "-u", folder], check=True)
+    assert command.returncode != 0, said
+    return said
+
+
 def check_slow_start(system):
     """No program runs yet that could answer."""
     system.stop()
@@ -79,6 +89,9 @@ def main():
             check_many_people(system)
             check_slow_store(system, Workspace(system).add("coordinator", ASSOCIATION))
             check_slow_start(system)
+            assert "is still starting" in said_without(system, "intake.0")
+            find_someone(system)
+            assert "see `endorsectl status`" in said_without(system, "redis")
 
 
 if __name__ == "__main__":

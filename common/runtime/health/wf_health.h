@@ -96,6 +96,8 @@ bool wf_snapshot_read(struct wf_store *store, const struct wf_config *config, js
  * removed stays in Redis, matches no row, and is ignored. */
 void wf_snapshot_take(void *rows, const char *field, struct wf_bytes json);
 bool wf_snapshot_is_container(void);
+/* Whether the supervisor says that the program, such as "intake.0", is coming up. */
+bool wf_snapshot_is_starting(const char *run_dir, const char *name);
 /* Adds the supervisor's report and the free disk space, and judges. */
 void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char *state_dir,
                     struct wf_health *health);

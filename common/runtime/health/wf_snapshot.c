@@ -4,6 +4,7 @@
 #include "wf_member.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -70,6 +71,13 @@ static json_t *read_supervisor(const char *run_dir)
         wf_append(conditions,
                   json_pack("{s:s}", "id", wf_condition_row(WF_CONDITION_AGENT_STOPPED)->id));
     return both;
+}
+
+bool wf_snapshot_is_starting(const char *run_dir, const char *name)
+{
+    json_auto_t *said = read_supervisor(run_dir);
+    const json_t *names = json_object_get(said, "starting");
+    return ANY_IN(each, names, g_strcmp0(json_string_value(each), name) == 0);
 }
 
 /* Notes when `name` was last restarted for a hang, from the file that the supervisor leaves.

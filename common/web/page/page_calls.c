@@ -421,6 +421,19 @@ static const struct page_answer *make_call(struct page *page, const struct page_
     return call ? &call->answer : &not_yet;
 }
 
+/* An owner that is loading may not get to all of a page's questions, so its word to any of them counts. */
+static const char *loading_told(struct page *page, const struct call *call)
+{
+    const char *text = call->loading;
+    GHashTableIter all;
+    void *other = NULL;
+    g_hash_table_iter_init(&all, page_base(page)->calls);
+    while (!text && call->answer.reply == WF_REPLY_BUSY &&
+           g_hash_table_iter_next(&all, NULL, &other))
+        text = ((const struct call *)other)->loading;
+    return text;
+}
+
 const struct page_answer *page_query(struct page *page, const struct page_call *call)
 {
     struct page_run *run = &page_base(page)->run;
@@ -431,7 +444,7 @@ const struct page_answer *page_query(struct page *page, const struct page_call *
                        ? PAGE_NOTHING
                        : PAGE_UNAVAILABLE;
     run->failure_reason = answer->reason;
-    run->loading = ((const struct call *)answer)->loading;
+    run->loading = loading_told(page, (const struct call *)answer);
     if (run->failure == PAGE_UNAVAILABLE && answer->reply != WF_REPLY_BUSY)
         wf_log(WF_LOG_PAGE_BROKEN, "type=%s why=%s", wf_message_row(call->message)->type,
                answer->text);
