@@ -55,8 +55,9 @@ def check_result(registrar, cases, day):
     """Each page of the result reads only its own rows.  Together they must list everything once."""
     path = re.search(rf'[^"]*/{day}/import/[^"]+', registrar.get(f"/staff/network/sittings/{day}/import").html)[0]
     text = " ".join(registrar.get(f"{path}?page={number + 1}").text for number in range(len(cases) // 25))
-    listed = re.findall(r"\((\S+)\): (Part One|essays)", text)
-    assert sorted(listed) == sorted((case.id, part) for case in cases for part in ("Part One", "essays")), text
+    for shown in text, registrar.get(f"{path}?page=all").text:
+        listed = re.findall(r"\((\S+)\): (Part One|essays)", shown)
+        assert sorted(listed) == sorted((case.id, part) for case in cases for part in ("Part One", "essays")), shown
 
 
 def measure(exams, papers, seconds):

@@ -93,11 +93,13 @@ static bool describe(struct page *page, const json_t *entries, struct sitting_ro
     json_int_t last = MOST_IN(entry, entries, wf_number_in(entry, "row"));
     const json_t *shared = rows_of(page, page->second_id, "shared",
                                    json_pack("{s:b s:I}", "onlyWhat", true, "limit", MAX(last, 1)));
-    json_t *among = page->web.is_post ? NULL : page_keep(page, json_object());
+    /* A question has room for the IDs of one page, but not for those of "Show all". */
+    bool is_one_page = !page->web.is_post && json_array_size(entries) <= STAFF_PAGE_ROWS;
+    json_t *among = is_one_page ? page_keep(page, json_object()) : NULL;
     for (size_t i = 0; among && i < json_array_size(entries); i++)
         wf_put_flag(among, wf_text_in(entry_for(shared, json_array_get(entries, i)), "id"), true);
     if (page_is_waiting(page) ||
-        !sitting_roster_read(page, among ? ROSTER_BRIEF : ROSTER_WHOLE, among, roster))
+        !sitting_roster_read(page, page->web.is_post ? ROSTER_WHOLE : ROSTER_BRIEF, among, roster))
         return false;
     FOR_EACH_IN (examinee, roster->examinees)
         (void)json_object_set(by_id, wf_text_in(examinee, "id"), examinee);
