@@ -24,7 +24,7 @@ def run(checkout: Path, words: list[str]) -> dict[str, float]:
     print(f"{checkout}: {' '.join(words)}", file=sys.stderr)
     own = {} if checkout == ROOT else {"ENDORSE_CHECKOUT": str(checkout), "ENDORSE_BUILD": str(checkout / "build")}
     lines = subprocess.run([ROOT / "deploy/bench", *words], env=os.environ | own, stdout=subprocess.PIPE, text=True, check=False).stdout.splitlines()
-    if not lines or not lines[-1].startswith("{"):
+    if not lines or not lines[-1].startswith('{"bench"'):
         sys.exit(f"It gave no figures in {checkout}. Its messages are above.")
     print(lines[-1], file=sys.stderr)
     return dict(figures(json.loads(lines[-1])))

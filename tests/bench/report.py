@@ -111,7 +111,7 @@ def report(name: str, count: int) -> bool:
         print(f"{name}: run {number + 1} of {count}", file=sys.stderr)
         done = subprocess.run([str(HERE.parents[1] / "deploy/bench"), *bench.command.split()], stdout=subprocess.PIPE, text=True, check=False)
         print(done.stdout, end="", flush=True)
-        lines = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
+        lines = [json.loads(line) for line in done.stdout.splitlines() if line.startswith('{"bench"')]
         if not lines:
             return False
         runs.append(lines[-1])
