@@ -153,6 +153,7 @@ def lost_rules():
             assert shown["detail"] == "Applied.conf, Staffed.conf", shown
             command = re.search(r"^age --decrypt .*Example.conf$", pathlib.Path(ROOT, "deploy/manual/rules.md").read_text(), re.M)[0]
             command = command.replace("/PATH/TO/BACKUP.age", str(max(pathlib.Path(system.state, "backups").glob("*.age"))))
+            command = command.replace("/PATH/TO/backup.key", str(own / "backup.key"))
             for name in ("Staffed", "Applied"):
                 subprocess.run(command.replace("Example", name), shell=True, cwd=own, check=True)
             assert reload() == (0, "")
