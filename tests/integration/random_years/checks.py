@@ -20,6 +20,8 @@ SAYS_LISTED = {"application-endorsed", "renewal-accepted", "renewal-opened", "re
                "standing-reinstated", "standing-restored"}
 SAYS_UNLISTED = {"standing-lapsed", "standing-ended", "standing-inactive", "standing-emeritus", "renewal-late", "sanction-lifted",
                  "sanction-in-force", "sanction-recorded", "sanction-withdrawn", "reinstatement-withdrawn"}
+# These take back an earlier letter, and leave open whether the person is listed on other grounds.
+TAKES_BACK = {"application-corrected", "exam-corrected"}
 
 
 def hold(name, faults_of, world, *arguments):
@@ -80,6 +82,8 @@ def restored(world, what, before, after, answer):
     """After a mistake, the rules leave a person at least 30 days, and a reopened application asks its raters anew."""
     if before.get("/application/state") == "expired" and "The earlier deadline has passed" in answer:
         return  # More time can be taken back only while that deadline is ahead.  The way back is then a withdrawal.
+    if what.endswith("/resume") and after.get("/application/exam/status") == "canceled":
+        return  # An absence from both parts ends the sitting (intake SPEC 2.10).  The way back is to schedule it again.
     fair = world.days_ago(-30)
     lengthened = {key for key, value in after.items() if value == fair and (before.get(key) or "") < fair}
     # For someone who becomes active in the season, as by a transfer back, the renewal opens the next morning, and `waits` sees
@@ -91,8 +95,8 @@ def restored(world, what, before, after, answer):
     def kept(values):
         return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
     if what.endswith("/reopen"):
-        # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5).
-        before = {key: value for key, value in before.items() if not key.startswith("/application/submission/")}
+        # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5), and the applicant's notices.
+        before = {key: value for key, value in before.items() if not re.match("/application/(submission|notices)/", key)}
         if "one-at-a-time" in after.values():  # It now comes after their other open applications.
             before, after = (without_requirement(values, "one-at-a-time") for values in (before, after))
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
@@ -102,7 +106,8 @@ def restored(world, what, before, after, answer):
 
 def untrue_letters(world, letters):
     """Several may come while the clock moves, and only the last is of today."""
-    last = {owner_of(letter): letter for letter in letters if letter.template in SAYS_LISTED | SAYS_UNLISTED}
+    last = {owner_of(letter): letter for letter in letters if letter.template in SAYS_LISTED | SAYS_UNLISTED | TAKES_BACK}
+    last = {person: letter for person, letter in last.items() if letter.template not in TAKES_BACK}
     entries = [entry for association in ASSOCIATIONS for entry in world.registry(association)] if last else []
     for person, letter in last.items():
         about = letter.text.partition("You are still endorsed")[0]
@@ -113,14 +118,15 @@ def untrue_letters(world, letters):
 
 
 def dead_links(world, letters):
-    """A newer letter may end the links of an older one.  Only links to this installation are opened."""
+    """A newer letter may end the links of an older one, and so does an erasure.  Only links to this installation are opened."""
     for letter in {letter.to: letter for letter in letters}.values():
         for link in re.findall(r"https?://\S+[^\s.,)]", letter.text):
             url = urllib.parse.urlsplit(link)
             if url.hostname not in ("127.0.0.1", "localhost") or url.port not in range(world.system.port, world.system.port + 4):
                 yield f"{link} leads away, in {letter}"
             elif letter.on == world.on and "/enter" not in link and (answer := fetch(link, timeout=PATIENCE)).status != 200:
-                yield f"{link} answers {answer.status}, in {letter}"
+                if not owner_of(letter) or record(world, owner_of(letter)).get("/person/state") != "erased":
+                    yield f"{link} answers {answer.status}, in {letter}"
 
 
 def new_letters(world):

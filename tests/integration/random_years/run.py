@@ -73,7 +73,7 @@ def send(world, act):
 
 class Player:
     def __init__(self, world):
-        self.world, self.before_mistake = world, None
+        self.world, self.before_mistake, self.was_repeat = world, None, False
 
     def do(self, act):
         world = self.world
@@ -108,9 +108,11 @@ class Player:
             world.moved = world.kin(world.moved)
         if is_stranger:
             checks.same("strangers: the other association's portal", before, checks.record(world, act.person))
-        if "!undo" in act.flags:
+        if "!undo" in act.flags and not self.was_repeat:
             checks.restored(world, act.what, self.before_mistake, checks.record(world, act.person), result.text)
         self.before_mistake = result.is_done and before
+        # A second retirement is accepted and changes nothing, so the Undo takes back the first.
+        self.was_repeat = act.what.endswith("/retirement") and before and before == checks.record(world, act.person)
         return result
 
 
