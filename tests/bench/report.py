@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take about 45 minutes."""
+"""Runs the benchmarks, and writes their rows and plots into tests/bench/README.md.  All of them take 30 to 45 minutes."""
 import argparse
 import json
 import os
