@@ -129,9 +129,20 @@ def dead_links(world, letters):
                     yield f"{link} answers {answer.status}, in {letter}"
 
 
-def new_letters(world):
+def wait_for_registry(world, person):
+    """The registry is up to a second behind the act that ends an entry, and the old entry would make a wrong letter look true."""
+    standings = world.portals[home_of(person)].get(f"/v1/people/{person}").json.get("standings")
+    if standings and all(standing["status"] != "STANDING_ACTIVE" for standing in standings):
+        with contextlib.suppress(AssertionError):
+            wait_until("the entry to go", lambda: all(person not in people_in(entry["name"]) for entry in world.registry(home_of(person))),
+                       CATCH_UP, pause=0.2)
+
+
+def new_letters(world, acted_on=None):
     world.settle()
     letters, world.mail_checked = world.mail[world.mail_checked:], len(world.mail)
+    if acted_on and any(letter.template in SAYS_LISTED and owner_of(letter) == acted_on for letter in letters):
+        wait_for_registry(world, acted_on)
     hold("letters", untrue_letters, world, letters)
     hold("links", dead_links, world, letters)
     hold("words", words.misdirected_letters, world, letters)
