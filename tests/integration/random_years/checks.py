@@ -95,8 +95,11 @@ def restored(world, what, before, after, answer):
     def kept(values):
         return {key: value for key, value in values.items() if key not in lengthened and not re.search("/waiting/since|/text$|/application/(raters|notCounted)/", key)}
     if what.endswith("/reopen"):
-        # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5), and the applicant's notices.
-        before = {key: value for key, value in before.items() if not re.match("/application/(submission|notices)/", key)}
+        # Closing an application drops a submission that was refused as incomplete (intake SPEC 2.5), and the unanswered notices.
+        before = {key: value for key, value in before.items() if not key.startswith("/application/submission/")}
+        notices = {row[0] for key in before if (row := re.match(r"/application/notices/\d+/", key))}
+        if not all(before.get(notice + "answered") for notice in notices):
+            before, after = ({key: value for key, value in values.items() if "/notices/" not in key} for values in (before, after))
         if "one-at-a-time" in after.values():  # It now comes after their other open applications.
             before, after = (without_requirement(values, "one-at-a-time") for values in (before, after))
     same(f"undo: an act with its Undo ({answer})", kept(before), kept(after))
