@@ -31,6 +31,11 @@ class Words(unittest.TestCase):
     def test_a_silent_worker_has_no_uptime_and_no_progress(self):
         self.assertEqual(self.ctl("workers").stdout.splitlines()[1].split(), ["intake.0", "silent", "-", "-", "-", "-"])
 
+    def test_a_table_of_silent_programs_says_why(self):
+        self.assertIn("See `endorsectl status`", self.ctl("queues").stderr)
+        (self.state / "supervisor.json").write_text(json.dumps({"pid": os.getpid(), "starting": ["intake.0"]}))
+        self.assertEqual(self.ctl("workers").stderr, "Endorse is starting.\n")
+
     def test_policy_commands_read_the_installations_folder(self):
         shipped = ROOT / "deploy/policy"
         own = shutil.copytree(shipped, self.state / "policy")

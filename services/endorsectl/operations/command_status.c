@@ -31,6 +31,19 @@ static void explain(json_t *rows)
     }
 }
 
+/* A table of dashes does not say why a program is silent. */
+static void explain_silence(struct ctl *ctl, const json_t *rows)
+{
+    const json_t *silent = wf_list_find(rows, "state", "silent");
+    if (!silent || ctl->json)
+        return;
+    const char *loading = ctl_store_loading(ctl);
+    bool is_starting =
+        wf_snapshot_is_starting(ctl_installation_text(ctl, "run_dir"), wf_text_in(silent, "name"));
+    (void)fflush(stdout);
+    (void)fprintf(stderr, "%s\n", *loading ? loading : is_starting ? TEXT_STARTING : TEXT_SILENT);
+}
+
 static int print_rows(struct ctl *ctl, const char *const *columns, struct wf_error *error)
 {
     json_auto_t *rows = json_array();
@@ -38,6 +51,7 @@ static int print_rows(struct ctl *ctl, const char *const *columns, struct wf_err
         return -1;
     explain(rows);
     ctl_table(ctl, rows, TEXT_NO_REPORT, columns);
+    explain_silence(ctl, rows);
     return CTL_OK;
 }
 
