@@ -36,8 +36,10 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     wf_put_text(line, "url", todo->url ? todo->url : todo->button_url);
     wf_put_text(line, "button", todo->button);
     wf_put_text(line, "button_url", todo->button_url ? todo->button_url : todo->url);
-    /* A date is a smaller number than any time, so near deadlines come before the longest wait. */
-    wf_put_number(line, "rank", todo->has_ended ? 0 : is_soon ? todo->due : since);
+    /* A date is a smaller number than any time, so near deadlines come before the longest wait.  A line of unknown age comes
+     * last, even behind a wait that began after this page read the clock. */
+    wf_time began = todo->since ? todo->since : WF_NEVER;
+    wf_put_number(line, "rank", todo->has_ended ? 0 : is_soon ? todo->due : began);
     wf_put_flag(line, "is_due", !todo->has_ended && (!has_due || todo->due < page->today));
     wf_put_flag(line, "is_late",
                 todo->has_ended || is_soon || page->web.now - since >= LONG_DAYS * WF_DAY);
