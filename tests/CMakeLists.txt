@@ -22,21 +22,13 @@ foreach(label unit table property codec conformance sim regress)
     endforeach()
   endif()
 endforeach()
-# Gives the tests of the current folder that long.txt names the label `long`, and all its tests with that label one time limit.
-# They run beside the deep analysis and each other, where a journey takes six times as long as it does alone.
+# Gives the tests of the current folder that long.txt names the label `long`.
 function(wf_label_long_tests folder)
   set(list ${CMAKE_SOURCE_DIR}/tests/long.txt)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
   file(STRINGS ${list} names REGEX "^${folder}/")
   list(TRANSFORM names REPLACE "^${folder}/([^ ]+).*" "\\1")
   set_tests_properties(${names} PROPERTIES LABELS long)
-  get_property(tests DIRECTORY PROPERTY TESTS)
-  foreach(name ${tests})
-    get_test_property(${name} LABELS label)
-    if(label STREQUAL "long")
-      set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
-    endif()
-  endforeach()
 endfunction()
 # kit/, integration/, fault/, fuzz/, browser/ and bench/ say themselves how they are built and run.
 foreach(folder kit integration fault fuzz browser bench)

@@ -29,16 +29,19 @@ foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   add_test(NAME ${name} COMMAND /usr/bin/python3 ${script})
   set(label integration)
+  set(most_seconds 1200)
   if(script MATCHES "/long/[^/]*$")
     set(label long)
+    set(most_seconds 3600)
   endif()
   set_tests_properties(
-    ${name} PROPERTIES LABELS ${label} TIMEOUT 1200 SKIP_RETURN_CODE 77 ENVIRONMENT
+    ${name} PROPERTIES LABELS ${label} TIMEOUT ${most_seconds} SKIP_RETURN_CODE 77 ENVIRONMENT
                        "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
 endforeach()
 # The longest start first, so that none runs alone at the end.
 set_tests_properties(upgrade_test import_test access_test install_test status_test two_years_test erasure_words_test portal_journey_test
                      season_told_test import_undo_told_test released_format_4_test
                      exam_canary_test sanctions_test rights_test restart_test webhooks_test PROPERTIES COST 100)
-set_tests_properties(thirty_seeds_test earlier_faults_test machines_repair_test all_damage_test package_test PROPERTIES COST 100)
+set_tests_properties(thirty_seeds_test earlier_faults_test machines_repair_test all_damage_test package_test
+                     PROPERTIES COST 100 TIMEOUT 7200)
 wf_label_long_tests(integration)
