@@ -37,7 +37,7 @@ if(NOT WF_SANITIZE)
       ${name} PROPERTIES LABELS fault TIMEOUT 1500 SKIP_RETURN_CODE 77 ENVIRONMENT
                          "ENDORSE_BUILD=${CMAKE_BINARY_DIR};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/kit")
   endforeach()
-  if(NOT cannot_make_network) # the three longest mostly wait, so they go first and together
+  if(NOT cannot_make_network) # These three mostly wait, so each goes first in its layer, beside others.
     set_tests_properties(crash_loop_loses_and_doubles_nothing machines_test one_store_test PROPERTIES RUN_SERIAL FALSE COST 100)
     set_tests_properties(machines_history_test PROPERTIES LABELS long)
   endif()
