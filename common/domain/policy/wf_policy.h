@@ -18,7 +18,7 @@
 
 enum {
     WF_ASSOCIATIONS_MAX = 40,
-    WF_EDITIONS_MAX = 16,
+    WF_EDITIONS_MAX = 64,
     WF_CATEGORIES = 9, /* indexed by the proto enum Category; 0 unused */
     WF_REMINDERS_MAX = 6,
     WF_ROLES = 8, /* bits by the proto enum RaterRole */
@@ -280,7 +280,7 @@ struct wf_association {
     struct wf_fees fees; /* empty unless the book comes from wf_policy_rules_with_fees */
 };
 
-/* About 2 MB: allocate it with calloc; only the pages of associations that exist are touched. */
+/* Several MB, of which wf_policy_open() touches only the pages of editions that exist. */
 struct wf_policy_book {
     int32_t count;
     char digest[WF_POLICY_DIGEST + 1];                       /* of all files that were read */
