@@ -132,7 +132,10 @@ def check_earlier_damage_is_named():
 def main():
     kinds = set()
     for commit in released.STATES:
-        with released.opened(commit) as system:
+        system = released.opened(commit)
+        with redis_alone(system) as store:
+            assert not store.info("keyspace")["db0"]["expires"], f"keys of {commit} would expire by the machine's clock"
+        with system:
             records.wait_for_checkpoints(system)
             check_each_has_a_checkpoint(system)
             assert system.doors.run("exam", "replay") == 0

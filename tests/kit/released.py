@@ -16,8 +16,8 @@ sys.dont_write_bytecode = True
 sys.path.append(str(KEPT))  # also for the tests, which import the scripts that read the facts
 from unpack import expected, set_clock, unpack  # noqa: E402
 
-STATES = "1f67f0d", "8aa86a1", "2b462e5a"
-BACKUPS = "8aa86a1", "2b462e5a"
+STATES = "1f67f0d", "8aa86a1", "2b462e5a", "43bc138e"
+BACKUPS = "8aa86a1", "2b462e5a", "43bc138e"
 
 
 def empty_system(recorded, options, environment=None, **more):

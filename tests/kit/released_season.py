@@ -1,0 +1,65 @@
+"""The checks of the released states that were stored in a renewal season, from 0.4 on.  `expected` is a state's expected file."""
+import fnmatch
+import hashlib
+import os
+
+import released
+from portals import HttpPortal, fetch
+from released_checks import assert_only_corrected, check_credential, check_typed, differences, shows, visitor
+
+GAIN_ROWS_AT_THE_END = "facts/season/*/lines", "facts/portals/*/outcomes"
+GAIN_ROWS_ANYWHERE = "facts/*/requirements", "facts/season/*/staffActs"
+LAST_STEP_BEFORE_THE_YEAR = "2 undoing and paying"
+
+
+def check_facts(expected, facts, corrected):
+    # Making a copy is itself an act of staff.  Which of the two copies of a joined record has that act depends on which is made first.
+    for key in "joined", "joined-away":
+        copy = expected["facts"]["season"][key]["copies"]["SCIMHA"]
+        copy["staffActs"] = [act for act in copy["staffActs"] if act != {"doneOn": "2028-01-12"}]
+    found = differences(expected["facts"], facts, "facts", GAIN_ROWS_AT_THE_END, GAIN_ROWS_ANYWHERE)
+    assert_only_corrected(found, [row for row in corrected if row[0].startswith("facts/")])
+
+
+def check_afterwards(system, expected, steps, corrected):
+    """`steps` plays each step when it is asked for it.  Only `deploy/test --long` goes on through the year."""
+    system.redis("CONFIG", "SET", "appendfsync", "no")  # The year has 700 stops, and nothing crashes here.
+    has_year = os.environ.get("ENDORSE_VARIANTS") == "all"
+    wanted = {name: said for name, said in expected["afterwards"].items() if has_year or name <= LAST_STEP_BEFORE_THE_YEAR}
+    found = differences(wanted, dict(next(steps) for _ in wanted), "afterwards")
+    assert_only_corrected(found, [row for row in corrected if not row[0].startswith("facts/")
+                                  and (has_year or fnmatch.filter(wanted, row[0].split("/")[1]))])
+
+
+def check_applicant(system, house, kept):
+    applicant, browser = visitor(system), house.applicant("Example", kept["email"])
+    applicant.cookies = browser.cookies
+    for path, words in kept["shows"].items():
+        shows(applicant.get(path), words)
+    assert {path: browser.get(path).checked("competencies") for path in kept["competencies"]} == kept["competencies"]
+    assert hashlib.sha256(applicant.get(kept["document"]).body).hexdigest() == kept["sha256"]
+
+
+def check_typed_and_issued(system, house, expected):
+    issued = expected["issued"]
+    for email, typed in expected["typed"].items():
+        check_typed(system, email, typed)
+    for portal, token in issued["tokens"].items():
+        assert HttpPortal(system, portal, token).get("/v1/outcomes?after=0").status == 200, portal
+    shows(visitor(system).get(issued["renewal link"]["path"]), issued["renewal link"]["shows"])
+    check_credential(system, issued)
+    assert fetch(system.http + issued["credential"]["path"]).status == 200
+    marks = issued["marks"]
+    assert house.staff(marks["who"]).get(marks["path"]).checked("met") == marks["met"]
+    check_applicant(system, house, issued["applicant"])
+
+
+def check_backup(system, commit):
+    told = system.doors.ctl("backup", "check", str(released.KEPT / f"backup-{commit}.age"), "--key", f"{system.state}/own/backup.key")
+    assert told["good"] and told["lines"], told
+
+
+def new_recipients(house, expected, before):
+    """One address for each letter since `before`, without those whom `check_typed_and_issued` signs in."""
+    signed_in = {*expected["typed"], expected["issued"]["applicant"]["email"]}
+    return sorted(to for file, (to, _) in house.letters().items() if file not in before and to not in signed_in)
