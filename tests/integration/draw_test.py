@@ -4,6 +4,7 @@
 The texts are rows of dots, which are solid at any size.  An edge may be a few pixels off, since font libraries differ."""
 import base64
 import ctypes
+import itertools
 import json
 import os
 import pathlib
@@ -68,15 +69,19 @@ def boxes(name, /, **members):
             yield f"{name} #{color} {margin + left // step} {run.start()} {margin + right // step} {run.end()} {mean}"
 
 
+def is_close(one, other):
+    return one[:2] == other[:2] and all(abs(int(a) - int(b)) <= 3 for a, b in zip(one[2:], other[2:]))
+
+
 def main():
     own = {"color": "#6a2c70", "warning": "••••", "name": "•" * 90}
     found = [*boxes("letter"), *boxes("a4", paper="a4", logo=logo(400, 100), **own),
              *boxes("badge", kind="badge", logo="bm8gcGljdHVyZQ=="), *boxes("own-badge", kind="badge", logo=logo(200, 200), **own)]
     if os.environ.get("TOLD_WRITE"):
         (TOLD / "draw.txt").write_text("\n".join(found) + "\n")
-    for line, expected in zip(found, (TOLD / "draw.txt").read_text().splitlines(), strict=True):
-        one, other = line.split(), expected.split()
-        assert one[:2] == other[:2] and all(abs(int(a) - int(b)) <= 3 for a, b in zip(one[2:], other[2:])), (line, expected)
+    pairs = itertools.zip_longest(found, (TOLD / "draw.txt").read_text().splitlines(), fillvalue="")
+    wrong = [f"-{expected}\n+{line}" for line, expected in pairs if not is_close(line.split(), expected.split())]
+    assert not wrong, "\n".join(["told/draw.txt differs", *wrong])
 
 
 if __name__ == "__main__":

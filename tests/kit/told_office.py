@@ -71,8 +71,12 @@ class ShortTranscript(Transcript):
             return
         self.known.update(new, [heading])
         block = [heading, *("    " + line for line in new)]
-        expected = self.expected[len(self.lines):len(self.lines) + len(block)]
-        self.add(*expected if self.has_drawn_ids and sorted(block) == sorted(expected) else block)
+        self.add(*self.in_recorded_order(block) if self.has_drawn_ids else block)
+
+    def in_recorded_order(self, block):
+        """An earlier difference may have moved the block, so its heading finds it."""
+        recorded = (self.expected[index:index + len(block)] for index, line in enumerate(self.expected) if line == block[0])
+        return next((lines for lines in recorded if sorted(lines) == sorted(block)), block)
 
 
 class ToldOffice(Office):

@@ -99,10 +99,25 @@ class Transcript:
     def __exit__(self, kind, value, trace):
         if kind is None:
             self.end_step()
-            assert len(self.lines) >= len(self.expected), f"{self.path} goes on after line {len(self.lines)}"
+        self.owners.close()
         if self.is_writing:
             self.path.write_text("\n".join(self.lines) + "\n")
-        self.owners.close()
+        elif found := list(self.differences(is_complete=kind is None)):
+            report = "\n".join([f"{self.path} differs; if that is right, run this with TOLD_WRITE=1", *found])
+            if kind is None:
+                raise AssertionError(report)
+            value.add_note(report)
+
+    def differences(self, is_complete):
+        """Each under its line number and its page.  What a broken story never reached does not count."""
+        for change, start, end, new_start, new_end in difflib.SequenceMatcher(None, self.expected, self.lines).get_opcodes():
+            if not is_complete and end == len(self.expected):
+                end = start + new_end - new_start
+            old, new = self.expected[start:end], self.lines[new_start:new_end]
+            if change != "equal" and old != new:
+                title = next((line for line in reversed(self.lines[:new_start + bool(new)]) if line.startswith((">", "#"))), "")
+                yield f"{self.path.name}:{start + 1}: {title}"
+                yield from changes(old, new)
 
     def mask(self, pattern, name):
         """For what differs from run to run."""
@@ -114,11 +129,7 @@ class Transcript:
         return " ".join(text.split())
 
     def add(self, *lines):
-        at = len(self.lines)
         self.lines += lines
-        expected = self.expected[at:len(self.lines)]
-        assert self.is_writing or expected == list(lines), "\n".join(
-            [f"{self.path}:{at + 1} differs; if that is right, run this with TOLD_WRITE=1", lines[0], *changes(expected, lines)])
 
     def show(self, title, lines, any_order=False):
         """`any_order` is for rows whose order follows from drawn IDs."""
