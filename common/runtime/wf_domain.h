@@ -181,6 +181,8 @@ struct wf_domain {
     /* At SIGHUP: reloads its other files, such as forms.  -1: they and the rules stay as they were, and the
      * error is logged.  NULL: it has no others. */
     int (*reload)(void *service, struct wf_error *error);
+    /* Like wf_rules.amend, and at the same times, for what the store adds to those other files.  NULL: nothing. */
+    int (*amend)(void *service, struct wf_store *store, struct wf_error *error);
     /* A job of a plan, after its commit is durable (wf_plan_perform).  After a crash a job may not
      * have been given: the machine's deadline must repair that. */
     void (*perform)(void *service, struct wf_worker *worker, const struct wf_address *aggregate,

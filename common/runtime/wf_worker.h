@@ -139,6 +139,9 @@ enum { WF_OFFSET_FRESH_MS = 10 };
 /* One more of a counter of wf_metrics.def: in the heartbeat row, and so on /metrics. */
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric);
 struct wf_store *wf_worker_store(struct wf_worker *worker); /* for reading only */
+/* Runs the domain's `amend` for a page, unless it ran in the last second.  Without the store, the page shows what the
+ * program knew last. */
+void wf_worker_amend(struct wf_worker *worker);
 /* The clock, for the entropy of new keys. Randomness that a replay must reproduce comes from the
  * event instead. */
 struct wf_clock *wf_worker_clock(struct wf_worker *worker);

@@ -16,6 +16,7 @@
 #include "relay_settings.h"
 #include "webhook_sender.h"
 #include "wf_config.h"
+#include "wf_materials.h"
 #include "wf_shared_settings.h"
 
 #include <glib.h>
@@ -146,6 +147,7 @@ int courier_open(struct wf_worker *worker, void **service, struct wf_error *erro
     WF_ASSERT(courier);
     *service = courier;
     courier->config = config;
+    courier->materials = wf_materials_new();
     courier->restored_ms = wf_config_number(config, "restored_ms");
     if (!read_settings(courier, config, error) &&
         !wf_config_key(config, "person-key", courier->person_key, error) &&
@@ -164,15 +166,15 @@ int courier_read_texts(void *service, struct wf_error *error)
 {
     struct courier *courier = service;
     struct mail_templates *templates = NULL;
-    g_autofree struct wf_ethics_book *ethics = g_new0(struct wf_ethics_book, 1);
-    if (wf_ethics_read(wf_config_text(courier->config, "ethics_dir"), ethics, error) ||
-        mail_templates_load(&templates, wf_config_text(courier->config, "mail_dir"), error))
+    struct wf_material_folders folders = {.ethics = wf_config_text(courier->config, "ethics_dir")};
+    if (mail_templates_load(&templates, wf_config_text(courier->config, "mail_dir"), error) ||
+        wf_materials_read(courier->materials, folders, error)) {
+        mail_templates_free(&templates);
         return -1;
+    }
     mail_looks_forget(courier);
     mail_templates_free(&courier->templates);
     courier->templates = templates;
-    g_free(courier->ethics);
-    courier->ethics = g_steal_pointer(&ethics);
     return 0;
 }
 
@@ -222,7 +224,7 @@ void courier_close(void **service)
     mail_looks_forget(courier);
     mail_probes_forget(courier);
     free(courier->runs);
-    g_free(courier->ethics);
+    wf_materials_free(courier->materials);
     mail_templates_free(&courier->templates);
     explicit_bzero(courier, sizeof *courier);
     free(courier);

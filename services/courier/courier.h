@@ -19,7 +19,7 @@ struct courier {
     struct mail_templates *templates;
     struct effect_policy policy; /* refreshed before every step */
     unsigned in_hand_most;
-    struct wf_ethics_book *ethics;
+    struct wf_materials *materials;
     const struct wf_policy_book *policies; /* names, contacts, and locales */
     const struct wf_config *config;        /* borrowed */
     const char *public_url;

@@ -11,6 +11,7 @@
 #include "relay_login_check.h"
 #include "relay_settings.h"
 #include "wf_config.h"
+#include "wf_materials.h"
 #include "wf_personal.h"
 
 #include <stdio.h>
@@ -90,6 +91,11 @@ static int show_outcome(void *service, struct wf_bytes stored, struct wf_buffer 
     return wf_personal_reveal_outcome(courier->people, courier->person_key, stored, shown, error);
 }
 
+static int amend(void *service, struct wf_store *store, struct wf_error *error)
+{
+    return wf_materials_load(((struct courier *)service)->materials, store, NULL, error);
+}
+
 int main(int argc, char **argv)
 {
     struct wf_domain domain = {
@@ -110,6 +116,7 @@ int main(int argc, char **argv)
         .policy = courier_policy,
         .rules = &wf_policy_rules,
         .reload = courier_read_texts,
+        .amend = amend,
         .use_rules = courier_use_rules,
         .is_engaged = courier_is_engaged,
         .perform = courier_perform,

@@ -30,7 +30,14 @@ static const void *ask(struct page *page, struct page_call call,
     return message;
 }
 
-static json_t *list_model(const struct wf_exam_book *book, const Endorse__V1__RedactionPage *page)
+/* A paper is checked before any message about it reaches the desk, so its form may be new here. */
+static const struct wf_materials *forms_of(const struct page *page)
+{
+    wf_worker_amend(page->web.worker);
+    return page->desk->service.book;
+}
+
+static json_t *list_model(const struct wf_materials *book, const Endorse__V1__RedactionPage *page)
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < page->n_papers; i++) {
@@ -57,7 +64,7 @@ void serve_checks(struct page *page)
     if (!papers)
         return;
     page->is_home = true;
-    page_show(page, "checks.html", TEXT_TITLE_CHECKS, list_model(page->desk->service.book, papers));
+    page_show(page, "checks.html", TEXT_TITLE_CHECKS, list_model(forms_of(page), papers));
 }
 
 /* ---- one paper ---- */
@@ -80,8 +87,8 @@ static void release(struct page *page, struct check_choice *choice)
 static void show_paper(struct page *page, struct check_choice *choice)
 {
     bool is_wrong = choice->step == CHECK_WRONG;
-    json_t *model = check_model(
-        page_keep(page, check_form_words(page->desk->service.book, choice->paper->form)), choice);
+    json_t *model =
+        check_model(page_keep(page, check_form_words(forms_of(page), choice->paper->form)), choice);
     wf_put_text(model, "form", page_hidden(page, "csrf", page->csrf));
     page->has_script = true;
     page_show_status(page, is_wrong ? 422 : 200,

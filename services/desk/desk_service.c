@@ -1,6 +1,8 @@
 /* The desk's shared resources, and the tables of its two machines, `seat` and `reader`. */
 #include "desk_service.h"
 
+#include "wf_materials.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,14 +11,14 @@ enum { ARENA_SIZE = 512 * 1024 };
 int desk_service_reload(struct desk_service *service, const char *forms_folder,
                         struct wf_error *error)
 {
-    return wf_exam_forms_read(forms_folder, service->book, error);
+    return wf_materials_read(service->book, (struct wf_material_folders){.exam = forms_folder},
+                             error);
 }
 
 int desk_service_init(struct desk_service *service, const char *forms_folder,
                       struct wf_error *error)
 {
-    service->book = calloc(1, sizeof *service->book);
-    WF_ASSERT(service->book);
+    service->book = wf_materials_new();
     service->policy.book = service->book;
     wf_arena_init(&service->arena, ARENA_SIZE);
     return desk_service_reload(service, forms_folder, error);
@@ -24,7 +26,7 @@ int desk_service_init(struct desk_service *service, const char *forms_folder,
 
 void desk_service_fini(struct desk_service *service)
 {
-    free(service->book);
+    wf_materials_free(service->book);
     wf_arena_fini(&service->arena);
     explicit_bzero(service, sizeof *service);
 }

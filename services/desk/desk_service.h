@@ -20,7 +20,7 @@ struct desk_service {
     struct wf_store *store; /* borrowed */
     struct wf_clock *clock; /* borrowed */
     uint8_t desk_key[32];
-    struct wf_exam_book *book;
+    struct wf_materials *book;
     struct seat_policy policy;
     struct wf_arena arena; /* for unsealed messages */
 };

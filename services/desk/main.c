@@ -1,6 +1,8 @@
 /* endorse-desk: wiring only. */
 #include "desk.h"
 
+#include "wf_materials.h"
+
 static const void *policy(void *service)
 {
     return &((struct desk *)service)->service.policy;
@@ -10,6 +12,12 @@ static wf_time turn(void *service, struct wf_worker *worker, wf_time now)
 {
     (void)worker;
     return page_site_turn(&((struct desk *)service)->site, now);
+}
+
+static int amend(void *service, struct wf_store *store, struct wf_error *error)
+{
+    struct desk *desk = service;
+    return wf_materials_load(desk->service.book, store, desk->service.desk_key, error);
 }
 
 int main(int argc, char **argv)
@@ -28,6 +36,7 @@ int main(int argc, char **argv)
         .close = desk_destroy,
         .policy = policy,
         .reload = desk_reload,
+        .amend = amend,
         .perform = desk_perform,
         .turn = turn,
     };

@@ -110,7 +110,7 @@ struct seat_effects {
 };
 
 struct seat_policy {
-    const struct wf_exam_book *book;
+    const struct wf_materials *book;
 };
 
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,

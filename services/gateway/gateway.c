@@ -7,6 +7,7 @@
 #include "http_guard.h"
 #include "registry_preferences.h"
 #include "wf_log.h"
+#include "wf_materials.h"
 #include "wf_say.h"
 #include "wf_shared_settings.h"
 
@@ -100,11 +101,10 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
     gateway->worker = worker;
     gateway->site = (struct page_site){.style = &gateway_style, .worker = worker};
     gateway->config = wf_worker_config(worker);
-    gateway->forms = calloc(1, sizeof *gateway->forms);
+    gateway->materials = wf_materials_new();
     gateway->brandings = g_new0(struct wf_brandings, 1);
     gateway->preferences = registry_preferences_create();
     gateway->drawings = draw_queue_create();
-    WF_ASSERT(gateway->forms);
     if (read_settings(gateway, error) != 0 || gateway_read_texts(gateway, error) != 0) {
         gateway_destroy(&gateway);
         return -1;
@@ -116,13 +116,17 @@ int gateway_create(struct gateway **out, struct wf_worker *worker, struct wf_err
 int gateway_read_texts(void *service, struct wf_error *error)
 {
     struct gateway *gateway = service;
-    g_autofree struct wf_ethics_book *ethics = g_new0(struct wf_ethics_book, 1);
-    if (wf_ethics_read(wf_config_text(gateway->config, "ethics_dir"), ethics, error) ||
-        wf_form_read(wf_config_text(gateway->config, "forms_dir"), gateway->forms, error))
-        return -1;
-    g_free(gateway->ethics);
-    gateway->ethics = g_steal_pointer(&ethics);
-    return 0;
+    const char *codes = wf_config_text(gateway->config, "ethics_dir");
+    struct wf_material_folders folders = {.ethics = codes,
+                                          .agreement = codes,
+                                          .rating = wf_config_text(gateway->config, "forms_dir")};
+    return wf_materials_read(gateway->materials, folders, error);
+}
+
+const struct wf_materials *gateway_materials(struct gateway *gateway)
+{
+    wf_worker_amend(gateway->worker);
+    return gateway->materials;
 }
 
 void gateway_destroy(struct gateway **out)
@@ -144,8 +148,7 @@ void gateway_destroy(struct gateway **out)
         g_clear_pointer(&gateway->limits[limit].uses, g_array_unref);
     json_decref(gateway->beats);
     json_decref(gateway->served);
-    free(gateway->forms);
-    g_free(gateway->ethics);
+    wf_materials_free(gateway->materials);
     g_free(gateway->brandings);
     registry_preferences_destroy(&gateway->preferences);
     explicit_bzero(gateway->person_key, sizeof gateway->person_key);

@@ -62,8 +62,7 @@ struct gateway {
     struct clock_move *move;     /* owned; NULL until a portal first moves the clock */
     bool sandbox_mail;           /* no relay is set: kept mail is shown */
     const struct wf_policy_book *policies;
-    struct wf_form_book *forms;
-    struct wf_ethics_book *ethics;
+    struct wf_materials *materials; /* Pages call gateway_materials(). */
     struct portal_door portals;
     struct registry_feed registry;
     struct gateway_kept badges;
@@ -116,6 +115,8 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
 void gateway_use_rules(void *service, const void *book);
 /* Reads the files beside the policies: all take effect, or none. */
 int gateway_read_texts(void *service, struct wf_error *error) WF_MUST_CHECK;
+/* The codes of ethics, agreements, and rating forms, with all that is published by now. */
+const struct wf_materials *gateway_materials(struct gateway *gateway);
 /* Call once a turn.  Returns the latest time for the next call. */
 wf_time gateway_turn(struct gateway *gateway, wf_time now);
 

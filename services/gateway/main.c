@@ -2,6 +2,7 @@
 #include "gateway.h"
 
 #include "program/wf_reader_store.h"
+#include "wf_materials.h"
 #include "wf_personal.h"
 
 static int open_gateway(struct wf_worker *worker, void **service, struct wf_error *error)
@@ -46,6 +47,11 @@ static int show_outcome(void *service, struct wf_bytes stored, struct wf_buffer 
                                       error);
 }
 
+static int amend(void *service, struct wf_store *store, struct wf_error *error)
+{
+    return wf_materials_load(((struct gateway *)service)->materials, store, NULL, error);
+}
+
 int main(int argc, char **argv)
 {
     struct wf_domain domain = {
@@ -59,6 +65,7 @@ int main(int argc, char **argv)
         .close = close_gateway,
         .rules = &wf_policy_rules,
         .reload = gateway_read_texts,
+        .amend = amend,
         .use_rules = gateway_use_rules,
         .show_outcome = show_outcome,
         .turn = turn,

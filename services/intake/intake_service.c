@@ -12,6 +12,7 @@
 #include "person_mixed_records.h"
 #include "policy_watch.h"
 #include "portal_admit.h"
+#include "wf_materials.h"
 #include "wf_shared_settings.h"
 
 #define INTAKE_FLOOR(name) extern const struct intake_part name##_part;
@@ -50,6 +51,12 @@ static int reload(void *service, struct wf_error *error)
             intake); /* If a policy file is gone, the answer to the reload must say whether even the newest
      * records need it. */
     return 0;
+}
+
+static int amend(void *service, struct wf_store *store, struct wf_error *error)
+{
+    struct intake *intake = service;
+    return wf_materials_load(intake->materials, store, intake->desk_key, error);
 }
 
 static int open_intake(struct wf_worker *worker, void **service, struct wf_error *error)
@@ -100,6 +107,7 @@ const struct wf_domain *intake_domain(void)
         .policy = policy,
         .rules = &wf_policy_rules_with_fees,
         .reload = reload,
+        .amend = amend,
         .use_rules = use_rules,
         .perform = intake_perform,
         .screen = portal_admit,

@@ -2,6 +2,7 @@
 #include "ratings_service.h"
 
 #include "wf_config.h"
+#include "wf_materials.h"
 #include "wf_shared_settings.h"
 #include "wf_worker.h"
 
@@ -56,6 +57,11 @@ static int reload(void *service, struct wf_error *error)
     return ratings_service_reload(&reference->ratings,
 
                                   wf_config_text(reference->config, "forms_dir"), error);
+}
+
+static int amend(void *service, struct wf_store *store, struct wf_error *error)
+{
+    return wf_materials_load(((struct reference *)service)->ratings.forms, store, NULL, error);
 }
 
 static void close_reference(void **service)
@@ -138,6 +144,7 @@ int main(int argc, char **argv)
         .policy = policy,
         .reload = reload,
         .rules = &wf_policy_rules,
+        .amend = amend,
         .use_rules = use_rules,
         .seal_text = ratings_seal_reason,
         .show = ratings_show_reason,

@@ -314,8 +314,9 @@ static struct wf_verdict rule_ask(struct turn *turn)
     if (after->applicant_id[0] && !is_same_application(after, event))
         return wf_refused(RATINGS_APPLICATION_DIFFERS);
     wf_date today = wf_policy_local_date(turn->policy->book, turn->association, turn->now);
-    const struct wf_form *form =
-        wf_form_for(turn->policy->forms, event->category, event->age_line, today);
+    const struct wf_form *form = wf_form_for(
+        turn->policy->forms, &(struct wf_material_need){event->association, event->category,
+                                                        event->age_line, today, turn->now});
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
     memcpy(after->applicant_id, event->applicant_id, sizeof after->applicant_id);

@@ -148,7 +148,7 @@ struct ratings_effects {
 /* What step() and next_deadline() get as policy. */
 struct ratings_policy {
     const struct wf_policy_book *book;
-    const struct wf_form_book *forms;
+    const struct wf_materials *forms;
 };
 
 struct wf_verdict ratings_step(const void *policy, const void *before, const void *event,

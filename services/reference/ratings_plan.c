@@ -69,10 +69,10 @@ static const struct wf_edition *edition_of(const struct outgoing *out)
 
 static const char *privacy_in(const struct outgoing *out, const char *language)
 {
-    const struct wf_form_book *forms = out->service->policy.forms;
+    const struct wf_materials *forms = out->service->policy.forms;
     const struct ratings_request *request = out->request;
     const struct wf_form *form = wf_form_named(forms, request->form, request->form_version);
-    return form ? wf_form_privacy(wf_form_in(forms, form, language), request->waived,
+    return form ? wf_form_privacy(wf_material_in(form->material, language), request->waived,
                                   request->promise)
                 : "";
 }

@@ -1,6 +1,8 @@
 /* The service's resources, and the tables of its machine. */
 #include "ratings_service.h"
 
+#include "wf_materials.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,14 +11,14 @@ enum { ARENA_SIZE = 256 * 1024 };
 int ratings_service_reload(struct ratings_service *service, const char *forms_folder,
                            struct wf_error *error)
 {
-    return wf_form_read(forms_folder, service->forms, error); /* a failure keeps the old forms */
+    return wf_materials_read(service->forms, (struct wf_material_folders){.rating = forms_folder},
+                             error);
 }
 
 int ratings_service_init(struct ratings_service *service, const char *forms_folder,
                          struct wf_error *error)
 {
-    service->forms = calloc(1, sizeof *service->forms);
-    WF_ASSERT(service->forms);
+    service->forms = wf_materials_new();
     service->policy = (struct ratings_policy){.forms = service->forms};
     wf_arena_init(&service->arena, ARENA_SIZE);
     return ratings_service_reload(service, forms_folder, error);
@@ -24,7 +26,7 @@ int ratings_service_init(struct ratings_service *service, const char *forms_fold
 
 void ratings_service_fini(struct ratings_service *service)
 {
-    free(service->forms);
+    wf_materials_free(service->forms);
     wf_arena_fini(&service->arena);
     explicit_bzero(service, sizeof *service);
 }

@@ -19,7 +19,7 @@ struct ratings_service {
     void *journal;
     uint8_t link_key[32];
     uint8_t answers_key[32]; /* wraps the keys of the applications */
-    struct wf_form_book *forms;
+    struct wf_materials *forms;
     struct ratings_policy policy; /* the two above, for the core */
     struct wf_arena arena;        /* for what is unpacked here */
 };

@@ -2,7 +2,7 @@
 #include "standing_roster.h"
 
 #include "wf_config.h"
-#include "wf_ethics.h"
+#include "wf_materials.h"
 #include "wf_read.h"
 #include "wf_shared_settings.h"
 #include "wf_worker.h"
@@ -25,17 +25,14 @@ static void close_renewal(void **service)
 static int read_ethics(void *service, struct wf_error *error)
 {
     struct standing_service *renewal = service;
-    if (!renewal->ethics_folder[0])
-        return 0;
-    struct wf_ethics_book *ethics = calloc(1, sizeof *ethics);
-    WF_ASSERT(ethics != NULL);
-    if (wf_ethics_read(renewal->ethics_folder, ethics, error)) {
-        free(ethics);
-        return -1;
-    }
-    free(renewal->ethics);
-    renewal->policy.ethics = renewal->ethics = ethics;
-    return 0;
+    struct wf_material_folders folders = {
+        .ethics = renewal->ethics_folder[0] ? renewal->ethics_folder : NULL};
+    return wf_materials_read(renewal->ethics, folders, error);
+}
+
+static int amend(void *service, struct wf_store *store, struct wf_error *error)
+{
+    return wf_materials_load(((struct standing_service *)service)->ethics, store, NULL, error);
 }
 
 static int open_renewal(struct wf_worker *worker, void **service, struct wf_error *error)
@@ -44,6 +41,7 @@ static int open_renewal(struct wf_worker *worker, void **service, struct wf_erro
     WF_ASSERT(renewal != NULL);
     standing_service_init(renewal);
     *service = renewal;
+    renewal->policy.ethics = renewal->ethics = wf_materials_new();
     renewal->ethics_folder = wf_config_text(wf_worker_config(worker), "ethics_dir");
     if (read_ethics(renewal, error) == 0)
         return 0;
@@ -95,6 +93,7 @@ int main(int argc, char **argv)
         .policy = policy,
         .rules = &wf_policy_rules_with_fees,
         .reload = read_ethics,
+        .amend = amend,
         .use_rules = use_rules,
         .turn = roster_turn,
     };

@@ -620,10 +620,10 @@ struct standing_effects {
 
 #define COUNT_OF_mails mail_count
 
-struct wf_ethics_book;
+struct wf_materials;
 struct standing_policy {
-    const struct wf_policy_book *book;   /* borrowed */
-    const struct wf_ethics_book *ethics; /* borrowed; NULL: any version counts */
+    const struct wf_policy_book *book; /* borrowed */
+    const struct wf_materials *ethics; /* borrowed; NULL: any version counts */
 };
 
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,

@@ -1,6 +1,8 @@
 /* The service's resources, and the tables of its machine. */
 #include "standing_service.h"
 
+#include "wf_materials.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +16,7 @@ void standing_service_init(struct standing_service *service)
 void standing_service_fini(struct standing_service *service)
 {
     wf_arena_fini(&service->arena);
-    free(service->ethics);
+    wf_materials_free(service->ethics);
     memset(service, 0, sizeof *service);
 }
 

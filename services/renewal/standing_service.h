@@ -26,7 +26,7 @@ struct standing_service {
     struct standing_policy policy; /* the book, for the core */
     struct wf_arena arena;         /* for the facts inside a StandingFact */
     const char *ethics_folder;
-    struct wf_ethics_book *ethics;    /* owned; NULL: any version counts */
+    struct wf_materials *ethics;      /* owned; NULL: any version counts */
     struct standing_rosters *rosters; /* owned; NULL until a list or a round needs it */
     struct standing_round {           /* the daily round, which completes what lacks nothing */
         int64_t days;                 /* the sum of the associations' dates when it began */

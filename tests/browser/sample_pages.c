@@ -6,6 +6,7 @@
 #include "ops_metrics.h"
 #include "rate_model.h"
 #include "registry_model.h"
+#include "wf_materials.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -269,10 +270,13 @@ static void message_page(void)
 
 int main(int argc, char **argv)
 {
-    struct wf_form_book *book = calloc(1, sizeof *book);
+    struct wf_materials *book = calloc(1, sizeof *book);
     struct wf_error error = {0};
     char assets[512];
-    if (argc != 2 || !book || wf_form_read(WF_SOURCE_DIR "/deploy/forms", book, &error) != 0) {
+    if (argc != 2 || !book ||
+        wf_materials_read(book,
+                          (struct wf_material_folders){.rating = WF_SOURCE_DIR "/deploy/forms"},
+                          &error) != 0) {
         (void)fprintf(stderr, "usage: sample_pages FOLDER %s\n", error.text);
         return 1;
     }
@@ -283,7 +287,7 @@ int main(int argc, char **argv)
     write_file("assets/icon.svg", wf_asset_bytes(gateway_assets, "icon.svg"));
     write_file("assets/rate.css", wf_asset_bytes(gateway_assets, "rate.css"));
     write_file("assets/autosave.js", wf_asset_bytes(gateway_assets, "autosave.js"));
-    rate_pages(&book->forms[0]);
+    rate_pages(book->all[0]->body);
     registry_page("registry.html", 64, "", false);
     registry_page("registry-inactive.html", 64, "", true);
     registry_page("registry-none.html", 64, "zz", false);
@@ -295,6 +299,6 @@ int main(int argc, char **argv)
     write_page("docs.html", "docs_start.html",
                json_pack("{ss}", "address", "https://endorse.example"),
                (struct gateway_frame){.title = "For developers", .wide = true});
-    free(book);
+    wf_materials_free(book);
     return 0;
 }

@@ -1,4 +1,4 @@
-/* links: told_kit wf_intake wf_ethics wf_forms wf_policy */
+/* links: told_kit wf_intake wf_policy wf_materials */
 /* What endorse-intake makes of an application: from a portal's event to outcomes, letters, ratings, the standing, and
  * what operations see, whole.  intake SPEC 2, 6, 7. */
 #include "../kit/shipped_policies.h"
@@ -7,6 +7,7 @@
 #include "person_codec.h"
 #include "told.h"
 #include "wf_ethics.h"
+#include "wf_materials.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -67,24 +68,19 @@ static void setup(void)
     struct wf_error error = {0};
     if (!intake.parts)
         intake_add_floors(&intake, intake_parts);
-    intake.ethics = calloc(1, sizeof *intake.ethics);
-    intake.forms = calloc(1, sizeof *intake.forms);
-    ck_assert(intake.ethics && intake.forms);
-    ck_assert_msg(
-        wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", intake.ethics, &error) == 0 &&
-            wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", intake.forms, &error) == 0,
-        "%s", error.text);
+    intake.materials = wf_materials_new();
+    struct wf_material_folders folders = {.ethics = WF_SOURCE_DIR "/deploy/ethics",
+                                          .exam = WF_SOURCE_DIR "/deploy/exam/forms"};
+    ck_assert_msg(wf_materials_read(intake.materials, folders, &error) == 0, "%s", error.text);
     intake.policy = (struct intake_policy){.book = shipped_policies(),
-                                           .ethics = intake.ethics,
-                                           .forms = intake.forms,
+                                           .materials = intake.materials,
                                            .keep_text_days = 400,
                                            .held_days = 30};
 }
 
 static void teardown(void)
 {
-    free(intake.ethics);
-    free(intake.forms);
+    wf_materials_free(intake.materials);
 }
 
 static const char *const stories[] = {"application"};

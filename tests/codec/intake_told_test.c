@@ -1,4 +1,4 @@
-/* links: intake_witness told_kit intake_world_kit wf_intake wf_intake_core wf_runtime wf_wire wf_policy wf_base */
+/* links: intake_witness told_kit intake_world_kit wf_intake wf_intake_core wf_runtime wf_wire wf_policy wf_base wf_materials */
 /* What intake's paper, reader and operator make of what they are told, whole.  intake SPEC 11, 12, 14. */
 #include "check_main.h"
 #include "intake_service.h"
@@ -7,6 +7,7 @@
 #include "person_codec.h"
 #include "reader_codec.h"
 #include "told.h"
+#include "wf_materials.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -38,15 +39,18 @@ static void setup(void)
     struct wf_error error = {0};
     if (!intake.parts)
         intake_add_floors(&intake, intake_parts);
-    intake.forms = calloc(1, sizeof *intake.forms);
+    intake.materials = calloc(1, sizeof *intake.materials);
     intake.exam_office = "MassAIMH";
-    ck_assert_msg(wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", intake.forms, &error) == 0,
-                  "%s", error.text);
+    ck_assert_msg(
+        wf_materials_read(intake.materials,
+                          (struct wf_material_folders){.exam = WF_SOURCE_DIR "/deploy/exam/forms"},
+                          &error) == 0,
+        "%s", error.text);
 }
 
 static void teardown(void)
 {
-    free(intake.forms);
+    wf_materials_free(intake.materials);
 }
 
 static const char *const kinds[] = {"paper", "reader", "operator", NULL};

@@ -1,11 +1,9 @@
-/* links: told_kit wf_forms wf_exam */
+/* links: told_kit wf_exam wf_materials */
 /* What an operator is told when one line of a shipped form or rule pack is missing or wrong: told/settings.txt. */
 #include "check_main.h"
 #include "rule_pack_file.h"
 #include "told_words.h"
-#include "wf_competencies.h"
-#include "wf_exam_form.h"
-#include "wf_form.h"
+#include "wf_materials.h"
 
 #include <glib.h>
 #include <unistd.h>
@@ -19,20 +17,17 @@ static const char *const files[] = {"forms/rating-2.conf",
 
 static bool is_read(const char *file, const char *folder, const char *path, struct wf_error *error)
 {
-    static union {
-        struct adjudicate_pack pack;
-        struct wf_exam_book exams;
-        struct wf_form_book forms;
-    } into;
-    memset(&into, 0, sizeof into);
+    static struct wf_materials book;
+    struct wf_material_folders folders = {0};
     if (strstr(file, "rules/"))
-        return rules_file_read(path, &into.pack, error) == 0;
+        return rules_file_read(path, &(struct adjudicate_pack){0}, error) == 0;
     if (strstr(file, "exam/"))
-        return wf_exam_forms_read(folder, &into.exams, error) == 0;
-    if (strstr(file, ".conf"))
-        return wf_form_read(folder, &into.forms, error) == 0;
-    json_auto_t *lists = wf_competencies_read(folder, error);
-    return lists != NULL;
+        folders.exam = folder;
+    else if (strstr(file, ".conf"))
+        folders.rating = folder;
+    else
+        folders.competencies = folder;
+    return wf_materials_read(&book, folders, error) == 0;
 }
 
 static char *answer_to(const char *file, const char *folder, const char *text)

@@ -2,6 +2,7 @@
 /* Random histories of a seat: whatever comes in whatever order, the invariants hold, what was locked is reported once a
  * version, what is gone stays gone, and the same history gives the same state. */
 #include "check_main.h"
+#include "kit/one_material.h"
 #include "seat_core.h"
 
 #include <stdio.h>
@@ -10,7 +11,7 @@
 
 enum { WALKS = 3000, STEPS = 60 };
 
-static struct wf_exam_book *book;
+static struct wf_materials *book;
 static struct seat_policy policy;
 static uint64_t random_state;
 static unsigned reached[SEAT_STATE_COUNT];
@@ -25,9 +26,9 @@ static unsigned draw(unsigned below)
 
 static void setup(void)
 {
-    book = calloc(1, sizeof *book);
-    struct wf_exam_form *form = &book->forms[0];
-    book->count = 1;
+    struct wf_exam_form *form = calloc(1, sizeof *form);
+    book = one_material(WF_MATERIAL_EXAM, "small", 0, form);
+    form->material = book->all[0];
     strcpy(form->name, "small");
     strcpy(form->prompts[0].id, "one");
     strcpy(form->criteria[0].id, "trait1");
@@ -39,7 +40,7 @@ static void setup(void)
 
 static void teardown(void)
 {
-    free(book);
+    free(book->all[0]->body);
 }
 
 static void draw_event(struct seat_event *event, const struct seat_state *state)

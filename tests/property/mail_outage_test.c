@@ -1,4 +1,4 @@
-/* links: wf_intake_core standing_core ratings_core wf_policy wf_base */
+/* links: wf_intake_core standing_core ratings_core wf_policy wf_base wf_materials */
 /* SPEC 2.11 of endorse-courier: the same life with a mail outage of n days in the middle ends as without it, n days
  * later.  The courier is a few lines here: while no mail leaves, a letter that announces a deadline is told late at
  * once, and as having left on the last day of the outage. */
@@ -6,6 +6,7 @@
 #include "check_main.h"
 #include "ratings_core.h"
 #include "standing_core.h"
+#include "wf_materials.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +14,7 @@
 enum { STEPS_MOST = 60, ENDS_MOST = 40 };
 
 static struct wf_policy_book *book;
-static struct wf_form_book *forms;
+static struct wf_materials *forms;
 
 static void setup(void)
 {
@@ -23,14 +24,16 @@ static void setup(void)
     ck_assert(book && forms);
     ck_assert_msg(wf_policy_read(WF_SOURCE_DIR "/deploy/policy", book, &error) == 0, "%s",
                   error.text);
-    ck_assert_msg(wf_form_read(WF_SOURCE_DIR "/deploy/forms", forms, &error) == 0, "%s",
-                  error.text);
+    ck_assert_msg(wf_materials_read(
+                      forms, (struct wf_material_folders){.rating = WF_SOURCE_DIR "/deploy/forms"},
+                      &error) == 0,
+                  "%s", error.text);
 }
 
 static void teardown(void)
 {
     free(book);
-    free(forms);
+    wf_materials_free(forms);
 }
 
 /* What happened of itself, each with its local day. */

@@ -9,6 +9,7 @@
 #include "standing_rules.h"
 #include "standing_statement.h"
 
+#include "kit/one_material.h"
 #include "wf_ethics.h"
 
 #include <stdio.h>
@@ -34,10 +35,9 @@ static void setup(void)
     ck_assert_ptr_nonnull(book);
     ck_assert_msg(wf_policy_read(WF_SOURCE_DIR "/deploy/policy", book, &error) == 0, "%s",
                   error.text);
-    static struct wf_ethics_book ethics;
-    ethics.count = 1;
-    ethics.codes[0] = (struct wf_ethics){.association = "network", .version = "2026"};
-    policy = (struct standing_policy){.book = book, .ethics = &ethics};
+    static struct wf_ethics code = {.version = "2026"};
+    policy = (struct standing_policy){.book = book,
+                                      .ethics = one_material(WF_MATERIAL_ETHICS, "2026", 0, &code)};
 }
 
 static void teardown(void)

@@ -5,13 +5,14 @@
 #include "seat_core.h"
 
 #include "cells.h"
+#include "kit/one_material.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 static const wf_time now = INT64_C(1800000000000);
-static struct wf_exam_book *book;
+static struct wf_materials *book;
 static struct seat_policy policy;
 
 static const char *const states[] = {
@@ -43,9 +44,9 @@ static const char *const reader_codes[] = {
 
 static void setup(void)
 {
-    book = calloc(1, sizeof *book);
-    struct wf_exam_form *form = &book->forms[0];
-    book->count = 1;
+    struct wf_exam_form *form = calloc(1, sizeof *form);
+    book = one_material(WF_MATERIAL_EXAM, "small", 0, form);
+    form->material = book->all[0];
     strcpy(form->name, "small");
     form->prompt_count = 1;
     strcpy(form->prompts[0].id, "one");
@@ -61,7 +62,7 @@ static void setup(void)
 
 static void teardown(void)
 {
-    free(book);
+    free(book->all[0]->body);
 }
 
 static struct seat_state in_state(enum seat_state_name name)
@@ -159,7 +160,7 @@ END_TEST
 
 static void sheet_is(enum seat_reason reason, const struct seat_sheet *sheet, bool draft)
 {
-    enum seat_reason found = seat_check_sheet(&book->forms[0], sheet, draft);
+    enum seat_reason found = seat_check_sheet(book->all[0]->body, sheet, draft);
     ck_assert_msg(found == reason, "%s, not %s", codes[found], codes[reason]);
 }
 

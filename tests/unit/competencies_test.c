@@ -1,8 +1,9 @@
-/* links: wf_forms wf_import */
+/* links: wf_import wf_materials */
 /* Which list of competencies an application gets, and what a file of them is refused for. */
 #include "check_main.h"
 #include "wf_competencies.h"
 
+#include "wf_materials.h"
 #include "wf_member.h"
 
 #include <glib.h>
@@ -16,18 +17,26 @@ enum { FA = 1, MHS = 5, MENTOR = 7, IMH = 1, ECMH = 2, IN_2026 = 20600, IN_2027 
 #define ITEM "item \"own\" { area = \"law\" text = \"Invented\" }\n"
 #define HEAD "version = 2\nfrom = \"2027-01-01\"\n"
 
-static json_t *read_with(const char *text, struct wf_error *error)
+static const struct wf_materials *read_lists(const char *folders, struct wf_error *error)
+{
+    static struct wf_materials book;
+    return wf_materials_read(&book, (struct wf_material_folders){.competencies = folders}, error)
+               ? NULL
+               : &book;
+}
+
+static const struct wf_materials *read_with(const char *text, struct wf_error *error)
 {
     g_autofree char *folder = g_dir_make_tmp("endorse-competencies-XXXXXX", NULL);
     g_autofree char *path = g_strconcat(folder, "/own.competencies", NULL),
                     *folders = g_strconcat(folder, ":" SHIPPED, NULL);
     ck_assert(g_file_set_contents(path, text, -1, NULL));
-    json_t *lists = wf_competencies_read(folders, error);
+    const struct wf_materials *lists = read_lists(folders, error);
     ck_assert(g_remove(path) == 0 && g_rmdir(folder) == 0);
     return lists;
 }
 
-static bool has(const json_t *lists, int category, int age_line, const char *member,
+static bool has(const struct wf_materials *lists, int category, int age_line, const char *member,
                 const char *value)
 {
     json_auto_t *list = wf_competencies_in(lists, NULL, "MassAIMH", category, age_line, IN_2026);
@@ -41,7 +50,7 @@ static bool has(const json_t *lists, int category, int age_line, const char *mem
 START_TEST(items_go_by_category_and_age_line)
 {
     struct wf_error error = {0};
-    json_auto_t *lists = wf_competencies_read(SHIPPED, &error);
+    const struct wf_materials *lists = read_lists(SHIPPED, &error);
     ck_assert_msg(lists, "%s", error.text);
     ck_assert(has(lists, MENTOR, IMH, "area", "administration"));
     ck_assert(!has(lists, MHS, IMH, "area", "administration"));
@@ -64,7 +73,7 @@ static const struct {
 START_LOOP_TEST(the_own_list_in_force_comes_first, 0, G_N_ELEMENTS(choices))
 {
     struct wf_error error = {0};
-    json_auto_t *lists = read_with(choices[_i].file, &error);
+    const struct wf_materials *lists = read_with(choices[_i].file, &error);
     ck_assert_msg(lists, "%s", error.text);
     json_auto_t *list =
         wf_competencies_in(lists, NULL, choices[_i].association, FA, IMH, choices[_i].on);
@@ -92,7 +101,7 @@ END_TEST
 
 START_TEST(a_list_is_read_in_spanish_where_it_has_that)
 {
-    json_auto_t *lists = read_with(HEAD ITEM, &(struct wf_error){0});
+    const struct wf_materials *lists = read_with(HEAD ITEM, &(struct wf_error){0});
     json_auto_t *shipped = wf_competencies_in(lists, "es-US", "MassAIMH", FA, IMH, IN_2026);
     json_auto_t *own = wf_competencies_in(lists, "es-US", "MassAIMH", FA, IMH, IN_2027);
     const json_t *first = json_array_get(json_object_get(shipped, "items"), 0);
@@ -110,7 +119,7 @@ START_TEST(a_category_has_a_limit)
     g_autoptr(GString) text = g_string_new(HEAD);
     for (int i = 0; i < WF_COMPETENCIES_MAX; i++)
         g_string_append_printf(text, "item \"i%d\" { area = \"law\" text = \"A\" }\n", i);
-    json_auto_t *lists = read_with(text->str, &error);
+    const struct wf_materials *lists = read_with(text->str, &error);
     ck_assert_msg(lists, "%s", error.text);
     ck_assert_ptr_null(read_with(g_string_append(text, ITEM)->str, &error));
 }

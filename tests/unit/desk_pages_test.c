@@ -1,10 +1,11 @@
-/* links: wf_desk wf_http wf_forms */
+/* links: wf_desk wf_http wf_materials */
 /* DESK 5.2: what reaches a page of a seat is exactly the allow-list; the stored forms of both machines come back as
  * they were. */
 #include "check_main.h"
 #include "desk_assets.h"
 #include "desk_view.h"
 #include "page_site.h"
+#include "wf_materials.h"
 #include "wf_template.h"
 
 #include <stdio.h>
@@ -18,7 +19,7 @@ static const char *const allowed[] = {
 };
 enum { ALLOWED = sizeof allowed / sizeof allowed[0] };
 
-static struct wf_exam_book *book;
+static struct wf_materials *book;
 static struct seat_state seat;
 static struct desk_findings findings;
 static const char *problem_field;
@@ -31,8 +32,10 @@ static void setup(void)
 {
     struct wf_error error = {0};
     book = calloc(1, sizeof *book);
-    ck_assert_msg(!wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", book, &error), "%s",
-                  error.text);
+    ck_assert_msg(
+        !wf_materials_read(
+            book, (struct wf_material_folders){.exam = WF_SOURCE_DIR "/deploy/exam/forms"}, &error),
+        "%s", error.text);
     endorse__v1__paper_text__init(&text);
     for (int i = 0; i < 2; i++)
         endorse__v1__paper_answer__init(&answers[i]);
@@ -68,7 +71,7 @@ static void setup(void)
 
 static void teardown(void)
 {
-    free(book);
+    wf_materials_free(book);
 }
 
 static json_t *model_of(enum seat_state_name state)

@@ -1,15 +1,16 @@
-/* links: wf_ethics wf_base */
+/* links: wf_base wf_materials */
 /* Codes of ethics: the shipped ones are good, an association's own comes before the network's, and a
  * mistake is named with its line. */
 #include "check_main.h"
 #include "wf_ethics.h"
+#include "wf_materials.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-static struct wf_ethics_book *book;
+static struct wf_materials *book;
 static char folder[64];
 static struct wf_error error;
 
@@ -35,7 +36,7 @@ static void teardown(void)
         (void)unlink(path);
     }
     (void)rmdir(folder);
-    free(book);
+    wf_materials_free(book);
 }
 
 static void write_code(const char *name, const char *text)
@@ -50,9 +51,11 @@ static void write_code(const char *name, const char *text)
 
 START_TEST(the_shipped_code_is_read)
 {
-    ck_assert_msg(wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", book, &error) == 0, "%s",
-                  error.text);
-    ck_assert_str_eq(wf_ethics_of(book, "MassAIMH")->title, "Code of Ethics");
+    ck_assert_msg(wf_materials_read(
+                      book, (struct wf_material_folders){.ethics = WF_SOURCE_DIR "/deploy/ethics"},
+                      &error) == 0,
+                  "%s", error.text);
+    ck_assert_str_eq(wf_ethics_of(book, "MassAIMH", 0)->title, "Code of Ethics");
 }
 END_TEST
 
@@ -60,10 +63,12 @@ START_TEST(an_association_may_have_its_own)
 {
     write_code("network.txt", "Version: 2026-01\nTitle: Code\n\nFor all.\n");
     write_code("SCIMHA.txt", "Version: sc.2\nTitle: Code\n\nFor us.\n\nAnd ours.\n");
-    ck_assert_msg(wf_ethics_read(folder, book, &error) == 0, "%s", error.text);
-    ck_assert_str_eq(wf_ethics_of(book, "SCIMHA")->version, "sc.2");
-    ck_assert_str_eq(wf_ethics_of(book, "SCIMHA")->text, "For us.\n\nAnd ours.\n");
-    ck_assert_str_eq(wf_ethics_of(book, "VAIMH")->text, "For all.\n");
+    ck_assert_msg(wf_materials_read(book, (struct wf_material_folders){.ethics = folder}, &error) ==
+                      0,
+                  "%s", error.text);
+    ck_assert_str_eq(wf_ethics_of(book, "SCIMHA", 0)->version, "sc.2");
+    ck_assert_str_eq(wf_ethics_of(book, "SCIMHA", 0)->text, "For us.\n\nAnd ours.\n");
+    ck_assert_str_eq(wf_ethics_of(book, "VAIMH", 0)->text, "For all.\n");
 }
 END_TEST
 
@@ -83,7 +88,8 @@ static const char *const mistakes[][2] = {
 START_LOOP_TEST(a_mistake_is_named_with_its_line, 0, sizeof mistakes / sizeof mistakes[0])
 {
     write_code("network.txt", mistakes[_i][0]);
-    ck_assert_int_eq(wf_ethics_read(folder, book, &error), -1);
+    ck_assert_int_eq(
+        wf_materials_read(book, (struct wf_material_folders){.ethics = folder}, &error), -1);
     ck_assert_int_eq(error.code, WF_CONFIG);
     ck_assert_msg(strstr(error.text, mistakes[_i][1]) != NULL, "%s", error.text);
 }
@@ -92,7 +98,8 @@ END_TEST
 START_TEST(the_network_must_have_one)
 {
     write_code("SCIMHA.txt", "Version: sc.2\nTitle: Code\n\nFor us.\n");
-    ck_assert_int_eq(wf_ethics_read(folder, book, &error), -1);
+    ck_assert_int_eq(
+        wf_materials_read(book, (struct wf_material_folders){.ethics = folder}, &error), -1);
     ck_assert_ptr_nonnull(strstr(error.text, "network.txt is missing"));
 }
 END_TEST

@@ -1,16 +1,17 @@
-/* links: wf_forms wf_exam */
+/* links: wf_exam wf_materials */
 /* The files of deploy/exam/forms: what is read, what is refused with file and line, and that their
  * rubric is the one of the rule pack they name. */
 #include "check_main.h"
 #include "rule_pack_file.h"
 #include "wf_exam_form.h"
+#include "wf_materials.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-static struct wf_exam_book *book;
+static struct wf_materials *book;
 static char folder[64], path[96];
 static char *shipped;
 
@@ -31,7 +32,7 @@ static void teardown(void)
 {
     (void)unlink(path);
     (void)rmdir(folder);
-    free(book);
+    wf_materials_free(book);
     free(shipped);
 }
 
@@ -48,18 +49,22 @@ static void is_refused(const char *old, const char *new, const char *why)
 {
     struct wf_error error = {0};
     put_changed(old, new);
-    ck_assert_msg(wf_exam_forms_read(folder, book, &error) == -1, "%s was taken", new);
+    ck_assert_msg(wf_materials_read(book, (struct wf_material_folders){.exam = folder}, &error) ==
+                      -1,
+                  "%s was taken", new);
     ck_assert_int_eq(error.code, WF_CONFIG);
     ck_assert_msg(strstr(error.text, why) && strstr(error.text, "1.conf"), "%s", error.text);
-    ck_assert_int_eq(book->count, 0);
+    ck_assert_uint_eq(book->count, 0);
 }
 
 START_TEST(the_shipped_forms_are_read)
 {
     struct wf_error error = {0};
-    ck_assert_msg(!wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", book, &error), "%s",
-                  error.text);
-    ck_assert_int_ge(book->count, 4);
+    ck_assert_msg(
+        !wf_materials_read(
+            book, (struct wf_material_folders){.exam = WF_SOURCE_DIR "/deploy/exam/forms"}, &error),
+        "%s", error.text);
+    ck_assert_uint_ge(book->count, 4);
     const struct wf_exam_form *form = wf_exam_form_named(book, "mentor-clinical-1");
     ck_assert_ptr_nonnull(form);
     ck_assert_int_eq(form->prompt_count, 2);
@@ -75,10 +80,11 @@ START_TEST(the_rubric_is_the_one_of_the_rule_pack)
 {
     struct wf_error error = {0};
     struct adjudicate_pack rules;
-    ck_assert(!wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", book, &error));
-    for (int32_t f = 0; f < book->count; f++) {
+    ck_assert(!wf_materials_read(
+        book, (struct wf_material_folders){.exam = WF_SOURCE_DIR "/deploy/exam/forms"}, &error));
+    for (size_t f = 0; f < book->count; f++) {
         char pack[256];
-        const struct wf_exam_form *form = &book->forms[f];
+        const struct wf_exam_form *form = book->all[f]->body;
         (void)snprintf(pack, sizeof pack, "%s/deploy/exam/rules/%s.conf", WF_SOURCE_DIR,
                        form->rule_pack);
         ck_assert_msg(!rules_file_read(pack, &rules, &error), "%s", error.text);
@@ -134,7 +140,7 @@ static bool is_read_with(const int sizes[static SIZES])
     for (int i = 0; i < sizes[COMMENTS]; i++)
         (void)fprintf(file, "comment c%d { criterion=c0 text=a }\n", i);
     (void)fclose(file);
-    return wf_exam_forms_read(folder, book, &error) == 0;
+    return wf_materials_read(book, (struct wf_material_folders){.exam = folder}, &error) == 0;
 }
 
 START_LOOP_TEST(a_form_may_reach_each_limit_and_pass_none, 0, SIZES)
@@ -143,7 +149,8 @@ START_LOOP_TEST(a_form_may_reach_each_limit_and_pass_none, 0, SIZES)
     int most[SIZES] = {
         WF_EXAM_PROMPTS_MAX,  WF_EXAM_NAMES_MAX, WF_EXAM_CRITERIA_MAX, WF_EXAM_LEVELS_MAX, 1000,
         WF_EXAM_COMMENTS_MAX, WF_EXAM_ID_MAX,    WF_EXAM_TITLE_MAX};
-    ck_assert_int_eq(wf_exam_forms_read(folder, book, NULL), -1);
+    ck_assert_int_eq(wf_materials_read(book, (struct wf_material_folders){.exam = folder}, NULL),
+                     -1);
     ck_assert(is_read_with(least) && is_read_with(most));
     most[_i]++;
     least[_i]--;

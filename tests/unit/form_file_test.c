@@ -1,7 +1,8 @@
-/* links: wf_forms */
+/* links: wf_materials */
 /* The files of deploy/forms: what is read, and what is refused with file and line. */
 #include "check_main.h"
 #include "wf_form.h"
+#include "wf_materials.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static struct wf_form_book *book;
+static struct wf_materials *book;
 static char folder[64];
 static char *shipped;
 
@@ -33,7 +34,7 @@ static void teardown(void)
         (void)unlink(path);
     }
     (void)rmdir(folder);
-    free(book);
+    wf_materials_free(book);
     free(shipped);
 }
 
@@ -60,12 +61,20 @@ static void put_changed(int number, const char *old, const char *new)
     free(text);
 }
 
+static const struct wf_form *form_for(int category, int line, wf_date on)
+{
+    return wf_form_for(book, &(struct wf_material_need){"MassAIMH", category, line, on, 0});
+}
+
 START_TEST(the_shipped_form_is_read)
 {
     struct wf_error error = {0};
     wf_date on = wf_date_from_civil((struct wf_civil){2026, 11, 21});
-    ck_assert_msg(wf_form_read(WF_SOURCE_DIR "/deploy/forms", book, &error) == 0, "%s", error.text);
-    const struct wf_form *form = wf_form_for(book, 5, 1, on);
+    ck_assert_msg(wf_materials_read(
+                      book, (struct wf_material_folders){.rating = WF_SOURCE_DIR "/deploy/forms"},
+                      &error) == 0,
+                  "%s", error.text);
+    const struct wf_form *form = form_for(5, 1, on);
     ck_assert_ptr_nonnull(form);
     ck_assert_str_eq(form->name, "rating");
     ck_assert_int_ge(form->item_count, 12);
@@ -113,24 +122,30 @@ START_LOOP_TEST(a_wrong_file_is_refused_with_its_place, 0, sizeof refusals / siz
 {
     struct wf_error error = {0};
     put_changed(1, refusals[_i].old, refusals[_i].new);
-    ck_assert_int_eq(wf_form_read(folder, book, &error), -1);
+    ck_assert_int_eq(
+        wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error), -1);
     ck_assert_int_eq(error.code, WF_CONFIG);
     ck_assert_msg(strstr(error.text, refusals[_i].names) != NULL, "%s", error.text);
     ck_assert_msg(strstr(error.text, "1.conf") != NULL, "%s", error.text);
-    ck_assert_int_eq(book->count, 0);
+    ck_assert_uint_eq(book->count, 0);
 }
 END_TEST
 
 START_TEST(the_same_version_twice_and_an_empty_folder_are_refused)
 {
     struct wf_error error = {0};
-    ck_assert_int_eq(wf_form_read(folder, book, &error), -1);
+    ck_assert_int_eq(
+        wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error), -1);
     ck_assert_ptr_nonnull(strstr(error.text, "holds no form"));
     put(1, shipped);
     put(2, shipped);
-    ck_assert_int_eq(wf_form_read(folder, book, &error), -1);
+    ck_assert_int_eq(
+        wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error), -1);
     ck_assert_ptr_nonnull(strstr(error.text, "already in another file"));
-    ck_assert_int_eq(wf_form_read("/nonexistent/forms", book, &error), -1);
+    ck_assert_int_eq(wf_materials_read(book,
+                                       (struct wf_material_folders){.rating = "/nonexistent/forms"},
+                                       &error),
+                     -1);
 }
 END_TEST
 
@@ -138,33 +153,34 @@ static int version_on(int category, int line, const char *date)
 {
     wf_date on;
     ck_assert(wf_date_parse(date, &on));
-    return wf_form_for(book, category, line, on)->version;
+    return form_for(category, line, on)->version;
 }
 
 START_TEST(look_up_by_category_line_and_date)
 {
     struct wf_error error = {0};
-    put(1, shipped);
+    put_changed(1, "title = \"Reference", "title = \"Our reference");
     put_changed(2, "version = 1\nfrom = \"2018-01-01\"", "version = 2\nfrom = \"2027-01-01\"");
-    ck_assert_msg(wf_form_read(folder, book, &error) == 0, "%s", error.text);
+    ck_assert_msg(wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error) ==
+                      0,
+                  "%s", error.text);
     ck_assert_int_eq(version_on(5, 1, "2026-12-31"), 1);
     ck_assert_int_eq(version_on(5, 1, "2027-01-01"), 2);
     ck_assert_int_eq(version_on(5, 2, "2017-01-01"), 1);
 
     ck_assert_int_eq(version_on(0, 0, "2027-01-01"), 2);
     ck_assert_int_eq(version_on(15, 7, "2027-01-01"), 2);
-    ck_assert(!wf_form_for(book, 16, 1, 0) && !wf_form_for(book, 1, 8, 0) &&
-              !wf_form_for(book, 1, -1, 0));
+    ck_assert(!form_for(16, 1, 0) && !form_for(1, 8, 0) && !form_for(1, -1, 0));
 
-    book->forms[1].categories = 1u << 5; /* version 2 is for MHS alone */
+    book->all[1]->categories = 1u << 5; /* version 2 is for MHS alone */
     ck_assert_int_eq(version_on(5, 1, "2027-01-01"), 2);
     ck_assert_int_eq(version_on(5, 1, "2026-12-31"), 1);
     ck_assert_int_eq(version_on(2, 1, "2027-01-01"), 1);
-    book->forms[0].age_lines = 1u << 2; /* version 1 for ECMH alone: the category goes first */
+    book->all[0]->age_lines = 1u << 2; /* version 1 for ECMH alone: the category goes first */
     ck_assert_int_eq(version_on(5, 2, "2027-01-01"), 2);
-    ck_assert_ptr_null(wf_form_for(book, 2, 1, 0));
-    ck_assert_ptr_null(wf_form_for(book, -1, 1, 0));
-    ck_assert_ptr_eq(wf_form_named(book, "rating", 2), &book->forms[1]);
+    ck_assert_ptr_null(form_for(2, 1, 0));
+    ck_assert_ptr_null(form_for(-1, 1, 0));
+    ck_assert_ptr_eq(wf_form_named(book, "rating", 2), book->all[1]->body);
     ck_assert_ptr_null(wf_form_named(book, "rating", 3));
 }
 END_TEST
@@ -192,7 +208,7 @@ START_LOOP_TEST(a_translation_may_differ_only_in_words, 0, sizeof changes / size
     put_changed(1, changes[_i][0], changes[_i][1]);
     ck_assert(mkdir(inner, 0700) == 0 && rename(path, spanish) == 0);
     put(1, shipped);
-    int result = wf_form_read(folder, book, &error);
+    int result = wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error);
     ck_assert(unlink(spanish) == 0 && rmdir(inner) == 0);
     ck_assert_msg(result && strstr(error.text, "only its words may differ"), "%s", error.text);
 }

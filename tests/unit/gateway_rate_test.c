@@ -1,4 +1,4 @@
-/* links: wf_gateway wf_forms wf_http */
+/* links: wf_gateway wf_http wf_materials */
 /* GATEWAY 3.3, 3.4: what a rater posts, what is found wrong, and the message that is made of it. */
 #include "check_main.h"
 #include "rate_input.h"
@@ -6,11 +6,12 @@
 
 #include "gateway_page.h"
 #include "page_site.h"
+#include "wf_materials.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static struct wf_form_book *book;
+static struct wf_materials *book;
 static const struct wf_form *form;
 static json_t *post;
 static struct rate_input input;
@@ -21,8 +22,11 @@ static void setup(void)
     struct wf_error error = {0};
     book = calloc(1, sizeof *book);
     ck_assert_ptr_nonnull(book);
-    ck_assert_msg(wf_form_read(WF_SOURCE_DIR "/deploy/forms", book, &error) == 0, "%s", error.text);
-    form = &book->forms[0];
+    ck_assert_msg(wf_materials_read(
+                      book, (struct wf_material_folders){.rating = WF_SOURCE_DIR "/deploy/forms"},
+                      &error) == 0,
+                  "%s", error.text);
+    form = book->all[0]->body;
     post = json_object();
     memset(&findings, 0, sizeof findings);
 }
@@ -30,7 +34,7 @@ static void setup(void)
 static void teardown(void)
 {
     json_decref(post);
-    free(book);
+    wf_materials_free(book);
 }
 
 static void read_post(const char *text)
@@ -148,10 +152,10 @@ END_TEST
 
 START_TEST(every_shipped_form_is_also_in_spanish)
 {
-    for (const struct wf_form *english = book->forms; english < book->forms + book->count;
-         english++) {
-        const struct wf_form *spanish = wf_form_in(book, english, "es-US");
-        ck_assert_ptr_eq(wf_form_in(book, english, "en-AU"), english);
+    FOR_EACH_MATERIAL (material, book, WF_MATERIAL_RATING) {
+        const struct wf_form *english = material->body;
+        const struct wf_form *spanish = wf_material_in(material, "es-US");
+        ck_assert_ptr_eq(wf_material_in(material, "en-AU"), english);
         ck_assert_str_ne(spanish->privacy_waived, english->privacy_waived);
         for (int i = 0; i < english->item_count; i++)
             ck_assert_str_ne(spanish->items[i].text, english->items[i].text);
@@ -202,9 +206,10 @@ START_TEST(a_remark_may_fill_its_limit_but_only_if_the_form_asks_for_one)
 {
     post_all("remarks=calm");
     input.item_remarks[0] = "kind";
-    book->forms[0].remarks_max = book->forms[0].item_remark_max = 4;
+    struct wf_form *changed = book->all[0]->body;
+    changed->remarks_max = changed->item_remark_max = 4;
     for (unsigned lacks = 0; lacks < 2; lacks++) {
-        book->forms[0].item_remarks = !lacks;
+        changed->item_remarks = !lacks;
         rate_input_check(form, &input, true, &findings);
         ck_assert_uint_eq(findings.count, lacks);
     }

@@ -1,10 +1,11 @@
-/* links: wf_courier wf_courier_core wf_wire wf_base PkgConfig::GLIB */
+/* links: wf_courier wf_courier_core wf_wire wf_base PkgConfig::GLIB wf_materials */
 /* Courier SPEC 2.8: what an association's policy puts into its letters, and what is left out without it. */
 #include "check_main.h"
 #include "mail_letter.h"
 #include "mail_template.h"
 #include "relay_settings.h"
 #include "wf_category_names.h"
+#include "wf_materials.h"
 #include "wf_people.h"
 
 #include <glib.h>
@@ -44,7 +45,7 @@ static const char *mail_from = "office@endorse.example";
 static const char *recipient = "";
 static bool has_own_pages;
 static struct news_verdict news;
-static struct wf_ethics_book ethics;
+static struct wf_materials ethics;
 static struct mail_templates *shipped;
 static char folder[] = "/tmp/endorse-letter-XXXXXX";
 
@@ -71,7 +72,7 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
         put("rating-thanks.txt", "Subject: x\n\n", text, "\n");
     ck_assert_msg(!wf_policy_open(folder, &book, &error), "%s", error.text);
     struct courier courier = {.policies = book,
-                              .ethics = &ethics,
+                              .materials = &ethics,
                               .public_url = "https://e.example",
                               .desk_url = "https://desk.example",
                               .staff_url = "https://staff.example",
@@ -452,7 +453,8 @@ static void load(void)
     WF_ASSERT(mkdtemp(folder));
     run_on_folder("cd '" WF_SOURCE_DIR "/deploy' && cp policy/network.conf");
     struct wf_error error = {0};
-    WF_ASSERT(!wf_ethics_read(WF_SOURCE_DIR "/deploy/ethics", &ethics, &error));
+    WF_ASSERT(!wf_materials_read(
+        &ethics, (struct wf_material_folders){.ethics = WF_SOURCE_DIR "/deploy/ethics"}, &error));
     WF_ASSERT(!mail_templates_load(&shipped, WF_SOURCE_DIR "/deploy/mail", &error));
 }
 

@@ -68,10 +68,11 @@ static const struct {
     {WF_EXAM, "paper"},         {WF_EXAM, "seat"},         {WF_EXAM, "pool"},
     {WF_EXAM, "operator"},      {WF_DESK, "seat"},         {WF_DESK, "reader"},
     {WF_COURIER, "recall"},     {WF_INTAKE, "request"},    {WF_INTAKE, "face"},
-    {WF_INTAKE, "wording"},     {WF_INTAKE, "fees"},       {WF_INTAKE, "account"},
-    {WF_INTAKE, "deeds"},       {WF_INTAKE, "restores"},   {WF_INTAKE, "watcher"},
-    {WF_INTAKE, "listing"},     {WF_INTAKE, "erasure"},    {WF_COURIER, "erasure"},
-    {WF_INTAKE, "bulk"},        {WF_INTAKE, "documents"},  {WF_COURIER, "payer"},
+    {WF_INTAKE, "wording"},     {WF_INTAKE, "fees"},       {WF_INTAKE, "material"},
+    {WF_INTAKE, "account"},     {WF_INTAKE, "deeds"},      {WF_INTAKE, "restores"},
+    {WF_INTAKE, "watcher"},     {WF_INTAKE, "listing"},    {WF_INTAKE, "erasure"},
+    {WF_COURIER, "erasure"},    {WF_INTAKE, "bulk"},       {WF_INTAKE, "documents"},
+    {WF_COURIER, "payer"},
 };
 
 static bool is_kind_of(enum wf_service service, const char *kind)

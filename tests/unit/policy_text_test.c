@@ -1,4 +1,4 @@
-/* links: wf_policy wf_forms wf_exam wf_ethics wf_courier wf_runtime */
+/* links: wf_policy wf_exam wf_courier wf_runtime wf_materials */
 /* Every kind of file that people write, as their editors save it: UTF-8 is read, with a mark and with either
  * end of a line; anything else is refused with file and line, before it is in force anywhere. */
 #include "check_main.h"
@@ -8,6 +8,7 @@
 #include "wf_ethics.h"
 #include "wf_exam_form.h"
 #include "wf_form.h"
+#include "wf_materials.h"
 #include "wf_policy.h"
 
 #include <glib.h>
@@ -30,19 +31,19 @@ static int read_policy(const char *path, struct wf_error *error)
 
 static int read_form(const char *path, struct wf_error *error)
 {
-    struct wf_form_book *book = calloc(1, sizeof *book);
+    struct wf_materials *book = calloc(1, sizeof *book);
     (void)path;
-    int result = wf_form_read(folder, book, error);
-    free(book);
+    int result = wf_materials_read(book, (struct wf_material_folders){.rating = folder}, error);
+    wf_materials_free(book);
     return result;
 }
 
 static int read_exam_form(const char *path, struct wf_error *error)
 {
-    struct wf_exam_book *book = calloc(1, sizeof *book);
+    struct wf_materials *book = calloc(1, sizeof *book);
     (void)path;
-    int result = wf_exam_forms_read(folder, book, error);
-    free(book);
+    int result = wf_materials_read(book, (struct wf_material_folders){.exam = folder}, error);
+    wf_materials_free(book);
     return result;
 }
 
@@ -54,10 +55,10 @@ static int read_exam_rules(const char *path, struct wf_error *error)
 
 static int read_ethics(const char *path, struct wf_error *error)
 {
-    struct wf_ethics_book *book = calloc(1, sizeof *book);
+    struct wf_materials *book = calloc(1, sizeof *book);
     (void)path;
-    int result = wf_ethics_read(folder, book, error);
-    free(book);
+    int result = wf_materials_read(book, (struct wf_material_folders){.ethics = folder}, error);
+    wf_materials_free(book);
     return result;
 }
 

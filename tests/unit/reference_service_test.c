@@ -102,10 +102,10 @@ END_TEST
 START_TEST(a_failed_reload_changes_nothing)
 {
     struct wf_error error = {0};
-    int32_t forms = service.forms->count;
+    size_t forms = service.forms->count;
     ck_assert_int_eq(ratings_service_reload(&service, "/nonexistent", &error), -1);
     ck_assert_int_eq(error.code, WF_CONFIG);
-    ck_assert_int_eq(service.forms->count, forms);
+    ck_assert_uint_eq(service.forms->count, forms);
     ck_assert_int_eq(ratings_service_reload(&service, FORMS, &error), 0);
 }
 END_TEST

@@ -110,24 +110,34 @@ static int check_values(cfg_t *section, struct wf_error *error)
     return 0;
 }
 
+int wf_conf_file_parse(const char *source, const char *name, const struct wf_conf_kind *kind,
+                       void *context, cfg_t **file, struct wf_error *error)
+{
+    g_autofree char *blanked = g_strdup(source);
+    struct wf_buffer text = {0};
+    wf_conf_text_blank(blanked);
+    wf_buffer_text(&text, blanked);
+    wf_buffer_text(&text, "\n" WF_CONF_END_KEY " = yes\n");
+    *file = open_file(kind, name);
+    int result = parse(*file, &text, context, error);
+    if (!result)
+        result = check_values(*file, error);
+    if (result) {
+        (void)cfg_free(*file);
+        *file = NULL;
+    }
+    wf_buffer_fini(&text);
+    return result;
+}
+
 int wf_conf_file_read(const char *path, const char *name, const struct wf_conf_kind *kind,
                       void *context, cfg_t **file, struct wf_error *error)
 {
     struct wf_buffer text = {0};
     *file = NULL;
     int result = wf_conf_text_load(path, name, &text, error);
-    if (!result) {
-        wf_conf_text_blank((char *)text.data);
-        wf_buffer_text(&text, "\n" WF_CONF_END_KEY " = yes\n");
-        *file = open_file(kind, name);
-        result = parse(*file, &text, context, error);
-        if (!result)
-            result = check_values(*file, error);
-    }
-    if (result && *file) {
-        (void)cfg_free(*file);
-        *file = NULL;
-    }
+    if (!result)
+        result = wf_conf_file_parse((const char *)text.data, name, kind, context, file, error);
     wf_buffer_fini(&text);
     return result;
 }

@@ -25,6 +25,9 @@ struct wf_conf_kind {
  * (WF_CONFIG) it is NULL.  `context` is what the callbacks get from wf_conf_context(). */
 int wf_conf_file_read(const char *path, const char *name, const struct wf_conf_kind *kind,
                       void *context, cfg_t **file, struct wf_error *error) WF_MUST_CHECK;
+/* The same for a text that is in memory. */
+int wf_conf_file_parse(const char *source, const char *name, const struct wf_conf_kind *kind,
+                       void *context, cfg_t **file, struct wf_error *error) WF_MUST_CHECK;
 /* For callbacks: the context that was passed to wf_conf_file_read. */
 void *wf_conf_context(void);
 /* Reports a mistake found after parsing: "<name>:<line>: ..." with the section's last line, or "<name>: ..."

@@ -231,7 +231,7 @@ json_t *check_model(const json_t *form, struct check_choice *choice)
     return model;
 }
 
-json_t *check_form_words(const struct wf_exam_book *book, const char *name)
+json_t *check_form_words(const struct wf_materials *book, const char *name)
 {
     const struct wf_exam_form *form = wf_exam_form_named(book, name);
     json_t *prompts = json_object();

@@ -31,7 +31,7 @@ void check_choose(const Endorse__V1__RedactionShown *paper, const json_t *post,
 /* It borrows from the choice. */
 Endorse__V1__CheckDone check_act(struct check_choice *choice);
 /* A form's title and vignettes. */
-json_t *check_form_words(const struct wf_exam_book *book, const char *name);
+json_t *check_form_words(const struct wf_materials *book, const char *name);
 /* The model of check.html, with a box at each proposal, or of check_preview.html.  Both also need {{&form}}. */
 json_t *check_model(const json_t *form, struct check_choice *choice);
 

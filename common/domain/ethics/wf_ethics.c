@@ -1,13 +1,11 @@
 #include "wf_ethics.h"
 
 #include "wf_address.h"
-#include "wf_conf_folder.h"
-#include "wf_conf_text.h"
 #include "wf_validate.h"
 
+#include <glib.h>
 #include <string.h>
 
-#define ENDING ".txt"
 #define EARLIER "Earlier: "
 
 /* Reads "<name>: value" at *text and advances past the line. */
@@ -62,49 +60,48 @@ static int take_text(struct wf_ethics *code, char *text, const char *path, struc
     return 0;
 }
 
-static int read_code(const char *path, const char *file, struct wf_ethics *code,
-                     struct wf_error *error)
+/* A file is named after its association. */
+static int read_association(struct wf_material *material, struct wf_error *error)
 {
-    struct wf_buffer text = {0};
-    size_t name_length = strlen(file) - strlen(ENDING);
-    *code = (struct wf_ethics){0};
-    if (name_length >= sizeof code->association)
-        return wf_fail(error, WF_CONFIG, "%s: the name is too long", path);
-    memcpy(code->association, file, name_length);
-    int result = wf_conf_text_load(path, path, &text, error);
-    if (!result)
-        result = take_text(code, (char *)text.data, path, error);
-    wf_buffer_fini(&text);
-    return result;
+    g_autofree char *name = g_path_get_basename(material->source.path);
+    *strrchr(name, '.') = '\0';
+    if (strcmp(name, "network") != 0 &&
+        g_strlcpy(material->association, name, sizeof material->association) >=
+            sizeof material->association)
+        return wf_fail(error, WF_CONFIG, "%s: the name is too long", material->source.path);
+    return 0;
 }
 
-static int add_code(void *context, const char *path, const char *file, struct wf_error *error)
+static int read_spanish(struct wf_material *material, struct wf_error *error)
 {
-    struct wf_ethics_book *book = context;
-    if (book->count == WF_ETHICS_MAX)
-        return wf_fail(error, WF_CONFIG, "%s: there are more than %d codes", path, WF_ETHICS_MAX);
-    return read_code(path, file, &book->codes[book->count++], error);
+    const struct wf_material_source *source = &material->spanish_source;
+    struct wf_ethics *spanish = material->spanish = g_new0(struct wf_ethics, 1);
+    spanish->material = material;
+    if (take_text(spanish, source->text, source->path, error))
+        return -1;
+    if (material->origin == WF_MATERIAL_PUBLISHED)
+        (void)g_strlcpy(spanish->version, material->name, sizeof spanish->version);
+    if (strcmp(spanish->version, material->name) != 0)
+        return wf_fail(error, WF_CONFIG, "%s:1: it must translate version %s", source->path,
+                       material->name);
+    return 0;
 }
 
-int wf_ethics_read(const char *folder, struct wf_ethics_book *book, struct wf_error *error)
+int wf_ethics_parse(struct wf_material *material, const struct wf_materials *others,
+                    struct wf_error *error)
 {
-    book->count = 0;
-    int result = wf_conf_folder_read(folder, ENDING, add_code, book, error);
-    if (!result && !wf_ethics_of(book, "network"))
-        return wf_fail(error, WF_CONFIG, "%s/network.txt is missing", folder);
-    return result;
-}
-
-const struct wf_ethics *wf_ethics_of(const struct wf_ethics_book *book, const char *association)
-{
-    const struct wf_ethics *network = NULL;
-    for (int i = 0; i < book->count; i++) {
-        if (strcmp(book->codes[i].association, association) == 0)
-            return &book->codes[i];
-        if (strcmp(book->codes[i].association, "network") == 0)
-            network = &book->codes[i];
-    }
-    return network;
+    struct wf_ethics *code = material->body = g_new0(struct wf_ethics, 1);
+    (void)others;
+    code->material = material;
+    if (take_text(code, material->source.text, material->source.path, error))
+        return -1;
+    if (material->origin == WF_MATERIAL_PUBLISHED)
+        (void)g_strlcpy(code->version, material->name, sizeof code->version);
+    else if (read_association(material, error))
+        return -1;
+    (void)g_strlcpy(material->name, code->version, sizeof material->name);
+    (void)g_strlcpy(material->title, code->title, sizeof material->title);
+    return material->spanish_source.text ? read_spanish(material, error) : 0;
 }
 
 static void say_versions_of(const struct wf_ethics *code, struct wf_buffer *out)
@@ -112,16 +109,17 @@ static void say_versions_of(const struct wf_ethics *code, struct wf_buffer *out)
     wf_buffer_format(out, "%s%s%s", code->version, code->earlier[0] ? " " : "", code->earlier);
 }
 
-void wf_ethics_say_versions(const struct wf_ethics_book *book, const char *association,
+void wf_ethics_say_versions(const struct wf_materials *book, const char *association,
                             struct wf_buffer *out)
 {
-    if (!book)
+    const struct wf_ethics *newest = wf_ethics_of(book, association, WF_NEVER);
+    if (!newest)
         return;
-    const struct wf_ethics *own = wf_ethics_of(book, association),
-                           *network = wf_ethics_of(book, "network");
-    say_versions_of(own, out);
-    if (own == network)
-        return;
-    wf_buffer_text(out, " ");
-    say_versions_of(network, out);
+    say_versions_of(newest, out);
+    FOR_EACH_MATERIAL (material, book, WF_MATERIAL_ETHICS) {
+        if (material->body == newest || !wf_material_serves(material, association))
+            continue;
+        wf_buffer_text(out, " ");
+        say_versions_of(material->body, out);
+    }
 }

@@ -2,12 +2,10 @@
 
 #include <string.h>
 
-const struct wf_exam_form *wf_exam_form_named(const struct wf_exam_book *book, const char *name)
+const struct wf_exam_form *wf_exam_form_named(const struct wf_materials *book, const char *name)
 {
-    for (int32_t i = 0; i < book->count; i++)
-        if (strcmp(book->forms[i].name, name) == 0)
-            return &book->forms[i];
-    return NULL;
+    const struct wf_material *material = wf_material_named(book, WF_MATERIAL_EXAM, name, 0);
+    return material ? material->body : NULL;
 }
 
 int32_t wf_exam_prompt_find(const struct wf_exam_form *form, const char *id)

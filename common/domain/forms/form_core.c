@@ -16,65 +16,18 @@ bool wf_form_recommendation_find(const char *name, enum wf_form_recommendation *
     return true;
 }
 
-/* How closely a form fits a category and age line: -1 not at all, 0 as the default. */
-static int fit(const struct wf_form *form, int category, int age_line)
+const struct wf_form *wf_form_for(const struct wf_materials *book,
+                                  const struct wf_material_need *need)
 {
-    bool names_category = form->categories != 0, names_line = form->age_lines != 0;
-    if (names_category && !(form->categories >> category & 1))
-        return -1;
-    if (names_line && !(form->age_lines >> age_line & 1))
-        return -1;
-    return (names_category ? 2 : 0) + (names_line ? 1 : 0);
+    const struct wf_material *material = wf_material_choose(book, WF_MATERIAL_RATING, need);
+    return material ? material->body : NULL;
 }
 
-/* Prefers a form in force, then the closer fit, then the date nearest to today. */
-static bool is_better(const struct wf_form *form, int form_fit, const struct wf_form *best,
-                      int best_fit, wf_date on)
-{
-    bool form_holds = form->from <= on, best_holds = best->from <= on;
-    if (form_holds != best_holds)
-        return form_holds;
-    if (form_fit != best_fit)
-        return form_fit > best_fit;
-    if (form->from == best->from)
-        return form->version > best->version;
-    return form_holds ? form->from > best->from : form->from < best->from;
-}
-
-const struct wf_form *wf_form_for(const struct wf_form_book *book, int category, int age_line,
-                                  wf_date on)
-{
-    const struct wf_form *best = NULL;
-    int best_fit = -1;
-    if (category < 0 || category > 15 || age_line < 0 || age_line > 7)
-        return NULL;
-    for (int32_t i = 0; i < book->count; i++) {
-        const struct wf_form *form = &book->forms[i];
-        int form_fit = fit(form, category, age_line);
-        if (form_fit < 0)
-            continue;
-        if (!best || is_better(form, form_fit, best, best_fit, on)) {
-            best = form;
-            best_fit = form_fit;
-        }
-    }
-    return best;
-}
-
-const struct wf_form *wf_form_named(const struct wf_form_book *book, const char *name,
+const struct wf_form *wf_form_named(const struct wf_materials *book, const char *name,
                                     int32_t version)
 {
-    for (int32_t i = 0; i < book->count; i++)
-        if (book->forms[i].version == version && !strcmp(book->forms[i].name, name))
-            return &book->forms[i];
-    return NULL;
-}
-
-const struct wf_form *wf_form_in(const struct wf_form_book *book, const struct wf_form *form,
-                                 const char *language)
-{
-    const struct wf_form *spanish = &book->spanish[form - book->forms];
-    return language[0] == 'e' && language[1] == 's' && spanish->name[0] ? spanish : form;
+    const struct wf_material *material = wf_material_named(book, WF_MATERIAL_RATING, name, version);
+    return material ? material->body : NULL;
 }
 
 const struct wf_form_item *wf_form_item_find(const struct wf_form *form, const char *id)

@@ -1,7 +1,6 @@
 #include "wf_competencies.h"
 
 #include "form_file.h"
-#include "wf_conf_folder.h"
 #include "wf_form.h"
 #include "wf_language.h"
 #include "wf_list.h"
@@ -56,21 +55,22 @@ static json_t *items_for(const json_t *list, const char *locale, int category, i
     return items;
 }
 
-static const json_t *list_in_force(const json_t *lists, const char *association, wf_date on)
+static const json_t *list_in_force(const struct wf_materials *lists, const char *association,
+                                   wf_date on)
 {
-    const json_t *own = NULL, *common = NULL;
-    FOR_EACH_IN (list, lists) {
-        const char *whose = wf_text_in(list, "association");
-        const json_t **best = whose[0] ? &own : &common;
-        int64_t from = wf_number_in(list, "from");
-        if ((!whose[0] || strcmp(whose, association) == 0) && from <= on &&
-            (!*best || from > wf_number_in(*best, "from")))
+    const struct wf_material *own = NULL, *common = NULL;
+    FOR_EACH_MATERIAL (list, lists, WF_MATERIAL_COMPETENCIES) {
+        const struct wf_material **best = list->association[0] ? &own : &common;
+        if (list->origin != WF_MATERIAL_PUBLISHED && wf_material_serves(list, association) &&
+            list->from <= on && (!*best || list->from > (*best)->from))
             *best = list;
     }
-    return own ? own : common;
+    if (own)
+        return own->body;
+    return common ? common->body : NULL;
 }
 
-void wf_competencies_say(const json_t *lists, const char *association, wf_date on,
+void wf_competencies_say(const struct wf_materials *lists, const char *association, wf_date on,
                          const json_t *codes, struct wf_buffer *text)
 {
     const json_t *items = json_object_get(list_in_force(lists, association, on), "items");
@@ -81,8 +81,8 @@ void wf_competencies_say(const json_t *lists, const char *association, wf_date o
     }
 }
 
-json_t *wf_competencies_in(const json_t *lists, const char *locale, const char *association,
-                           int category, int age_line, wf_date on)
+json_t *wf_competencies_in(const struct wf_materials *lists, const char *locale,
+                           const char *association, int category, int age_line, wf_date on)
 {
     const json_t *list = list_in_force(lists, association, on);
     return json_pack("{s:O* s:o}", "version", json_object_get(list, "version"), "items",
@@ -129,22 +129,26 @@ static bool is_too_long(const json_t *list)
     return is;
 }
 
-static int read_list(cfg_t *file, json_t *lists, struct wf_error *error)
+static int read_list(cfg_t *file, struct wf_material *material, const struct wf_materials *others,
+                     struct wf_error *error)
 {
-    const char *association = cfg_getstr(file, "association");
     long version = cfg_getint(file, "version");
     wf_date from = WF_NO_DATE;
     if (!wf_date_parse(cfg_getstr(file, "from"), &from) || from == WF_NO_DATE)
         return wf_conf_wrong(file, error, "from must be a date like 2026-01-01");
     if (version < 1)
         return wf_conf_wrong(file, error, "version must be 1 or more");
-    FOR_EACH_IN (other, lists) {
-        if (strcmp(wf_text_in(other, "association"), association) == 0 &&
-            wf_number_in(other, "from") == from)
-            return wf_conf_wrong(file, error, "another list begins on the same day; change from");
-    }
-    json_auto_t *list = json_pack("{s:s s:I s:i s:[]}", "association", association, "version",
-                                  (json_int_t)version, "from", from, "items");
+    if (form_read_association(file, material, error))
+        return -1;
+    material->from = from;
+    if (material->origin != WF_MATERIAL_PUBLISHED)
+        (void)g_snprintf(material->name, sizeof material->name, "%s.%s",
+                         material->association[0] ? material->association : "network",
+                         cfg_getstr(file, "from"));
+    if (wf_material_named(others, WF_MATERIAL_COMPETENCIES, material->name, 0))
+        return wf_conf_wrong(file, error, "another list begins on the same day; change from");
+    json_t *list = material->body =
+        json_pack("{s:I s:[]}", "version", (json_int_t)version, "items");
     for (unsigned i = 0; i < cfg_size(file, "item"); i++) {
         if (read_item(cfg_getnsec(file, "item", i), json_object_get(list, "items"), error))
             return -1;
@@ -152,7 +156,7 @@ static int read_list(cfg_t *file, json_t *lists, struct wf_error *error)
     if (is_too_long(list))
         return wf_conf_wrong(file, error, "a category can have %d items at most",
                              WF_COMPETENCIES_MAX);
-    return json_array_append(lists, list);
+    return 0;
 }
 
 static int take_spanish(cfg_t *file, const json_t *items, struct wf_error *error)
@@ -171,28 +175,25 @@ static int take_spanish(cfg_t *file, const json_t *items, struct wf_error *error
     return 0;
 }
 
-/* Looks only in the list's own folder, since an association's list may have a shipped list's
- * name. */
-static int read_spanish(const json_t *list, const char *english, const char *name,
+static int read_spanish(const json_t *list, const struct wf_material_source *source,
                         struct wf_error *error)
 {
     static cfg_opt_t item_options[] = {CFG_STR("text", "", CFGF_NONE), CFG_END()};
     static const cfg_opt_t options[] = {
         CFG_SEC("item", item_options, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES), CFG_END()};
     static const struct wf_conf_kind kind = {options, NULL};
-    g_autofree char *folder = g_path_get_dirname(english);
-    g_autofree char *path = g_build_filename(folder, "es", name, NULL);
     cfg_t *file = NULL;
-    if (!g_file_test(path, G_FILE_TEST_EXISTS))
+    if (!source->text)
         return 0;
-    if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
+    if (wf_conf_file_parse(source->text, source->path, &kind, NULL, &file, error))
         return -1;
     int result = take_spanish(file, json_object_get(list, "items"), error);
     (void)cfg_free(file);
     return result;
 }
 
-static int read_file(void *lists, const char *path, const char *name, struct wf_error *error)
+int wf_competencies_parse(struct wf_material *material, const struct wf_materials *others,
+                          struct wf_error *error)
 {
     static cfg_opt_t item_options[] = {CFG_STR("area", "", CFGF_NONE),
                                        CFG_STR("text", "", CFGF_NONE),
@@ -204,19 +205,9 @@ static int read_file(void *lists, const char *path, const char *name, struct wf_
         CFG_SEC("item", item_options, CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES), CFG_END()};
     static const struct wf_conf_kind kind = {options, NULL};
     cfg_t *file = NULL;
-    if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
+    if (wf_conf_file_parse(material->source.text, material->source.path, &kind, NULL, &file, error))
         return -1;
-    int result = read_list(file, lists, error);
+    int result = read_list(file, material, others, error);
     (void)cfg_free(file);
-    return result
-               ? -1
-               : read_spanish(json_array_get(lists, json_array_size(lists) - 1), path, name, error);
-}
-
-json_t *wf_competencies_read(const char *folders, struct wf_error *error)
-{
-    json_auto_t *lists = json_array();
-    return wf_conf_folder_read(folders, ".competencies", read_file, lists, error)
-               ? NULL
-               : json_incref(lists);
+    return result ? -1 : read_spanish(material->body, &material->spanish_source, error);
 }

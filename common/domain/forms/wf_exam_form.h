@@ -5,13 +5,13 @@
 #define WF_EXAM_FORM_H
 
 #include "wf_error.h"
+#include "wf_material.h"
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 enum {
-    WF_EXAM_FORMS_MAX = 16,
     WF_EXAM_PROMPTS_MAX = 6,
     WF_EXAM_NAMES_MAX = 24, /* of one prompt */
     WF_EXAM_NAME_MAX = 60,
@@ -35,6 +35,7 @@ struct wf_exam_prompt {
     /* Invented people and places of the vignette: never redacted. */
     char names[WF_EXAM_NAMES_MAX][WF_EXAM_NAME_MAX + 1];
     int32_t name_count;
+    bool is_required; /* among those that an examinee chooses */
 };
 
 struct wf_exam_criterion {
@@ -53,7 +54,8 @@ struct wf_exam_comment {
 };
 
 struct wf_exam_form {
-    char name[WF_EXAM_ID_MAX + 1]; /* with its version: what the messages call `form` */
+    const struct wf_material *material; /* whose it is, and since when */
+    char name[WF_EXAM_ID_MAX + 1];      /* with its version: what the messages call `form` */
     char title[WF_EXAM_TITLE_MAX + 1];
     char language[9];
     char rule_pack[WF_EXAM_ID_MAX + 1];
@@ -61,22 +63,19 @@ struct wf_exam_form {
     uint16_t categories; /* bit 1 << proto enum Category */
     struct wf_exam_prompt prompts[WF_EXAM_PROMPTS_MAX];
     int32_t prompt_count;
+    int32_t answer_count; /* how many of the prompts an examinee answers */
     struct wf_exam_criterion criteria[WF_EXAM_CRITERIA_MAX];
     int32_t criterion_count;
+    int32_t pass_percent; /* 0: that of the rule pack */
     struct wf_exam_comment comments[WF_EXAM_COMMENTS_MAX];
     int32_t comment_count;
 };
 
-struct wf_exam_book {
-    struct wf_exam_form forms[WF_EXAM_FORMS_MAX];
-    int32_t count;
-};
-
-/* Every *.conf of the folder.  WF_CONFIG names file and line; *book is then unchanged. */
-int wf_exam_forms_read(const char *folder, struct wf_exam_book *book,
+/* Fills the material from its sources, for wf_materials.h.  WF_CONFIG names file, line, and reason. */
+int wf_exam_form_parse(struct wf_material *material, const struct wf_materials *others,
                        struct wf_error *error) WF_MUST_CHECK;
 /* NULL if there is none. */
-const struct wf_exam_form *wf_exam_form_named(const struct wf_exam_book *book, const char *name);
+const struct wf_exam_form *wf_exam_form_named(const struct wf_materials *book, const char *name);
 /* Their places in the form, or -1. */
 int32_t wf_exam_prompt_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_criterion_find(const struct wf_exam_form *form, const char *id);

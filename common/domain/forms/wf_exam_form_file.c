@@ -3,7 +3,6 @@
 
 #include "form_file.h"
 #include "wf_conf_file.h"
-#include "wf_conf_folder.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -67,6 +66,20 @@ static int read_prompt(cfg_t *section, struct wf_exam_prompt *prompt, struct wf_
                       sizeof prompt->names[i], error))
             return -1;
     prompt->name_count = (int32_t)names;
+    prompt->is_required = cfg_getbool(section, "required") == cfg_true;
+    return 0;
+}
+
+static int read_answer_count(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *error)
+{
+    long count = cfg_size(cfg, "answer") ? cfg_getint(cfg, "answer") : form->prompt_count;
+    int32_t required = 0;
+    for (int32_t i = 0; i < form->prompt_count; i++)
+        required += form->prompts[i].is_required;
+    if (count < MAX(required, 1) || count > form->prompt_count)
+        return wf_conf_wrong(cfg, error, "answer must be %d to %d", MAX(required, 1),
+                             form->prompt_count);
+    form->answer_count = (int32_t)count;
     return 0;
 }
 
@@ -79,7 +92,7 @@ static int read_prompts(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *
         if (read_prompt(cfg_getnsec(cfg, "prompt", i), &form->prompts[i], error))
             return -1;
     form->prompt_count = (int32_t)count;
-    return 0;
+    return read_answer_count(cfg, form, error);
 }
 
 /* ---- the rubric ---- */
@@ -108,6 +121,17 @@ static int read_criterion(cfg_t *section, struct wf_exam_criterion *criterion,
     return 0;
 }
 
+static int read_pass_percent(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *error)
+{
+    if (cfg_size(cfg, "pass_percent") == 0)
+        return 0;
+    long percent = cfg_getint(cfg, "pass_percent");
+    if (percent < 1 || percent > 100)
+        return wf_conf_wrong(cfg, error, "pass_percent must be 1 to 100");
+    form->pass_percent = (int32_t)percent;
+    return 0;
+}
+
 static int read_criteria(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *error)
 {
     unsigned count = cfg_size(cfg, "criterion");
@@ -117,7 +141,7 @@ static int read_criteria(cfg_t *cfg, struct wf_exam_form *form, struct wf_error 
         if (read_criterion(cfg_getnsec(cfg, "criterion", i), &form->criteria[i], error))
             return -1;
     form->criterion_count = (int32_t)count;
-    return 0;
+    return read_pass_percent(cfg, form, error);
 }
 
 static int read_comment(cfg_t *section, const struct wf_exam_form *form,
@@ -172,57 +196,59 @@ static int read_form(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *err
     return read_comments(cfg, form, error);
 }
 
-static int read_file(const char *path, struct wf_exam_form *form, struct wf_error *error)
+static int read_source(struct wf_material *material, struct wf_error *error)
 {
     enum { LIST = CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES };
     static cfg_opt_t prompt[] = {
-        CFG_STR("title", NULL, CFGF_NONE), CFG_STR("vignette", NULL, CFGF_NONE),
-        CFG_STR("question", NULL, CFGF_NONE), CFG_STR_LIST("names", NULL, CFGF_NONE), CFG_END()};
+        CFG_STR("title", NULL, CFGF_NONE),          CFG_STR("vignette", NULL, CFGF_NONE),
+        CFG_STR("question", NULL, CFGF_NONE),       CFG_STR_LIST("names", NULL, CFGF_NONE),
+        CFG_BOOL("required", cfg_false, CFGF_NONE), CFG_END()};
     static cfg_opt_t criterion[] = {
         CFG_STR("title", NULL, CFGF_NONE),       CFG_STR("guidance", NULL, CFGF_NONE),
         CFG_INT("least", 0, CFGF_NONE),          CFG_INT("most", 0, CFGF_NONE),
         CFG_STR_LIST("levels", NULL, CFGF_NONE), CFG_END()};
     static cfg_opt_t comment[] = {CFG_STR("criterion", NULL, CFGF_NONE),
                                   CFG_STR("text", NULL, CFGF_NONE), CFG_END()};
-    static const cfg_opt_t options[] = {
-        CFG_STR("name", NULL, CFGF_NONE),         CFG_STR("title", NULL, CFGF_NONE),
-        CFG_STR("language", NULL, CFGF_NONE),     CFG_STR("rule_pack", NULL, CFGF_NONE),
-        CFG_STR("introduction", NULL, CFGF_NONE), CFG_STR_LIST("categories", NULL, CFGF_NONE),
-        CFG_SEC("prompt", prompt, LIST),          CFG_SEC("criterion", criterion, LIST),
-        CFG_SEC("comment", comment, LIST),        CFG_END()};
+    static const cfg_opt_t options[] = {CFG_STR("name", NULL, CFGF_NONE),
+                                        CFG_STR("title", NULL, CFGF_NONE),
+                                        CFG_STR("language", NULL, CFGF_NONE),
+                                        CFG_STR("rule_pack", NULL, CFGF_NONE),
+                                        CFG_STR("introduction", NULL, CFGF_NONE),
+                                        CFG_STR_LIST("categories", NULL, CFGF_NONE),
+                                        CFG_SEC("prompt", prompt, LIST),
+                                        CFG_SEC("criterion", criterion, LIST),
+                                        CFG_SEC("comment", comment, LIST),
+                                        CFG_STR("association", "", CFGF_NONE),
+                                        CFG_INT("answer", 0, CFGF_NODEFAULT),
+                                        CFG_INT("pass_percent", 0, CFGF_NODEFAULT),
+                                        CFG_END()};
     static const struct wf_conf_kind kind = {options, NULL};
     cfg_t *file = NULL;
-    if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
+    if (wf_conf_file_parse(material->source.text, material->source.path, &kind, NULL, &file, error))
         return -1;
-    int result = read_form(file, form, error);
+    int result =
+        form_read_association(file, material, error) ? -1 : read_form(file, material->body, error);
     (void)cfg_free(file);
     return result;
 }
 
-static int read_entry(void *context, const char *path, const char *name, struct wf_error *error)
+int wf_exam_form_parse(struct wf_material *material, const struct wf_materials *others,
+                       struct wf_error *error)
 {
-    struct wf_exam_book *book = context;
-    (void)name;
-    if (book->count == WF_EXAM_FORMS_MAX)
-        return wf_fail(error, WF_CONFIG, "%s: there are more than %d exam forms", path,
-                       WF_EXAM_FORMS_MAX);
-    struct wf_exam_form *form = &book->forms[book->count];
-    if (read_file(path, form, error))
+    struct wf_exam_form *form = material->body = g_new0(struct wf_exam_form, 1);
+    form->material = material;
+    if (read_source(material, error))
         return -1;
-    if (wf_exam_form_named(book, form->name))
-        return wf_fail(error, WF_CONFIG, "%s: exam form %s is already in another file", path,
-                       form->name);
-    book->count++;
+    if (material->origin == WF_MATERIAL_PUBLISHED)
+        (void)g_strlcpy(form->name, material->name, sizeof form->name);
+    else if (strcmp(form->language, "qaa") ==
+             0) /* Only the canary's readers have this private-use language. */
+        material->origin = WF_MATERIAL_CANARY;
+    if (wf_exam_form_named(others, form->name))
+        return wf_fail(error, WF_CONFIG, "%s: exam form %s is already in another file",
+                       material->source.path, form->name);
+    (void)g_strlcpy(material->name, form->name, sizeof material->name);
+    (void)g_strlcpy(material->title, form->title, sizeof material->title);
+    material->categories = form->categories;
     return 0;
-}
-
-int wf_exam_forms_read(const char *folder, struct wf_exam_book *book, struct wf_error *error)
-{
-    g_autofree struct wf_exam_book *fresh = g_new0(struct wf_exam_book, 1);
-    int result = wf_conf_folder_read(folder, ".conf", read_entry, fresh, error);
-    if (!result && !fresh->count)
-        result = wf_fail(error, WF_CONFIG, "%s holds no exam form (*.conf)", folder);
-    if (!result)
-        memcpy(book, fresh, sizeof *book);
-    return result;
 }

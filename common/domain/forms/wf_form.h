@@ -9,13 +9,12 @@
 #define WF_FORM_H
 
 #include "wf_error.h"
-#include "wf_time.h"
+#include "wf_material.h"
 
 #include <stdbool.h>
 #include <stdint.h>
 
 enum {
-    WF_FORMS_MAX = 24,
     WF_FORM_ITEMS_MAX = 24,
     WF_FORM_SCALE_MAX = 7,
     WF_FORM_ID_MAX = 32,
@@ -61,11 +60,9 @@ struct wf_form_section {
 };
 
 struct wf_form {
+    const struct wf_material *material; /* whose it is, for whom, and since when */
     char name[WF_FORM_ID_MAX + 1];
     int32_t version;
-    wf_date from;        /* in force from this date on */
-    uint16_t categories; /* bits by the proto enum Category; 0: every one (the default form) */
-    uint8_t age_lines;   /* bits by the proto enum AgeLine; 0: both */
     char title[120];
     char introduction[800];
     char privacy_waived[500];     /* shown if the applicant waived the right to see it */
@@ -102,24 +99,12 @@ enum wf_form_promise {
 /* Tells the rater who will read their answers. */
 const char *wf_form_privacy(const struct wf_form *form, bool waived, enum wf_form_promise promise);
 
-/* Every form of the folder; about 700 KB, so it lives on the heap of whoever reads it. */
-struct wf_form_book {
-    int32_t count;
-    struct wf_form forms[WF_FORMS_MAX];
-    struct wf_form spanish[WF_FORMS_MAX]; /* each form's translation; an empty name means none */
-};
-
-/* The form for a category and age line on a date: of those in force, the one that names both, else
- * the category, else the line, else the default; of equals the latest.  Before any is in force, the
- * earliest to come.  NULL only if the book has none that fits. */
-const struct wf_form *wf_form_for(const struct wf_form_book *book, int category, int age_line,
-                                  wf_date on);
+/* The form that a new request gets; NULL if none fits. */
+const struct wf_form *wf_form_for(const struct wf_materials *book,
+                                  const struct wf_material_need *need);
 /* This exact form; NULL if it is no longer in the folder. */
-const struct wf_form *wf_form_named(const struct wf_form_book *book, const char *name,
+const struct wf_form *wf_form_named(const struct wf_materials *book, const char *name,
                                     int32_t version);
-/* A form of the book in the words of a language or locale ("es", "es-US"); itself if it has none there. */
-const struct wf_form *wf_form_in(const struct wf_form_book *book, const struct wf_form *form,
-                                 const char *language);
 /* NULL if the form has no such item. */
 const struct wf_form_item *wf_form_item_find(const struct wf_form *form, const char *id);
 
@@ -153,11 +138,8 @@ enum wf_form_problem wf_form_check(const struct wf_form *form,
 /* How many items say "not enough information". */
 int32_t wf_form_not_enough(const struct wf_form_answers *answers);
 
-/* ---- reading the folder ---- */
-/* Reads every *.conf of a folder, and their translations in its es/.
- * On error the book is unchanged and the error names file, line
- * and reason (WF_CONFIG). */
-int wf_form_read(const char *folder, struct wf_form_book *book,
-                 struct wf_error *error) WF_MUST_CHECK;
+/* Fills the material from its sources, for wf_materials.h.  WF_CONFIG names file, line, and reason. */
+int wf_form_parse(struct wf_material *material, const struct wf_materials *others,
+                  struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -2,16 +2,13 @@
 #include "wf_form.h"
 
 #include "form_file.h"
-#include "wf_conf_folder.h"
 
 #include "endorse/v1/events.pb-c.h"
 
 #include <glib.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* Texts of the whole form: a key of the file and the member of the same name. */
 #define FORM_TEXTS(X)                                                                              \
@@ -104,6 +101,14 @@ int form_read_bits(cfg_t *cfg, const char *key, const ProtobufCEnumDescriptor *n
             return wf_conf_wrong(cfg, error, "%s: there is no \"%.40s\"", key, name);
         *bits |= 1u << value->value;
     }
+    return 0;
+}
+
+int form_read_association(cfg_t *cfg, struct wf_material *material, struct wf_error *error)
+{
+    if (g_strlcpy(material->association, cfg_getstr(cfg, "association"),
+                  sizeof material->association) >= sizeof material->association)
+        return wf_conf_wrong(cfg, error, "association must be a code, such as \"MassAIMH\"");
     return 0;
 }
 
@@ -212,21 +217,23 @@ static int read_limits(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
     return 0;
 }
 
-static int read_form(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
+static int read_form(cfg_t *cfg, struct wf_material *material, struct wf_form *form,
+                     struct wf_error *error)
 {
     unsigned categories, age_lines;
     if (copy_text(cfg, "name", form->name, sizeof form->name, error))
         return -1;
     if (!form_is_slug(form->name))
         return wf_conf_wrong(cfg, error, "name: 1 to %d of a-z, 0-9 and -", WF_FORM_ID_MAX);
-    if (!wf_date_parse(cfg_getstr(cfg, "from"), &form->from))
+    if (!wf_date_parse(cfg_getstr(cfg, "from"), &material->from))
         return wf_conf_wrong(cfg, error, "from must be a date like 2026-01-01");
     if (read_number(cfg, "version", 1, 1000000, &form->version, error) ||
+        form_read_association(cfg, material, error) ||
         form_read_bits(cfg, "categories", &endorse__v1__category__descriptor, &categories, error) ||
         form_read_bits(cfg, "age_lines", &endorse__v1__age_line__descriptor, &age_lines, error))
         return -1;
-    form->categories = (uint16_t)categories;
-    form->age_lines = (uint8_t)age_lines;
+    material->categories = (uint16_t)categories;
+    material->age_lines = (uint8_t)age_lines;
     for (size_t i = 0; i < sizeof form_texts / sizeof form_texts[0]; i++)
         if ((i < FORM_TEXTS_NEEDED || cfg_getstr(cfg, form_texts[i].name)) &&
             copy_text(cfg, form_texts[i].name, (char *)form + form_texts[i].offset,
@@ -248,7 +255,8 @@ static void prepare(cfg_t *file)
         (void)cfg_set_validate_func(file, checked[i], check_text);
 }
 
-static int read_file(const char *path, struct wf_form *form, struct wf_error *error)
+static int read_source(const struct wf_material_source *source, struct wf_material *material,
+                       struct wf_form *form, struct wf_error *error)
 {
     static cfg_opt_t domain_options[] = {CFG_STR("title", NULL, CFGF_NONE),
                                          CFG_STR("guidance", NULL, CFGF_NONE), CFG_END()};
@@ -261,6 +269,7 @@ static int read_file(const char *path, struct wf_form *form, struct wf_error *er
         FORM_TEXTS(X) FORM_MORE_TEXTS(X)
 #undef X
             CFG_STR("name", NULL, CFGF_NONE),
+        CFG_STR("association", "", CFGF_NONE),
         CFG_STR("from", "", CFGF_NONE),
         CFG_INT("version", 0, CFGF_NONE),
         CFG_STR_LIST("categories", NULL, CFGF_NONE),
@@ -275,9 +284,9 @@ static int read_file(const char *path, struct wf_form *form, struct wf_error *er
         CFG_END()};
     static const struct wf_conf_kind kind = {options, prepare};
     cfg_t *file = NULL;
-    if (wf_conf_file_read(path, path, &kind, NULL, &file, error))
+    if (wf_conf_file_parse(source->text, source->path, &kind, NULL, &file, error))
         return -1;
-    int result = read_form(file, form, error);
+    int result = read_form(file, material, form, error);
     (void)cfg_free(file);
     return result;
 }
@@ -299,43 +308,37 @@ static bool differs_only_in_words(const struct wf_form *one, const struct wf_for
     return same;
 }
 
-/* A translation lies beside its form, so an association's own form never gets the shipped one's. */
-static int read_spanish(const char *form_path, const char *name, const struct wf_form *form,
-                        struct wf_form *spanish, struct wf_error *error)
+static int read_spanish(struct wf_material *material, struct wf_error *error)
 {
-    char path[FILENAME_MAX];
-    int folder = (int)(strlen(form_path) - strlen(name));
-    if (snprintf(path, sizeof path, "%.*ses/%s", folder, form_path, name) >= (int)sizeof path ||
-        access(path, F_OK) != 0)
+    const struct wf_form *form = material->body;
+    struct wf_form *spanish = material->spanish = g_new0(struct wf_form, 1);
+    struct wf_material unused = {0}; /* The English form says whose it is, and for whom. */
+    if (read_source(&material->spanish_source, &unused, spanish, error))
+        return -1;
+    spanish->material = material;
+    spanish->version = form->version;
+    memcpy(spanish->name, form->name, sizeof spanish->name);
+    if (differs_only_in_words(form, spanish))
         return 0;
-    if (read_file(path, spanish, error))
-        return -1;
-    if (!differs_only_in_words(form, spanish))
-        return wf_fail(error, WF_CONFIG, "%s: only its words may differ from ../%s", path, name);
-    return 0;
+    g_autofree char *name = g_path_get_basename(material->source.path);
+    return wf_fail(error, WF_CONFIG, "%s: only its words may differ from ../%s",
+                   material->spanish_source.path, name);
 }
 
-static int read_entry(void *context, const char *path, const char *name, struct wf_error *error)
+int wf_form_parse(struct wf_material *material, const struct wf_materials *others,
+                  struct wf_error *error)
 {
-    struct wf_form_book *book = context;
-    if (book->count == WF_FORMS_MAX)
-        return wf_fail(error, WF_CONFIG, "%s: there are more than %d forms", path, WF_FORMS_MAX);
-    struct wf_form *form = &book->forms[book->count];
-    if (read_file(path, form, error))
+    struct wf_form *form = material->body = g_new0(struct wf_form, 1);
+    form->material = material;
+    if (read_source(&material->source, material, form, error))
         return -1;
-    if (wf_form_named(book, form->name, form->version))
-        return wf_fail(error, WF_CONFIG, "%s: form %s version %d is already in another file", path,
-                       form->name, form->version);
-    return read_spanish(path, name, form, &book->spanish[book->count++], error);
-}
-
-int wf_form_read(const char *folder, struct wf_form_book *book, struct wf_error *error)
-{
-    g_autofree struct wf_form_book *fresh = g_new0(struct wf_form_book, 1);
-    int result = wf_conf_folder_read(folder, ".conf", read_entry, fresh, error);
-    if (!result && !fresh->count)
-        result = wf_fail(error, WF_CONFIG, "%s holds no form (*.conf)", folder);
-    if (!result)
-        memcpy(book, fresh, sizeof *book);
-    return result;
+    if (material->origin == WF_MATERIAL_PUBLISHED)
+        (void)g_strlcpy(form->name, material->name, sizeof form->name);
+    if (wf_form_named(others, form->name, form->version))
+        return wf_fail(error, WF_CONFIG, "%s: form %s version %d is already in another file",
+                       material->source.path, form->name, form->version);
+    (void)g_strlcpy(material->name, form->name, sizeof material->name);
+    (void)g_strlcpy(material->title, form->title, sizeof material->title);
+    material->version = form->version;
+    return material->spanish_source.text ? read_spanish(material, error) : 0;
 }

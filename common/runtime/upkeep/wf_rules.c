@@ -15,16 +15,29 @@ void wf_rules_swap(struct wf_worker *worker, void **rules)
 int wf_rules_amend(struct wf_worker *worker, void *rules, struct wf_error *error)
 {
     const struct wf_rules *kind = worker->domain->rules;
+    if (worker->domain->amend && worker->domain->amend(worker->service, worker->store, error))
+        return -1;
     return rules && kind->amend ? kind->amend(worker->store, rules, error) : 0;
+}
+
+static int amend_if_stale(struct wf_worker *worker, struct wf_error *error)
+{
+    if (llabs(worker->business - worker->amended_at) < WF_SECOND)
+        return 0;
+    worker->amended_at = worker->business;
+    return wf_rules_amend(worker, worker->rules, error);
 }
 
 int wf_rules_turn(struct wf_worker *worker, struct wf_error *error)
 {
-    bool has_work = worker->work_count || worker->ask_count;
-    if (!has_work || llabs(worker->business - worker->amended_at) < WF_SECOND)
-        return 0;
-    worker->amended_at = worker->business;
-    return wf_rules_amend(worker, worker->rules, error);
+    return worker->work_count || worker->ask_count ? amend_if_stale(worker, error) : 0;
+}
+
+void wf_worker_amend(struct wf_worker *worker)
+{
+    struct wf_error error = {0};
+    if (!worker->is_store_lost && amend_if_stale(worker, &error))
+        worker->amended_at = 0; /* The next decision must not take the rules for fresh. */
 }
 
 /* The rules change last, because that cannot fail: either all files take effect, or none. */

@@ -243,7 +243,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
                          struct wf_buffer out[static VALUE_COUNT])
 {
     const struct effect_mail *mail = &letter->effect->mail;
-    const struct wf_ethics *code = wf_ethics_of(courier->ethics, mail->association);
+    const struct wf_ethics *code = wf_ethics_of(courier->materials, mail->association, WF_NEVER);
     const struct mail_look *look = letter->look;
     const struct wf_contact *contact = &look->branding.contact;
     wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, wf_in(look->locale, TEXT_NO_NAME)));

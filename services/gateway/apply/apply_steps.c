@@ -67,7 +67,8 @@ void apply_sign(struct page *page)
     struct visit visit;
     if (!apply_open_draft(page, &visit))
         return;
-    const struct wf_ethics *code = wf_ethics_of(page->gateway->ethics, visit.association->id);
+    const struct wf_ethics *code =
+        wf_ethics_of(gateway_materials(page->gateway), visit.association->id, page->web.now);
     if (page->web.is_post && sign(&visit, code->version))
         apply_done(&visit, "", TEXT_SIGNED_NOW);
     apply_add_section(&visit, "sign");

@@ -23,7 +23,9 @@ static const struct wf_form *form_of(struct page *page, struct rate_view *view,
     if (!view->category || !view->age_line ||
         !wf_policy_offers(wf_policy_edition(association, today), view->category, view->age_line))
         return NULL;
-    return wf_form_for(page->gateway->forms, view->category, view->age_line, today);
+    return wf_form_for(gateway_materials(page->gateway),
+                       &(struct wf_material_need){association->id, view->category, view->age_line,
+                                                  today, page->web.now});
 }
 
 void serve_questions(struct page *page)
@@ -40,6 +42,6 @@ void serve_questions(struct page *page)
     }
     gateway_page_for(page, association);
     view.locale = page->web.locale;
-    view.form = wf_form_in(gateway->forms, view.form, view.locale);
+    view.form = wf_material_in(view.form->material, view.locale);
     page_show(page, "rate_questions.html", TEXT_QUESTIONS, rate_questions_model(&view));
 }

@@ -42,8 +42,8 @@ static void make_view(struct rate_visit *visit)
     const struct wf_association *association = association_of(visit);
     const struct wf_branding *branding =
         association ? gateway_branding(gateway, association) : NULL;
-    const struct wf_form *form =
-        wf_form_named(gateway->forms, page->form, (int32_t)page->form_version);
+    const struct wf_form *form = wf_form_named(gateway_materials(visit->page->gateway), page->form,
+                                               (int32_t)page->form_version);
     visit->view = (struct rate_view){
         .token = visit->token,
         .association = branding ? branding->name : page->association,
@@ -56,7 +56,7 @@ static void make_view(struct rate_visit *visit)
         .waived = page->waived,
         .promise = (enum wf_form_promise)page->promise,
         .due = WF_NO_DATE,
-        .form = form ? wf_form_in(gateway->forms, form, visit->page->web.locale) : NULL,
+        .form = form ? wf_material_in(form->material, visit->page->web.locale) : NULL,
         .contact = branding ? &branding->contact : NULL,
         .answered_on = page->answered_on,
         .device_key = visit->device_key,

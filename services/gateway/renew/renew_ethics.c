@@ -38,7 +38,8 @@ void serve_ethics(struct page *page)
         gateway_show_message(page, 404, TEXT_NO_ASSOCIATION, TEXT_SEE_HOME_PAGE, NULL);
         return;
     }
-    json_t *model = gateway_ethics(wf_ethics_of(page->gateway->ethics, association->id));
+    json_t *model = gateway_ethics(
+        wf_ethics_of(gateway_materials(page->gateway), association->id, page->web.now));
     wf_put_text(model, "id", association->id);
     gateway_page_for(page, association);
     page_show(page, "ethics.html", TEXT_ETHICS, model);

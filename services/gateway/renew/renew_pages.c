@@ -242,8 +242,8 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
 
 static void put_signing(const struct renewal *renewal, json_t *model)
 {
-    const struct wf_ethics *code =
-        wf_ethics_of(renewal->page->gateway->ethics, renewal->association->id);
+    const struct wf_ethics *code = wf_ethics_of(gateway_materials(renewal->page->gateway),
+                                                renewal->association->id, renewal->page->web.now);
     g_auto(GStrv) texts = g_strsplit(code->text, "\n\n", 0);
     json_t *paragraphs = json_array();
     for (char **text = texts; *text; text++)

@@ -525,8 +525,9 @@ static bool wants_box(struct renewal *renewal, bool is_needed, const char *field
 static void send_renewal(struct renewal *renewal)
 {
     json_t *facts = page_keep(renewal->page, json_array());
-    const char *version =
-        wf_ethics_of(renewal->page->gateway->ethics, renewal->association->id)->version;
+    const char *version = wf_ethics_of(gateway_materials(renewal->page->gateway),
+                                       renewal->association->id, renewal->page->web.now)
+                              ->version;
     if (wants_box(renewal, renew_lacks(renewal, "code-of-ethics"), "ethics",
                   TEXT_RENEW_SIGN_ETHICS))
         add_fact(renewal, facts, WF_MESSAGE_RENEWAL_ETHICS_SIGNED, "signedOn",

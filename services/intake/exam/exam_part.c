@@ -23,8 +23,7 @@
 
 static int open_floor(struct intake *intake, const struct wf_config *config, struct wf_error *error)
 {
-    if (wf_config_key(config, "conflict-key", intake->exam->conflict_key, error) < 0 ||
-        wf_config_key(config, "desk-key", intake->exam->desk_key, error) < 0)
+    if (wf_config_key(config, "conflict-key", intake->exam->conflict_key, error) < 0)
         return -1;
     return redact_find_spellers(error);
 }

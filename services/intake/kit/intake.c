@@ -2,9 +2,8 @@
 #include "intake_part.h"
 
 #include "wf_arena.h"
-#include "wf_competencies.h"
 #include "wf_config.h"
-#include "wf_ethics.h"
+#include "wf_materials.h"
 
 #include <glib.h>
 #include <string.h>
@@ -16,23 +15,23 @@ void intake_add_floors(struct intake *intake, const struct intake_part *const *p
         intake->floors[i] = g_malloc0(parts[i]->state_size);
 }
 
+static const char *folder_or_none(const struct wf_config *config, const char *setting)
+{
+    const char *folder = wf_config_text(config, setting);
+    return folder[0] ? folder : NULL;
+}
+
 int intake_read_texts(struct intake *intake, struct wf_error *error)
 {
     const struct wf_config *config = wf_worker_config(intake->worker);
-    const char *forms = wf_config_text(config, "forms_dir"),
-               *codes = wf_config_text(config, "ethics_dir");
-    struct wf_ethics_book *ethics = codes[0] ? g_new0(struct wf_ethics_book, 1) : NULL;
-    json_auto_t *competencies = forms[0] ? wf_competencies_read(forms, error) : json_array();
-    if (!competencies || (ethics && wf_ethics_read(codes, ethics, error)) ||
-        wf_exam_forms_read(wf_config_text(config, "exam_forms_dir"), intake->forms, error)) {
-        g_free(ethics);
-        return -1;
-    }
-    json_decref(intake->competencies);
-    intake->competencies = json_incref(competencies);
-    g_free(intake->ethics);
-    intake->policy.ethics = intake->ethics = ethics;
-    return 0;
+    const char *forms = folder_or_none(config, "forms_dir"),
+               *codes = folder_or_none(config, "ethics_dir");
+    struct wf_material_folders folders = {.ethics = codes,
+                                          .agreement = codes,
+                                          .competencies = forms,
+                                          .rating = forms,
+                                          .exam = wf_config_text(config, "exam_forms_dir")};
+    return wf_materials_read(intake->materials, folders, error);
 }
 
 int intake_open(struct intake *intake, struct wf_error *error)
@@ -45,10 +44,10 @@ int intake_open(struct intake *intake, struct wf_error *error)
     intake->exam_office = wf_config_text(config, "exam_office");
     if (!wf_id_is_valid(intake->exam_office))
         return wf_fail(error, WF_CONFIG, "exam_office must be the code of an association");
-    intake->forms = g_new0(struct wf_exam_book, 1);
-    intake->policy.forms = intake->forms;
+    intake->policy.materials = intake->materials = wf_materials_new();
     if (wf_config_key(config, "person-key", intake->person_key, error) < 0 ||
-        wf_config_key(config, "essay-key", intake->essay_key, error) < 0)
+        wf_config_key(config, "essay-key", intake->essay_key, error) < 0 ||
+        wf_config_key(config, "desk-key", intake->desk_key, error) < 0)
         return -1;
     for (size_t i = 0; i < INTAKE_FLOORS; i++) {
         if (intake->parts[i]->open && intake->parts[i]->open(intake, config, error) < 0)
@@ -81,9 +80,7 @@ void intake_close(void **service)
             explicit_bzero(intake->floors[i], part->state_size);
         g_free(intake->floors[i]);
     }
-    g_free(intake->forms);
-    g_free(intake->ethics);
-    json_decref(intake->competencies);
+    wf_materials_free(intake->materials);
     explicit_bzero(intake, sizeof *intake);
     g_clear_pointer(service, g_free);
 }

@@ -15,15 +15,14 @@ enum {
 
 struct intake {
     struct intake_policy policy;
-    struct wf_worker *worker;      /* borrowed */
-    struct wf_ethics_book *ethics; /* owned; NULL: any version of a code counts */
-    struct wf_exam_book *forms;    /* owned: prompts, names and comments of the essays */
-    struct json_t *competencies;   /* owned: the lists of wf_competencies.h */
-    const char *exam_office;       /* borrowed: the sender of exam readers' emails */
-    uint8_t person_key[32];        /* wraps the persons' keys */
-    uint8_t essay_key[32];         /* wraps the papers' keys */
-    bool holds_door;               /* this instance runs the door and other singleton work */
-    wf_time page_asked_at;         /* monotonic: the workspace's last request */
+    struct wf_worker *worker;       /* borrowed */
+    struct wf_materials *materials; /* owned: of all kinds */
+    const char *exam_office;        /* borrowed: the sender of exam readers' emails */
+    uint8_t person_key[32];         /* wraps the persons' keys */
+    uint8_t essay_key[32];          /* wraps the papers' keys */
+    uint8_t desk_key[32];           /* seals exams, and wraps the text keys that go to the desk */
+    bool holds_door;                /* this instance runs the door and other singleton work */
+    wf_time page_asked_at;          /* monotonic: the workspace's last request */
     const struct intake_part *const *parts; /* one for each floor */
     /* Each floor's own state.  Its members are in the floor's private/ folder, which no other floor can include. */
     union {

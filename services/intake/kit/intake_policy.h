@@ -6,16 +6,14 @@
 #include "wf_policy.h"
 #include "wf_reach.h"
 
-struct wf_ethics_book;
-struct wf_exam_book;
+struct wf_materials;
 
 struct intake_policy {
-    const struct wf_policy_book *book;   /* borrowed */
-    const struct wf_ethics_book *ethics; /* borrowed; NULL: any version counts */
-    const struct wf_exam_book *forms;    /* borrowed; used for texts, not by rules */
-    int32_t keep_text_days;              /* how long exam keeps a text; 0: forever */
-    int32_t held_days;                   /* how long events wait for registration */
-    enum wf_reach webhooks;              /* which addresses webhooks may call */
+    const struct wf_policy_book *book;    /* borrowed */
+    const struct wf_materials *materials; /* borrowed; may be NULL */
+    int32_t keep_text_days;               /* how long exam keeps a text; 0: forever */
+    int32_t held_days;                    /* how long events wait for registration */
+    enum wf_reach webhooks;               /* which addresses webhooks may call */
 };
 
 #endif

@@ -304,7 +304,7 @@ static bool is_confidential(enum requirement_id id)
 static const char *ethics_version(const SHOWING *at)
 {
     const struct wf_ethics *code =
-        at->policy->ethics ? wf_ethics_of(at->policy->ethics, at->brief->association) : NULL;
+        wf_ethics_of(at->policy->materials, at->brief->association, at->now);
     return code ? code->version : "paper";
 }
 
@@ -478,7 +478,7 @@ static json_t *exam_result(const SHOWING *at)
     const struct application_exam *exam = &at->state->exam;
     if (!at->policy || !exam->attempt || (exam->step != EXAM_FAILED && exam->step != EXAM_OVER))
         return NULL;
-    return application_exam_outcome(at->policy->forms, at->state, &told);
+    return application_exam_outcome(at->policy->materials, at->state, &told);
 }
 
 /* A list of the result, without the codes of the criteria. */

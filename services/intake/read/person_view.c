@@ -51,7 +51,7 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
 static json_t *competencies_in_words(const SHOWING *at, const json_t *codes)
 {
     struct wf_buffer line = {0};
-    wf_competencies_say(at->intake->competencies, at->association,
+    wf_competencies_say(at->intake->materials, at->association,
                         wf_time_to_utc_date(wf_worker_now(at->intake->worker)), codes, &line);
     json_t *text = line.length ? json_string(wf_buffer_string(&line)) : NULL;
     wf_buffer_fini(&line);

@@ -19,7 +19,7 @@ enum {
 static json_t *list_of(const struct application_showing *at)
 {
     const struct application_registration *registration = &at->state->registration;
-    return wf_competencies_in(at->intake->competencies, at->locale, registration->association,
+    return wf_competencies_in(at->intake->materials, at->locale, registration->association,
                               registration->category, registration->age_line, registration->on);
 }
 

@@ -17,6 +17,7 @@
 struct rules {
     const struct intake_policy *policy;
     const struct wf_association *association;
+    wf_time now;
     wf_date on, renewal_due;
     const struct wf_edition *edition, *renewing; /* in force on those two days */
     struct wf_branding branding;
@@ -98,14 +99,15 @@ json_t *read_fees(const struct wf_association *association, wf_date on, int32_t 
     return fees;
 }
 
-/* Names the forms, but never their questions.  The private-use language "qaa" marks the canary's form. */
+/* Names the forms, but never their questions. */
 static json_t *exam_json(const struct rules *rules, int32_t category)
 {
-    const struct wf_exam_book *book = rules->policy->forms;
+    const struct wf_materials *book = rules->policy->materials;
     json_t *exam = json_object(), *forms = json_array();
-    for (int32_t i = 0; i < book->count; i++) {
-        const struct wf_exam_form *form = &book->forms[i];
-        if (form->categories >> category & 1 && g_strcmp0(form->language, "qaa") != 0)
+    struct wf_material_need need = {rules->association->id, category, 0, rules->on, rules->now};
+    FOR_EACH_MATERIAL (material, book, WF_MATERIAL_EXAM) {
+        const struct wf_exam_form *form = material->body;
+        if (wf_material_is_offered(book, material, &need))
             wf_append(forms,
                       json_pack("{s:s s:s s:s s:i}", "form", form->name, "title", form->title,
                                 "language", form->language, "answers", form->prompt_count));
@@ -171,9 +173,9 @@ static void add_dates(json_t *object, const struct rules *rules)
     wf_put(object, "renewal", renewal);
 }
 
-static json_t *ethics_json(const struct wf_ethics_book *book, const char *association)
+static json_t *ethics_json(const struct wf_materials *book, const char *association, wf_time now)
 {
-    const struct wf_ethics *code = book ? wf_ethics_of(book, association) : NULL;
+    const struct wf_ethics *code = wf_ethics_of(book, association, now);
     if (!code)
         return NULL;
     return json_pack("{s:s s:s s:s+}", "version", code->version, "title", code->title, "url",
@@ -202,7 +204,7 @@ static json_t *rules_json(const struct rules *rules)
     wf_put(object, "ageLines",
            read_names(&endorse__v1__age_line__descriptor, rules->edition->age_lines));
     wf_put(object, "raterRoles", read_names(&endorse__v1__rater_role__descriptor, UINT32_MAX));
-    wf_put(object, "ethics", ethics_json(rules->policy->ethics, association->id));
+    wf_put(object, "ethics", ethics_json(rules->policy->materials, association->id, rules->now));
     add_dates(object, rules);
     wf_put(object, "categories", categories);
     return object;
@@ -214,7 +216,8 @@ int read_requirements(void *service, struct wf_worker *worker, const ProtobufCMe
 {
     const Endorse__V1__PortalRead *asked = (const Endorse__V1__PortalRead *)payload;
     const char *on = read_parameter(asked, "on");
-    struct rules rules = {.policy = &((const struct intake *)service)->policy};
+    struct rules rules = {.policy = &((const struct intake *)service)->policy,
+                          .now = wf_worker_now(worker)};
     (void)id, (void)state;
     if (asked->n_associations == 1)
         rules.association = wf_policy_association(rules.policy->book, asked->associations[0]);

@@ -1,8 +1,9 @@
-/* Acts on staff's accounts, the gate of the workspace, the Record, branding, and notices of a restore. */
+/* Acts on staff's accounts, the gate of the workspace, the Record, branding, materials, and notices of a restore. */
 #include "intake_part.h"
 
 #include "account_acts.h"
 #include "branding_codec.h"
+#include "material.h"
 #include "own_witness.h"
 #include "restores.h"
 #include "staff_floor.h"
@@ -19,6 +20,7 @@ static const struct intake_machine machines[] = {
     {&branding_machine, .decode = branding_decode},
     {&wording_machine, .decode = wording_decode},
     {&fees_machine, .decode = fees_decode},
+    {&material_machine, .decode = material_decode},
     {&restores_machine, .decode = restores_decode},
     {0},
 };
@@ -27,6 +29,7 @@ static const struct wf_handler handlers[] = {
     {WF_MESSAGE_ACCOUNT_ACT, .seal = account_seal},
     {WF_MESSAGE_DEED_ENTERED, .seal = staff_log_seal},
     {WF_MESSAGE_STAFF_REVIEW_NOTED, .seal = staff_log_seal},
+    {WF_MESSAGE_MATERIAL_SAVED, .seal = material_seal},
     {WF_MESSAGE_RESTORE_NOTED, .seal = restores_seal},
     {WF_MESSAGE_OPERATOR_ENDED_AGAIN, .seal = restores_admit_unsigned},
     {WF_MESSAGE_READER_ENDED_AGAIN, .seal = restores_admit_unsigned},
@@ -43,6 +46,8 @@ static const struct wf_question questions[] = {
     {WF_MESSAGE_RESTORES_ASKED, &restores_machine, NULL, restores_answer},
     {WF_MESSAGE_WORDING_ASKED, &wording_machine, NULL, wording_answer},
     {WF_MESSAGE_FEES_ASKED, &fees_machine, NULL, fees_answer},
+    {WF_MESSAGE_MATERIAL_ASKED, &material_machine, NULL, material_answer},
+    {WF_MESSAGE_MATERIALS_ASKED, NULL, NULL, materials_answer},
     {0},
 };
 

@@ -2,6 +2,7 @@
  * tests/bench/README.md describes the file and the figures. */
 #include "paper_redact.h"
 #include "redact_fold.h"
+#include "wf_materials.h"
 #include "wf_member.h"
 
 #include <stdio.h>
@@ -113,12 +114,13 @@ static int measure(const char *path, struct tally *tally, struct wf_error *error
 {
     json_error_t problem;
     json_auto_t *essays = json_load_file(path, 0, &problem);
-    static struct wf_exam_book book;
+    static struct wf_materials book;
     if (!json_array_size(essays))
         return wf_fail(error, WF_INVALID, "%s",
                        essays ? "the file must be a list of essays" : problem.text);
     if (redact_find_spellers(error) ||
-        wf_exam_forms_read(WF_SOURCE_DIR "/deploy/exam/forms", &book, error))
+        wf_materials_read(
+            &book, (struct wf_material_folders){.exam = WF_SOURCE_DIR "/deploy/exam/forms"}, error))
         return -1;
     for (size_t i = 0; i < json_array_size(essays); i++) {
         struct redact_result result = {0};

@@ -1,5 +1,7 @@
 #include "ratings_policy.h"
 
+#include "../one_material.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -37,12 +39,12 @@ static struct wf_policy_book *make_book(void)
     return book;
 }
 
-static struct wf_form_book *make_forms(void)
+static struct wf_materials *make_forms(void)
 {
-    struct wf_form_book *forms = calloc(1, sizeof *forms);
-    WF_ASSERT(forms);
-    struct wf_form *form = &forms->forms[0];
-    forms->count = 1;
+    static struct wf_form small;
+    struct wf_form *form = &small;
+    struct wf_materials *forms = one_material(WF_MATERIAL_RATING, "small", 3, form);
+    form->material = forms->all[0];
     strcpy(form->name, "small");
     strcpy(form->privacy_not_waived, "They may be told the reasons.");
     form->version = 3;

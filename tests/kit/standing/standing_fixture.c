@@ -2,6 +2,8 @@
 
 #include "standing_fixture.h"
 
+#include "../one_material.h"
+
 #include <check.h>
 #include <stdlib.h>
 #include <string.h>
@@ -79,11 +81,9 @@ void setup(void)
     memcpy(book, shipped, sizeof *book);
     free_supervision(book);
     offer_leave_beside_emeritus(book);
-    static struct wf_ethics_book ethics;
-    ethics.count = 1;
-    ethics.codes[0] =
-        (struct wf_ethics){.association = "network", .version = "2026", .earlier = "2024"};
-    policy = (struct standing_policy){.book = book, .ethics = &ethics};
+    static struct wf_ethics code = {.version = "2026", .earlier = "2024"};
+    policy = (struct standing_policy){.book = book,
+                                      .ethics = one_material(WF_MATERIAL_ETHICS, "2026", 0, &code)};
     association = "SCIMHA";
     state = (struct standing){0};
     is_stopped = has_skipped = false;

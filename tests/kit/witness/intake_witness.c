@@ -94,11 +94,11 @@ WITNESS(documents, service, NULL);
 enum wf_service witness_open(void)
 {
     static struct intake_world world;
-    static struct wf_exam_book forms;
+    static struct wf_materials forms;
     intake_world_open(&world);
     intake_add_floors(&intake, intake_parts);
     intake.worker = world.worker;
-    intake.forms = &forms;
+    intake.materials = &forms;
     WF_ASSERT(person_directory_refresh(&intake, &(struct wf_error){0}) == 0);
     return WF_INTAKE;
 }

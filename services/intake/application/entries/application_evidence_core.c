@@ -286,7 +286,7 @@ static struct wf_verdict sign(struct application_work *work,
 struct wf_verdict application_rule_ethics(struct application_work *work)
 {
     struct application_state *after = work->after;
-    const struct wf_ethics_book *book = work->policy->ethics;
+    const struct wf_materials *book = work->policy->materials;
     const char *association = after->registration.association;
     bool counted =
         after->ethics_on != WF_NO_DATE && wf_ethics_was_in_force(book, association, after->ethics);

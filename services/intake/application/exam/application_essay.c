@@ -116,7 +116,7 @@ int application_decode_essay(void *service, const ProtobufCMessage *payload, voi
     essay->answers = (int32_t)from->kept->answers;
     essay->sealed = from->kept->sealed_answers.data;
     essay->sealed_size = from->kept->sealed_answers.len;
-    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, from->form);
+    const struct wf_exam_form *form = wf_exam_form_named(intake->materials, from->form);
     if (form && takes_language(form, from->language)) {
         essay->form_known = true;
         essay->form_categories = form->categories;

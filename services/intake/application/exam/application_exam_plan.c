@@ -121,7 +121,7 @@ static json_t *comments_json(const struct wf_exam_form *form, const struct appli
     return list;
 }
 
-static json_t *result_json(const struct wf_exam_book *forms, const struct application_state *state,
+static json_t *result_json(const struct wf_materials *forms, const struct application_state *state,
                            const struct application_exam *exam)
 {
     const struct wf_exam_form *form = forms ? wf_exam_form_named(forms, exam->form) : NULL;
@@ -164,7 +164,7 @@ static json_t *of_exam(const struct application_exam *exam)
     return data;
 }
 
-json_t *application_exam_outcome(const struct wf_exam_book *forms,
+json_t *application_exam_outcome(const struct wf_materials *forms,
                                  const struct application_state *state,
                                  const struct application_effect *effect)
 {

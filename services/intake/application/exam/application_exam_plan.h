@@ -17,7 +17,7 @@ void application_end_paper(struct wf_plan *plan, const char *handle,
                            enum application_state_id state);
 
 /* The data of the exam's outcomes. */
-json_t *application_exam_outcome(const struct wf_exam_book *forms,
+json_t *application_exam_outcome(const struct wf_materials *forms,
                                  const struct application_state *state,
                                  const struct application_effect *effect);
 /* By EXAM_OPEN, EXAM_PASSED, and EXAM_NOT_PASSED. */

@@ -47,7 +47,7 @@ int portal_seal_scores(void *service, const struct wf_event_meta *meta, struct w
     if (wf_current_read(intake->worker, &application_machine, meta->self.id, file, error))
         return -1;
     const struct application_exam *exam = &file->exam;
-    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, exam->form);
+    const struct wf_exam_form *form = wf_exam_form_named(intake->materials, exam->form);
     bool waits = file->state == APPLICATION_EXAM_ELIGIBLE && exam->paper[0] &&
                  (exam->part_two == EXAM_OPEN || exam->appealed_on);
     if (!wf_config_flag(wf_worker_config(intake->worker), "sandbox") ||

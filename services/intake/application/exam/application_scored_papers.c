@@ -51,7 +51,7 @@ static void note(const struct intake *intake, struct wf_plan *plan, const struct
                  const char *association, const char *prefix)
 {
     char sitting[WF_DATE_TEXT];
-    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, paper->form);
+    const struct wf_exam_form *form = wf_exam_form_named(intake->materials, paper->form);
     if (!form || strcmp(form->name, REPORT_CANARY_FORM) == 0)
         return;
     wf_date_format(paper->sitting_on, sitting);
@@ -68,7 +68,7 @@ void report_note_result(const struct intake *intake, struct wf_plan *plan,
                         enum application_event_id event, const struct application_state *before,
                         const struct application_state *after)
 {
-    for (int32_t i = 0; intake->forms && i <= before->attempts.count; i++) {
+    for (int32_t i = 0; intake->materials && i <= before->attempts.count; i++) {
         struct held_paper paper = paper_at(before, i);
         bool was = has_scored(before, paper.handle), is = has_scored(after, paper.handle);
         if (!paper.handle[0] || was == is)

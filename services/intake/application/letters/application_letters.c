@@ -431,7 +431,7 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
 static const struct wf_exam_form *form_of(const struct draft *draft)
 {
     const struct intake_policy *policy = draft->policy;
-    return policy->forms ? wf_exam_form_named(policy->forms, draft->exam.form) : NULL;
+    return policy->materials ? wf_exam_form_named(policy->materials, draft->exam.form) : NULL;
 }
 
 static void put_criteria(struct draft *draft, const char *name, const char *locale)

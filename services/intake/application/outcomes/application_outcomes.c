@@ -52,17 +52,14 @@ static const char *day_field(const struct application_effect *effect)
     return fields[effect->about];
 }
 
-static void list_versions(const struct wf_ethics_book *book, const char *association,
+static void list_versions(const struct wf_materials *book, const char *association,
                           char right[static RIGHT])
 {
-    size_t used = 0;
-    for (int i = 0; book && i < book->count && used < RIGHT; i++) {
-        const struct wf_ethics *code = &book->codes[i];
-        if (strcmp(code->association, association) == 0 ||
-            strcmp(code->association, "network") == 0)
-            used += (size_t)snprintf(right + used, RIGHT - used, "%s%s%s%s", used ? " " : "",
-                                     code->version, code->earlier[0] ? " " : "", code->earlier);
-    }
+    struct wf_buffer all = {0};
+    wf_ethics_say_versions(book, association, &all);
+    if (snprintf(right, RIGHT, "%s", wf_buffer_string(&all)) >= RIGHT)
+        *strrchr(right, ' ') = '\0'; /* A part of a version would mislead. */
+    wf_buffer_fini(&all);
 }
 
 struct asking {
@@ -78,7 +75,7 @@ static void say_what_is_right(const struct asking *asking, enum application_reas
     const char *id = asking->state->registration.association;
     const struct wf_association *association = wf_policy_association(book, id);
     if (reason == APPLICATION_REASON_ETHICS_VERSION)
-        list_versions(asking->policy->ethics, id, right);
+        list_versions(asking->policy->materials, id, right);
     if (!association)
         return;
     wf_date today = wf_policy_local_date(book, association, asking->now);
@@ -573,7 +570,7 @@ json_t *application_outcome(const struct intake_policy *policy,
     case INTAKE_OUTCOME_EXAM_RESULT:
     case INTAKE_OUTCOME_EXAM_RETAKE:
     case INTAKE_OUTCOME_EXAM_APPEAL:
-        return application_exam_outcome(policy->forms, state, effect);
+        return application_exam_outcome(policy->materials, state, effect);
     case INTAKE_OUTCOME_MAIL_FAILED:
         return mail_failed(&event->is.mail);
     case INTAKE_OUTCOME_NONE:

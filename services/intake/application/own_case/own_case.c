@@ -471,6 +471,39 @@ int own_is_helped_by(struct own *own, const char *subject, bool *is, struct wf_e
     return result;
 }
 
+static int find_need(const struct own *own, const struct person_state *applicant,
+                     const struct wf_material *exam, bool *could, struct wf_error *error)
+{
+    int result = 0;
+    const struct person_link *open = NULL;
+    for (int32_t at = 0; result == 0 && (open = person_next_application(applicant, &at));) {
+        struct application_state *state = g_new0(struct application_state, 1);
+        result = load_application(own, open->application, state, error);
+        *could |= wf_material_serves(exam, state->registration.association) &&
+                  (!exam->categories || exam->categories >> state->registration.category & 1);
+        g_free(state);
+    }
+    return result;
+}
+
+int own_could_need(struct own *own, const struct wf_material *exam, bool *could,
+                   struct wf_error *error)
+{
+    *could = false;
+    if (exam->origin == WF_MATERIAL_SAMPLE)
+        return 0;
+    g_autoptr(GPtrArray) closed = own_closed_records(own);
+    int result = 0;
+    for (guint i = 0; result == 0 && i < closed->len; i++) {
+        struct person_state *applicant = g_new0(struct person_state, 1);
+        result = own_load_person(own, closed->pdata[i], applicant, error);
+        if (result == 0)
+            result = find_need(own, applicant, exam, could, error);
+        g_free(applicant);
+    }
+    return result;
+}
+
 static bool reviews(const struct own *own, const struct application_state *state)
 {
     const struct account_state *account = &own->member->state;

@@ -62,6 +62,9 @@ void own_subject_person(const struct own *own, const char *subject,
  * count too. */
 int own_is_helped_by(struct own *own, const char *subject, bool *is,
                      struct wf_error *error) WF_MUST_CHECK;
+/* Whether an open application of the member's own, or of a namesake, could get this exam.  A sample is no secret. */
+int own_could_need(struct own *own, const struct wf_material *exam, bool *could,
+                   struct wf_error *error) WF_MUST_CHECK;
 /* Sets `part` to OWN_TIED if, by a record or an address, the member is a rater, a provider, or a
  * present or former advisor.  OWN_NAMESAKE: one of these, or a work supervisor, has the member's
  * name. */

@@ -94,7 +94,7 @@ struct requirement_list {
 /* The day and the instant on which it is judged, and the rules that judge. */
 struct requirement_case {
     const struct wf_policy_book *book;
-    const struct wf_ethics_book *ethics; /* which codes of ethics were ever in force; NULL: any */
+    const struct wf_materials *ethics; /* which codes of ethics were ever in force; NULL: any */
     const struct wf_association *association; /* its other editions judge providers */
     const struct wf_edition *edition;
     int32_t category;

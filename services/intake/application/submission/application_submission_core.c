@@ -28,7 +28,7 @@ static bool judge_by(const struct application_work *work, wf_date submitted, wf_
                      bool looks_back, struct requirement_list *list)
 {
     struct requirement_case rules = {.book = work->policy->book,
-                                     .ethics = work->policy->ethics,
+                                     .ethics = work->policy->materials,
                                      .on = on,
                                      .looks_back = looks_back,
                                      .today = application_today(work),

@@ -34,7 +34,7 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
 {
     const struct viewing *viewing = context;
     const struct wf_exam_form *form =
-        wf_exam_form_named(viewing->intake->forms, wf_text_in(asked, "form"));
+        wf_exam_form_named(viewing->intake->materials, wf_text_in(asked, "form"));
     if (!form) {
         (void)wf_fail(error, WF_NOT_FOUND, "there is no such form");
         return NULL;
@@ -59,7 +59,7 @@ static Endorse__V1__PaperText *open_text(const struct intake *intake, const stru
     size_t length = 0;
     g_autofree uint8_t *wrapped = g_base64_decode(ticket, &length);
     g_autofree char *label = g_strdup_printf("text/%u", text->version);
-    if (wf_unseal(intake->exam->desk_key, "key", (struct wf_bytes){wrapped, length}, &key) &&
+    if (wf_unseal(intake->desk_key, "key", (struct wf_bytes){wrapped, length}, &key) &&
         key.length == PAPER_KEY &&
         wf_unseal(key.data, label, (struct wf_bytes){text->sealed.bytes, text->sealed.length},
                   &plain))

@@ -183,7 +183,7 @@ static void take_blob(struct wf_payload_reader *reader, ProtobufCBinaryData from
 static void take_form(const struct intake *intake, struct wf_payload_reader *reader,
                       const char *name, struct paper_event *event)
 {
-    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, name);
+    const struct wf_exam_form *form = wf_exam_form_named(intake->materials, name);
     if (!form) {
         complain(reader, "form: there is no form with this name");
         return;

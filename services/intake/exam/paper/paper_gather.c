@@ -278,8 +278,8 @@ static int seal_text(const struct gathering *gathering, uint32_t version, struct
     make_text_key(key, text_key);
     (void)snprintf(place, sizeof place, "text/%u", (unsigned)version);
     wf_seal(text_key, place, wf_buffer_bytes(&gathering->result.text), sealed);
-    wf_seal(intake->exam->desk_key, "key",
-            (struct wf_bytes){.data = text_key, .length = sizeof text_key}, sealed_key);
+    wf_seal(intake->desk_key, "key", (struct wf_bytes){.data = text_key, .length = sizeof text_key},
+            sealed_key);
     explicit_bzero(key, sizeof key);
     explicit_bzero(text_key, sizeof text_key);
     return 0;
@@ -319,7 +319,7 @@ static int gather(struct gathering *gathering, const struct wf_address *paper, u
     struct wf_buffer sealed = {0};
     struct wf_buffer sealed_key = {0};
     const struct wf_exam_form *form =
-        wf_exam_form_named(gathering->intake->forms, gathering->state->form);
+        wf_exam_form_named(gathering->intake->materials, gathering->state->form);
     uint32_t version = gathering->state->text.version + 1;
     wf_arena_init(&arena, ANSWERS_ARENA);
     const Endorse__V1__EssaySubmitted *essay =

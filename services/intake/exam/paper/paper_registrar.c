@@ -86,7 +86,7 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
 
 static json_t *row_of(struct intake *intake, const struct paper_queued *paper)
 {
-    const struct wf_exam_form *form = wf_exam_form_named(intake->forms, paper->form);
+    const struct wf_exam_form *form = wf_exam_form_named(intake->materials, paper->form);
     return json_pack(
         "{s:s,s:s,s:s,s:s,s:s,s:I,s:b}", "application", paper->application, "alias", paper->alias,
         "name",
@@ -122,7 +122,7 @@ static json_t *view_paper(void *context, const json_t *asked, struct wf_error *e
             continue;
         json_t *row = row_of(viewing->own.intake, paper);
         wf_put(row, "address", json_sprintf("intake/paper/%s", paper->handle));
-        wf_put(row, "form", check_form_words(viewing->own.intake->forms, paper->form));
+        wf_put(row, "form", check_form_words(viewing->own.intake->materials, paper->form));
         return row;
     }
     return json_object();

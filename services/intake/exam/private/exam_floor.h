@@ -6,7 +6,6 @@
 
 struct exam_floor {
     uint8_t conflict_key[32];    /* of conflict tokens */
-    uint8_t desk_key[32];        /* wraps the text keys that go to the desk */
     struct reader_roll *readers; /* owned; made when first needed */
     struct paper_queue *checks;  /* owned; NULL until first read */
     wf_time desk_look_at;        /* monotonic: next look at who cannot sign in */

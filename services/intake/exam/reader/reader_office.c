@@ -187,12 +187,12 @@ static json_t *view_names(void *context, const json_t *asked, struct wf_error *e
 static json_t *view_categories(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    const struct wf_exam_book *book = viewing->intake->forms;
+    const struct wf_materials *book = viewing->intake->materials;
     json_t *rows = json_array();
     unsigned categories = 0;
     (void)asked, (void)error;
-    for (int32_t i = 0; i < book->count; i++)
-        categories |= book->forms[i].categories;
+    FOR_EACH_MATERIAL (form, book, WF_MATERIAL_EXAM)
+        categories |= form->categories;
     for (int category = 1; categories >> category; category++) {
         if (categories >> category & 1)
             wf_append(rows, json_pack("{s:s}", "category", wf_category_code(category)));

@@ -13,7 +13,7 @@
 
 #include <glib.h>
 
-enum { MARKS_AT_ONCE = 50, ESSAY_ARENA = 256 * 1024 };
+enum { FORMS_AT_ONCE = 16, MARKS_AT_ONCE = 50, ESSAY_ARENA = 256 * 1024 };
 
 struct viewing {
     struct intake *intake;
@@ -25,15 +25,17 @@ struct viewing {
  * form's. */
 static json_t *view_forms(void *context, const json_t *asked, struct wf_error *error)
 {
-    const struct wf_exam_book *book = ((const struct viewing *)context)->intake->forms;
+    const struct wf_materials *book = ((const struct viewing *)context)->intake->materials;
     bool with_texts = wf_flag_in(asked, "withTexts");
-    struct wf_slice slice =
-        wf_slice_of(asked, book ? (size_t)book->count : 0, with_texts ? 1 : WF_EXAM_FORMS_MAX, 0);
+    g_autoptr(GPtrArray) forms = g_ptr_array_new();
     (void)error;
-    for (size_t i = slice.from; book && i < slice.to; i++) {
-        const struct wf_exam_form *form = &book->forms[i];
-        if (strcmp(form->name, REPORT_CANARY_FORM) == 0)
-            continue;
+    FOR_EACH_MATERIAL (material, book, WF_MATERIAL_EXAM) {
+        if (material->origin != WF_MATERIAL_CANARY)
+            g_ptr_array_add(forms, material->body);
+    }
+    struct wf_slice slice = wf_slice_of(asked, forms->len, with_texts ? 1 : FORMS_AT_ONCE, 0);
+    for (size_t i = slice.from; i < slice.to; i++) {
+        const struct wf_exam_form *form = forms->pdata[i];
         json_t *prompts = json_array(), *criteria = json_object(), *texts = json_array();
         for (int32_t k = 0; with_texts && k < form->prompt_count; k++)
             wf_append(texts, json_sprintf("%s\n\n%s", form->prompts[k].vignette,

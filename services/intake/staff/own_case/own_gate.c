@@ -2,6 +2,7 @@
  * so a new act or question is covered without a change here. */
 #include "own_witness.h"
 
+#include "material.h"
 #include "office.h"
 #include "person_core.h"
 #include "person_directory.h"
@@ -424,6 +425,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
     int result = judge(&own, request, arguments, error);
     if (result == 0)
         result = office_admit(&own, request, error);
+    if (result == 0)
+        result = material_admit(&own, request, error);
     if (result == 0)
         result = judge_helpers(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_FILE_ACT)

@@ -1,0 +1,123 @@
+#include "wf_material.h"
+
+#include <string.h>
+
+const struct wf_material *wf_material_next(const struct wf_materials *book,
+                                           enum wf_material_kind kind,
+                                           const struct wf_material *const **cursor)
+{
+    if (!book || book->count == 0)
+        return NULL;
+    const struct wf_material *const *all = (const struct wf_material *const *)book->all;
+    for (*cursor = *cursor ? *cursor + 1 : all; *cursor < all + book->count; ++*cursor) {
+        if ((**cursor)->kind == kind)
+            return **cursor;
+    }
+    return NULL;
+}
+
+bool wf_material_serves(const struct wf_material *material, const char *association)
+{
+    return !material->association[0] || strcmp(material->association, association) == 0;
+}
+
+static bool includes(unsigned bits, int index, int count)
+{
+    return index >= 0 && index < count && (bits == 0 || (bits >> index & 1) != 0);
+}
+
+static bool fits(const struct wf_material *material, const struct wf_material_need *need)
+{
+    return material->origin != WF_MATERIAL_CANARY &&
+           wf_material_serves(material, need->association) &&
+           includes(material->categories, need->category, 16) &&
+           includes(material->age_lines, need->age_line, 8) && material->since <= need->now &&
+           (material->until == 0 || need->now < material->until);
+}
+
+enum { CRITERIA = 7 };
+
+/* The first criterion in which two versions differ decides, and the higher value wins. */
+static void rank(const struct wf_material *material, wf_date on, int64_t values[static CRITERIA])
+{
+    bool is_published = material->origin == WF_MATERIAL_PUBLISHED;
+    bool has_begun = material->from <= on;
+    int fit = (material->categories ? 2 : 0) + (material->age_lines ? 1 : 0);
+    values[0] = material->origin != WF_MATERIAL_SAMPLE;
+    values[1] = has_begun;
+    values[2] = material->association[0] != '\0';
+    values[3] = is_published;
+    /* Whoever publishes a version expects it to replace the earlier ones wherever it fits. */
+    values[4] = is_published ? material->since : fit;
+    values[5] = has_begun ? material->from : -material->from;
+    values[6] = material->version;
+}
+
+static bool is_better(const struct wf_material *material, const struct wf_material *best,
+                      wf_date on)
+{
+    int64_t its[CRITERIA], bests[CRITERIA];
+    rank(material, on, its);
+    rank(best, on, bests);
+    for (size_t i = 0; i < CRITERIA; i++) {
+        if (its[i] != bests[i])
+            return its[i] > bests[i];
+    }
+    /* Programs load published versions in any order, but files always in the same. */
+    return material->origin == WF_MATERIAL_PUBLISHED && strcmp(material->name, best->name) < 0;
+}
+
+const struct wf_material *wf_material_choose(const struct wf_materials *book,
+                                             enum wf_material_kind kind,
+                                             const struct wf_material_need *need)
+{
+    const struct wf_material *best = NULL;
+    FOR_EACH_MATERIAL (material, book, kind) {
+        if (fits(material, need) && (!best || is_better(material, best, need->on)))
+            best = material;
+    }
+    return best;
+}
+
+bool wf_material_is_offered(const struct wf_materials *book, const struct wf_material *material,
+                            const struct wf_material_need *need)
+{
+    if (!fits(material, need))
+        return false;
+    return material->origin != WF_MATERIAL_SAMPLE ||
+           wf_material_choose(book, material->kind, need)->origin == WF_MATERIAL_SAMPLE;
+}
+
+const struct wf_material *wf_material_named(const struct wf_materials *book,
+                                            enum wf_material_kind kind, const char *name,
+                                            int32_t version)
+{
+    FOR_EACH_MATERIAL (material, book, kind) {
+        if (material->version == version && strcmp(material->name, name) == 0)
+            return material;
+    }
+    return NULL;
+}
+
+const void *wf_material_in(const struct wf_material *material, const char *locale)
+{
+    return material->spanish && strncmp(locale, "es", 2) == 0 ? material->spanish : material->body;
+}
+
+const char *wf_material_kind_code(enum wf_material_kind kind)
+{
+    static const char codes[WF_MATERIAL_KINDS][16] = {"ethics", "agreement", "competencies",
+                                                      "rating", "exam"};
+    return codes[kind];
+}
+
+enum wf_material_kind wf_material_kind_of(const char *id)
+{
+    size_t length = strcspn(id, "-");
+    for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
+        const char *code = wf_material_kind_code(kind);
+        if (strlen(code) == length && strncmp(code, id, length) == 0)
+            return kind;
+    }
+    return WF_MATERIAL_KINDS;
+}

@@ -1,0 +1,226 @@
+/* Who may change and read which version, and what the workspace is answered. */
+#include "material.h"
+
+#include "wf_list.h"
+#include "wf_say.h"
+#include "wf_slice.h"
+#include "wf_views.h"
+
+#include "material_texts.def"
+
+enum { ROWS_AT_ONCE = 100 };
+
+struct viewing {
+    struct intake *intake;
+    const Endorse__V1__StaffQuestion *question;
+    const char *id;                     /* of MATERIAL_ASKED */
+    const struct material_state *state; /* likewise */
+};
+
+/* ---- rights ---- */
+
+static uint32_t publishers_of(enum wf_material_kind kind)
+{
+    return kind == WF_MATERIAL_EXAM ? STAFF_CHIEF_READER : STAFF_COORDINATOR | STAFF_OPERATIONS;
+}
+
+int material_admit(const struct own *own, const struct wf_staff_request *request,
+                   struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
+    const struct account_state *account = &own->member->state;
+    uint32_t roles = account_roles_at(account, own->place);
+    bool may = true;
+    if (request->message == WF_MESSAGE_MATERIAL_ASKED ||
+        request->message == WF_MESSAGE_MATERIALS_ASKED) {
+        /* The views trust the scope, account, and role that the question names. */
+        roles |= account_roles_at(account, STAFF_OPS) & STAFF_AUDITOR;
+        may = strcmp(question->association, own->place) == 0 &&
+              strcmp(question->account, wf_staff_account(request->actor)) == 0 && question->role &&
+              !(question->role & ~roles);
+    } else if (strcmp(request->to.kind, material_machine.kind) == 0) {
+        may = roles & publishers_of(wf_material_kind_of(request->to.id));
+    }
+    return may ? 0 : wf_fail(error, WF_DENIED, "%s", TEXT_MATERIAL_NOT_THEIR_ROLE);
+}
+
+static json_t *not_found(struct wf_error *error)
+{
+    (void)wf_fail(error, WF_NOT_FOUND, "%s", TEXT_MATERIAL_UNKNOWN);
+    return NULL;
+}
+
+/* Sets `refusal` to why the asker may not read the words of this version, or to NULL. */
+static int judge_reading(const struct viewing *viewing, const struct wf_material *material,
+                         const char **refusal, struct wf_error *error)
+{
+    const Endorse__V1__StaffQuestion *question = viewing->question;
+    bool is_exam = material->kind == WF_MATERIAL_EXAM, is_needed = false;
+    uint32_t readers = publishers_of(material->kind) | (is_exam ? 0 : STAFF_AUDITOR);
+    *refusal = question->role & readers ? NULL : TEXT_MATERIAL_NOT_THEIR_ROLE;
+    if (*refusal || !is_exam)
+        return 0;
+    struct own own;
+    if (own_open(&own, viewing->intake, question->account, question->association, error))
+        return -1;
+    int result = own_could_need(&own, material, &is_needed, error);
+    own_close(&own);
+    *refusal = is_needed ? TEXT_MATERIAL_SECRET : NULL;
+    return result;
+}
+
+/* ---- all versions of a scope ---- */
+
+static bool is_listed(const struct wf_material *material, const char *scope)
+{
+    return material->origin != WF_MATERIAL_CANARY &&
+           wf_material_serves(material, material_association(scope));
+}
+
+static json_t *row_of(const struct wf_material *material)
+{
+    static const char *const origins[] = {[WF_MATERIAL_FILE] = "file",
+                                          [WF_MATERIAL_SAMPLE] = "sample",
+                                          [WF_MATERIAL_PUBLISHED] = "published"};
+    return json_pack("{ss si ss ss ss ss si si si sI sI sb}", "id", material->name, "number",
+                     material->version, "kind", wf_material_kind_code(material->kind), "origin",
+                     origins[material->origin], "title", material->title, "association",
+                     material->association, "categories", material->categories, "ageLines",
+                     material->age_lines, "from", material->from, "since",
+                     (json_int_t)material->since, "until", (json_int_t)material->until,
+                     "hasSpanish", material->spanish != NULL);
+}
+
+static void take_draft(void *rows, struct wf_bytes member, struct wf_bytes value)
+{
+    g_autofree char *id = g_strndup((const char *)member.data, member.length);
+    (void)json_object_set_new(rows, id,
+                              json_loadb((const char *)value.data, value.length, 0, NULL));
+}
+
+/* "list": slices of rows for the files, the published versions, and the scope's drafts. */
+static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct wf_materials *book = viewing->intake->materials;
+    const char *scope = viewing->question->association;
+    g_autofree char *index = g_strconcat(MATERIAL_DRAFTS, scope, NULL);
+    json_auto_t *rows = json_array(), *drafts = json_object();
+    uint32_t mark = 0;
+    if (wf_store_hash(wf_worker_store(viewing->intake->worker), WF_MATERIALS_PARTITION, index,
+                      take_draft, drafts, error))
+        return NULL;
+    for (size_t i = 0; i < book->count; i++) {
+        if (is_listed(book->all[i], scope))
+            wf_append(rows, row_of(book->all[i]));
+    }
+    for (void *at = json_object_iter(drafts); at; at = json_object_iter_next(drafts, at))
+        wf_append(rows, json_incref(json_object_iter_value(at)));
+    FOR_EACH_IN (row, rows)
+        mark = wf_slice_mark(mark, wf_text_in(row, "id"));
+    struct wf_slice slice = wf_slice_of(asked, json_array_size(rows), ROWS_AT_ONCE, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        wf_append(slice.rows, json_incref(json_array_get(rows, i)));
+    return slice.answer;
+}
+
+/* "file" {kind, id, number, association}: the row of a file, with its `text` and `spanish`, or with a `refusal`. */
+static json_t *view_file(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *refusal = NULL;
+    FOR_EACH_MATERIAL (file, viewing->intake->materials,
+                       wf_material_kind_of(wf_text_in(asked, "kind"))) {
+        if (!file->source.text || !is_listed(file, viewing->question->association) ||
+            strcmp(file->name, wf_text_in(asked, "id")) != 0 ||
+            file->version != wf_number_in(asked, "number") ||
+            strcmp(file->association, wf_text_in(asked, "association")) != 0)
+            continue;
+        if (judge_reading(viewing, file, &refusal, error))
+            return NULL;
+        json_t *row = row_of(file);
+        wf_put_text(row, refusal ? "refusal" : "text", refusal ? refusal : file->source.text);
+        if (!refusal && file->spanish_source.text)
+            wf_put_text(row, "spanish", file->spanish_source.text);
+        return row;
+    }
+    return not_found(error);
+}
+
+/* A page that has just published something must find it, so these answers do not wait for the next `amend`. */
+static int load_published(struct intake *intake, struct wf_error *error)
+{
+    return wf_materials_load(intake->materials, wf_worker_store(intake->worker), intake->desk_key,
+                             error);
+}
+
+int materials_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                     const char *id, const void *state, struct wf_buffer *reply,
+                     struct wf_error *error)
+{
+    static const struct wf_view views[] = {{"list", view_list}, {"file", view_file}, {0}};
+    struct viewing viewing = {.intake = service, .question = (const void *)payload};
+    (void)worker, (void)id, (void)state;
+    return load_published(service, error)
+               ? -1
+               : wf_view_answer(views, &viewing, viewing.question, reply, error);
+}
+
+/* ---- one stored version ---- */
+
+/* A draft can still become any category's, but whoever saved it knows its words anyway. */
+static int judge_stored(const struct viewing *viewing, const char **refusal, struct wf_error *error)
+{
+    const struct material_state *state = viewing->state;
+    struct wf_material draft = {.kind = wf_material_kind_of(viewing->id)};
+    const struct wf_material *exam =
+        wf_material_named(viewing->intake->materials, WF_MATERIAL_EXAM, viewing->id, 0);
+    if (!state->since && viewing->question->role & publishers_of(draft.kind) &&
+        strcmp(wf_staff_account(state->saved_by), viewing->question->account) == 0)
+        return 0;
+    (void)g_strlcpy(draft.association, material_association(state->scope),
+                    sizeof draft.association);
+    return judge_reading(viewing, exam ? exam : &draft, refusal, error);
+}
+
+/* "one" {part}: the head of the version, and as `words` its "outline", "text", or "spanish", unless it has a `refusal`. */
+static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct material_state *state = viewing->state;
+    const char *refusal = NULL;
+    if (!state || material_state_of(state) == MATERIAL_NONE)
+        return not_found(error);
+    bool is_ours = strcmp(state->scope, viewing->question->association) == 0;
+    if (!is_ours && (!state->since || material_association(state->scope)[0]))
+        return not_found(error);
+    if (judge_stored(viewing, &refusal, error))
+        return NULL;
+    json_auto_t *answer = json_pack(
+        "{ss sI ss sb sI sI sI ss*}", "id", viewing->id, "version", (json_int_t)state->version,
+        "title", state->content.title, "isOurs", is_ours, "savedAt", (json_int_t)state->saved_at,
+        "since", (json_int_t)state->since, "until", (json_int_t)state->until, "refusal", refusal);
+    for (enum material_part part = 0; !refusal && part < MATERIAL_PARTS; part++) {
+        if (strcmp(wf_text_in(asked, "part"), material_part_names[part]) != 0)
+            continue;
+        g_autofree char *words = material_open(viewing->intake, viewing->id, &state->content, part);
+        if (!words) {
+            (void)wf_fail(error, WF_BROKEN, "%s does not open with desk-key", viewing->id);
+            return NULL;
+        }
+        wf_put_text(answer, "words", words);
+    }
+    return json_incref(answer);
+}
+
+int material_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                    const char *id, const void *state, struct wf_buffer *reply,
+                    struct wf_error *error)
+{
+    static const struct wf_view views[] = {{"one", view_one}, {0}};
+    struct viewing viewing = {service, (const void *)payload, id, state};
+    (void)worker;
+    return load_published(service, error)
+               ? -1
+               : wf_view_answer(views, &viewing, viewing.question, reply, error);
+}
