@@ -143,8 +143,6 @@ bool gateway_share_language(struct page *page, const json_t *person);
 /* The associations that this installation serves, and the page's own, by name: [{"id", "name"}].
  * See SPEC-registry.md, "Pages for newcomers". */
 json_t *gateway_served(struct page *page);
-/* A new {title, version, paragraphs}. */
-json_t *gateway_ethics(const struct wf_ethics *code);
 /* For a page that exists only in English.  `here` is its place among the main links, or NULL. */
 void gateway_page_in_english(struct page *page, const char *here);
 /* A heading and one or two paragraphs, translated; `second` may be NULL. */

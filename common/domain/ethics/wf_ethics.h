@@ -5,7 +5,12 @@
  *   Title: Code of Ethics
  *   Earlier: 2024 2025-06
  *
- *   paragraphs in UTF-8, an empty line between two
+ *   # A heading
+ *
+ *   Paragraphs in UTF-8, with an empty line between two.
+ *
+ *   1. An item, after "-" or the author's own number or letter
+ *     a) Two more spaces begin a list within it.
  *
  * The version is what an `ethics.signed` event names.  A new version is a new text in the file, and the
  * version before it joins the earlier ones (the line may be missing): what was signed then still counts.
@@ -46,6 +51,10 @@ void wf_ethics_say_versions(const struct wf_materials *book, const char *associa
 /* The code that is signed now; NULL only if the book has none. */
 const struct wf_ethics *wf_ethics_of(const struct wf_materials *book, const char *association,
                                      wf_time now);
+/* The text that a signature at the association names.  NULL if the book lacks it, or cannot tell which it is. */
+const struct wf_material *wf_ethics_signed(const struct wf_materials *book,
+                                           enum wf_material_kind kind, const char *association,
+                                           const char *version);
 /* True if the association or the network ever had this version.  If the book has no code, any version counts. */
 bool wf_ethics_was_in_force(const struct wf_materials *book, const char *association,
                             const char *version);

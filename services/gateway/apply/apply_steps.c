@@ -3,6 +3,7 @@
 #include "apply_trainings.h"
 
 #include "pay.h"
+#include "renew_ethics.h"
 #include "wf_labels.h"
 #include "wf_locale.h"
 

@@ -1,6 +1,6 @@
 /* /ethics/<association>: the code that applicants are asked to sign.  See SPEC-registry.md, "Code of ethics". */
+#include "renew_ethics.h"
 
-#include "gateway.h"
 #include "wf_say.h"
 
 #include <string.h>

@@ -105,6 +105,7 @@ static const struct record_member head[] = {
     RECORD(119, LONG, application_state, registered_at),
     RECORD(120, LONG, application_state, submitted_at),
     RECORD(121, BOOL, application_state, was_resident),
+    RECORD(122, TEXT, application_state, registration.competencies),
     RECORD(130, LONG, application_state, advice_at),
     RECORD(140, BOOL, application_state, by_applicant),
     RECORD(141, LONG, application_state, noticed_at[NOTICE_FEES]),

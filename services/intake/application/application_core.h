@@ -29,6 +29,7 @@ enum {
     APPLICATION_MISTAKEN = 24,   /* portals and associations that mean someone else by an ID */
     APPLICATION_EXCEPTIONS = 24,
     APPLICATION_OPPOSED = 8,
+    APPLICATION_LISTS = 2 * WF_CATEGORIES,
     APPLICATION_SECTIONS = 7,                  /* on which an advisor comments */
     APPLICATION_SENTENCE = WF_SEALED_MAX(200), /* bytes in the reason for a correction */
     APPLICATION_WORDS = 2880,                  /* bytes of staff's sealed words */
@@ -361,6 +362,11 @@ struct application_registration {
     bool imported;          /* began elsewhere: no letters until it is submitted here */
     int32_t sector;         /* 0: not given */
     char discipline[APPLICATION_CODE + 1];
+    char competencies[APPLICATION_CODE + 1]; /* the ID of its list; empty: `on` chooses a file */
+};
+struct application_list { /* of competencies */
+    int32_t category, age_line;
+    char id[APPLICATION_CODE + 1];
 };
 struct application_sanction { /* of the applicant, with this association */
     int32_t state;            /* SANCTION_... */
@@ -509,6 +515,8 @@ struct application_event {
     bool has_findings;      /* intake has looked up the records that it concerns */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];
+    int32_t list_count; /* one for each category that the event may give the application */
+    struct application_list lists[APPLICATION_LISTS];
 };
 
 struct application_held {
