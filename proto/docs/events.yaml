@@ -359,7 +359,8 @@ fields:
   agesServed: The ages of the children served.
   amountMinor: The amount in cents.
   answeredOn: The day the audit was decided.
-  answers: One plain-text answer for each prompt, in the order of the form.
+  answers: As many plain-text answers as the form takes, in the order of `prompts`, or else of the form.
+  prompts: The ID of each answer's prompt. Needed if the form lets examinees choose, such as two of three.
   association: The association's ID.
   attestedOn: The day the statement was signed.
   boughtOn: The day the membership was bought.
@@ -397,6 +398,7 @@ fields:
   field: Your code for the field of study.
   fieldOfStudy: The field of study, in the applicant's words.
   form: The name of the exam form.
+  ExamScheduled.form: The form for part two. The essays must then name it. A moved sitting keeps it, and a retake does not. To correct it, send the same `examId` and day again before the essays.
   ReaderQualification.form: The exam form. Leave it out for every form of the category.
   ActivityAdded.format: The format of the training.
   ActivityAdded.replaces: This event replaces the whole entry with that ID, which you must be allowed to withdraw. A renewal that then lacks hours opens again. Without this, the dates, hours, and codes of a known entry must be the same; if the event has a title or any other detail, its details replace all earlier ones.

@@ -70,6 +70,7 @@ Applications:
     fee-kind: Send renewal and late fees as `renewal.fee.paid`.
     fee-unknown: *read
     fees-full: *withdraw
+    form-differs: Send `exam.scheduled` again with the same `examId` and day, and the right `form`.
     form-unknown: *rules
     incomplete: Send the missing facts. Submit again only if they are dated after the submission.
     not-assigned: Send `application.reviewer.assigned` first.
@@ -83,6 +84,7 @@ Applications:
     part-not-known: *read
     part-passed: *nothing
     person-id-long: &shorter Use a shorter ID.
+    prompt-required: *rules
     providers-full: *limit
     rater-twice: *nothing
     rater-unknown: *read

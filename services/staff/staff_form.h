@@ -117,7 +117,8 @@ struct staff_bulk {
     json_t *chosen; /* ID -> row, in their order */
     json_t *in;     /* the rows that were not left out beforehand */
 };
-/* Adds a copy of a row with an "id", unless that is chosen already.  It is left out if there is a refusal. */
+/* Adds a copy of a row with an "id", unless that is chosen already.  It is left out if there is a refusal.
+ * Its "act_data", if any, has members of the act that are for this record alone. */
 void staff_bulk_add(struct staff_bulk *bulk, json_t *row, const char *refusal);
 /* Reads the form and sends its act for all who are in, or only tries it.  A row gets "is_done" or a "refusal", or
  * neither if its act did not leave.  Returns those that are done.  For more than one it is a bulk act (staff_work.h), and

@@ -160,6 +160,7 @@ static const struct record_member exam[] = {
     RECORD(36, INT, application_exam, first_result_on),
     RECORD(37, TEXT, application_exam, venue.time),
     RECORD(38, TEXT, application_exam, venue.place),
+    RECORD(39, TEXT, application_exam, sitting_form),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),
@@ -189,6 +190,7 @@ static const struct record_member attempt[] = {
     RECORD(25, INT, application_attempt, resolved_on),
     RECORD(26, INT, application_attempt, appealed_on),
     RECORD(27, INT, application_attempt, first_result_on),
+    RECORD(28, TEXT, application_attempt, sitting_form),
 };
 static const struct record_member absence[] = {
     RECORD(1, INT, application_absence, on),

@@ -148,9 +148,10 @@ struct application_exam {
     int32_t part_one, part_two; /* enum exam_part_state */
     int32_t sat_one;            /* the attempt in which part one was taken */
     int32_t correct, items;
-    char paper[EXAM_HANDLE + 1]; /* handle of the attempt's essays; empty: none */
-    wf_date essays_on;           /* when the essays came; 0: not known */
-    char form[EXAM_FORM + 1];
+    char paper[EXAM_HANDLE + 1];      /* handle of the attempt's essays; empty: none */
+    wf_date essays_on;                /* when the essays came; 0: not known */
+    char form[EXAM_FORM + 1];         /* of the essays, which may be an earlier attempt's */
+    char sitting_form[EXAM_FORM + 1]; /* chosen at scheduling; empty: the essays name it */
     wf_date retake_from, retake_on;
     int32_t retake_parts; /* a bit for each part of the requested retake */
     int32_t appeals;      /* a bit for each kind of appeal that was used */
@@ -190,7 +191,7 @@ struct application_attempt {
     int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;
     wf_date sitting_on, essays_on, result_on, first_result_on;
     bool is_elsewhere, is_lapsed;
-    char form[EXAM_FORM + 1];
+    char form[EXAM_FORM + 1], sitting_form[EXAM_FORM + 1];
     char id[WF_ID_MAX + 1];
     /* The handle of the paper whose new results go to this attempt.  Empty if there is none, or if
      * a later attempt has taken the paper over. */
@@ -461,6 +462,7 @@ union application_content {
         wf_date on;
         bool is_held;
         struct application_venue venue;
+        char form[WF_ID_MAX + 1];
     } sitting;
     struct application_part {
         char exam[WF_ID_MAX + 1];
@@ -473,7 +475,7 @@ union application_content {
         char language[36];
         bool form_known;
         uint32_t form_categories; /* one bit for each */
-        int32_t answers, prompts;
+        int32_t refusal; /* enum application_reason_id: why the answers do not fit the form */
         /* The sealed answers.  They live as long as the event and never enter the state. */
         const uint8_t *sealed;
         size_t sealed_size;

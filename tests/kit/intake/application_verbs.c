@@ -341,8 +341,8 @@ static void verb_essay(const struct words *words, struct application_event *even
     event->kind = APPLICATION_EVENT_EXAM_ESSAY;
     copy_word(essay->exam, words, 1, "ex1");
     (void)snprintf(essay->handle, sizeof essay->handle, "H%.20s", essay->exam);
-    essay->answers = atoi(word_or(words, 2, "2"));
-    essay->prompts = 2;
+    if (atoi(word_or(words, 2, "2")) != 2)
+        essay->refusal = APPLICATION_REASON_ANSWERS_DIFFER;
     essay->form_known = strcmp(word_or(words, 3, "known"), "known") == 0;
     essay->form_categories = 1 << 7;
 }

@@ -24,6 +24,8 @@ void application_sum_up_attempt(const struct application_exam *exam,
     attempt->is_elsewhere = application_exam_is_recorded(exam);
     attempt->is_lapsed = exam_parts_lapsed(exam) != 0;
     memcpy(attempt->form, exam->form, sizeof attempt->form);
+    if (attempt->parts & EXAM_TWO && !attempt->is_elsewhere)
+        memcpy(attempt->sitting_form, exam->sitting_form, sizeof attempt->sitting_form);
 }
 
 int32_t application_align_attempts(struct application_state *state)
@@ -211,6 +213,7 @@ void application_restore_attempt(struct application_state *state)
     exam->first_result_on = open ? 0 : last->first_result_on;
     exam->essays_on = has_two ? last->essays_on : 0;
     memcpy(exam->id, last->id, sizeof exam->id);
+    memcpy(exam->sitting_form, last->sitting_form, sizeof exam->sitting_form);
     exam->step = !open ? EXAM_FAILED : exam_parts_in(exam) ? EXAM_SCORING : EXAM_SCHEDULED;
     memset(last, 0, sizeof *last);
 }

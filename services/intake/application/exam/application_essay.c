@@ -60,6 +60,8 @@ int application_seal_essay(void *service, const struct wf_event_meta *meta, stru
         message.exam_id = essay->exam_id;
         message.form = essay->form;
         message.language = essay->language;
+        message.prompts = essay->prompts;
+        message.n_prompts = essay->n_prompts;
         message.kept = &inside;
         wf_pack(&message.base, kept);
     }
@@ -98,6 +100,31 @@ static bool takes_language(const struct wf_exam_form *form, const char *language
            (is_redactable(form->language) && is_redactable(language));
 }
 
+static enum application_reason_id check_answers(const struct wf_exam_form *form,
+                                                const Endorse__V1__EssaySubmitted *essay)
+{
+    if (!essay->n_prompts && form->answer_count < form->prompt_count)
+        return APPLICATION_REASON_PROMPTS_NEEDED;
+    if (essay->kept->answers != (uint32_t)form->answer_count)
+        return APPLICATION_REASON_ANSWERS_DIFFER;
+    if (!essay->n_prompts)
+        return APPLICATION_REASON_NONE;
+    if (essay->n_prompts != essay->kept->answers)
+        return APPLICATION_REASON_PROMPTS_DIFFER;
+    bool is_answered[WF_EXAM_PROMPTS_MAX] = {0};
+    for (size_t i = 0; i < essay->n_prompts; i++) {
+        int32_t index = wf_exam_prompt_find(form, essay->prompts[i]);
+        if (index < 0 || is_answered[index])
+            return APPLICATION_REASON_PROMPTS_DIFFER;
+        is_answered[index] = true;
+    }
+    for (int32_t i = 0; i < form->prompt_count; i++) {
+        if (form->prompts[i].is_required && !is_answered[i])
+            return APPLICATION_REASON_PROMPT_REQUIRED;
+    }
+    return APPLICATION_REASON_NONE;
+}
+
 int application_decode_essay(void *service, const ProtobufCMessage *payload, void *event,
                              struct wf_error *error)
 {
@@ -113,14 +140,13 @@ int application_decode_essay(void *service, const ProtobufCMessage *payload, voi
     PAYLOAD_FIELD(&reader, essay->exam, essay_submitted, from, exam_id);
     PAYLOAD_FIELD(&reader, essay->language, essay_submitted, from, language);
     PAYLOAD_TEXT(&reader, essay->handle, from->kept, handle);
-    essay->answers = (int32_t)from->kept->answers;
     essay->sealed = from->kept->sealed_answers.data;
     essay->sealed_size = from->kept->sealed_answers.len;
     const struct wf_exam_form *form = wf_exam_form_named(intake->materials, from->form);
     if (form && takes_language(form, from->language)) {
         essay->form_known = true;
         essay->form_categories = form->categories;
-        essay->prompts = form->prompt_count;
+        essay->refusal = check_answers(form, from);
         memcpy(essay->form, form->name, sizeof essay->form);
     }
     return reader.bad ? -1 : 0;

@@ -2,6 +2,7 @@
 #include "application_rules.h"
 
 #include "application_exam.h"
+#include "wf_material.h"
 
 #include <string.h>
 
@@ -107,6 +108,62 @@ static void call_off_request(struct application_work *work)
     exam->retake_parts = 0;
 }
 
+/* ---- the form of a sitting ---- */
+
+static const struct wf_material *form_named(const struct application_work *work, const char *name)
+{
+    return wf_material_named(work->policy->materials, WF_MATERIAL_EXAM, name, 0);
+}
+
+/* Any other form is refused as unknown, so that no one learns that it exists. */
+static bool is_available(const struct application_work *work, const struct wf_material *form)
+{
+    const struct application_registration *registration = &work->after->registration;
+    return wf_material_serves(form, registration->association) && form->since <= work->now &&
+           form->categories >> registration->category & 1;
+}
+
+/* Stores the event's form, if it names a new one.  A form that was retired since can still be
+ * entered for a sitting that took place. */
+static enum application_reason_id choose_form(const struct application_work *work,
+                                              char chosen[static EXAM_FORM + 1])
+{
+    const struct application_sitting *wish = &work->event->is.sitting;
+    if (!wish->form[0] || strcmp(wish->form, chosen) == 0)
+        return APPLICATION_REASON_NONE;
+    const struct wf_material *form = form_named(work, wish->form);
+    if (!form || !is_available(work, form))
+        return APPLICATION_REASON_FORM_UNKNOWN;
+    if (form->until && form->until <= work->now &&
+        form->until <= application_end_of(work, wish->on - 1))
+        return APPLICATION_REASON_FORM_RETIRED;
+    memcpy(chosen, wish->form, EXAM_FORM);
+    return APPLICATION_REASON_NONE;
+}
+
+static struct wf_verdict correct_form(struct application_work *work)
+{
+    struct application_exam *exam = &work->after->exam;
+    if (exam_parts_in(exam) & EXAM_TWO)
+        return strcmp(exam->form, work->event->is.sitting.form) == 0
+                   ? application_unchanged(work, APPLICATION_REASON_KNOWN)
+                   : application_refuse(APPLICATION_REASON_FORM_ANSWERED);
+    enum application_reason_id reason = choose_form(work, exam->sitting_form);
+    if (reason != APPLICATION_REASON_NONE)
+        return application_refuse(reason);
+    application_tell(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
+    return wf_applied();
+}
+
+static struct wf_verdict correct_earlier_form(struct application_work *work,
+                                              struct application_attempt *attempt)
+{
+    if (strcmp(attempt->sitting_form, work->event->is.sitting.form) == 0)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    enum application_reason_id reason = choose_form(work, attempt->sitting_form);
+    return reason == APPLICATION_REASON_NONE ? wf_applied() : application_refuse(reason);
+}
+
 /* ---- sittings ---- */
 
 /* After a failed attempt a sitting needs a retake that was asked for in time. */
@@ -185,12 +242,25 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     bool keeps_day = exam->sitting_on == wish->on;
     bool keeps_all = keeps_day && strcmp(venue.time, exam->venue.time) == 0 &&
                      strcmp(venue.place, exam->venue.place) == 0;
-    if ((keeps_id || is_current(exam, wish->exam)) && keeps_all && exam->step != EXAM_FAILED &&
-        !was_canceled && !adds_hold)
+    bool is_same =
+        (keeps_id || is_current(exam, wish->exam)) && keeps_all && !was_canceled && !adds_hold;
+    if (is_same && wish->form[0] && strcmp(wish->form, exam->sitting_form) != 0)
+        return correct_form(work);
+    if (is_same && exam->step != EXAM_FAILED)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    struct application_attempt *earlier = earlier_attempt(work, wish->exam);
+    if (earlier && wish->form[0] && earlier->sitting_on == wish->on &&
+        earlier->parts & ~attempt_parts_in(earlier) & EXAM_TWO)
+        return correct_earlier_form(work, earlier);
     enum application_reason_id reason = may_sit(work, wish);
-    if (reason == APPLICATION_REASON_NONE && !keeps_id && earlier_attempt(work, wish->exam))
+    if (reason == APPLICATION_REASON_NONE && !keeps_id && earlier)
         reason = APPLICATION_REASON_EXAM_ID_USED;
+    /* A moved sitting keeps its form.  A retake, or a new day after an absence, starts without one. */
+    char form[EXAM_FORM + 1] = "";
+    if (moves || (was_canceled && keeps_day))
+        memcpy(form, exam->sitting_form, sizeof form);
+    if (reason == APPLICATION_REASON_NONE)
+        reason = choose_form(work, form);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
     if (!moves && !was_canceled)
@@ -207,6 +277,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
         memcpy(exam->id, wish->exam, sizeof exam->id);
     exam->sitting_on = wish->on;
     exam->venue = venue;
+    memcpy(exam->sitting_form, form, sizeof form);
     application_tell(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
     if (is_news)
         application_mail(work,
@@ -816,14 +887,18 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
 
 /* ---- part two ---- */
 
-static enum application_reason_id judge_form(const struct application_work *work)
+static enum application_reason_id judge_form(const struct application_work *work,
+                                             const char *scheduled)
 {
     const struct application_essay *essay = &work->event->is.essay;
     if (!essay->form_known || !(essay->form_categories >> work->after->registration.category & 1))
         return APPLICATION_REASON_FORM_UNKNOWN;
-    if (essay->answers != essay->prompts)
-        return APPLICATION_REASON_ANSWERS_DIFFER;
-    return APPLICATION_REASON_NONE;
+    const struct wf_material *form = form_named(work, essay->form);
+    if (form && !is_available(work, form))
+        return APPLICATION_REASON_FORM_UNKNOWN;
+    if (scheduled[0] && strcmp(scheduled, essay->form) != 0)
+        return APPLICATION_REASON_FORM_DIFFERS;
+    return (enum application_reason_id)essay->refusal;
 }
 
 static enum application_reason_id may_hand_in(const struct application_work *work)
@@ -838,7 +913,9 @@ static enum application_reason_id may_hand_in(const struct application_work *wor
         return APPLICATION_REASON_PART_PASSED;
     if ((exam->part_two != EXAM_OPEN || exam->paper[0]) && !exam->are_essays_lost)
         return APPLICATION_REASON_ESSAY_TWICE;
-    return judge_form(work);
+    /* In a retake of part one alone, lost essays are those of an earlier sitting. */
+    bool is_written_now = (exam_parts_owed(exam) | exam_parts_in(exam)) & EXAM_TWO;
+    return judge_form(work, is_written_now ? exam->sitting_form : "");
 }
 
 static struct wf_verdict hand_in_earlier(struct application_work *work,
@@ -847,7 +924,7 @@ static struct wf_verdict hand_in_earlier(struct application_work *work,
     const struct application_essay *essay = &work->event->is.essay;
     enum application_reason_id reason =
         attempt_lacks_essays(attempt) || attempt->parts & ~attempt_parts_in(attempt) & EXAM_TWO
-            ? judge_form(work)
+            ? judge_form(work, attempt->sitting_form)
             : APPLICATION_REASON_ESSAY_TWICE;
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
