@@ -1,3 +1,3 @@
-foreach(folder account branding bulk check documents ethics exam_import forms held import materials names outline people policy readers)
+foreach(folder account branding bulk check documents ethics exam_import forms held import materials names outline people policy readers scoring)
   add_subdirectory(${folder})
 endforeach()

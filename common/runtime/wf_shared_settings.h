@@ -9,8 +9,12 @@
 #define WF_SHARED_FORMS_DIR WF_SHARED_FORMS_DIR_OR("deploy/forms")
 #define WF_SHARED_FORMS_DIR_OR(fallback) {"forms_dir", WF_SETTING_TEXT, fallback, 0, 0, \
     "Folder of the rating forms."}
-#define WF_SHARED_EXAM_FORMS_DIR {"exam_forms_dir", WF_SETTING_TEXT, "deploy/exam/forms", 0, 0, \
+#define WF_SHARED_EXAM_FORMS_DIR WF_SHARED_EXAM_FORMS_DIR_OR("deploy/exam/forms")
+#define WF_SHARED_EXAM_FORMS_DIR_OR(fallback) {"exam_forms_dir", WF_SETTING_TEXT, fallback, 0, 0, \
     "Folder of the forms of the exam's second part."}
+#define WF_SHARED_RULES_DIR WF_SHARED_RULES_DIR_OR("deploy/exam/rules")
+#define WF_SHARED_RULES_DIR_OR(fallback) {"rules_dir", WF_SETTING_TEXT, fallback, 0, 0, \
+    "Folder of the exam's rule packs."}
 #define WF_SHARED_HTTP_ADDRESS {"http_address", WF_SETTING_TEXT, "127.0.0.1", 0, 0, \
     "Numeric address to listen on; put a TLS proxy in front of a public one."}
 #define WF_SHARED_TRUSTED_PROXIES {"trusted_proxies", WF_SETTING_TEXT, "127.0.0.1, ::1", 0, 0, \

@@ -3,38 +3,20 @@
 
 #include "office_board.h"
 #include "rule_pack_file.h"
-#include "wf_conf_folder.h"
 
 #include <glib.h>
 #include <string.h>
 
 enum { ARENA_SIZE = 512 * 1024 };
 
-/* Rule packs being loaded. */
-struct reading {
-    struct adjudicate_pack *packs;
-    size_t count;
-};
-
-static int read_pack(void *context, const char *path, const char *name, struct wf_error *error)
-{
-    struct reading *reading = context;
-    (void)name;
-    if (reading->count == EXAM_PACKS_MAX)
-        return wf_fail(error, WF_CONFIG, "%s: there are more than %d rule packs", path,
-                       EXAM_PACKS_MAX);
-    return rules_file_read(path, &reading->packs[reading->count++], error);
-}
-
 int exam_service_reload(struct exam_service *service, const char *rules_folder,
                         struct wf_error *error)
 {
-    g_autofree struct adjudicate_pack *packs = g_new0(struct adjudicate_pack, EXAM_PACKS_MAX);
-    struct reading reading = {.packs = packs};
-    if (wf_conf_folder_read(rules_folder, ".conf", read_pack, &reading, error))
+    struct rule_packs *packs = rule_packs_read(rules_folder, error);
+    if (!packs)
         return -1;
-    memcpy(service->packs, packs, EXAM_PACKS_MAX * sizeof *packs);
-    service->pack_count = reading.count;
+    g_free(service->packs);
+    service->packs = packs;
     return 0;
 }
 
@@ -48,6 +30,7 @@ int exam_service_init(struct exam_service *service, const char *rules_folder,
 void exam_service_fini(struct exam_service *service)
 {
     office_board_close(service);
+    g_free(service->packs);
     wf_arena_fini(&service->arena);
     memset(service, 0, sizeof *service);
 }

@@ -16,14 +16,12 @@
 
 #include <jansson.h>
 
-enum { EXAM_PACKS_MAX = 64 };
-
 struct exam_service {
     struct wf_worker *worker; /* borrowed; NULL in tests without one */
     struct wf_store *store;   /* borrowed: texts, cards of operators, journals */
     struct exam_policy policy;
-    struct adjudicate_pack packs[EXAM_PACKS_MAX];
-    size_t pack_count;
+    struct rule_packs *packs;   /* owned */
+    struct exam_scales *scales; /* owned; may be NULL */
     struct wf_arena arena;      /* for what is unpacked here */
     struct office_board *board; /* owned; made when first needed */
     struct {

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 
 static const struct wf_setting settings[] = {
-    {"rules_dir", WF_SETTING_TEXT, "deploy/exam/rules", 0, 0, "folder of the rule packs"},
+    WF_SHARED_RULES_DIR,
     {"respond_days", WF_SETTING_NUMBER, "5", 1, 90, "days a reader has to accept a seat"},
     {"due_days", WF_SETTING_NUMBER, "21", 1, 365, "days a reader has to lock their scores"},
     {"grace_days", WF_SETTING_NUMBER, "3", 0, 60,

@@ -12,6 +12,7 @@ static const struct wf_setting settings[] = {
     WF_SHARED_STAFF_URL("http://127.0.0.1:8083"),
     WF_SHARED_PUBLIC_URL,
     WF_SHARED_POLICY_DIR,
+    WF_SHARED_RULES_DIR,
     WF_SHARED_FORMS_DIR,
 };
 

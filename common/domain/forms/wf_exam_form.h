@@ -1,6 +1,6 @@
 /* wf_exam_form.h - the forms of the exam's second part: prompts, rubric and comment bank, read from
  * deploy/exam/forms.  intake takes the allow-list of redaction and the texts of the letter from
- * them, the desk shows them; the rules of scoring are in the rule pack that a form names. */
+ * them, the desk shows them; the rule pack that a form names settles disagreements. */
 #ifndef WF_EXAM_FORM_H
 #define WF_EXAM_FORM_H
 
@@ -20,7 +20,7 @@ enum {
     WF_EXAM_COMMENTS_MAX = 40,
     WF_EXAM_ID_MAX = 40,
     WF_EXAM_TITLE_MAX = 120,
-    WF_EXAM_TEXT_MAX = 4000,    /* bytes of a vignette */
+    WF_EXAM_TEXT_MAX = 10000,   /* bytes of a vignette, and of its questions */
     WF_EXAM_ANSWER_MAX = 60000, /* bytes of all answers together */
     WF_EXAM_REMARK_MAX = 1000,  /* bytes of a remark on one criterion */
     WF_EXAM_REMARKS_MAX = 4000  /* bytes of the notes on the whole paper */
@@ -39,11 +39,11 @@ struct wf_exam_prompt {
 };
 
 struct wf_exam_criterion {
-    char id[WF_EXAM_ID_MAX + 1]; /* of the rule pack: "trait1" */
+    char id[WF_EXAM_ID_MAX + 1]; /* "trait1" */
     char title[WF_EXAM_TITLE_MAX + 1];
-    char guidance[601];
+    char guidance[1201]; /* may be empty */
     int32_t least, most;
-    char levels[WF_EXAM_LEVELS_MAX][301]; /* what each score means, from least to most */
+    char levels[WF_EXAM_LEVELS_MAX][601]; /* what each score means, from least to most */
 };
 
 /* A sentence that a reader can choose for the writer's results letter. */
@@ -59,8 +59,8 @@ struct wf_exam_form {
     char title[WF_EXAM_TITLE_MAX + 1];
     char language[9];
     char rule_pack[WF_EXAM_ID_MAX + 1];
-    char introduction[1201];
-    uint16_t categories; /* bit 1 << proto enum Category */
+    char introduction[4001]; /* may be empty */
+    uint16_t categories;     /* bit 1 << proto enum Category */
     struct wf_exam_prompt prompts[WF_EXAM_PROMPTS_MAX];
     int32_t prompt_count;
     int32_t answer_count; /* how many of the prompts an examinee answers */

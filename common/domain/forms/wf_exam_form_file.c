@@ -39,6 +39,12 @@ static int read_text(cfg_t *cfg, const char *key, char *to, size_t size, struct 
     return take_text(cfg, key, cfg_getstr(cfg, key), to, size, error);
 }
 
+static int read_optional(cfg_t *cfg, const char *key, char *to, size_t size, struct wf_error *error)
+{
+    const char *text = cfg_getstr(cfg, key);
+    return text && text[0] ? take_text(cfg, key, text, to, size, error) : 0;
+}
+
 static int read_slug(cfg_t *cfg, const char *key, const char *text,
                      char to[static WF_EXAM_ID_MAX + 1], struct wf_error *error)
 {
@@ -103,7 +109,7 @@ static int read_criterion(cfg_t *section, struct wf_exam_criterion *criterion,
     long least = cfg_getint(section, "least"), most = cfg_getint(section, "most");
     if (read_slug(section, "criterion", cfg_title(section), criterion->id, error) ||
         read_text(section, "title", criterion->title, sizeof criterion->title, error) ||
-        read_text(section, "guidance", criterion->guidance, sizeof criterion->guidance, error))
+        read_optional(section, "guidance", criterion->guidance, sizeof criterion->guidance, error))
         return -1;
     if (least < 0 || most <= least || most - least >= WF_EXAM_LEVELS_MAX || most > 1000)
         return wf_conf_wrong(section, error,
@@ -188,7 +194,7 @@ static int read_form(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *err
         read_slug(cfg, "rule_pack", cfg_getstr(cfg, "rule_pack"), form->rule_pack, error) ||
         read_text(cfg, "title", form->title, sizeof form->title, error) ||
         read_text(cfg, "language", form->language, sizeof form->language, error) ||
-        read_text(cfg, "introduction", form->introduction, sizeof form->introduction, error) ||
+        read_optional(cfg, "introduction", form->introduction, sizeof form->introduction, error) ||
         read_categories(cfg, form, error))
         return -1;
     if (read_prompts(cfg, form, error) || read_criteria(cfg, form, error))

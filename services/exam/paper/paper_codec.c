@@ -1,21 +1,51 @@
 /* Messages -> events of a paper. */
 #include "exam_service.h"
 
+#include "rubric_core.h"
+#include "rule_pack_file.h"
+
 #include <string.h>
 
-static void take_pack(struct wf_payload_reader *reader, const struct exam_service *service,
-                      const char *name, struct adjudicate_pack *pack)
+static void take_rubric(struct wf_payload_reader *reader, const Endorse__V1__PaperSealed *from,
+                        struct rubric *rubric)
 {
-    for (size_t i = 0; i < service->pack_count; i++)
-        if (strcmp(service->packs[i].name, name) == 0) {
-            *pack = service->packs[i];
-            pack->absent = ADJUDICATE_ABSENT_WAIT; /* a live paper always waits for its third */
-            return;
-        }
-    if (!reader->bad)
+    if (from->n_criteria > ADJUDICATE_CRITERIA_MAX || from->pass_percent > 100)
+        exam_complain(reader, "the rubric has too many criteria, or an invalid pass mark");
+    for (size_t i = 0; i < from->n_criteria && !reader->bad; i++) {
+        struct rubric_criterion *criterion = &rubric->criteria[rubric->criterion_count++];
+        EXAM_NEED(reader, criterion->name, from->criteria[i], criterion);
+        criterion->min = from->criteria[i]->min;
+        criterion->max = from->criteria[i]->max;
+        if (criterion->min < 0 || criterion->max <= criterion->min ||
+            criterion->max > ADJUDICATE_POINTS_MAX)
+            exam_complain(reader, "a criterion has an invalid range");
+    }
+    rubric->pass_percent = (int32_t)from->pass_percent;
+}
+
+static void take_pack(struct wf_payload_reader *reader, const struct exam_service *service,
+                      const Endorse__V1__PaperSealed *from, struct adjudicate_pack *pack)
+{
+    const struct adjudicate_pack *named = rule_pack_named(service->packs, from->rule_pack);
+    struct rubric rubric = {0};
+    take_rubric(reader, from, &rubric);
+    if (reader->bad)
+        return;
+    if (!named) {
         (void)wf_fail(reader->error, WF_INVALID,
-                      "there is no rule pack '%s': add its file, reload, retry", name);
-    reader->bad = true;
+                      "there is no rule pack '%s': add its file, reload, retry", from->rule_pack);
+        reader->bad = true;
+        return;
+    }
+    *pack = *named;
+    pack->absent = ADJUDICATE_ABSENT_WAIT; /* a live paper always waits for its third */
+    if (rubric.criterion_count == 0)       /* An earlier release sealed it. */
+        return;
+    rubric_apply(&rubric, pack);
+    if (pack->pass_percent < 0)
+        exam_complain(
+            reader,
+            "neither form nor rule pack has a pass mark: add one to the pack, reload, retry");
 }
 
 static void decode_sealed(struct wf_payload_reader *reader, const struct exam_service *service,
@@ -29,7 +59,7 @@ static void decode_sealed(struct wf_payload_reader *reader, const struct exam_se
         exam_complain(reader, "handle, form or language is not a valid ID");
     PAYLOAD_FIELD(reader, event->form, reader_qualification, from, form);
     PAYLOAD_FIELD(reader, event->language, essay_submitted, from, language);
-    take_pack(reader, service, from->rule_pack, &event->pack);
+    take_pack(reader, service, from, &event->pack);
     exam_take_tokens(reader, from->tokens, from->n_tokens, event->tokens, &event->token_count);
     exam_take_text(reader, from->text_version, from->text_sha256, from->sealed_text, &event->text);
 }

@@ -292,6 +292,7 @@ static void resolve(const struct outgoing *out)
     message.passed = paper->result.passed;
     message.score_hundredths = (int32_t)paper->result.score;
     message.most = paper_most(pack);
+    message.pass_percent = pack->pass_percent > 0 ? pack->pass_percent : 0;
     message.criteria = rows;
     message.n_criteria = (size_t)pack->criteria_count;
     message.comments = comments;

@@ -161,6 +161,7 @@ static const struct record_member exam[] = {
     RECORD(37, TEXT, application_exam, venue.time),
     RECORD(38, TEXT, application_exam, venue.place),
     RECORD(39, TEXT, application_exam, sitting_form),
+    RECORD(45, INT, application_exam, pass_percent),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),
@@ -197,6 +198,7 @@ static const struct record_member absence[] = {
 };
 static const struct record_member feedback[] = {
     RECORD(1, TEXT, application_feedback, paper),
+    RECORD(2, INT, application_feedback, pass_percent),
 };
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),

@@ -158,6 +158,7 @@ struct application_exam {
     uint32_t resolution;  /* counts the results of part two; 0: none yet */
     wf_date resolved_on;  /* day of the latest result; WF_NO_DATE: not known */
     int32_t score_hundredths, most;
+    int32_t pass_percent; /* by which the paper was judged; 0: not known */
     int32_t criterion_count, comment_count;
     struct application_criterion criteria[EXAM_CRITERIA];
     struct application_comment comments[EXAM_COMMENTS]; /* codes from the comment bank */
@@ -217,6 +218,7 @@ struct application_attempts {
 /* The criteria and comments of a paper's result, which an earlier attempt does not keep. */
 struct application_feedback {
     char paper[EXAM_HANDLE + 1];
+    int32_t pass_percent; /* by which the paper was judged; 0: not known */
     int32_t criterion_count, comment_count;
     struct application_criterion criteria[EXAM_CRITERIA];
     struct application_comment comments[EXAM_COMMENTS];
@@ -493,6 +495,7 @@ union application_content {
         uint32_t resolution; /* 0: no result, only a change of `is_doubted` */
         bool passed, is_doubted;
         int32_t score_hundredths, most;
+        int32_t pass_percent; /* by which the paper was judged; 0: not known */
         int32_t criterion_count, comment_count;
         struct application_criterion criteria[EXAM_CRITERIA];
         struct application_comment comments[EXAM_COMMENTS];

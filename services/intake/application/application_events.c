@@ -383,6 +383,7 @@ DECODING(paper_result, PaperResult)
     result->passed = from->passed;
     result->score_hundredths = from->score_hundredths;
     result->most = from->most;
+    result->pass_percent = from->pass_percent;
     for (size_t i = 0; i < from->n_criteria && i < EXAM_CRITERIA; i++) {
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;

@@ -172,9 +172,10 @@ static inline bool exam_awaits_reading(const struct application_state *state)
     return exam_is_unsettled(&state->exam) || exam_awaits_correction(state);
 }
 
-/* Copies the criteria and comments between an exam, a paper's result, and the kept feedback. */
+/* Copies the pass mark, criteria, and comments between an exam, a paper's result, and the kept feedback. */
 #define EXAM_COPY_FEEDBACK(to, from)                                                               \
     ((to)->criterion_count = (from)->criterion_count, (to)->comment_count = (from)->comment_count, \
+     (to)->pass_percent = (from)->pass_percent,                                                    \
      memcpy((to)->criteria, (from)->criteria, sizeof(to)->criteria),                               \
      memcpy((to)->comments, (from)->comments, sizeof(to)->comments))
 

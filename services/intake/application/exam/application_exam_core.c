@@ -48,7 +48,7 @@ static void forget_scores(struct application_exam *exam)
     exam->criterion_count = exam->comment_count = 0;
     memset(exam->criteria, 0, sizeof exam->criteria);
     memset(exam->comments, 0, sizeof exam->comments);
-    exam->score_hundredths = exam->most = 0;
+    exam->score_hundredths = exam->most = exam->pass_percent = 0;
 }
 
 static void forget_essays(struct application_exam *exam)

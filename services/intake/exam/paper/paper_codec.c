@@ -303,6 +303,7 @@ static void decode_resolved(struct wf_payload_reader *reader, const ProtobufCMes
     result->passed = from->passed;
     result->score_hundredths = from->score_hundredths;
     result->most = from->most;
+    result->pass_percent = from->pass_percent;
     for (size_t i = 0; i < from->n_criteria && i < EXAM_CRITERIA; i++) {
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;

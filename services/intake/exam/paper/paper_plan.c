@@ -144,6 +144,7 @@ static void tell_result(struct planning *planning)
     message.passed = result->passed;
     message.score_hundredths = result->score_hundredths;
     message.most = result->most;
+    message.pass_percent = result->pass_percent;
     message.n_criteria = (size_t)result->criterion_count;
     message.criteria = list;
     message.n_comments = (size_t)result->comment_count;

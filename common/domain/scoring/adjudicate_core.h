@@ -1,5 +1,5 @@
 /* adjudicate_core.h - from two or three score sheets to a result, by a rule pack.
- * See SPEC.md, "Rule packs".
+ * See services/exam/SPEC.md, "Rule packs".
  *
  * Pure.  Scores are whole points of the rubric; results are hundredths of a point, rounded once,
  * half up.  A rule pack is checked by rule_pack_file.h before it comes here. */
@@ -9,7 +9,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { ADJUDICATE_CRITERIA_MAX = 6, ADJUDICATE_NAME = 48, ADJUDICATE_POINTS_MAX = 1000 };
+enum {
+    ADJUDICATE_CRITERIA_MAX = 6,
+    ADJUDICATE_NAME = 48,
+    ADJUDICATE_CRITERION_NAME = 41,
+    ADJUDICATE_POINTS_MAX = 1000
+};
 
 /* How two sheets within the tolerance become one score. */
 #define ADJUDICATE_WITHIN(X)                                                                       \
@@ -61,7 +66,8 @@ enum adjudicate_path { ADJUDICATE_PATHS(ADJUDICATE_X) };
 #undef ADJUDICATE_X
 
 struct adjudicate_criterion {
-    char name[16]; /* the column of a score file without its reader: "trait1" */
+    char name
+        [ADJUDICATE_CRITERION_NAME]; /* the column of a score file without its reader: "trait1" */
     int32_t least, most;
     int32_t weight; /* in the total, when the total is a weighted sum */
     int32_t floor;  /* a result below it never passes; -1: none */

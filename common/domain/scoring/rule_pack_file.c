@@ -1,7 +1,9 @@
 #include "rule_pack_file.h"
 
 #include "wf_conf_file.h"
+#include "wf_conf_folder.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -376,4 +378,30 @@ int rules_file_read(const char *path, struct adjudicate_pack *pack, struct wf_er
     if (!result)
         *pack = fresh;
     return result;
+}
+
+static int add_file(void *context, const char *path, const char *name, struct wf_error *error)
+{
+    struct rule_packs *packs = context;
+    (void)name;
+    if (packs->count == RULE_PACKS_MAX)
+        return wf_fail(error, WF_CONFIG, "%s: there are more than %d rule packs", path,
+                       RULE_PACKS_MAX);
+    return rules_file_read(path, &packs->all[packs->count++], error);
+}
+
+struct rule_packs *rule_packs_read(const char *folders, struct wf_error *error)
+{
+    g_autofree struct rule_packs *packs = g_new0(struct rule_packs, 1);
+    if (wf_conf_folder_read(folders, ".conf", add_file, packs, error))
+        return NULL;
+    return g_steal_pointer(&packs);
+}
+
+const struct adjudicate_pack *rule_pack_named(const struct rule_packs *packs, const char *name)
+{
+    for (size_t i = 0; packs && i < packs->count; i++)
+        if (strcmp(packs->all[i].name, name) == 0)
+            return &packs->all[i];
+    return NULL;
 }

@@ -1,0 +1,51 @@
+#include "rubric_core.h"
+
+#include <string.h>
+
+static bool has_criterion(const struct adjudicate_pack *pack, const struct rubric_criterion *wanted)
+{
+    for (int32_t i = 0; i < pack->criteria_count; i++) {
+        const struct adjudicate_criterion *criterion = &pack->criteria[i];
+        if (strcmp(criterion->name, wanted->name) == 0)
+            return criterion->least == wanted->min && criterion->most == wanted->max;
+    }
+    return false;
+}
+
+bool rubric_matches(const struct rubric *rubric, const struct adjudicate_pack *pack)
+{
+    for (int32_t i = 0; i < rubric->criterion_count; i++)
+        if (!has_criterion(pack, &rubric->criteria[i]))
+            return false;
+    return rubric->criterion_count == pack->criteria_count && pack->total_column == 0;
+}
+
+/* The pack's weights, floors, and core criteria were written for another rubric, so none is kept. */
+static void replace_scale(const struct rubric *rubric, struct adjudicate_pack *pack)
+{
+    int32_t old_range = pack->total_most - pack->total_least;
+    memset(pack->criteria, 0, sizeof pack->criteria);
+    pack->criteria_count = rubric->criterion_count;
+    pack->total_column = pack->total_least = pack->total_most = 0;
+    for (int32_t i = 0; i < rubric->criterion_count; i++) {
+        const struct rubric_criterion *from = &rubric->criteria[i];
+        pack->criteria[i] = (struct adjudicate_criterion){
+            .least = from->min, .most = from->max, .weight = 1, .floor = -1};
+        memcpy(pack->criteria[i].name, from->name, sizeof from->name);
+        pack->total_least += from->min;
+        pack->total_most += from->max;
+    }
+    int64_t range = pack->total_most - pack->total_least;
+    if (pack->unit_total)
+        pack->total_tolerance = (int32_t)(pack->total_tolerance * range / old_range);
+    if (pack->cusp == ADJUDICATE_CUSP_CORE)
+        pack->cusp = ADJUDICATE_CUSP_SIDES;
+}
+
+void rubric_apply(const struct rubric *rubric, struct adjudicate_pack *pack)
+{
+    if (!rubric_matches(rubric, pack))
+        replace_scale(rubric, pack);
+    if (rubric->pass_percent)
+        pack->pass_percent = rubric->pass_percent;
+}
