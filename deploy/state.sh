@@ -159,6 +159,13 @@ note_inactive_registries() {
     done
 }
 
+# Only a new installation marks samples on public pages, since an upgrade must not change those
+# (common/domain/materials/wf_materials.h).
+mark_new_store() {
+    note_inactive_registries
+    admin_redis HSET '{intake:0}:x:h:materials:change' marks-samples 1 >/dev/null
+}
+
 # Makes a store that has loaded its data ready for the programs of this release.
 open_store() {
     local limit build_id
@@ -168,7 +175,7 @@ open_store() {
     admin_redis CONFIG SET maxmemory 0 >/dev/null
     admin_redis -e FUNCTION LOAD REPLACE "$(cat "$share/redis/endorse.lua")" >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/endorse.lua"; }
-    [ -n "$(admin_redis GET wf:listed)" ] || [ -n "$(admin_redis KEYS '{*')" ] || note_inactive_registries
+    [ -n "$(admin_redis GET wf:listed)" ] || [ -n "$(admin_redis KEYS '{*')" ] || mark_new_store
     [ -n "$(admin_redis GET wf:listed)" ] ||
         admin_redis -e EVAL "$(cat "$share/redis/list-applications.lua")" 0 >/dev/null ||
         { stop_all; fail 78 "Redis refused $share/redis/list-applications.lua"; }

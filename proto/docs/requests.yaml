@@ -835,8 +835,12 @@ shapes:
     rscWithinMonths?        integer          The months within which the supervision must fall.
     workMonths?             integer          The months of work needed, also where work can stand in for a degree.
     emerging                boolean          Emerging status is on offer.
+    competencyList?         Material         The list of competencies that a new application gets.
+    ratingForm?             Material         The form that raters get.
     exam?                   ExamRules        The exam.
     renewal                 RenewalHours     The hours that a renewal needs.
+  Material: |
+    sample boolean It is an invented sample, which the association has neither replaced nor adopted.
   Fit: |
     association string        The association's ID.
     on          date          Today, at the association.

@@ -29,6 +29,7 @@ foreach(floor kit ${floors})
 endforeach()
 
 target_link_libraries(wf_intake_staff PRIVATE wf_health) # for the remedies in the emails to operations
+target_link_libraries(wf_intake_staff PRIVATE wf_conf) # to find files of materials that nothing reads
 
 # A path in an include would lead around the floors.
 add_custom_command(OUTPUT includes.checked DEPENDS ${all_files} VERBATIM

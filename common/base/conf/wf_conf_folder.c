@@ -14,15 +14,14 @@ static bool is_wanted(const char *name, const char *ending)
     return name[0] != '.' && length > end && strcmp(name + length - end, ending) == 0;
 }
 
-/* Splits a list of folders at its colons, unless the whole text names a folder that has a colon. */
-static GStrv split(const char *folders)
+char **wf_conf_folder_split(const char *folders)
 {
     return g_strsplit(folders, ":", g_file_test(folders, G_FILE_TEST_IS_DIR) ? 1 : 0);
 }
 
 char *wf_conf_folder_find(const char *folders, const char *name)
 {
-    g_auto(GStrv) list = split(folders);
+    g_auto(GStrv) list = wf_conf_folder_split(folders);
     for (char **folder = list; *folder; folder++) {
         struct stat status;
         g_autofree char *path = g_build_filename(*folder, name, NULL);
@@ -57,7 +56,7 @@ static int by_name(const void *a, const void *b)
 int wf_conf_folder_read(const char *folders, const char *ending, wf_conf_each_f *each,
                         void *context, struct wf_error *error)
 {
-    g_auto(GStrv) list = split(folders);
+    g_auto(GStrv) list = wf_conf_folder_split(folders);
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     int result = *list ? 0 : wf_fail(error, WF_CONFIG, "a folder without a name cannot be read");
     for (char **folder = list; !result && *folder; folder++)

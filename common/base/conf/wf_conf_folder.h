@@ -17,6 +17,9 @@ typedef int wf_conf_each_f(void *context, const char *path, const char *name,
 int wf_conf_folder_read(const char *folders, const char *ending, wf_conf_each_f *each,
                         void *context, struct wf_error *error) WF_MUST_CHECK;
 
+/* Splits a list of folders at its colons, unless the whole text names a folder that has a colon.  Free it with
+ * g_strfreev. */
+char **wf_conf_folder_split(const char *folders);
 /* The path of the file `name`; if no folder has it, its place in the first.  Free it with g_free. */
 char *wf_conf_folder_find(const char *folders, const char *name);
 

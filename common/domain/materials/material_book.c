@@ -71,6 +71,13 @@ void wf_materials_add(struct wf_materials *book, struct wf_material *material)
     book->all[book->count++] = material;
 }
 
+void wf_materials_mark_samples(struct wf_materials *book)
+{
+    book->marks_samples = true;
+    for (size_t i = 0; i < book->count; i++)
+        book->all[i]->is_marked = book->all[i]->origin == WF_MATERIAL_SAMPLE;
+}
+
 struct wf_material *wf_material_parse(const char *id, const char *text, const char *spanish,
                                       struct wf_error *error)
 {
@@ -143,6 +150,7 @@ static int load_sources(const char *path, const char *name, struct wf_material *
 struct reading {
     struct wf_materials *book;
     enum wf_material_kind kind;
+    const char *folders;
 };
 
 static int read_file(void *context, const char *path, const char *name, struct wf_error *error)
@@ -159,12 +167,45 @@ static int read_file(void *context, const char *path, const char *name, struct w
     return 0;
 }
 
+/* An own file hides the shipped file of its name.  Open work and other associations still need that sample, so it stays
+ * unless another file has its name and version inside too. */
+static int keep_hidden_sample(void *context, const char *path, const char *name,
+                              struct wf_error *error)
+{
+    const struct reading *reading = context;
+    g_autofree char *first = wf_conf_folder_find(reading->folders, name);
+    (void)error;
+    if (strcmp(first, path) == 0)
+        return 0;
+    struct wf_material *sample = g_new0(struct wf_material, 1);
+    sample->kind = reading->kind;
+    bool stays = load_sources(path, name, sample, NULL) == 0 &&
+                 sample->origin == WF_MATERIAL_SAMPLE &&
+                 kinds[sample->kind].parse(sample, NULL, NULL) == 0;
+    for (size_t i = 0; stays && i < reading->book->count; i++) {
+        struct wf_material *other = reading->book->all[i];
+        if (other->kind == sample->kind && other->version == sample->version &&
+            strcmp(other->name, sample->name) == 0) {
+            other->poses_as_sample = other->origin == WF_MATERIAL_FILE;
+            stays = false;
+        }
+    }
+    if (stays)
+        wf_materials_add(reading->book, sample);
+    else
+        wf_material_free(sample);
+    return 0;
+}
+
 static int read_kind(struct wf_materials *book, enum wf_material_kind kind, const char *folders,
                      struct wf_error *error)
 {
     size_t before = book->count;
-    if (wf_conf_folder_read(folders, kinds[kind].ending, read_file, &(struct reading){book, kind},
-                            error))
+    struct reading reading = {book, kind, folders};
+    g_auto(GStrv) list = wf_conf_folder_split(folders);
+    if (wf_conf_folder_read(folders, kinds[kind].ending, read_file, &reading, error) ||
+        wf_conf_folder_read(list[g_strv_length(list) - 1], kinds[kind].ending, keep_hidden_sample,
+                            &reading, error))
         return -1;
     if (kind == WF_MATERIAL_ETHICS && !wf_ethics_of(book, "", 0))
         return wf_fail(error, WF_CONFIG, "%s/network.txt is missing", folders);
@@ -196,6 +237,8 @@ int wf_materials_read(struct wf_materials *book, struct wf_material_folders fold
         else
             wf_material_free(book->all[i]);
     }
+    if (book->marks_samples)
+        wf_materials_mark_samples(fresh);
     g_free(book->all);
     *book = *fresh;
     g_free(fresh);

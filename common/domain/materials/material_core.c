@@ -31,8 +31,9 @@ static bool fits(const struct wf_material *material, const struct wf_material_ne
     return material->origin != WF_MATERIAL_CANARY &&
            wf_material_serves(material, need->association) &&
            includes(material->categories, need->category, 16) &&
-           includes(material->age_lines, need->age_line, 8) && material->since <= need->now &&
-           (material->until == 0 || need->now < material->until);
+           includes(material->age_lines, need->age_line, 8) &&
+           !(material->gaps[need->age_line] >> need->category & 1) &&
+           material->since <= need->now && (material->until == 0 || need->now < material->until);
 }
 
 enum { CRITERIA = 7 };

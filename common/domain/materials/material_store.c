@@ -36,6 +36,7 @@ struct loading {
     GHashTable *known; /* the book's published versions by ID */
     GHashTable *added; /* the same for new ones, which join the book once their owners are known */
     char change[WF_MATERIAL_CHANGE_MAX + 1];
+    bool marks_samples;
     struct wf_error broken;
 };
 
@@ -92,9 +93,11 @@ static void take_owner(void *context, struct wf_bytes member, struct wf_bytes va
 static void take_change(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     struct loading *loading = context;
-    g_autofree char *change = text_of(value);
-    (void)member;
-    (void)g_strlcpy(loading->change, change, sizeof loading->change);
+    g_autofree char *name = text_of(member), *change = text_of(value);
+    if (strcmp(name, "marks-samples") == 0)
+        loading->marks_samples = true;
+    else
+        (void)g_strlcpy(loading->change, change, sizeof loading->change);
 }
 
 static int read_index(struct wf_store *store, const char *name, wf_store_hash_f *each,
@@ -131,6 +134,8 @@ int wf_materials_load(struct wf_materials *book, struct wf_store *store, const u
     struct loading loading = {.desk_key = desk_key};
     if (read_index(store, WF_MATERIALS_CHANGE, take_change, &loading, error))
         return -1;
+    if (loading.marks_samples)
+        wf_materials_mark_samples(book);
     if (strcmp(loading.change, book->change) == 0)
         return 0;
     g_autoptr(GHashTable) known = loading.known = g_hash_table_new(g_str_hash, g_str_equal);

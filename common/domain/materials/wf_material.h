@@ -40,6 +40,8 @@ struct wf_material_source {
 struct wf_material {
     enum wf_material_kind kind;
     enum wf_material_origin origin;
+    bool is_marked;       /* a sample that says so to applicants, raters, and readers too */
+    bool poses_as_sample; /* an own file that has a sample's name and version */
     /* Work keeps its version by these two.  A published version's name is its ID. */
     char name[WF_MATERIAL_NAME_MAX + 1];
     int32_t version; /* of a rating form; otherwise 0 */
@@ -47,6 +49,7 @@ struct wf_material {
     char association[32]; /* "": for everyone */
     uint16_t categories;  /* bits by the proto enum Category; 0: all */
     uint8_t age_lines;    /* bits by the proto enum AgeLine; 0: both */
+    uint16_t gaps[8];     /* by age line: bits of the categories for which it has no items */
     wf_date from;         /* of a file; 0 if its kind has no dates */
     wf_time since,
         until; /* when new work gets a published version; `until` is 0 unless it was retired */
@@ -59,6 +62,7 @@ struct wf_materials {
     struct wf_material **all;
     size_t count;
     unsigned kinds;                          /* bits of those that the program reads */
+    bool marks_samples;                      /* false in a store that an earlier release made */
     char change[WF_MATERIAL_CHANGE_MAX + 1]; /* the last one that was loaded from the store */
 };
 

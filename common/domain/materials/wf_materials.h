@@ -10,6 +10,7 @@ struct wf_store;
 struct wf_materials *wf_materials_new(void);
 void wf_materials_free(struct wf_materials *book);
 void wf_materials_add(struct wf_materials *book, struct wf_material *material); /* takes it */
+void wf_materials_mark_samples(struct wf_materials *book);                      /* from now on */
 
 /* Reads a text as the published version `id` will be read.  The ID replaces the text's own name, date, and association.
  * `spanish` may be empty.  NULL: the error says what is wrong. */
@@ -37,7 +38,8 @@ enum {
 };
 #define WF_MATERIALS_INDEX "materials:"        /* and a kind's code: ID -> packed MaterialIndexed */
 #define WF_MATERIALS_OWNERS "materials:owners" /* ID -> association, unless it is for everyone */
-#define WF_MATERIALS_CHANGE "materials:change" /* one member, whose value is new at each change */
+/* Its member "last" is new at each change.  deploy/state.sh gives a new store the member "marks-samples". */
+#define WF_MATERIALS_CHANGE "materials:change"
 
 /* The ID of a new version.  The same seed gives the same ID, so a form that is sent twice makes one version. */
 void wf_material_make_id(enum wf_material_kind kind, const char *random_seed,

@@ -2,6 +2,7 @@
  * proto/SPEC-operations.md, "Heartbeat rows". */
 #include "ctl_installation.h"
 
+#include "ctl_materials.h"
 #include "ctl_rows.h"
 #include "wf_health.h"
 
@@ -174,6 +175,33 @@ static void print_count(const struct wf_health *health, const char *part, const 
                                             : "unknown");
 }
 
+/* Samples and idle files stop no work, so they are no conditions. */
+static void add_materials(struct ctl *ctl, const struct wf_health *health, json_t *value)
+{
+    if (!wf_health_live_row(health, WF_INTAKE, 0) ||
+        health->findings[WF_CONDITION_STORE_AWAY].holds ||
+        health->findings[WF_CONDITION_COPIES_UNCONFIRMED].holds)
+        return;
+    wf_put(value, "materials", json_incref(ctl_material_notices(ctl)));
+}
+
+static void print_materials(const json_t *materials)
+{
+    const json_t *samples = json_object_get(materials, "samples"),
+                 *files = json_object_get(materials, "files");
+    FOR_EACH_IN (row, samples)
+        print_part("samples",
+                   ctl_fill(TEXT_SAMPLES, {"association", wf_text_in(row, "association")},
+                            {"names", wf_text_in(row, "names")}));
+    if (json_array_size(samples))
+        print_part("", TEXT_SAMPLES_REMEDY);
+    FOR_EACH_IN (row, files) {
+        if (wf_flag_in(row, "isUnused"))
+            print_part("unused",
+                       ctl_format("%s: %s", wf_text_in(row, "file"), wf_text_in(row, "reason")));
+    }
+}
+
 static void print_status(const struct ctl *ctl, const struct wf_health *health, const json_t *value)
 {
     size_t i = 0;
@@ -205,6 +233,7 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
     print_part("rules", wf_text_in(value, "rules"));
     print_part("audit", wf_text_in(value, "audit"));
     print_part("durability", ctl_has_machines(ctl) ? TEXT_DURABILITY_MACHINES : TEXT_DURABILITY);
+    print_materials(json_object_get(value, "materials"));
 }
 
 int ctl_status(struct ctl *ctl, struct wf_error *error)
@@ -238,6 +267,7 @@ int ctl_status(struct ctl *ctl, struct wf_error *error)
     const char *loading = health.troubles || *health.starting ? ctl_store_loading(ctl) : "";
     if (*loading)
         wf_put_text(value, "loading", loading);
+    add_materials(ctl, &health, value);
     wf_put(value, "machines", machines_of(ctl, &health));
     if (ctl->json)
         ctl_json(value);

@@ -2,6 +2,7 @@
 #include "command_policy.h"
 
 #include "ctl_installation.h"
+#include "ctl_materials.h"
 #include "ctl_rows.h"
 #include "endorse/v1/internal.pb-c.h"
 
@@ -70,6 +71,14 @@ static bool tell_lost_files(const json_t *intake)
     return !missing[0];
 }
 
+static void warn_of_idle_files(struct ctl *ctl)
+{
+    const json_t *files = json_object_get(ctl_material_notices(ctl), "files");
+    FOR_EACH_IN (row, files)
+        (void)ctl_refuse(CTL_OK,
+                         ctl_format("%s: %s", wf_text_in(row, "file"), wf_text_in(row, "reason")));
+}
+
 int ctl_policy_reload(struct ctl *ctl, struct wf_error *error)
 {
     static const char *const columns[] = {"name",   "program", "result", "result", "digest",
@@ -88,6 +97,8 @@ int ctl_policy_reload(struct ctl *ctl, struct wf_error *error)
         (void)ctl_refuse(CTL_NO, TEXT_POLICY_CHANGED_MEANWHILE);
         good = false;
     }
+    if (good)
+        warn_of_idle_files(ctl);
     good = tell_lost_files(json_array_get(rows, 0)) && good;
     return good ? CTL_OK : CTL_NO;
 }

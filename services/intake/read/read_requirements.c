@@ -120,6 +120,24 @@ static json_t *exam_json(const struct rules *rules, int32_t category)
     return exam;
 }
 
+/* {sample}, which is true if any age line gets one.  NULL: the category has no such text. */
+static json_t *material_json(const struct rules *rules, enum wf_material_kind kind,
+                             int32_t category)
+{
+    bool has_any = false, is_sample = false;
+    for (int line = 1; line < WF_AGE_LINES; line++) {
+        struct wf_material_need need = {rules->association->id, category, line, rules->on,
+                                        rules->now};
+        const struct wf_material *chosen =
+            wf_material_choose(rules->policy->materials, kind, &need);
+        if (chosen && wf_policy_offers(rules->edition, category, line)) {
+            has_any = true;
+            is_sample |= chosen->origin == WF_MATERIAL_SAMPLE;
+        }
+    }
+    return has_any ? json_pack("{s:b}", "sample", is_sample) : NULL;
+}
+
 static json_t *renewal_hours_json(const struct wf_category_policy *own)
 {
     json_t *hours = json_object();
@@ -146,6 +164,9 @@ static json_t *category_json(const struct rules *rules, int32_t category)
     wf_put(object, "endorsedRaterCategories", categories_json(own->endorsed_rater_categories));
     wf_put(object, "rscWithinMonths", limit_json(own->rsc_months_max));
     wf_put_flag(object, "emerging", own->emerging);
+    wf_put(object, "competencyList", material_json(rules, WF_MATERIAL_COMPETENCIES, category));
+    if (own->ratings > 0)
+        wf_put(object, "ratingForm", material_json(rules, WF_MATERIAL_RATING, category));
     if (own->exam)
         wf_put(object, "exam", exam_json(rules, category));
     wf_put(object, "renewal", renewal_hours_json(&rules->renewing->categories[category]));

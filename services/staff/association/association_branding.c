@@ -1,6 +1,7 @@
 /* The pages "Name, logo, and contact" and "Applicants' pages". */
 #include "association_pages.h"
 
+#include "samples/samples.h"
 #include "wf_branding.h"
 #include "wf_language.h"
 #include "wf_text.h"
@@ -195,13 +196,15 @@ void own_pages_form(struct page *page)
                   turns_on ? TEXT_OWN_PAGES_ON : TEXT_OWN_PAGES_OFF);
         return;
     }
+    const char *samples = samples_in_use(page);
     if (page_is_waiting(page))
         return;
     bool is_read = staff_read_branding(page, &branding);
     if (!is_read)
         page_problem(page, NULL, TEXT_BRANDING_UNREAD);
     page_show(page, "association_own_pages.html", TEXT_OWN_PAGES,
-              json_pack("{sb sb sb sb sb}", "narrow", true, "is_known", is_read, "is_on",
+              json_pack("{sb ss* sb sb sb sb}", "narrow", true, "samples",
+                        samples[0] ? samples : NULL, "is_known", is_read, "is_on",
                         branding.has_own_pages, "says_how_to_pay",
                         branding.paying.text[0] || branding.paying.link[0], "has_contact",
                         branding.contact.email[0] || branding.contact.phone[0]));

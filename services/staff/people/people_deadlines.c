@@ -78,6 +78,7 @@ static void add_first_steps(struct page *page, const json_t *summary)
     static const char *const steps[][3] = {
         {"/more/association", TEXT_STEP_NAME, TEXT_STEP_NAME_MORE},
         {"/more/rules", TEXT_STEP_RULES, TEXT_STEP_RULES_MORE},
+        {"/materials", TEXT_STEP_MATERIALS, TEXT_STEP_MATERIALS_MORE},
         {"/staff", TEXT_STEP_STAFF, TEXT_STEP_STAFF_MORE},
         {"/import", TEXT_STEP_IMPORT, TEXT_STEP_IMPORT_MORE},
         {"/paper", TEXT_STEP_PAPER, TEXT_STEP_PAPER_MORE}};

@@ -211,16 +211,13 @@ int account_result_answer(void *service, struct wf_worker *worker, const Protobu
     return result;
 }
 
-int account_served_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
-                          const char *id, const void *state, struct wf_buffer *reply,
-                          struct wf_error *error)
+json_t *account_served(struct intake *intake, struct wf_error *error)
 {
-    (void)worker, (void)payload, (void)id, (void)state;
-    const struct portal_cards *cards = portal_cards_now(service, error);
-    json_auto_t *team = cards ? account_team(service, "", ~(uint32_t)STAFF_FORMER, error) : NULL;
+    const struct portal_cards *cards = portal_cards_now(intake, error);
+    json_auto_t *team = cards ? account_team(intake, "", ~(uint32_t)STAFF_FORMER, error) : NULL;
     if (!team)
-        return -1;
-    json_auto_t *places = json_object();
+        return NULL;
+    json_t *places = json_object();
     for (size_t i = 0; i < json_array_size(team); i++)
         wf_put_flag(places, wf_text_in(json_array_get(team, i), "association"), true);
     for (size_t i = 0; i < cards->count; i++) {
@@ -228,6 +225,17 @@ int account_served_answer(void *service, struct wf_worker *worker, const Protobu
         for (int32_t at = 0; !card->revoked && at < card->association_count; at++)
             wf_put_flag(places, card->associations[at].id, true);
     }
+    return places;
+}
+
+int account_served_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
+                          const char *id, const void *state, struct wf_buffer *reply,
+                          struct wf_error *error)
+{
+    (void)worker, (void)payload, (void)id, (void)state;
+    json_auto_t *places = account_served(service, error);
+    if (!places)
+        return -1;
     wf_json_dump(places, reply);
     return 0;
 }

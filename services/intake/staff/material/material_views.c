@@ -1,6 +1,7 @@
 /* Who may change and read which version, and what the workspace is answered. */
 #include "material.h"
 
+#include "material_notices.h"
 #include "wf_list.h"
 #include "wf_say.h"
 #include "wf_slice.h"
@@ -147,6 +148,24 @@ static json_t *view_file(void *context, const json_t *asked, struct wf_error *er
     return not_found(error);
 }
 
+static json_t *view_samples(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    unsigned only = viewing->question->role & STAFF_EXAM_OFFICE ? 1u << WF_MATERIAL_EXAM : ~0u;
+    (void)asked;
+    return material_samples(viewing->intake, material_association(viewing->question->association),
+                            only, error);
+}
+
+static json_t *view_notices(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    (void)asked;
+    if (strcmp(viewing->question->association, STAFF_OPS) != 0)
+        return not_found(error);
+    return material_notices(viewing->intake, error);
+}
+
 /* A page that has just published something must find it, so these answers do not wait for the next `amend`. */
 static int load_published(struct intake *intake, struct wf_error *error)
 {
@@ -158,7 +177,11 @@ int materials_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                      const char *id, const void *state, struct wf_buffer *reply,
                      struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"list", view_list}, {"file", view_file}, {0}};
+    static const struct wf_view views[] = {{"list", view_list},
+                                           {"file", view_file},
+                                           {"samples", view_samples},
+                                           {"notices", view_notices},
+                                           {0}};
     struct viewing viewing = {.intake = service, .question = (const void *)payload};
     (void)worker, (void)id, (void)state;
     return load_published(service, error)

@@ -1,0 +1,222 @@
+#include "material_notices.h"
+
+#include "account_acts.h"
+#include "wf_category_names.h"
+#include "wf_conf_folder.h"
+#include "wf_config.h"
+#include "wf_materials.h"
+#include "wf_member.h"
+#include "wf_say.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "notice_texts.def"
+
+enum { NEEDS_MAX = WF_CATEGORIES * WF_AGE_LINES, FILES_MAX = 100 };
+
+static bool is_needed(const struct wf_edition *edition, int category, enum wf_material_kind kind)
+{
+    const bool needs[WF_MATERIAL_KINDS] = {
+        [WF_MATERIAL_ETHICS] = edition->code_of_ethics || edition->renewal_ethics,
+        [WF_MATERIAL_AGREEMENT] = edition->agreement,
+        [WF_MATERIAL_COMPETENCIES] = true,
+        [WF_MATERIAL_RATING] = edition->categories[category].ratings > 0,
+        [WF_MATERIAL_EXAM] = edition->categories[category].exam};
+    return needs[kind];
+}
+
+/* The association's work that needs this kind today, or on a later day `from`.  What was just published counts already. */
+static size_t list_needs(const struct intake *intake, const struct wf_association *association,
+                         enum wf_material_kind kind, wf_date from,
+                         struct wf_material_need needs[static NEEDS_MAX])
+{
+    wf_time now = wf_worker_now(intake->worker) + WF_MATERIAL_DELAY;
+    wf_date today = wf_policy_local_date(intake->policy.book, association, now),
+            on = MAX(today, from);
+    const struct wf_edition *edition = wf_policy_edition(association, on);
+    size_t count = 0;
+    for (int category = 1; category < WF_CATEGORIES; category++) {
+        for (int line = 1; line < WF_AGE_LINES; line++) {
+            if (wf_policy_offers(edition, category, line) && is_needed(edition, category, kind))
+                needs[count++] =
+                    (struct wf_material_need){association->id, category, line, on, now};
+        }
+    }
+    return count;
+}
+
+/* ---- samples ---- */
+
+/* The bits of the kinds for which some new work gets a sample. */
+static unsigned sample_kinds(const struct intake *intake, const char *code)
+{
+    const struct wf_association *association = wf_policy_association(intake->policy.book, code);
+    unsigned kinds = 0;
+    for (enum wf_material_kind kind = 0; association && kind < WF_MATERIAL_KINDS; kind++) {
+        struct wf_material_need needs[NEEDS_MAX];
+        size_t count = list_needs(intake, association, kind, 0, needs);
+        for (size_t i = 0; i < count; i++) {
+            const struct wf_material *chosen =
+                wf_material_choose(intake->materials, kind, &needs[i]);
+            if (chosen && chosen->origin == WF_MATERIAL_SAMPLE)
+                kinds |= 1u << kind;
+        }
+    }
+    return kinds;
+}
+
+static json_t *kinds_json(unsigned kinds)
+{
+    const char *names[WF_MATERIAL_KINDS] = {TEXT_NOTICE_ETHICS, TEXT_NOTICE_AGREEMENT,
+                                            TEXT_NOTICE_COMPETENCIES, TEXT_NOTICE_RATING,
+                                            TEXT_NOTICE_EXAM};
+    struct wf_buffer list = {0};
+    json_t *codes = json_array();
+    for (enum wf_material_kind kind = 0; kind < WF_MATERIAL_KINDS; kind++) {
+        if (kinds >> kind & 1)
+            wf_append(codes, json_string(wf_material_kind_code(kind)));
+        else
+            names[kind] = "";
+    }
+    wf_say_list(&list, names, WF_MATERIAL_KINDS);
+    json_t *answer = json_pack("{so ss}", "kinds", codes, "names", wf_buffer_string(&list));
+    wf_buffer_fini(&list);
+    return answer;
+}
+
+json_t *material_samples(struct intake *intake, const char *association, unsigned only,
+                         struct wf_error *error)
+{
+    if (association[0])
+        return kinds_json(sample_kinds(intake, association) & only);
+    json_auto_t *served = account_served(intake, error);
+    unsigned kinds = 0;
+    for (void *at = json_object_iter(served); at; at = json_object_iter_next(served, at))
+        kinds |= sample_kinds(intake, json_object_iter_key(at));
+    return served ? kinds_json(kinds & only) : NULL;
+}
+
+/* ---- files ---- */
+
+struct survey {
+    const struct intake *intake;
+    json_t *rows;
+    const char *unread; /* why a file in the folder at hand is not read */
+};
+
+static void add_file(const struct survey *survey, const char *path, const char *reason,
+                     bool is_unused)
+{
+    g_autofree char *name = g_utf8_make_valid(path, -1);
+    if (json_array_size(survey->rows) < FILES_MAX)
+        wf_append(survey->rows,
+                  json_pack("{ss ss sb}", "file", name, "reason", reason, "isUnused", is_unused));
+}
+
+/* Returns the file itself if some new work gets it, a version that comes first if none does, or NULL if no work fits it. */
+static const struct wf_material *winner_for(const struct intake *intake,
+                                            const struct wf_material *file)
+{
+    const struct wf_policy_book *book = intake->policy.book;
+    const struct wf_material *winner = NULL;
+    for (int32_t at = 0; at < book->count && winner != file; at++) {
+        struct wf_material_need needs[NEEDS_MAX];
+        size_t count = list_needs(intake, &book->associations[at], file->kind, file->from, needs);
+        for (size_t i = 0; i < count && winner != file; i++) {
+            /* A registrar can choose any exam that is offered. */
+            if (wf_material_is_offered(intake->materials, file, &needs[i]))
+                winner = file->kind == WF_MATERIAL_EXAM
+                             ? file
+                             : wf_material_choose(intake->materials, file->kind, &needs[i]);
+        }
+    }
+    return winner;
+}
+
+static void check_read_file(const struct survey *survey, const struct wf_material *file)
+{
+    const struct wf_material *winner = winner_for(survey->intake, file);
+    bool is_unused = file->association[0] &&
+                     !wf_policy_association(survey->intake->policy.book, file->association);
+    struct wf_buffer reason = {0};
+    if (is_unused && (file->kind == WF_MATERIAL_ETHICS || file->kind == WF_MATERIAL_AGREEMENT))
+        wf_say(&reason, TEXT_NOTICE_MISNAMED, {"ending", wf_material_ending(file->kind)});
+    else if (is_unused)
+        wf_say(&reason, TEXT_NOTICE_NO_ASSOCIATION, {"association", file->association});
+    else if (!winner)
+        wf_buffer_text(&reason, TEXT_NOTICE_NOT_NEEDED);
+    else if (winner != file)
+        wf_say(&reason, TEXT_NOTICE_REPLACED,
+               {"other", winner->source.path ? winner->source.path : TEXT_NOTICE_PUBLISHED});
+    else if (file->poses_as_sample)
+        wf_buffer_text(&reason, file->kind == WF_MATERIAL_COMPETENCIES ? TEXT_NOTICE_SAMPLES_DATE
+                                                                       : TEXT_NOTICE_SAMPLES_NAME);
+    if (reason.length)
+        add_file(survey, file->source.path, wf_buffer_string(&reason), is_unused);
+    wf_buffer_fini(&reason);
+}
+
+static bool is_read(const struct wf_materials *book, const char *path)
+{
+    for (size_t i = 0; i < book->count; i++) {
+        if (g_strcmp0(book->all[i]->source.path, path) == 0 ||
+            g_strcmp0(book->all[i]->spanish_source.path, path) == 0)
+            return true;
+    }
+    return false;
+}
+
+static int check_entry(void *context, const char *path, const char *name, struct wf_error *error)
+{
+    const struct survey *survey = context;
+    if (strcmp(name, "es") == 0)
+        return wf_conf_folder_read(
+            path, "", check_entry,
+            &(struct survey){survey->intake, survey->rows, TEXT_NOTICE_UNREAD_SPANISH}, error);
+    if (!is_read(survey->intake->materials, path))
+        add_file(survey, path, survey->unread, true);
+    return 0;
+}
+
+/* Looks only at the operator's own folder, which is the first of the setting. */
+static void check_folder(struct survey survey, const char *setting, const char *unread)
+{
+    g_auto(GStrv) folders =
+        wf_conf_folder_split(wf_config_text(wf_worker_config(survey.intake->worker), setting));
+    struct wf_error error = {0};
+    survey.unread = unread;
+    if (folders[0] && wf_conf_folder_read(folders[0], "", check_entry, &survey, &error))
+        add_file(&survey, folders[0], error.text, true);
+}
+
+static json_t *files_json(const struct intake *intake)
+{
+    struct survey survey = {.intake = intake, .rows = json_array()};
+    check_folder(survey, "ethics_dir", TEXT_NOTICE_UNREAD_ETHICS);
+    check_folder(survey, "forms_dir", TEXT_NOTICE_UNREAD_FORM);
+    check_folder(survey, "exam_forms_dir", TEXT_NOTICE_UNREAD_EXAM);
+    for (size_t i = 0; i < intake->materials->count; i++) {
+        if (intake->materials->all[i]->origin == WF_MATERIAL_FILE)
+            check_read_file(&survey, intake->materials->all[i]);
+    }
+    return survey.rows;
+}
+
+json_t *material_notices(struct intake *intake, struct wf_error *error)
+{
+    json_auto_t *served = account_served(intake, error);
+    if (!served)
+        return NULL;
+    json_t *samples = json_array();
+    for (int32_t i = 0; i < intake->policy.book->count; i++) {
+        const char *code = intake->policy.book->associations[i].id;
+        unsigned kinds = json_object_get(served, code) ? sample_kinds(intake, code) : 0;
+        if (!kinds)
+            continue;
+        json_t *row = kinds_json(kinds);
+        wf_put_text(row, "association", code);
+        wf_append(samples, row);
+    }
+    return json_pack("{so so}", "samples", samples, "files", files_json(intake));
+}
