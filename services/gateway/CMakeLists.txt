@@ -1,5 +1,7 @@
 # A folder for each audience, with its routes, templates, and texts.
 file(GLOB templates CONFIGURE_DEPENDS templates/* */templates/* ${CMAKE_SOURCE_DIR}/common/web/assets/*)
+file(GLOB rating_parts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/common/domain/forms/form_*.html)
+list(APPEND templates ${rating_parts})
 
 # The documentation for portals is made from the tables and embedded with the templates.
 set(root ${CMAKE_SOURCE_DIR})

@@ -46,7 +46,7 @@ static json_t *answer_json(const struct wf_form *form, const struct wf_form_item
     return object;
 }
 
-static json_t *domain_json(const struct wf_form *form, int domain,
+static json_t *domain_json(const struct wf_form *form, int section,
                            const Endorse__V1__RatingForm *given)
 {
     json_t *object = json_object();
@@ -54,13 +54,13 @@ static json_t *domain_json(const struct wf_form *form, int domain,
     int32_t sum = 0, scored = 0;
     for (size_t i = 0; i < given->n_answers; i++) {
         const struct wf_form_item *item = wf_form_item_find(form, given->answers[i]->item);
-        if (!item || (int)item->domain != domain)
+        if (!item || item->section != section)
             continue;
         wf_append(answers, answer_json(form, item, given->answers[i]));
         sum += given->answers[i]->score;
         scored += given->answers[i]->score != WF_FORM_NOT_ENOUGH;
     }
-    wf_put_text(object, "domain", form->sections[domain].title);
+    wf_put_text(object, "domain", form->sections[section].title);
     int32_t hundredths = scored ? sum * 100 / scored : 0;
     wf_put(object, "mean", scored ? json_real(hundredths / 100.0) : json_null());
     wf_put(object, "answers", answers);
@@ -72,8 +72,11 @@ static void put_form(json_t *object, const struct wf_form *form,
 {
     json_t *domains = json_array();
     bool recommends = strcmp(given->recommendation, "recommend") == 0;
-    for (int domain = 0; domain < WF_FORM_DOMAIN_COUNT; domain++)
-        wf_append(domains, domain_json(form, domain, given));
+    for (int section = 0; section < form->section_count; section++) {
+        json_auto_t *domain = domain_json(form, section, given);
+        if (json_array_size(json_object_get(domain, "answers")) > 0)
+            wf_append(domains, json_incref(domain));
+    }
     wf_put_text(object, "recommendation", given->recommendation);
     wf_put_text(object, "recommendationText",
                 recommends ? form->recommend_label : form->do_not_recommend_label);

@@ -37,6 +37,24 @@ static void take_id(struct wf_payload_reader *reader, char id[static WF_ID_MAX +
     (void)wf_fail(reader->error, WF_INVALID, "%s is not a valid ID", member);
 }
 
+int ratings_pin_form(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                     struct wf_buffer *kept, struct wf_error *error)
+{
+    struct ratings_service *ratings = service;
+    Endorse__V1__RatingRequested *request = (Endorse__V1__RatingRequested *)wf_unpack(
+        &endorse__v1__rating_requested__descriptor, payload, &ratings->arena);
+    if (request) {
+        const struct wf_form *form =
+            ratings_choose_form(&ratings->policy, request->association, (int32_t)request->category,
+                                (int32_t)request->age_line, meta->happened);
+        request->form = (char *)(form ? form->name : "");
+        request->form_version = form ? form->version : 0;
+        wf_pack(&request->base, kept);
+    }
+    wf_arena_clear(&ratings->arena);
+    return request ? 0 : wf_fail(error, WF_INVALID, "The payload cannot be read.");
+}
+
 static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings_event *event,
                         struct wf_error *error)
 {
@@ -44,12 +62,14 @@ static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings
     take_id(&reader, event->rater_id, from->rater_id, "raterId");
     take_id(&reader, event->applicant_id, from->applicant_id, "applicantId");
     PAYLOAD_TEXT(&reader, event->association, from, association);
+    PAYLOAD_TEXT(&reader, event->form, from, form);
     if (!reader.bad && !wf_id_is_valid(event->association))
         return wf_fail(error, WF_INVALID, "association is not a valid ID");
     event->kind = RATINGS_EVENT_ASKED;
     event->request = from->request;
     event->category = (int32_t)from->category;
     event->age_line = (int32_t)from->age_line;
+    event->form_version = from->form_version;
     event->role = (int32_t)from->role;
     event->waived = from->waived;
     event->is_corrected = from->is_corrected;

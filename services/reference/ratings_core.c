@@ -96,6 +96,28 @@ bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, w
            now - request->copied_at <= RATINGS_COPY_MINUTES * WF_MINUTE;
 }
 
+/* ---- forms ---- */
+
+const struct wf_form *ratings_choose_form(const struct ratings_policy *policy,
+                                          const char *association_id, int32_t category,
+                                          int32_t age_line, wf_time now)
+{
+    const struct wf_association *association = wf_policy_association(policy->book, association_id);
+    if (!association)
+        return NULL;
+    wf_date today = wf_policy_local_date(policy->book, association, now);
+    return wf_form_for(policy->forms,
+                       &(struct wf_material_need){association_id, category, age_line, today, now});
+}
+
+const struct wf_form *ratings_asked_form(const struct ratings_policy *policy,
+                                         const struct ratings_request *request,
+                                         struct wf_form *copy)
+{
+    return wf_form_select(wf_form_named(policy->forms, request->form, request->form_version),
+                          request->category, request->age_line, copy);
+}
+
 /* ---- time ---- */
 
 /* The edition that judges a link: the one in force on the local day it was sent. */
@@ -175,7 +197,13 @@ int32_t ratings_uncounted_from(const struct ratings_policy *policy,
 {
     const struct wf_association *association =
         wf_policy_association(policy->book, state->association);
-    return association ? edition_of(policy, association, request)->rating_not_enough_max + 1 : 0;
+    if (!association)
+        return 0;
+    int32_t limit = edition_of(policy, association, request)->rating_not_enough_max + 1;
+    struct wf_form copy;
+    const struct wf_form *form = ratings_asked_form(policy, request, &copy);
+    /* On a very short form, the policy's number alone would count a rating without any score. */
+    return form && form->item_count < limit ? form->item_count : limit;
 }
 
 /* ---- rules ---- */
@@ -297,7 +325,7 @@ static void keep_language(const struct turn *turn)
     }
 }
 
-/* Adds a request and pins today's form to it.  All requests must describe the same application.
+/* Adds a request and pins its form and items.  All requests must describe the same application.
  * See SPEC.md, "A new request". */
 static struct wf_verdict rule_ask(struct turn *turn)
 {
@@ -313,10 +341,10 @@ static struct wf_verdict rule_ask(struct turn *turn)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
     if (after->applicant_id[0] && !is_same_application(after, event))
         return wf_refused(RATINGS_APPLICATION_DIFFERS);
-    wf_date today = wf_policy_local_date(turn->policy->book, turn->association, turn->now);
-    const struct wf_form *form = wf_form_for(
-        turn->policy->forms, &(struct wf_material_need){event->association, event->category,
-                                                        event->age_line, today, turn->now});
+    const struct wf_form *form =
+        event->form[0] ? wf_form_named(turn->policy->forms, event->form, event->form_version)
+                       : ratings_choose_form(turn->policy, event->association, event->category,
+                                             event->age_line, turn->now);
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
     memcpy(after->applicant_id, event->applicant_id, sizeof after->applicant_id);
@@ -332,6 +360,8 @@ static struct wf_verdict rule_ask(struct turn *turn)
     request->asked_at = turn->now;
     memcpy(request->form, form->name, sizeof request->form);
     request->form_version = form->version;
+    request->category = event->category;
+    request->age_line = event->age_line;
     request->may_change = event->may_change;
     if (event->is_corrected)
         keep_language(turn);
@@ -515,8 +545,8 @@ static struct wf_verdict check_answers(const struct turn *turn, bool draft)
 {
     const struct ratings_request *request = request_of(turn);
     const struct ratings_event *event = turn->event;
-    const struct wf_form *form =
-        wf_form_named(turn->policy->forms, request->form, request->form_version);
+    struct wf_form copy;
+    const struct wf_form *form = ratings_asked_form(turn->policy, request, &copy);
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
     if (event->is_merged &&

@@ -11,8 +11,9 @@
 enum {
     RATINGS_REQUESTS_MAX = 12,
     RATINGS_ASSOCIATION_MAX = 31,
-    /* Sealed answers: every remark a form may ask for, ids, scores, framing and the seal. */
-    RATINGS_PAPER_MAX = WF_FORM_REMARKS_TOTAL_MAX + 4096,
+    /* Sealed answers: all remarks, each item's ID, score, and writers, and the seal. */
+    RATINGS_PAPER_MAX =
+        WF_FORM_REMARKS_TOTAL_MAX + WF_FORM_ITEMS_MAX * (WF_FORM_ID_MAX + 32) + 1024,
     RATINGS_COPY_MINUTES = 5,   /* time to fetch a link after giving a reason */
     RATINGS_READ_MINUTES = 5,   /* time to fetch answers after the reader is recorded */
     RATINGS_RENEW_MINUTES = 10, /* between two links that a rater asks for */
@@ -71,17 +72,17 @@ struct ratings_request {
     enum wf_form_recommendation recommendation;
     char form[WF_FORM_ID_MAX + 1];
     int32_t form_version;
+    int32_t category, age_line; /* which select the form's items; 0 from earlier releases: all */
     struct ratings_paper paper;
     enum wf_form_promise promise;
-    int32_t
-        means[WF_FORM_DOMAIN_COUNT]; /* of the scores, in hundredths; 0: none given, or not known */
-    bool marked;                     /* for the reviewers */
-    wf_time read_at;                 /* when the last reader was recorded; 0: never */
-    char reader[WF_ID_MAX + 1];      /* that reviewer; empty: staff or an operator */
-    bool may_change;                 /* until the application is submitted */
-    struct ratings_paper change;     /* a draft that was saved after the answer */
-    char language[3];                /* of the rater's last page; "": not known */
-    int32_t renewals;                /* links that the rater asked for */
+    int32_t means[WF_FORM_SECTIONS_MAX]; /* in hundredths; 0: no score, or not known */
+    bool marked;                         /* for the reviewers */
+    wf_time read_at;                     /* when the last reader was recorded; 0: never */
+    char reader[WF_ID_MAX + 1];          /* that reviewer; empty: staff or an operator */
+    bool may_change;                     /* until the application is submitted */
+    struct ratings_paper change;         /* a draft that was saved after the answer */
+    char language[3];                    /* of the rater's last page; "": not known */
+    int32_t renewals;                    /* links that the rater asked for */
     wf_time renewed_at;
     bool is_reason_erased; /* the rater declined, and was erased later */
 };
@@ -108,6 +109,8 @@ struct ratings_event {
     char applicant_id[WF_ID_MAX + 1];
     char association[RATINGS_ASSOCIATION_MAX + 1];
     int32_t category, age_line, role;
+    char form[WF_FORM_ID_MAX + 1]; /* as journaled; "" if an earlier release kept the message */
+    int32_t form_version;
     bool may_change;
     wf_time not_before;                  /* of the first letter */
     bool waived;                         /* also for a changed waiver */
@@ -156,6 +159,14 @@ struct wf_verdict ratings_step(const void *policy, const void *before, const voi
 wf_time ratings_next_deadline(const void *policy, const void *state);
 bool ratings_hold(const void *state, const char **broken);
 
+/* The form that a new request gets, or NULL. */
+const struct wf_form *ratings_choose_form(const struct ratings_policy *policy,
+                                          const char *association_id, int32_t category,
+                                          int32_t age_line, wf_time now);
+/* The request's form with only its items, in `copy`.  NULL if the form is gone. */
+const struct wf_form *ratings_asked_form(const struct ratings_policy *policy,
+                                         const struct ratings_request *request,
+                                         struct wf_form *copy);
 /* The earliest deadline of one request; WF_NEVER if it has none. */
 wf_time ratings_request_deadline(const struct ratings_policy *policy,
                                  const struct ratings_state *state,
@@ -196,7 +207,7 @@ int32_t ratings_uncounted_from(const struct ratings_policy *policy,
                                const struct ratings_request *request);
 
 /* ---- ratings_marks_core.c ---- */
-/* Stores an answer's mean in each domain, then recomputes which answers are marked for the
+/* Stores an answer's mean in each section, then recomputes which answers are marked for the
  * reviewers.  See SPEC.md, "What reviewers should read first". */
 void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t place,
                   const struct wf_form_answers *answers, struct ratings_effects *effects);

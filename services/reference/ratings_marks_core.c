@@ -2,29 +2,32 @@
  * See SPEC.md, "What reviewers should read first" and "What raters were promised". */
 #include "ratings_core.h"
 
+#include <string.h>
+
 /* ---- what stands out ---- */
 
 static void take_means(const struct wf_form *form, const struct wf_form_answers *answers,
-                       int32_t means[static WF_FORM_DOMAIN_COUNT])
+                       int32_t means[static WF_FORM_SECTIONS_MAX])
 {
-    for (int domain = 0; domain < WF_FORM_DOMAIN_COUNT; domain++) {
+    for (int section = 0; section < WF_FORM_SECTIONS_MAX; section++) {
         int32_t sum = 0, scored = 0;
         for (int32_t i = 0; i < answers->count; i++) {
             const struct wf_form_item *item = wf_form_item_find(form, answers->rows[i].item);
-            if (!item || (int)item->domain != domain ||
-                answers->rows[i].score == WF_FORM_NOT_ENOUGH)
+            if (!item || item->section != section || answers->rows[i].score == WF_FORM_NOT_ENOUGH)
                 continue;
             sum += answers->rows[i].score;
             scored++;
         }
-        means[domain] = scored ? sum * 100 / scored : 0;
+        means[section] = scored ? sum * 100 / scored : 0;
     }
 }
 
-/* Scores are comparable only if both scales have the same range. */
-static bool is_comparable(const struct wf_form *form, const struct wf_form *other)
+/* Means are compared only within one form, or its versions in files that kept the section and the scale's range. */
+static bool is_comparable(const struct wf_form *form, const struct wf_form *other, int section)
 {
-    return form && other && form->scale[0].value == other->scale[0].value &&
+    return form && other && strcmp(form->name, other->name) == 0 &&
+           strcmp(form->sections[section].id, other->sections[section].id) == 0 &&
+           form->scale[0].value == other->scale[0].value &&
            form->scale[form->scale_count - 1].value == other->scale[other->scale_count - 1].value;
 }
 
@@ -36,20 +39,20 @@ static const struct wf_form *form_of(const struct ratings_policy *policy,
 
 /* Whether its mean is at least `points` below the mean of the other ratings that count. */
 static bool is_far_below(const struct ratings_policy *policy, const struct ratings_state *state,
-                         const struct ratings_request *request, int domain, int32_t points)
+                         const struct ratings_request *request, int section, int32_t points)
 {
     const struct wf_form *form = form_of(policy, request);
     int32_t sum = 0, others = 0;
     for (int32_t i = 0; i < state->request_count; i++) {
         const struct ratings_request *other = &state->requests[i];
-        if (other == request || other->state != RATINGS_COMPLETED || !other->means[domain] ||
-            !is_comparable(form, form_of(policy, other)))
+        if (other == request || other->state != RATINGS_COMPLETED || !other->means[section] ||
+            !is_comparable(form, form_of(policy, other), section))
             continue;
-        sum += other->means[domain];
+        sum += other->means[section];
         others++;
     }
-    return points > 0 && others > 0 && request->means[domain] > 0 &&
-           sum - request->means[domain] * others >= points * 100 * others;
+    return points > 0 && others > 0 && request->means[section] > 0 &&
+           sum - request->means[section] * others >= points * 100 * others;
 }
 
 static bool stands_out(const struct ratings_policy *policy, const struct ratings_state *state,
@@ -61,8 +64,8 @@ static bool stands_out(const struct ratings_policy *policy, const struct ratings
         return request->recommendation == WF_FORM_DO_NOT_RECOMMEND;
     wf_date sent = wf_policy_local_date(policy->book, association, request->link_at);
     int32_t points = wf_policy_edition(association, sent)->rating_low_points;
-    for (int domain = 0; domain < WF_FORM_DOMAIN_COUNT; domain++) {
-        if (is_far_below(policy, state, request, domain, points))
+    for (int section = 0; section < WF_FORM_SECTIONS_MAX; section++) {
+        if (is_far_below(policy, state, request, section, points))
             return true;
     }
     return false;

@@ -59,6 +59,8 @@ static void pack_page(const struct ratings_service *service, const struct rating
     page.due_on = due_on;
     page.form = (char *)request->form;
     page.form_version = (uint32_t)request->form_version;
+    page.form_category = (Endorse__V1__Category)request->category;
+    page.form_age_line = (Endorse__V1__AgeLine)request->age_line;
     page.begun = request->state == RATINGS_OPENED || request->answered_at;
     page.revision = (ProtobufCBinaryData){sizeof newest->sha256, (uint8_t *)newest->sha256};
     page.answered_on = answered_on(service, state, request, answered);

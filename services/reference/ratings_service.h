@@ -88,6 +88,9 @@ Endorse__V1__RatingKept *ratings_kept(const ProtobufCMessage *payload);
 int ratings_link_gone(struct wf_error *error); /* the same error for every bad link */
 
 /* ---- ratings_codec.c: messages -> events ---- */
+/* wf_handler.seal of a request.  It journals the chosen form, so that a replay with other files finds the same. */
+int ratings_pin_form(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
+                     struct wf_buffer *kept, struct wf_error *error);
 int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
                    struct wf_error *error);
 

@@ -17,7 +17,7 @@ static const struct wf_form form = {
     .scale_count = 3,
     .scale = {{.value = 1}, {.value = 2}, {.value = 3}},
     .item_count = 2,
-    .items = {{.id = "a", .domain = WF_FORM_REFLECTION}, {.id = "b", .domain = WF_FORM_THINKING}}};
+    .items = {{.id = "a", .section = 0}, {.id = "b", .section = 2}}};
 
 struct answer {
     char item[50];
@@ -86,6 +86,7 @@ static const char *field_prefix(enum wf_form_problem problem)
     case WF_FORM_REMARK_TOO_LONG:
         return "remark:";
     case WF_FORM_REMARKS_TOO_LONG:
+    case WF_FORM_TOTAL_TOO_LONG:
         return "remarks";
     case WF_FORM_RECOMMENDATION_MISSING:
     case WF_FORM_RECOMMENDATION_UNKNOWN:

@@ -80,10 +80,10 @@ START_TEST(the_shipped_form_is_read)
     ck_assert_int_ge(form->item_count, 12);
     ck_assert_int_le(form->item_count, 15);
     ck_assert_int_eq(form->scale_count, 5);
-    ck_assert_str_eq(form->sections[WF_FORM_WORKING].title, "Working with Others");
+    ck_assert_str_eq(form->sections[1].title, "Working with Others");
     ck_assert_int_eq(form->item_remark_max, 800);
     ck_assert_ptr_nonnull(wf_form_item_find(form, "watches-closely"));
-    ck_assert_int_eq(wf_form_item_find(form, "watches-closely")->domain, WF_FORM_THINKING);
+    ck_assert_int_eq(wf_form_item_find(form, "watches-closely")->section, 2);
 }
 END_TEST
 
@@ -109,12 +109,11 @@ static const struct {
     {"watches-closely", "-a", "an id is"},
     {"watches-closely", "a b", "an id is"},
     {"watches-closely", "an-id-of-thirty-three-letters-xyz", "an id is"},
-    {"remarks_max = 4000", "remarks_max = 9601", "all remarks together"},
-    {"domain \"thinking\"", "domain \"feeling\"", "no domain \"feeling\""},
+    {"domain \"thinking\"", "domain \"Feeling\"", "domain \"Feeling\": an id is"},
     {"item \"watches-closely\"", "item \"Watches closely\"", "item \"Watches closely\""},
     {"item \"watches-closely\"", "item \"keeps-promises\"", "keeps-promises"},
-    {"domain = \"thinking\"", "domain = \"\"", "needs one of the three domains"},
-    {"remarks_max = 4000", "remarks_max = 19999", "all remarks together"},
+    {"domain = \"thinking\"", "domain = \"\"", "needs one of the form's domains"},
+    {"remarks_max = 4000", "remarks_max = 20001", "remarks_max must be 1"},
     {"item_remark_max = 800", "item_remark_max = 0", "item_remark_max must be 1"},
 };
 

@@ -265,7 +265,7 @@ START_TEST(spec_2_7_two_points_below_the_others_is_marked)
     rate(4, 2, WF_FORM_RECOMMEND); /* the others' mean is 2.67 now */
     ck_assert(!state.requests[0].marked);
     ck_assert(effects.report[0]);
-    ck_assert_int_eq(state.requests[0].means[WF_FORM_REFLECTION], 100);
+    ck_assert_int_eq(state.requests[0].means[0], 100);
 }
 END_TEST
 

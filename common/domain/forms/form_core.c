@@ -30,6 +30,38 @@ const struct wf_form *wf_form_named(const struct wf_materials *book, const char 
     return material ? material->body : NULL;
 }
 
+static bool includes(unsigned bits, int value)
+{
+    return bits == 0 || value == 0 || (value > 0 && value < 32 && (bits >> value & 1) != 0);
+}
+
+bool wf_form_item_is_for(const struct wf_form_item *item, int category, int age_line)
+{
+    return includes(item->categories, category) && includes(item->age_lines, age_line);
+}
+
+const struct wf_form *wf_form_select(const struct wf_form *form, int category, int age_line,
+                                     struct wf_form *copy)
+{
+    if (!form)
+        return NULL;
+    *copy = *form;
+    copy->item_count = 0;
+    for (int32_t i = 0; i < form->item_count; i++) {
+        if (wf_form_item_is_for(&form->items[i], category, age_line))
+            copy->items[copy->item_count++] = form->items[i];
+    }
+    return copy;
+}
+
+/* This is an estimate, so it is rounded up to five minutes. */
+int32_t wf_form_minutes(const struct wf_form *form)
+{
+    enum { BASE_SECONDS = 300, ITEM_SECONDS = 35, STEP_SECONDS = 300 };
+    int32_t seconds = BASE_SECONDS + ITEM_SECONDS * form->item_count;
+    return (seconds + STEP_SECONDS - 1) / STEP_SECONDS * STEP_SECONDS / 60;
+}
+
 const struct wf_form_item *wf_form_item_find(const struct wf_form *form, const char *id)
 {
     for (int32_t i = 0; i < form->item_count; i++)
@@ -101,15 +133,19 @@ enum wf_form_problem wf_form_check(const struct wf_form *form,
     if (!item)
         item = &ignored;
     *item = "";
+    int64_t total = answers->remarks_bytes;
     for (int32_t i = 0; i < answers->count; i++) {
         enum wf_form_problem problem = check_answer(form, answers, i);
         if (problem != WF_FORM_OK) {
             *item = answers->rows[i].item;
             return problem;
         }
+        total += answers->rows[i].remark_bytes;
     }
     if (answers->remarks_bytes > form->remarks_max)
         return WF_FORM_REMARKS_TOO_LONG;
+    if (total > WF_FORM_REMARKS_TOTAL_MAX)
+        return WF_FORM_TOTAL_TOO_LONG;
     if (draft)
         return WF_FORM_OK;
     for (int32_t i = 0; i < form->item_count; i++)

@@ -1,10 +1,8 @@
 /* wf_form.h - rating forms as data: what a rater is asked, and what counts as an answer.
  *
- * A form is one file of deploy/forms.  It has a date from which it is in force; a request keeps the
- * form that was in force when the rater was asked, so old files stay in the folder and an old
- * answer can be judged again the same way.  Look-ups and the check are pure: no I/O, allocation or
- * clock. The gateway renders forms and checks them before sending; the owner (endorse-reference)
- * checks again. */
+ * A form is a file or a published version (wf_material.h).  A request keeps the form that it got, so an old answer can
+ * be judged again the same way.  Look-ups and the check are pure.  The gateway checks answers before sending them, and
+ * their owner, reference, checks again. */
 #ifndef WF_FORM_H
 #define WF_FORM_H
 
@@ -15,26 +13,14 @@
 #include <stdint.h>
 
 enum {
-    WF_FORM_ITEMS_MAX = 24,
+    WF_FORM_ITEMS_MAX = 80,
+    WF_FORM_SECTIONS_MAX = 12,
+    WF_FORM_LABEL_MAX = 160,
     WF_FORM_SCALE_MAX = 7,
     WF_FORM_ID_MAX = 32,
     WF_FORM_NOT_ENOUGH = 0, /* the score of "not enough information"; no scale may use it */
-    /* The largest paper a form may ask for: what a rater sends must fit the message and the
-     * sealed paper of endorse-reference.  The file reader refuses a form that could be larger. */
+    /* Bytes of all remarks of one rating together, which must fit one message. */
     WF_FORM_REMARKS_TOTAL_MAX = 20000
-};
-
-/*      symbol                  name in the file */
-#define WF_FORM_DOMAINS(X)                                                                         \
-    X(WF_FORM_REFLECTION, "reflection")                                                            \
-    X(WF_FORM_WORKING, "working-with-others")                                                      \
-    X(WF_FORM_THINKING, "thinking")
-
-enum wf_form_domain {
-#define WF_X(symbol, name) symbol,
-    WF_FORM_DOMAINS(WF_X)
-#undef WF_X
-        WF_FORM_DOMAIN_COUNT
 };
 
 enum wf_form_recommendation {
@@ -46,25 +32,27 @@ enum wf_form_recommendation {
 bool wf_form_recommendation_find(const char *name, enum wf_form_recommendation *recommendation);
 
 struct wf_form_item {
-    char id[WF_FORM_ID_MAX + 1]; /* stable, stored with answers: "notices-own-reactions" */
-    enum wf_form_domain domain;
+    char id[WF_FORM_ID_MAX + 1];    /* stable, stored with answers: "notices-own-reactions" */
+    int32_t section;                /* an index into the form's sections */
+    unsigned categories, age_lines; /* bits by the proto enums; 0: all */
     char text[320];
 };
 struct wf_form_choice {
     int32_t value; /* 1..100, ascending */
-    char label[64];
+    char label[WF_FORM_LABEL_MAX + 1];
 };
 struct wf_form_section {
-    char title[80];
-    char guidance[400];
+    char id[WF_FORM_ID_MAX + 1];
+    char title[WF_FORM_LABEL_MAX + 1];
+    char guidance[1000 + 1]; /* may be empty */
 };
 
 struct wf_form {
     const struct wf_material *material; /* whose it is, for whom, and since when */
     char name[WF_FORM_ID_MAX + 1];
     int32_t version;
-    char title[120];
-    char introduction[800];
+    char title[WF_MATERIAL_TITLE_MAX + 1];
+    char introduction[4000 + 1];  /* An empty line begins a paragraph, also in guidance. */
     char privacy_waived[500];     /* shown if the applicant waived the right to see it */
     char privacy_not_waived[500]; /* shown if not, and reasons for a deferral may be shared */
     /* Shown instead if the association shares nothing, or shares the whole form.  Empty: that rule
@@ -72,17 +60,18 @@ struct wf_form {
     char privacy_nothing[500];
     char privacy_form[500];
     bool reviewers_read_declines; /* as promised to raters; otherwise only staff */
-    char not_enough_label[80];
+    char not_enough_label[WF_FORM_LABEL_MAX + 1];
     bool item_remarks; /* each item has room for a remark */
-    char item_remark_label[80];
+    char item_remark_label[WF_FORM_LABEL_MAX + 1];
     int32_t item_remark_max; /* bytes; 0 without item remarks */
-    char remarks_label[160];
+    char remarks_label[WF_FORM_LABEL_MAX + 1];
     int32_t remarks_max; /* bytes */
     char recommendation_question[240];
-    char recommend_label[120];
-    char do_not_recommend_label[120];
+    char recommend_label[WF_FORM_LABEL_MAX + 1];
+    char do_not_recommend_label[WF_FORM_LABEL_MAX + 1];
     char decline_question[240];
-    struct wf_form_section sections[WF_FORM_DOMAIN_COUNT];
+    int32_t section_count;
+    struct wf_form_section sections[WF_FORM_SECTIONS_MAX]; /* Some may have no items. */
     int32_t scale_count;
     struct wf_form_choice scale[WF_FORM_SCALE_MAX];
     int32_t item_count;
@@ -105,6 +94,13 @@ const struct wf_form *wf_form_for(const struct wf_materials *book,
 /* This exact form; NULL if it is no longer in the folder. */
 const struct wf_form *wf_form_named(const struct wf_materials *book, const char *name,
                                     int32_t version);
+/* Whether raters for this category and age line get the item.  0 stands for any. */
+bool wf_form_item_is_for(const struct wf_form_item *item, int category, int age_line);
+/* Copies the form with only those items, and returns the copy.  Sections keep their indexes.  NULL gives NULL. */
+const struct wf_form *wf_form_select(const struct wf_form *form, int category, int age_line,
+                                     struct wf_form *copy);
+/* About how long a rater needs. */
+int32_t wf_form_minutes(const struct wf_form *form);
 /* NULL if the form has no such item. */
 const struct wf_form_item *wf_form_item_find(const struct wf_form *form, const char *id);
 

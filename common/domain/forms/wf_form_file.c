@@ -112,41 +112,54 @@ int form_read_association(cfg_t *cfg, struct wf_material *material, struct wf_er
     return 0;
 }
 
-static bool domain_find(const char *name, enum wf_form_domain *domain)
+static int read_section(cfg_t *cfg, struct wf_form_section *section, struct wf_error *error)
 {
-    static const char *const names[] = {
-#define WF_X(symbol, name) name,
-        WF_FORM_DOMAINS(WF_X)
-#undef WF_X
-    };
-    for (size_t i = 0; i < WF_FORM_DOMAIN_COUNT; i++)
-        if (name && !strcmp(names[i], name)) {
-            *domain = (enum wf_form_domain)i;
-            return true;
-        }
-    return false;
+    const char *id = cfg_title(cfg), *guidance = cfg_getstr(cfg, "guidance");
+    if (!form_is_slug(id))
+        return wf_conf_wrong(cfg, error, "domain \"%.40s\": an id is 1 to %d of a-z, 0-9 and -", id,
+                             WF_FORM_ID_MAX);
+    (void)g_strlcpy(section->id, id, sizeof section->id);
+    if (guidance && copy_text(cfg, "guidance", section->guidance, sizeof section->guidance, error))
+        return -1;
+    return copy_text(cfg, "title", section->title, sizeof section->title, error);
+}
+
+/* Earlier releases knew only these sections, and stored a rating's means in this order, whatever the file's. */
+static const char *const fixed_sections[] = {"reflection", "working-with-others", "thinking"};
+
+static bool has_fixed_order(cfg_t *cfg, const struct wf_material *material)
+{
+    bool is_fixed = material->origin != WF_MATERIAL_PUBLISHED &&
+                    cfg_size(cfg, "domain") == G_N_ELEMENTS(fixed_sections);
+    for (size_t i = 0; is_fixed && i < G_N_ELEMENTS(fixed_sections); i++)
+        is_fixed = cfg_gettsec(cfg, "domain", fixed_sections[i]) != NULL;
+    return is_fixed;
 }
 
 static int read_sections(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
 {
-    unsigned seen = 0;
-    for (unsigned i = 0; i < cfg_size(cfg, "domain"); i++) {
-        cfg_t *section = cfg_getnsec(cfg, "domain", i);
-        enum wf_form_domain domain;
-        if (!domain_find(cfg_title(section), &domain))
-            return wf_conf_wrong(section, error, "there is no domain \"%.40s\"",
-                                 cfg_title(section));
-        struct wf_form_section *to = &form->sections[domain];
-        if (copy_text(section, "title", to->title, sizeof to->title, error) ||
-            copy_text(section, "guidance", to->guidance, sizeof to->guidance, error))
+    unsigned count = cfg_size(cfg, "domain");
+    if (count < 1 || count > WF_FORM_SECTIONS_MAX)
+        return wf_conf_wrong(cfg, error, "a form has 1 to %d domains", WF_FORM_SECTIONS_MAX);
+    bool is_fixed = has_fixed_order(cfg, form->material);
+    for (unsigned i = 0; i < count; i++) {
+        cfg_t *section = is_fixed ? cfg_gettsec(cfg, "domain", fixed_sections[i])
+                                  : cfg_getnsec(cfg, "domain", i);
+        if (read_section(section, &form->sections[i], error))
             return -1;
-        seen |= 1u << domain;
     }
-    if (seen != (1u << WF_FORM_DOMAIN_COUNT) - 1)
-        return wf_conf_wrong(cfg, error,
-                             "the three domains reflection, working-with-others and thinking must "
-                             "all be there");
+    form->section_count = (int32_t)count;
     return 0;
+}
+
+/* -1 if the form has no such section. */
+static int32_t section_index(const struct wf_form *form, const char *id)
+{
+    for (int32_t i = 0; i < form->section_count; i++) {
+        if (g_strcmp0(form->sections[i].id, id) == 0)
+            return i;
+    }
+    return -1;
 }
 
 static int read_scale(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
@@ -172,30 +185,34 @@ static int read_scale(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
     return 0;
 }
 
-static int read_item(cfg_t *section, struct wf_form_item *item, struct wf_error *error)
+static int read_item(cfg_t *section, const struct wf_form *form, struct wf_form_item *item,
+                     struct wf_error *error)
 {
     const char *id = cfg_title(section);
     if (!form_is_slug(id))
         return wf_conf_wrong(section, error, "item \"%.40s\": an id is 1 to %d of a-z, 0-9 and -",
                              id, WF_FORM_ID_MAX);
     memcpy(item->id, id, strlen(id) + 1);
-    if (!domain_find(cfg_getstr(section, "domain"), &item->domain))
-        return wf_conf_wrong(section, error, "item \"%s\" needs one of the three domains", id);
+    item->section = section_index(form, cfg_getstr(section, "domain"));
+    if (item->section < 0)
+        return wf_conf_wrong(section, error, "item \"%s\" needs one of the form's domains", id);
+    if (form_read_bits(section, "categories", &endorse__v1__category__descriptor, &item->categories,
+                       error) ||
+        form_read_bits(section, "age_lines", &endorse__v1__age_line__descriptor, &item->age_lines,
+                       error))
+        return -1;
     return copy_text(section, "text", item->text, sizeof item->text, error);
 }
 
 static int read_items(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
 {
-    unsigned count = cfg_size(cfg, "item"), domains = 0;
+    unsigned count = cfg_size(cfg, "item");
     if (count < 1 || count > WF_FORM_ITEMS_MAX)
         return wf_conf_wrong(cfg, error, "a form has 1 to %d items", WF_FORM_ITEMS_MAX);
     for (unsigned i = 0; i < count; i++) {
-        if (read_item(cfg_getnsec(cfg, "item", i), &form->items[i], error))
+        if (read_item(cfg_getnsec(cfg, "item", i), form, &form->items[i], error))
             return -1;
-        domains |= 1u << form->items[i].domain;
     }
-    if (domains != (1u << WF_FORM_DOMAIN_COUNT) - 1)
-        return wf_conf_wrong(cfg, error, "each of the three domains needs an item");
     form->item_count = (int32_t)count;
     return 0;
 }
@@ -209,11 +226,6 @@ static int read_limits(cfg_t *cfg, struct wf_form *form, struct wf_error *error)
     if (form->item_remarks &&
         read_number(cfg, "item_remark_max", 1, 4000, &form->item_remark_max, error))
         return -1;
-    if (form->remarks_max + form->item_count * form->item_remark_max > WF_FORM_REMARKS_TOTAL_MAX)
-        return wf_conf_wrong(cfg, error,
-                             "all remarks together could be longer than %d bytes; lower "
-                             "item_remark_max or remarks_max",
-                             WF_FORM_REMARKS_TOTAL_MAX);
     return 0;
 }
 
@@ -262,7 +274,9 @@ static int read_source(const struct wf_material_source *source, struct wf_materi
                                          CFG_STR("guidance", NULL, CFGF_NONE), CFG_END()};
     static cfg_opt_t choice_options[] = {CFG_STR("label", NULL, CFGF_NONE), CFG_END()};
     static cfg_opt_t item_options[] = {CFG_STR("domain", NULL, CFGF_NONE),
-                                       CFG_STR("text", NULL, CFGF_NONE), CFG_END()};
+                                       CFG_STR("text", NULL, CFGF_NONE),
+                                       CFG_STR_LIST("categories", NULL, CFGF_NONE),
+                                       CFG_STR_LIST("age_lines", NULL, CFGF_NONE), CFG_END()};
     enum { LIST = CFGF_MULTI | CFGF_TITLE | CFGF_NO_TITLE_DUPES };
     static const cfg_opt_t options[] = {
 #define X(member) CFG_STR(#member, NULL, CFGF_NONE),
@@ -294,17 +308,17 @@ static int read_source(const struct wf_material_source *source, struct wf_materi
 /* An answer must mean the same, and be promised the same, in either language. */
 static bool differs_only_in_words(const struct wf_form *one, const struct wf_form *other)
 {
-    bool same = one->item_count == other->item_count && one->scale_count == other->scale_count &&
-                one->item_remarks == other->item_remarks &&
-                one->item_remark_max == other->item_remark_max &&
-                one->remarks_max == other->remarks_max &&
-                !one->privacy_nothing[0] == !other->privacy_nothing[0] &&
-                !one->privacy_form[0] == !other->privacy_form[0];
+    bool same =
+        one->item_count == other->item_count && one->scale_count == other->scale_count &&
+        one->section_count == other->section_count && one->item_remarks == other->item_remarks &&
+        one->item_remark_max == other->item_remark_max && one->remarks_max == other->remarks_max &&
+        !one->privacy_nothing[0] == !other->privacy_nothing[0] &&
+        !one->privacy_form[0] == !other->privacy_form[0];
     for (int32_t i = 0; same && i < one->scale_count; i++)
         same = one->scale[i].value == other->scale[i].value;
     for (int32_t i = 0; same && i < one->item_count; i++)
         same = strcmp(one->items[i].id, other->items[i].id) == 0 &&
-               one->items[i].domain == other->items[i].domain;
+               one->items[i].section == other->items[i].section;
     return same;
 }
 
@@ -313,11 +327,15 @@ static int read_spanish(struct wf_material *material, struct wf_error *error)
     const struct wf_form *form = material->body;
     struct wf_form *spanish = material->spanish = g_new0(struct wf_form, 1);
     struct wf_material unused = {0}; /* The English form says whose it is, and for whom. */
+    spanish->material = material;
     if (read_source(&material->spanish_source, &unused, spanish, error))
         return -1;
-    spanish->material = material;
     spanish->version = form->version;
     memcpy(spanish->name, form->name, sizeof spanish->name);
+    for (int32_t i = 0; i < form->item_count; i++) {
+        spanish->items[i].categories = form->items[i].categories;
+        spanish->items[i].age_lines = form->items[i].age_lines;
+    }
     if (differs_only_in_words(form, spanish))
         return 0;
     g_autofree char *name = g_path_get_basename(material->source.path);

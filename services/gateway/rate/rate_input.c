@@ -137,13 +137,21 @@ static void check_item(const struct wf_form *form, const struct rate_input *inpu
         find(findings, item, "remark:", id, wf_form_problem_sentence(WF_FORM_REMARK_TOO_LONG));
 }
 
+static size_t remarks_total(const struct wf_form *form, const struct rate_input *input)
+{
+    size_t total = strlen(input->remarks);
+    for (int item = 0; item < form->item_count; item++)
+        total += strlen(input->item_remarks[item]);
+    return total;
+}
+
 void rate_input_check(const struct wf_form *form, const struct rate_input *input, bool draft,
                       struct rate_findings *findings)
 {
     enum wf_form_recommendation recommendation = WF_FORM_NO_RECOMMENDATION;
-    for (int domain = 0; domain < WF_FORM_DOMAIN_COUNT; domain++) {
+    for (int section = 0; section < form->section_count; section++) {
         for (int item = 0; item < form->item_count; item++) {
-            if ((int)form->items[item].domain == domain)
+            if (form->items[item].section == section)
                 check_item(form, input, item, draft, findings);
         }
     }
@@ -155,6 +163,8 @@ void rate_input_check(const struct wf_form *form, const struct rate_input *input
              wf_form_problem_sentence(WF_FORM_RECOMMENDATION_MISSING));
     if (strlen(input->remarks) > (size_t)form->remarks_max)
         find(findings, -1, "remarks", "", wf_form_problem_sentence(WF_FORM_REMARKS_TOO_LONG));
+    if (remarks_total(form, input) > WF_FORM_REMARKS_TOTAL_MAX)
+        find(findings, -1, "", "", wf_form_problem_sentence(WF_FORM_TOTAL_TOO_LONG));
 }
 
 void rate_message_make(const struct wf_form *form, const struct rate_input *input,

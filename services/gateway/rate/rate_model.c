@@ -2,6 +2,8 @@
 
 #include "gateway_page.h"
 #include "wf_category_names.h"
+#include "wf_form_page.h"
+#include "wf_list.h"
 #include "wf_locale.h"
 #include "wf_policy.h"
 #include "wf_say.h"
@@ -56,8 +58,7 @@ static json_t *head(const struct rate_view *view)
     wf_put_text(model, "short",
                 wf_category_abbreviation(view->edition, view->category, view->age_line));
     put_said(model, "role", view, role_of(view->role));
-    wf_put_text(model, "form_title", view->form->title);
-    wf_put_text(model, "introduction", view->form->introduction);
+    (void)json_object_update_new(model, wf_form_model(view->form));
     wf_put_text(model, "decline_question", view->form->decline_question);
     wf_put_text(model, "privacy", wf_form_privacy(view->form, view->waived, view->promise));
     return model;
@@ -83,105 +84,33 @@ static const char *finding_of(const struct rate_findings *findings, const char *
     return "";
 }
 
-static json_t *choice(int32_t value, const char *label, bool checked, bool not_enough)
+static void fill_item(json_t *item, const struct wf_form *form, const struct rate_input *input,
+                      const struct rate_findings *findings)
 {
-    json_t *object = json_object();
-    wf_put_number(object, "value", value);
-    wf_put_text(object, "label", label);
-    wf_put_flag(object, "checked", checked);
-    wf_put_flag(object, "not_enough", not_enough);
-    return object;
+    int64_t index = wf_number_in(item, "index");
+    const char *remark_error = finding_of(findings, "remark:", form->items[index].id);
+    const char *error = finding_of(findings, "item:", form->items[index].id);
+    wf_put_text(item, "error", *error ? error : remark_error);
+    FOR_EACH_IN (choice, json_object_get(item, "choices"))
+        wf_put_flag(choice, "checked", wf_number_in(choice, "value") == input->scores[index]);
+    if (!form->item_remarks)
+        return;
+    json_t *remark = json_object_get(item, "remark");
+    wf_put_text(remark, "value", input->item_remarks[index]);
+    wf_put_text(remark, "error", remark_error);
+    wf_put_flag(remark, "open", *input->item_remarks[index] || *remark_error);
 }
 
-static json_t *choices_model(const struct wf_form *form, int32_t score)
+static void fill_answers(json_t *model, const struct wf_form *form, const struct rate_input *input,
+                         const struct rate_findings *findings)
 {
-    json_t *choices = json_array();
-    for (int32_t i = 0; i < form->scale_count; i++)
-        wf_append(choices, choice(form->scale[i].value, form->scale[i].label,
-                                  score == form->scale[i].value, false));
-    wf_append(choices, choice(WF_FORM_NOT_ENOUGH, form->not_enough_label,
-                              score == WF_FORM_NOT_ENOUGH, true));
-    return choices;
-}
-
-static json_t *remark_model(const struct wf_form *form, const struct wf_form_item *item,
-                            const char *value, const char *error)
-{
-    char field[RATE_FIELD_MAX];
-    json_t *object = json_object();
-    (void)snprintf(field, sizeof field, "remark:%s", item->id);
-    wf_put_text(object, "field", field);
-    wf_put_text(object, "label", form->item_remark_label);
-    wf_put_text(object, "about", item->text);
-    wf_put_text(object, "value", value);
-    wf_put_text(object, "error", error);
-    wf_put_flag(object, "open", *value || *error);
-    return object;
-}
-
-static json_t *item_model(const struct wf_form *form, int number, const struct rate_input *input,
-                          const struct rate_findings *findings)
-{
-    const struct wf_form_item *item = &form->items[number];
-    const char *remark_error = finding_of(findings, "remark:", item->id);
-    const char *error = finding_of(findings, "item:", item->id);
-    char field[RATE_FIELD_MAX];
-    json_t *object = json_object();
-    (void)snprintf(field, sizeof field, "item:%s", item->id);
-    wf_put_text(object, "field", field);
-    wf_put_text(object, "text", item->text);
-    wf_put_text(object, "error", *error ? error : remark_error);
-    wf_put(object, "choices", choices_model(form, input->scores[number]));
-    if (form->item_remarks)
-        wf_put(object, "remark",
-               remark_model(form, item, input->item_remarks[number], remark_error));
-    return object;
-}
-
-static json_t *section_model(const struct wf_form *form, int domain)
-{
-    char id[24];
-    json_t *object = json_object();
-    (void)snprintf(id, sizeof id, "domain-%d", domain + 1);
-    wf_put_text(object, "id", id);
-    wf_put_number(object, "number", domain + 1);
-    wf_put_text(object, "title", form->sections[domain].title);
-    wf_put_text(object, "guidance", form->sections[domain].guidance);
-    return object;
-}
-
-static json_t *sections_model(const struct wf_form *form, const struct rate_input *input,
-                              const struct rate_findings *findings)
-{
-    json_t *sections = json_array();
-    for (int domain = 0; domain < WF_FORM_DOMAIN_COUNT; domain++) {
-        json_t *section = section_model(form, domain);
-        json_t *items = json_array();
-        for (int item = 0; item < form->item_count; item++) {
-            if ((int)form->items[item].domain == domain)
-                wf_append(items, item_model(form, item, input, findings));
-        }
-        wf_put(section, "items", items);
-        wf_append(sections, section);
+    FOR_EACH_IN (section, json_object_get(model, "sections")) {
+        FOR_EACH_IN (item, json_object_get(section, "items"))
+            fill_item(item, form, input, findings);
     }
-    return sections;
-}
-
-static void add_recommendations(json_t *model, const struct wf_form *form, const char *chosen)
-{
-    const char *const rows[][2] = {{"recommend", form->recommend_label},
-                                   {"do-not-recommend", form->do_not_recommend_label}};
-    json_t *list = json_array();
-    for (int i = 0; i < 2; i++) {
-        json_t *row = json_object();
-        wf_put_text(row, "value", rows[i][0]);
-        wf_put_text(row, "label", rows[i][1]);
-        wf_put_flag(row, "checked", strcmp(chosen, rows[i][0]) == 0);
-        wf_append(list, row);
-    }
-    wf_put(model, "recommendations", list);
-    wf_put_text(model, "recommendation_question", form->recommendation_question);
-    wf_put_text(model, "remarks_label", form->remarks_label);
+    FOR_EACH_IN (choice, json_object_get(model, "recommendations"))
+        wf_put_flag(choice, "checked",
+                    strcmp(wf_text_in(choice, "value"), input->recommendation) == 0);
 }
 
 /* The summary links to each field by its question; the error itself is shown at the field. */
@@ -210,7 +139,6 @@ static void add_progress(json_t *model, const struct wf_form *form, const struct
     for (int item = 0; item < form->item_count; item++)
         done += input->scores[item] != RATE_UNANSWERED;
     wf_put_number(model, "done", done);
-    wf_put_number(model, "total", form->item_count);
 }
 
 bool rate_will_not_count(const struct rate_view *view, const struct rate_input *input)
@@ -229,8 +157,7 @@ json_t *rate_form_model(const struct rate_view *view, const struct rate_input *i
     for (unsigned i = 0; i < said.count; i++)
         said.rows[i].text = wf_in(view->locale, said.rows[i].text);
     add_findings(model, view, &said);
-    wf_put(model, "sections", sections_model(view->form, input, &said));
-    add_recommendations(model, view->form, input->recommendation);
+    fill_answers(model, view->form, input, &said);
     add_progress(model, view->form, input);
     wf_put_text(model, "recommendation_error", finding_of(&said, "recommendation", ""));
     wf_put_text(model, "remarks", input->remarks);
@@ -283,18 +210,7 @@ json_t *rate_door_model(const struct rate_view *view, const Endorse__V1__RatingP
 
 json_t *rate_questions_model(const struct rate_view *view)
 {
-    const struct wf_form *form = view->form;
-    struct rate_input input;
-    struct rate_findings findings = {0};
     json_t *model = head(view);
-    json_t *scale = json_array();
-    for (int32_t i = 0; i < form->scale_count; i++)
-        wf_append(scale, json_string(form->scale[i].label));
-    wf_append(scale, json_string(form->not_enough_label));
-    wf_put(model, "scale", scale);
-    rate_input_from_draft(form, NULL, &input);
-    wf_put(model, "sections", sections_model(form, &input, &findings));
-    add_recommendations(model, form, "");
     wf_put_flag(model, "has_link", *view->token != '\0');
     return model;
 }

@@ -42,6 +42,8 @@ void serve_questions(struct page *page)
     }
     gateway_page_for(page, association);
     view.locale = page->web.locale;
-    view.form = wf_material_in(view.form->material, view.locale);
+    struct wf_form selected;
+    view.form = wf_form_select(wf_material_in(view.form->material, view.locale), view.category,
+                               view.age_line, &selected);
     page_show(page, "rate_questions.html", TEXT_QUESTIONS, rate_questions_model(&view));
 }

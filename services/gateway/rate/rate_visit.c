@@ -44,24 +44,27 @@ static void make_view(struct rate_visit *visit)
         association ? gateway_branding(gateway, association) : NULL;
     const struct wf_form *form = wf_form_named(gateway_materials(visit->page->gateway), page->form,
                                                (int32_t)page->form_version);
-    visit->view = (struct rate_view){
-        .token = visit->token,
-        .association = branding ? branding->name : page->association,
-        .locale = visit->page->web.locale,
-        .edition = association ? gateway_edition(gateway, association) : NULL,
-        .applicant = applicant_name(visit),
-        .category = (int)page->category,
-        .age_line = (int)page->age_line,
-        .role = (int)page->role,
-        .waived = page->waived,
-        .promise = (enum wf_form_promise)page->promise,
-        .due = WF_NO_DATE,
-        .form = form ? wf_material_in(form->material, visit->page->web.locale) : NULL,
-        .contact = branding ? &branding->contact : NULL,
-        .answered_on = page->answered_on,
-        .device_key = visit->device_key,
-        .may_change = page->may_change,
-        .uncounted_from = page->uncounted_from};
+    if (form)
+        form = wf_form_select(wf_material_in(form->material, visit->page->web.locale),
+                              (int)page->form_category, (int)page->form_age_line, &visit->form);
+    visit->view =
+        (struct rate_view){.token = visit->token,
+                           .association = branding ? branding->name : page->association,
+                           .locale = visit->page->web.locale,
+                           .edition = association ? gateway_edition(gateway, association) : NULL,
+                           .applicant = applicant_name(visit),
+                           .category = (int)page->category,
+                           .age_line = (int)page->age_line,
+                           .role = (int)page->role,
+                           .waived = page->waived,
+                           .promise = (enum wf_form_promise)page->promise,
+                           .due = WF_NO_DATE,
+                           .form = form,
+                           .contact = branding ? &branding->contact : NULL,
+                           .answered_on = page->answered_on,
+                           .device_key = visit->device_key,
+                           .may_change = page->may_change,
+                           .uncounted_from = page->uncounted_from};
     (void)wf_date_parse(page->due_on, &visit->view.due);
 }
 

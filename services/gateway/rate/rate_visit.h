@@ -32,6 +32,7 @@ struct rate_visit {
     /* From the owner's latest answer */
     const Endorse__V1__RatingPage *link;
     struct wf_person_card applicant;
+    struct wf_form form; /* with only this request's items */
     struct rate_view view;
     struct rate_merge merge;
     struct rate_findings findings;

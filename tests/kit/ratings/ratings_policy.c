@@ -54,6 +54,7 @@ static struct wf_materials *make_forms(void)
     form->scale_count = 3;
     for (int i = 0; i < 3; i++)
         form->scale[i].value = i + 1;
+    form->section_count = 1;
     form->item_count = 8;
     for (int i = 0; i < 8; i++)
         form->items[i].id[0] = (char)('a' + i);
