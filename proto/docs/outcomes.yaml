@@ -178,6 +178,7 @@ members: |
   rule            string        The rule that set the next step.
   score           number        The score of the essays.
   since           date          The day this status began.
+  form            string        The exam form for part two, if one was chosen.
   sittingOn       date          The day of the exam.
   staffId         string        The ID of the staff member who acted.
   state           string        The [application's state](/docs/objects#ApplicationSummary).

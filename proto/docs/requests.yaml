@@ -701,6 +701,7 @@ shapes:
     examId    string     Your ID for the attempt.
     attempt   integer    The attempt, counted from 1.
     sittingOn date       The day of the exam.
+    form?     string     The form for part two, if one was chosen at scheduling.
     status    scheduled|being-scored|passed|not-passed|canceled Nothing more is shown until the result.
     result?   ExamResult The released result.
   RatingPage: |
@@ -875,12 +876,17 @@ shapes:
     itemsToPass    integer    How many must be correct.
     eligibleDays?  integer    The days from approval in which to take the exam.
     retakeWaitDays integer    The days before a retake.
-    forms          ExamForm[] The forms for part two.
+    forms          ExamForm[] The forms for part two. The first is the one that we propose.
   ExamForm: |
     form     string  The name to send with the essays.
     title    string  Its title.
     language string  Its language.
-    answers  integer How many answers it takes.
+    answers  integer How many answers it takes. If it has more prompts, examinees choose, and you send `prompts` with the essays.
+    prompts  ExamPrompt[] Its vignettes, in order. Their words are secret.
+    sample?  boolean It is our invented sample, and not the association's own exam.
+  ExamPrompt: |
+    id       string  The ID to send in `prompts`.
+    required boolean Every examinee answers it.
   RenewalHours: |
     trainingHundredths  integer Hours of training times 100.
     diversityHundredths integer Of those, on diversity, equity, and inclusion.

@@ -99,18 +99,29 @@ json_t *read_fees(const struct wf_association *association, wf_date on, int32_t 
     return fees;
 }
 
-/* Names the forms, but never their questions. */
+/* Names a form and its prompts, but never their words. */
+static json_t *exam_form_json(const struct wf_exam_form *form)
+{
+    json_t *prompts = json_array();
+    bool are_all_required = form->answer_count == form->prompt_count;
+    for (int32_t i = 0; i < form->prompt_count; i++)
+        wf_append(prompts, json_pack("{s:s s:b}", "id", form->prompts[i].id, "required",
+                                     are_all_required || form->prompts[i].is_required));
+    return json_pack("{s:s s:s s:s s:i s:o s:o*}", "form", form->name, "title", form->title,
+                     "language", form->language, "answers", form->answer_count, "prompts", prompts,
+                     "sample", form->material->origin == WF_MATERIAL_SAMPLE ? json_true() : NULL);
+}
+
 static json_t *exam_json(const struct rules *rules, int32_t category)
 {
     const struct wf_materials *book = rules->policy->materials;
     json_t *exam = json_object(), *forms = json_array();
     struct wf_material_need need = {rules->association->id, category, 0, rules->on, rules->now};
+    const struct wf_material *proposed = wf_material_choose(book, WF_MATERIAL_EXAM, &need);
     FOR_EACH_MATERIAL (material, book, WF_MATERIAL_EXAM) {
-        const struct wf_exam_form *form = material->body;
         if (wf_material_is_offered(book, material, &need))
-            wf_append(forms,
-                      json_pack("{s:s s:s s:s s:i}", "form", form->name, "title", form->title,
-                                "language", form->language, "answers", form->prompt_count));
+            (void)json_array_insert_new(forms, material == proposed ? 0 : json_array_size(forms),
+                                        exam_form_json(material->body));
     }
     wf_put_number(exam, "items", rules->edition->exam_part1_items);
     wf_put_number(exam, "itemsToPass", rules->edition->exam_part1_pass);

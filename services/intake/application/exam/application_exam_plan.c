@@ -178,6 +178,7 @@ json_t *application_exam_outcome(const struct wf_materials *forms,
     if (effect->outcome == INTAKE_OUTCOME_EXAM_SITTING) {
         wf_put_number(data, "attempt", exam->attempt);
         wf_put(data, "sittingOn", json_date(exam->sitting_on));
+        wf_put_optional(data, "form", exam->sitting_form);
     } else if (effect->outcome == INTAKE_OUTCOME_EXAM_PART) {
         wf_put_number(data, "part", EXAM_PART_ONE);
         wf_put_flag(data, "passed", exam->part_one == EXAM_PASSED);
