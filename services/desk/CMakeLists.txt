@@ -6,7 +6,8 @@ wf_library(
 file(GLOB templates CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/templates/* ${CMAKE_SOURCE_DIR}/common/domain/check/*.html)
 list(APPEND templates ${CMAKE_SOURCE_DIR}/common/web/assets/style.css
      ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg ${CMAKE_SOURCE_DIR}/common/web/assets/autosave.js
-     ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
+     ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html
+     ${CMAKE_SOURCE_DIR}/common/domain/forms/exam_criterion.html ${CMAKE_SOURCE_DIR}/common/domain/forms/exam_vignette.html)
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.c)
 list(FILTER sources EXCLUDE REGEX "/(main|[a-z]+_core)\\.c$")
 wf_library(

@@ -1,6 +1,7 @@
 /* The models of the pages: desk_view.def is all that they hold.  See SPEC.md, "Pages". */
 #include "desk_view.h"
 
+#include "wf_exam_page.h"
 #include "wf_locale.h"
 #include "wf_member.h"
 #include "wf_seal.h"
@@ -34,35 +35,13 @@ static void model_time(json_t *object, const char *name, wf_time time)
 
 /* ---- text as headings and paragraphs ---- */
 
-static size_t paragraph_length(const char *text)
-{
-    for (const char *end = strchr(text, '\n'); end; end = strchr(end + 1, '\n')) {
-        if (end[1 + strspn(end + 1, "\r\t ")] == '\n')
-            return (size_t)(end - text);
-    }
-    return strlen(text);
-}
-
-/* Splits at empty lines.  A blank text gives an empty array, and the page says so. */
-static json_t *paragraphs_of(const char *text)
-{
-    json_t *paragraphs = json_array();
-    while (*text) {
-        text += strspn(text, "\n\r\t ");
-        size_t length = paragraph_length(text);
-        if (length)
-            wf_append(paragraphs, json_stringn(text, length));
-        text += length;
-    }
-    return paragraphs;
-}
-
+/* NULL if the writer chose other vignettes. */
 static const char *answer_of(const Endorse__V1__PaperText *text, const char *prompt)
 {
     for (size_t i = 0; i < text->n_answers; i++)
         if (strcmp(text->answers[i]->prompt, prompt) == 0)
             return text->answers[i]->text;
-    return "";
+    return NULL;
 }
 
 static int64_t count_words(const char *text)
@@ -83,7 +62,10 @@ static void add_length(json_t *model, const struct desk_view *view)
     enum { WORDS_A_MINUTE = 150, CRITERION_MINUTES = 10 };
     int64_t written = 0, given = 0;
     for (int32_t i = 0; i < view->form->prompt_count; i++) {
-        written += count_words(answer_of(view->text, view->form->prompts[i].id));
+        const char *text = answer_of(view->text, view->form->prompts[i].id);
+        if (!text)
+            continue;
+        written += count_words(text);
         given += count_words(view->form->prompts[i].vignette);
     }
     int64_t minutes = 2 * (written + given) / WORDS_A_MINUTE +
@@ -95,7 +77,7 @@ static void add_length(json_t *model, const struct desk_view *view)
 /* Numbers the paragraphs of one answer.  `count` continues from one answer to the next. */
 static json_t *numbered_paragraphs(const struct desk_view *view, const char *text, int32_t *count)
 {
-    json_t *paragraphs = paragraphs_of(text);
+    json_t *paragraphs = wf_exam_paragraphs(text);
     for (size_t i = 0; i < json_array_size(paragraphs); i++) {
         bool has_mark = *count < DESK_MARKS_MAX;
         json_t *row = json_pack("{s:O}", "text", json_array_get(paragraphs, i));
@@ -115,13 +97,11 @@ static json_t *answers_model(const struct desk_view *view)
     bool shown = view->text && view->seat->state >= SEAT_OPENED;
     for (int32_t i = 0; shown && i < view->form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &view->form->prompts[i];
-        json_t *row = json_object();
         const char *text = answer_of(view->text, prompt->id);
+        if (!text)
+            continue;
+        json_t *row = wf_exam_prompt_model(prompt);
         wf_put_text(row, "words", wf_counted(count_words(text), TEXT_WORD, TEXT_WORDS));
-        wf_put_text(row, "id", prompt->id);
-        wf_put_text(row, "title", prompt->title);
-        wf_put(row, "vignette", paragraphs_of(prompt->vignette));
-        wf_put(row, "question", paragraphs_of(prompt->question));
         wf_put(row, "paragraphs", numbered_paragraphs(view, text, &paragraphs));
         wf_append(answers, row);
     }
@@ -129,19 +109,6 @@ static json_t *answers_model(const struct desk_view *view)
 }
 
 /* ---- the rubric with the reader's sheet in it ---- */
-
-static json_t *levels_model(const struct wf_exam_criterion *criterion, int32_t points)
-{
-    json_t *levels = json_array();
-    for (int32_t i = criterion->least; i <= criterion->most; i++) {
-        json_t *row = json_object();
-        wf_put_number(row, "points", i);
-        wf_put_text(row, "text", criterion->levels[i - criterion->least]);
-        wf_put_flag(row, "checked", i == points);
-        wf_append(levels, row);
-    }
-    return levels;
-}
 
 static json_t *comments_model(const struct wf_exam_form *form, const char *criterion,
                               uint64_t chosen)
@@ -171,16 +138,12 @@ static json_t *criterion_model(const struct desk_view *view, int32_t place)
 {
     const struct wf_exam_criterion *criterion = &view->form->criteria[place];
     const char *finding = finding_of(view, criterion->id);
-    json_t *row = json_object();
-    wf_put_text(row, "id", criterion->id);
-    wf_put_number(row, "number", place + 1);
-    wf_put_text(row, "title", criterion->title);
-    wf_put_text(row, "guidance", criterion->guidance);
-    wf_put(row, "levels", levels_model(criterion, view->sheet.points[place]));
-    wf_put(row, "comments", comments_model(view->form, criterion->id, view->sheet.comments));
+    json_t *row = wf_exam_criterion_model(view->form, place, view->sheet.points[place]);
+    json_t *comments = comments_model(view->form, criterion->id, view->sheet.comments);
+    wf_put_flag(row, "has_comments", json_array_size(comments) > 0);
+    wf_put(row, "comments", comments);
     wf_put_text(row, "note", view->sheet.notes[place]);
     wf_put_flag(row, "noted", *view->sheet.notes[place] != '\0');
-    wf_put_number(row, "most", criterion->most);
     if (view->sheet.points[place] != SEAT_NO_POINTS) {
         json_t *given = json_object();
         wf_put_number(given, "points", view->sheet.points[place]);
@@ -288,7 +251,7 @@ json_t *desk_view_model(const struct desk_view *view)
     wf_put_text(model, "code", view->code);
     wf_put_text(model, "csrf", view->csrf);
     wf_put_text(model, "form_title", view->form->title);
-    wf_put_text(model, "introduction", view->form->introduction);
+    wf_put(model, "introduction", wf_exam_paragraphs(view->form->introduction));
     wf_put_text(model, "status", status_words(seat_listed_state(seat)));
     model_day(model, "respond_by", seat->state == SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);
     model_day(model, "due", seat->due);
@@ -304,6 +267,7 @@ json_t *desk_view_model(const struct desk_view *view)
     wf_put_text(model, "seen_fields", view->seen);
     wf_put(model, "answers", answers_model(view));
     wf_put(model, "criteria", criteria_model(view));
+    wf_put_flag(model, "has_comments", view->form->comment_count > 0);
     wf_put_flag(model, "chosen", view->sheet.comments != 0);
     wf_put_text(model, "remarks", view->sheet.remarks);
     model_time(model, "saved", seat->saved_at);

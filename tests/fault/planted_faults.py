@@ -14,7 +14,7 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAM = ROOT / "services" / "exam"
 COMPARED = ROOT / "tests" / "property" / "exam_recheck_agrees_test.c"
-FIRST, SECOND, EVENTS = "scoring/adjudicate_core.c", "recheck/recheck_rules.c", "recheck/recheck_events.c"
+FIRST, SECOND, EVENTS = "../../common/domain/scoring/adjudicate_core.c", "recheck/recheck_rules.c", "recheck/recheck_events.c"
 
 # (what goes wrong, file, the right text, the wrong text); the right text stands there once.
 FAULTS = [
@@ -58,7 +58,7 @@ def build_and_run(folder, fault):
         copy.write_text(text)
         sources.append(copy)
     program = folder / "compared"
-    subprocess.run(["cc", "-std=gnu17", "-O1", "-w", "-D_GNU_SOURCE", "-DWF_FEWER=1", f"-I{EXAM / 'scoring'}",
+    subprocess.run(["cc", "-std=gnu17", "-O1", "-w", "-D_GNU_SOURCE", "-DWF_FEWER=1", f"-I{(EXAM / FIRST).parent}",
                     f"-I{EXAM / 'recheck'}", f"-I{ROOT / 'tests'}", ROOT / "tests" / "check_main.c",
                     "-o", program, COMPARED, *sources, "-ljansson", "-lcheck", "-lsubunit", "-lm", "-lrt", "-lpthread"], check=True)
     ended = subprocess.run([program], capture_output=True, text=True, timeout=120, check=False)
