@@ -130,7 +130,7 @@ groups:
       does: Records the signature on the Code of Ethics. The text and its version are at `/ethics/{association}`.
       example: {version: "2024", signedOn: 2026-09-03}
     application.agreement.signed:
-      does: Records the signature on the Endorsement Agreement.
+      does: Records the signature on the Endorsement Agreement. Any version counts; the association's requirements name the current one.
       example: {version: "2024", signedOn: 2026-09-03}
     application.fee.paid:
       does: Records a payment toward the registration, processing, or reinstatement fee.

@@ -658,7 +658,7 @@ shapes:
     description?        string         What it was about.
     competencies?       string[]       The codes that the entry names.
   Competencies: |
-    version? integer      The version of the list. It is missing if the association has none.
+    version? integer      The version of the list, which the application keeps when a new one comes. It is missing if the association has none.
     items    Competency[] The competencies, by area.
     entriesLost? integer  How many entries have `detailsLost`. The counts leave them out, and so may be too low.
   Competency: |
@@ -805,6 +805,7 @@ shapes:
     ageLines    AgeLine[]       The age ranges on offer.
     raterRoles  RaterRole[]     The roles that a rater can have.
     ethics?     CodeOfEthics    The code that applicants sign.
+    agreement?  CodeOfEthics    The Endorsement Agreement, in the same form.
     draftDays?  integer         The days from registration until a draft expires.
     ratings     RatingRules     The rules for ratings.
     review      ReviewRules     The rules for reviews.
@@ -814,6 +815,7 @@ shapes:
     version string The version to send with a signature.
     title   string Its title.
     url     string The page with its text.
+    sample? boolean True if it is our invented text, which the association has not adopted.
   RatingRules: |
     answerDays integer The days that a rater has to answer.
     validDays? integer The days for which a rating counts.

@@ -28,5 +28,6 @@ wf_library(wf_gateway SOURCES ${sources}
   DEPENDS wf_document_page wf_materials wf_health wf_held_page wf_page wf_branding wf_language wf_import wf_mirror wf_names wf_people wf_policy wf_runtime
   PRIVATE wf_mail PkgConfig::GLIB PkgConfig::QRENCODE PkgConfig::SODIUM)
 target_include_directories(wf_gateway PUBLIC apply ops pay portal rate registry renew sandbox)
-wf_embed(wf_gateway gateway_assets ${templates})
+wf_embed(wf_gateway gateway_assets ${templates} ${root}/common/domain/ethics/ethics.css
+  ${root}/common/domain/forms/competency_areas.html)
 wf_program(endorse-gateway LINKS wf_gateway wf_policy_rules wf_program_main wf_redis_store)

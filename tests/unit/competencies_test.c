@@ -39,7 +39,8 @@ static const struct wf_materials *read_with(const char *text, struct wf_error *e
 static bool has(const struct wf_materials *lists, int category, int age_line, const char *member,
                 const char *value)
 {
-    json_auto_t *list = wf_competencies_in(lists, NULL, "MassAIMH", category, age_line, IN_2026);
+    json_auto_t *list = wf_competencies_in(wf_competencies_by_date(lists, "MassAIMH", IN_2026),
+                                           NULL, category, age_line);
     const json_t *items = json_object_get(list, "items");
     bool is_there = false;
     for (size_t i = 0; i < json_array_size(items); i++)
@@ -75,8 +76,8 @@ START_LOOP_TEST(the_own_list_in_force_comes_first, 0, G_N_ELEMENTS(choices))
     struct wf_error error = {0};
     const struct wf_materials *lists = read_with(choices[_i].file, &error);
     ck_assert_msg(lists, "%s", error.text);
-    json_auto_t *list =
-        wf_competencies_in(lists, NULL, choices[_i].association, FA, IMH, choices[_i].on);
+    json_auto_t *list = wf_competencies_in(
+        wf_competencies_by_date(lists, choices[_i].association, choices[_i].on), NULL, FA, IMH);
     ck_assert_int_eq(wf_number_in(list, "version"), choices[_i].version);
 }
 END_TEST
@@ -85,7 +86,7 @@ static const char *const wrong[][2] = {
     {"version = 2\n" ITEM, "from must be a date"},
     {"from = \"2027-01-01\"\n" ITEM, "version must be"},
     {"version = 2\nfrom = \"2000-01-01\"\n" ITEM, "on the same day"},
-    {HEAD "item \"Own\" { area = \"law\" text = \"A\" }", "a code is"},
+    {HEAD "item \"1 a\" { area = \"law\" text = \"A\" }", "a code is"},
     {HEAD "item \"own\" { area = \"lore\" text = \"A\" }", "no area \"lore\""},
     {HEAD "item \"own\" { area = \"law\" }", "needs a text"},
     {HEAD "item \"own\" { area = \"law\" text = \"A\" categories = {IFA} }", "no \"IFA\""},
@@ -102,8 +103,10 @@ END_TEST
 START_TEST(a_list_is_read_in_spanish_where_it_has_that)
 {
     const struct wf_materials *lists = read_with(HEAD ITEM, &(struct wf_error){0});
-    json_auto_t *shipped = wf_competencies_in(lists, "es-US", "MassAIMH", FA, IMH, IN_2026);
-    json_auto_t *own = wf_competencies_in(lists, "es-US", "MassAIMH", FA, IMH, IN_2027);
+    json_auto_t *shipped =
+        wf_competencies_in(wf_competencies_by_date(lists, "MassAIMH", IN_2026), "es-US", FA, IMH);
+    json_auto_t *own =
+        wf_competencies_in(wf_competencies_by_date(lists, "MassAIMH", IN_2027), "es-US", FA, IMH);
     const json_t *first = json_array_get(json_object_get(shipped, "items"), 0);
     ck_assert(g_str_has_prefix(wf_text_in(first, "text"), "Sabe lo que"));
     ck_assert_str_eq(wf_text_in(first, "areaTitle"), "Fundamentos teóricos");

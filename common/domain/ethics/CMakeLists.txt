@@ -1,1 +1,1 @@
-wf_library(wf_ethics DEPENDS wf_material wf_wire PRIVATE wf_policy PkgConfig::GLIB)
+wf_library(wf_ethics DEPENDS wf_material wf_wire PRIVATE PkgConfig::GLIB)

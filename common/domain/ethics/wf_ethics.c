@@ -27,8 +27,12 @@ static int take_head(char **text, const char *name, unsigned line, char *value, 
     return 0;
 }
 
-static int take_text(struct wf_ethics *code, char *text, const char *path, struct wf_error *error)
+static int take_text(struct wf_ethics *code, const char *source, const char *path,
+                     struct wf_error *error)
 {
+    /* Word puts a tab after each bullet. */
+    g_autofree char *spaced = g_strdelimit(g_strdup(source), "\t", ' ');
+    char *text = spaced;
     unsigned number = 1;
     size_t length;
     if (take_head(&text, "Version: ", 1, code->version, WF_ETHICS_VERSION, path, error) ||

@@ -7,6 +7,8 @@
 #include <glib.h>
 #include <string.h>
 
+enum { INDENT_PIXELS = 10, INDENT_MAX = 12, UNDERLINE_MIN = 3 };
+
 static bool is_trusted(const struct mail_html *letter, const char *address)
 {
     size_t length = strlen(address);
@@ -23,6 +25,7 @@ static bool is_trusted(const struct mail_html *letter, const char *address)
 /* Splits a line into pieces that alternate between text and URLs. */
 static json_t *line_model(const struct mail_html *letter, const char *line)
 {
+    size_t indent = strspn(line, " ");
     char *whole[] = {(char *)line, NULL};
     g_auto(GStrv) split =
         strstr(line, "://") ? g_regex_split_simple("(https?://\\S*[^\\s.,;:)])", line, 0, 0) : NULL;
@@ -32,8 +35,15 @@ static json_t *line_model(const struct mail_html *letter, const char *line)
     wf_put(model, "parts", parts);
     wf_put_flag(model, "is_button", line[0] && strcmp(line, letter->link) == 0);
     wf_put_flag(model, "is_gap", !line[0]);
-    wf_put_flag(model, "is_item", g_str_has_prefix(line, "- "));
+    wf_put_flag(model, "is_item", g_str_has_prefix(line + indent, "- "));
+    if (indent > 0)
+        wf_put_number(model, "indent", (int64_t)MIN(indent, INDENT_MAX) * INDENT_PIXELS);
     return model;
+}
+
+static bool is_underline(const char *line)
+{
+    return line && strlen(line) >= UNDERLINE_MIN && !line[strspn(line, "=")];
 }
 
 void mail_html_write(const struct mail_html *letter, struct wf_buffer *html)
@@ -41,8 +51,14 @@ void mail_html_write(const struct mail_html *letter, struct wf_buffer *html)
     g_auto(GStrv) texts = g_strsplit(letter->body, "\n", -1);
     json_t *model = json_object(), *lines = json_array();
     struct wf_error error = {0};
-    for (char **text = texts; *text; text++)
-        wf_append(lines, line_model(letter, *text));
+    for (char **text = texts; *text; text++) {
+        json_t *line = line_model(letter, *text);
+        if (**text && is_underline(text[1])) {
+            wf_put_flag(line, "is_heading", true);
+            text++;
+        }
+        wf_append(lines, line);
+    }
     wf_put(model, "lines", lines);
     wf_put_text(model, "locale", letter->locale);
     wf_put_text(model, "sender", letter->sender);

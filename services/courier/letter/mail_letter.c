@@ -8,6 +8,7 @@
 #include "relay_settings.h"
 #include "wf_category_names.h"
 #include "wf_entry.h"
+#include "wf_ethics_text.h"
 #include "wf_language.h"
 #include "wf_link.h"
 #include "wf_locale.h"
@@ -239,11 +240,44 @@ static void write_way_to_apply(const struct mail_letter *letter,
                {"contact", wf_buffer_string(&out[VALUE_CONTACT])});
 }
 
+static wf_time date_of(const struct mail_letter *letter)
+{
+    return MAX(letter->effect->requested, letter->effect->mail.not_before);
+}
+
+static wf_date local_day(const struct courier *courier, const struct mail_look *look, wf_time at)
+{
+    return look->association ? wf_policy_local_date(courier->policies, look->association, at)
+                             : wf_time_to_utc_date(at);
+}
+
+/* A letter quotes the Code of Ethics of its own date, so every attempt sends the same words. */
+static void write_code(const struct courier *courier, const struct mail_letter *letter,
+                       struct wf_buffer out[static VALUE_COUNT])
+{
+    const char *association = letter->effect->mail.association, *locale = letter->look->locale;
+    struct wf_material_need need = {.association = association, .now = date_of(letter)};
+    const struct wf_material *code =
+        wf_material_choose(courier->materials, WF_MATERIAL_ETHICS, &need);
+    if (code->is_marked)
+        wf_buffer_format(&out[VALUE_CODE_TEXT], "%s\n\n", wf_in(locale, TEXT_SAMPLE_CODE));
+    if (g_str_has_prefix(locale, "es") && !code->spanish)
+        wf_buffer_format(&out[VALUE_CODE_TEXT], "%s\n\n", wf_in(locale, TEXT_ONLY_IN_ENGLISH));
+    wf_ethics_plain(wf_material_in(code, locale), &out[VALUE_CODE_TEXT]);
+    if (code->origin == WF_MATERIAL_PUBLISHED)
+        wf_buffer_format(&out[VALUE_CODE_VERSION], "“%s”",
+                         wf_day(locale, local_day(courier, letter->look, code->since)));
+    else
+        wf_buffer_text(&out[VALUE_CODE_VERSION], code->name);
+    wf_buffer_format(&out[VALUE_CODE_LINK], "%s/ethics/%s", courier->public_url, association);
+    if (code->spanish)
+        wf_buffer_format(&out[VALUE_CODE_LINK], "?lang=%.2s", locale);
+}
+
 static void write_values(const struct courier *courier, const struct mail_letter *letter,
                          struct wf_buffer out[static VALUE_COUNT])
 {
     const struct effect_mail *mail = &letter->effect->mail;
-    const struct wf_ethics *code = wf_ethics_of(courier->materials, mail->association, WF_NEVER);
     const struct mail_look *look = letter->look;
     const struct wf_contact *contact = &look->branding.contact;
     wf_buffer_text(&out[VALUE_NAME], name_or(letter->name, wf_in(look->locale, TEXT_NO_NAME)));
@@ -261,9 +295,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
         write_secure_link(courier, mail, &out[VALUE_LINK]);
     wf_buffer_text(&out[VALUE_ASSOCIATION], mail->association);
     wf_buffer_text(&out[VALUE_ASSOCIATION_NAME], look->branding.name);
-    wf_buffer_text(&out[VALUE_CODE_TEXT], code->text);
-    wf_buffer_text(&out[VALUE_CODE_VERSION], code->version);
-    wf_buffer_format(&out[VALUE_CODE_LINK], "%s/ethics/%s", courier->public_url, mail->association);
+    write_code(courier, letter, out);
     if (look->association)
         write_public_links(courier, letter, out);
     bool shows_inactive = look->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
@@ -413,11 +445,6 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
     }
 }
 
-static wf_time date_of(const struct mail_letter *letter)
-{
-    return MAX(letter->effect->requested, letter->effect->mail.not_before);
-}
-
 static const struct mail_template *template_of(const struct mail_look *look)
 {
     return look->own.text ? &look->own : look->standard;
@@ -434,9 +461,7 @@ static void write_notes(const struct courier *courier, const struct mail_letter 
             wf_in(look->locale, letter->news.is_overtaken ? TEXT_OVERTAKEN : TEXT_NO_ORIGINAL));
     if (letter->news.is_old || letter->news.is_changed) {
         wf_time written = effect->asked ? MIN(effect->asked, effect->requested) : effect->requested;
-        wf_date day = look->association
-                          ? wf_policy_local_date(courier->policies, look->association, written)
-                          : wf_time_to_utc_date(written);
+        wf_date day = local_day(courier, look, written);
         wf_say(body, wf_in(look->locale, TEXT_WRITTEN_ON), {"date", wf_day(look->locale, day)});
         wf_buffer_text(body, "\n");
     }

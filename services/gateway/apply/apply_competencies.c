@@ -1,6 +1,7 @@
 /* Competencies from their own side: the applicant takes one at a time, and checks the entries that show it.
  * See SPEC-applicants.md, "Competencies". */
 #include "apply_trainings.h"
+#include "wf_competencies.h"
 #include "wf_locale.h"
 #include "wf_path.h"
 
@@ -11,27 +12,19 @@ json_t *apply_add_competencies(struct visit *visit, bool is_counted)
     const json_t *list =
         apply_part(visit, json_pack("{s:s s:b}", "part", "competencies", "counted", is_counted));
     json_t *items = page_keep(visit->page, json_deep_copy(json_object_get(list, "items")));
-    json_t *areas = json_array(), *gaps = json_array();
+    json_t *gaps = json_array();
     FOR_EACH_IN (item, items) {
-        const char *title = wf_text_in(item, "areaTitle");
         bool is_covered = wf_number_in(item, "entries") > 0;
-        if (!wf_list_find(areas, "area_title", title))
-            wf_append(areas, json_pack("{s:s s:s s:[]}", "area_title", title, "first",
-                                       wf_text_in(item, "code"), "items"));
-        json_t *area = wf_list_find(areas, "area_title", title);
-        wf_append(json_object_get(area, "items"), json_incref(item));
-        wf_put_more(area, "covered", is_covered);
-        wf_put_more(area, "total", 1);
-        wf_put_flag(area, "has_gaps", wf_number_in(area, "covered") < wf_number_in(area, "total"));
         wf_put_flag(item, "is_covered", is_covered);
         if (!is_covered)
             wf_append(gaps, json_incref(item));
     }
     size_t total = json_array_size(items), lacking = json_array_size(gaps);
     bool is_unsure = wf_number_in(list, "entriesLost") > 0;
-    wf_put(visit->model, "areas", areas);
+    wf_put(visit->model, "areas", wf_competencies_areas(items));
     wf_put(visit->model, "gaps", gaps);
     wf_put_flag(visit->model, "has_gaps", lacking > 0 && !is_unsure);
+    wf_put_flag(visit->model, "is_sample", wf_flag_in(list, "is_sample"));
     wf_put_flag(visit->model, "is_unsure", is_unsure);
     wf_put_number(visit->model, "total", (int64_t)total);
     wf_put_number(visit->model, "covered", (int64_t)(total - lacking));

@@ -10,8 +10,6 @@
 #include "apply_texts.def"
 
 enum { NOTE_MOST = 2000, UNFOLDED_MOST = 5 };
-/* Names the sentences of apply_sign.html, so it changes when they do. */
-#define AGREEMENT_VERSION "own-pages-1"
 
 static bool lacks(const struct visit *visit, const char *code)
 {
@@ -44,23 +42,49 @@ static void offer_waiting_note(struct visit *visit)
 
 /* ---- signing ---- */
 
-static bool sign(struct visit *visit, const char *version)
+/* The checkbox carries the version that was shown.  An earlier release's page sends "yes" for the sample agreement. */
+static void check_box(struct page *page, const struct wf_material *text, const char *unchecked,
+                      const char *changed)
 {
-    struct page *page = visit->page;
-    const char *today = apply_iso(visit, visit->today),
-               *signed_version = page_field(page, "ethics");
-    bool owes_ethics = lacks(visit, "code-of-ethics"), owes_agreement = lacks(visit, "agreement");
-    if (owes_ethics && strcmp(signed_version, version) != 0)
-        page_problem(page, "ethics", signed_version[0] ? TEXT_ETHICS_CHANGED : TEXT_CHECK_ETHICS);
-    if (owes_agreement && !page_field(page, "agreement")[0])
-        page_problem(page, "agreement", TEXT_CHECK_AGREEMENT);
-    return !page_has_problems(page) &&
-           (!owes_ethics ||
-            apply_send(visit, ETHICS_SIGNED,
-                       json_pack("{s:s s:s}", "version", version, "signedOn", today))) &&
-           (!owes_agreement ||
-            apply_send(visit, AGREEMENT_SIGNED,
-                       json_pack("{s:s s:s}", "version", AGREEMENT_VERSION, "signedOn", today)));
+    const char *field = wf_material_kind_code(text->kind), *shown = page_field(page, field);
+    bool takes_yes = text->kind == WF_MATERIAL_AGREEMENT && text->origin == WF_MATERIAL_SAMPLE;
+    if (strcmp(shown, text->name) != 0 && !(takes_yes && strcmp(shown, "yes") == 0))
+        page_problem(page, field, shown[0] ? changed : unchecked);
+}
+
+static const struct wf_material *owed_text(struct visit *visit, enum wf_material_kind kind,
+                                           const char *requirement)
+{
+    return lacks(visit, requirement) ? gateway_text_to_sign(visit->page, kind) : NULL;
+}
+
+static json_t *signature(struct visit *visit, const struct wf_material *text)
+{
+    return json_pack("{s:s s:s}", "version", text->name, "signedOn",
+                     apply_iso(visit, visit->today));
+}
+
+static bool sign(struct visit *visit, const struct wf_material *code,
+                 const struct wf_material *agreement)
+{
+    if (code)
+        check_box(visit->page, code, TEXT_CHECK_ETHICS, TEXT_ETHICS_CHANGED);
+    if (agreement)
+        check_box(visit->page, agreement, TEXT_CHECK_AGREEMENT, TEXT_AGREEMENT_CHANGED);
+    return !page_has_problems(visit->page) &&
+           (!code || apply_send(visit, ETHICS_SIGNED, signature(visit, code))) &&
+           (!agreement || apply_send(visit, AGREEMENT_SIGNED, signature(visit, agreement)));
+}
+
+/* Staff enter a paper with the version in force, which is not its text if it was signed before that was published. */
+static const struct wf_material *signed_text(struct visit *visit, enum wf_material_kind kind,
+                                             const char *version, const char *day)
+{
+    const struct wf_material *text = wf_ethics_signed(gateway_materials(visit->page->gateway), kind,
+                                                      visit->association->id, version);
+    wf_date on = WF_NO_DATE;
+    return text && wf_date_parse(day, &on) && on >= gateway_published_on(visit->page, text) ? text
+                                                                                            : NULL;
 }
 
 void apply_sign(struct page *page)
@@ -68,16 +92,27 @@ void apply_sign(struct page *page)
     struct visit visit;
     if (!apply_open_draft(page, &visit))
         return;
-    const struct wf_ethics *code =
-        wf_ethics_of(gateway_materials(page->gateway), visit.association->id, page->web.now);
-    if (page->web.is_post && sign(&visit, code->version))
+    json_t *model = visit.model;
+    const struct wf_material *code = owed_text(&visit, WF_MATERIAL_ETHICS, "code-of-ethics");
+    const struct wf_material *agreement = owed_text(&visit, WF_MATERIAL_AGREEMENT, "agreement");
+    if (page->web.is_post && sign(&visit, code, agreement))
         apply_done(&visit, "", TEXT_SIGNED_NOW);
     apply_add_section(&visit, "sign");
-    if (apply_requirement(&visit, "code-of-ethics"))
-        wf_put(visit.model, "code", gateway_ethics(code));
-    wf_put_flag(visit.model, "has_agreement", apply_requirement(&visit, "agreement"));
-    wf_put_flag(visit.model, "owes_ethics", lacks(&visit, "code-of-ethics"));
-    wf_put_flag(visit.model, "owes_agreement", lacks(&visit, "agreement"));
+    wf_put_flag(model, "has_ethics", apply_requirement(&visit, "code-of-ethics"));
+    wf_put_flag(model, "has_agreement", apply_requirement(&visit, "agreement"));
+    wf_put_flag(model, "owes_ethics", code);
+    wf_put_flag(model, "owes_agreement", agreement);
+    wf_put_flag(model, "can_sign", code || agreement);
+    wf_put_text(model, "texts_of", visit.association->id);
+    if (!code)
+        code = signed_text(&visit, WF_MATERIAL_ETHICS, wf_text_in(model, "signed_ethics"),
+                           wf_text_in(model, "ethicsOn"));
+    if (!agreement)
+        agreement =
+            signed_text(&visit, WF_MATERIAL_AGREEMENT, wf_text_in(model, "signed_agreement"),
+                        wf_text_in(model, "agreementOn"));
+    wf_put(model, "ethics_text", code ? gateway_ethics(page, code, 3) : NULL);
+    wf_put(model, "agreement_text", agreement ? gateway_ethics(page, agreement, 3) : NULL);
     apply_show(&visit, "apply_sign.html", TEXT_TASK_SIGN);
 }
 

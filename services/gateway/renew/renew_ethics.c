@@ -1,46 +1,73 @@
-/* /ethics/<association>: the code that applicants are asked to sign.  See SPEC-registry.md, "Code of ethics". */
+/* /ethics/<association> and /agreement/<association>: what applicants are asked to sign.
+ * See SPEC-registry.md, "Code of ethics". */
 #include "renew_ethics.h"
 
+#include "wf_ethics_text.h"
+#include "wf_locale.h"
 #include "wf_say.h"
 
-#include <string.h>
+#include <glib.h>
 
 #include "gateway_texts.def"
 
-/* An empty line separates paragraphs. */
-static json_t *paragraphs_of(const char *text)
+static const struct wf_material *in_force(struct page *page, enum wf_material_kind kind,
+                                          const char *association)
 {
-    json_t *array = json_array();
-    while (*text) {
-        const char *end = strstr(text, "\n\n");
-        size_t length = end ? (size_t)(end - text) : strlen(text);
-        while (length > 0 && text[length - 1] == '\n')
-            length--;
-        if (length)
-            wf_append(array, json_stringn(text, length));
-        text = end ? end + 2 : text + strlen(text);
-    }
-    return array;
+    struct wf_material_need need = {.association = association, .now = page->web.now};
+    return wf_material_choose(gateway_materials(page->gateway), kind, &need);
 }
 
-json_t *gateway_ethics(const struct wf_ethics *code)
+const struct wf_material *gateway_text_to_sign(struct page *page, enum wf_material_kind kind)
 {
-    return json_pack("{s:s s:s s:o}", "title", code->title, "version", code->version, "paragraphs",
-                     paragraphs_of(code->text));
+    return in_force(page, kind, page->frame.policy->id);
+}
+
+wf_date gateway_published_on(const struct page *page, const struct wf_material *text)
+{
+    if (text->origin != WF_MATERIAL_PUBLISHED)
+        return 0;
+    return wf_policy_local_date(page->gateway->policies, page->frame.policy, text->since);
+}
+
+json_t *gateway_ethics(const struct page *page, const struct wf_material *text, int level)
+{
+    const struct wf_ethics *code = wf_material_in(text, page->web.locale ? page->web.locale : "");
+    struct wf_buffer html = {0};
+    wf_ethics_html(code, level, &html);
+    json_t *model = json_pack("{s:s s:s s:s}", "title", code->title, "version", code->version,
+                              "text_html", wf_buffer_string(&html));
+    wf_put_text(model, "language", code == text->spanish ? "es" : "en");
+    wf_put_flag(model, "is_translated", code == text->spanish);
+    wf_put_flag(model, "is_sample", text->is_marked);
+    wf_buffer_fini(&html);
+    return model;
 }
 
 void serve_ethics(struct page *page)
 {
     const struct wf_association *association =
         registry_association(page->gateway->policies, page->web.params.values[0]);
-    gateway_page_in_english(page, NULL);
+    enum wf_material_kind kind = g_str_has_prefix(page->web.path, "/agreement/")
+                                     ? WF_MATERIAL_AGREEMENT
+                                     : WF_MATERIAL_ETHICS;
+    const struct wf_material *text = association ? in_force(page, kind, association->id) : NULL;
+    if (!text || !text->spanish)
+        gateway_page_in_english(page, NULL);
     if (!association) {
         gateway_show_message(page, 404, TEXT_NO_ASSOCIATION, TEXT_SEE_HOME_PAGE, NULL);
         return;
     }
-    json_t *model = gateway_ethics(
-        wf_ethics_of(gateway_materials(page->gateway), association->id, page->web.now));
-    wf_put_text(model, "id", association->id);
     gateway_page_for(page, association);
-    page_show(page, "ethics.html", TEXT_ETHICS, model);
+    if (!text) {
+        page_not_found(page);
+        return;
+    }
+    json_t *model = gateway_ethics(page, text, 2);
+    wf_date published = gateway_published_on(page, text);
+    if (published)
+        wf_put_text(model, "published",
+                    wf_day(page->web.locale ? page->web.locale : association->locale, published));
+    wf_put_text(model, "id", association->id);
+    page_show(page, "ethics.html", kind == WF_MATERIAL_ETHICS ? TEXT_ETHICS : TEXT_AGREEMENT,
+              model);
 }

@@ -4,6 +4,7 @@
 #include "page_mail.h"
 #include "page_merge.h"
 #include "pay.h"
+#include "renew_ethics.h"
 #include "wf_category_names.h"
 #include "wf_language.h"
 #include "wf_locale.h"
@@ -242,14 +243,9 @@ static void put_endorsements(const struct renewal *renewal, json_t *model)
 
 static void put_signing(const struct renewal *renewal, json_t *model)
 {
-    const struct wf_ethics *code = wf_ethics_of(gateway_materials(renewal->page->gateway),
-                                                renewal->association->id, renewal->page->web.now);
-    g_auto(GStrv) texts = g_strsplit(code->text, "\n\n", 0);
-    json_t *paragraphs = json_array();
-    for (char **text = texts; *text; text++)
-        wf_append(paragraphs, json_string(*text));
-    wf_put(model, "code", paragraphs);
-    wf_put_text(model, "version", code->version);
+    const struct wf_material *code = gateway_text_to_sign(renewal->page, WF_MATERIAL_ETHICS);
+    wf_put(model, "code", gateway_ethics(renewal->page, code, 3));
+    wf_put_text(model, "version", code->name);
     wf_put_flag(model, "can_send", renew_can_send(renewal));
     wf_put_flag(model, "lacks_form", wf_flag_in(renewal->standing, "lacksForm"));
     wf_put_flag(model, "lacks_ethics", renew_lacks(renewal, "code-of-ethics"));

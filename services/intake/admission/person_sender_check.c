@@ -3,6 +3,7 @@
 #include "application_codec.h"
 #include "application_core.h"
 #include "application_same_reviewer.h"
+#include "competency_lists.h"
 #include "intake.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
@@ -53,6 +54,7 @@ struct checking {
     struct person_state *person;
     struct person_sender sender;
     Endorse__V1__SenderChecked found;
+    struct competency_lists lists;
     char *serves[PERSON_ASSOCIATIONS], *keeper_serves[PERSON_ASSOCIATIONS];
 };
 
@@ -63,10 +65,16 @@ static bool is_a_report(enum wf_message message)
            message == WF_MESSAGE_STANDING_FACT_REFUSED || message == WF_MESSAGE_PERSON_SAID;
 }
 
+static bool is_of_application(enum wf_message message)
+{
+    return naming[message] || portal_vendor_sends(message) ||
+           message == WF_MESSAGE_APPLICATION_CATEGORY_CHANGED;
+}
+
 static bool is_wanted(enum wf_message message)
 {
     const struct wf_message_row *row = wf_message_row(message);
-    return naming[message] || portal_vendor_sends(message) || is_a_report(message) ||
+    return is_of_application(message) || is_a_report(message) ||
            message == WF_MESSAGE_PERSON_JOINING || message == WF_MESSAGE_PERSON_FORWARDED ||
            (strcmp(row->kind, person_machine.kind) == 0 &&
             row->from & (WF_FROM_PORTAL | WF_FROM_STAFF | WF_FROM_ENDORSECTL));
@@ -149,14 +157,19 @@ static int check_application(struct checking *checking, struct wf_error *error)
     const struct portal_card *card =
         portal_cards_of_actor(portal_cards_as_read(checking->intake), meta->actor);
     checking->found.is_vendor = card && card->vendor_count;
-    if (!member)
+    if (!member && meta->message != WF_MESSAGE_APPLICATION_CATEGORY_CHANGED)
         return 0;
-    const char *id = wf_named_text(checking->message, member);
-    if (member[0] && !id[0])
+    const char *id = member ? wf_named_text(checking->message, member) : "";
+    if (member && member[0] && !id[0])
         return 0;
     g_autofree struct application_state *file = g_malloc(sizeof *file);
     if (person_check_record(checking->intake, &application_machine, meta->self.id, file, error))
         return -1;
+    competency_lists_choose(checking->intake, file, checking->message, &checking->lists);
+    checking->found.lists = checking->lists.all;
+    checking->found.n_lists = checking->lists.count;
+    if (!member)
+        return 0;
     id = member[0] ? id : file->registration.person;
     if (!id[0])
         return 0;
@@ -413,8 +426,7 @@ static int seal_and_check(void *intake, const struct wf_event_meta *meta, struct
         .found = ENDORSE__V1__SENDER_CHECKED__INIT};
     WF_ASSERT(checking.message); /* the runtime has validated it */
     bool is_report = is_a_report((enum wf_message)meta->message);
-    bool is_exam = !naming[meta->message] && portal_vendor_sends((enum wf_message)meta->message);
-    bool is_person = !naming[meta->message] && !is_report && !is_exam;
+    bool is_person = !is_report && !is_of_application((enum wf_message)meta->message);
     int result = is_person   ? check_person(&checking, &arena, error)
                  : is_report ? check_report(&checking, error)
                              : check_application(&checking, error);

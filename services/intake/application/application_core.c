@@ -405,6 +405,17 @@ static enum application_reason_id may_register(const struct application_work *wo
     return APPLICATION_REASON_NONE;
 }
 
+/* Stores the list of competencies that intake chose for the category, if it chose one. */
+static void take_list(struct application_work *work)
+{
+    struct application_registration *known = &work->after->registration;
+    for (int32_t i = 0; i < work->event->list_count; i++) {
+        const struct application_list *list = &work->event->lists[i];
+        if (list->category == known->category && list->age_line == known->age_line)
+            memcpy(known->competencies, list->id, sizeof known->competencies);
+    }
+}
+
 struct wf_verdict application_rule_registration(struct application_work *work)
 {
     struct application_state *after = work->after;
@@ -437,6 +448,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     application_link(work, ROLE_APPLICANT, 0, false);
     after->owes_welcome = true;
     apply_held(work);
+    take_list(work); /* A held event may have changed the category. */
     return wf_applied();
 }
 
@@ -463,6 +475,7 @@ static enum application_reason_id change_category(struct application_work *work,
         return reason;
     after->registration.category = wish->category;
     after->registration.age_line = wish->age_line;
+    take_list(work);
     application_tell(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
     return APPLICATION_REASON_NONE;
 }

@@ -12,6 +12,7 @@
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -577,6 +578,13 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
     event->names_assigned = found->is_assigned;
     event->grant_has_moved = found->has_moved;
     event->grant_is_superseded = found->is_superseded;
+    event->list_count = (int32_t)MIN(found->n_lists, APPLICATION_LISTS);
+    for (int32_t i = 0; i < event->list_count; i++) {
+        struct application_list *list = &event->lists[i];
+        list->category = (int32_t)found->lists[i]->category;
+        list->age_line = (int32_t)found->lists[i]->age_line;
+        (void)g_strlcpy(list->id, found->lists[i]->id, sizeof list->id);
+    }
     endorse__v1__sender_checked__free_unpacked(found, NULL);
 }
 

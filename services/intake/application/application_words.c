@@ -8,6 +8,7 @@
 #include "wf_category_names.h"
 #include "wf_language.h"
 #include "wf_locale.h"
+#include "wf_materials.h"
 #include "wf_say.h"
 #include "wf_sector.h"
 
@@ -336,12 +337,13 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_say(out, TEXT_REVIEWER_WITHDRAWN, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_ETHICS:
-        wf_say(out, TEXT_ETHICS, {"version", is->signature.version},
-               {"date", wf_day(locale, is->signature.on)});
+        wf_say(out, wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_ETHICS : TEXT_ETHICS,
+               {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_AGREEMENT:
-        wf_say(out, TEXT_AGREEMENT, {"version", is->signature.version},
-               {"date", wf_day(locale, is->signature.on)});
+        wf_say(out,
+               wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_AGREEMENT : TEXT_AGREEMENT,
+               {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_REGISTERED:
         say_registration(&is->registration, out);

@@ -11,10 +11,9 @@
 #include "person_visible_names.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
-#include "wf_competencies.h"
-#include "wf_ethics.h"
 #include "wf_json.h"
 #include "wf_labels.h"
+#include "wf_material.h"
 #include "wf_personal.h"
 #include "wf_sector.h"
 #include "wf_staff.h"
@@ -301,11 +300,11 @@ static bool is_confidential(enum requirement_id id)
            id == REQUIREMENT_STATEMENT;
 }
 
-static const char *ethics_version(const SHOWING *at)
+static const char *version_in_force(const SHOWING *at, enum wf_material_kind kind)
 {
-    const struct wf_ethics *code =
-        wf_ethics_of(at->policy->materials, at->brief->association, at->now);
-    return code ? code->version : "paper";
+    struct wf_material_need need = {.association = at->brief->association, .now = at->now};
+    const struct wf_material *text = wf_material_choose(at->policy->materials, kind, &need);
+    return text ? text->name : "paper";
 }
 
 /* The day as of which the requirements are judged.  WF_NO_DATE means today. */
@@ -352,12 +351,15 @@ static void say_code(const char *code, struct wf_buffer *text)
     wf_buffer_text(text, words);
 }
 
-/* Appends codes that are not on the list of competencies, spelled as words. */
+/* Appends codes that are not on the list of competencies.  Those like "TF-3" stay, and the others become words. */
 static void say_unlisted(const json_t *codes, struct wf_buffer *text)
 {
     FOR_EACH_IN (code, codes) {
         wf_buffer_text(text, text->length ? ", " : "");
-        say_code(json_string_value(code), text);
+        if (strpbrk(json_string_value(code), G_CSET_A_2_Z "."))
+            wf_buffer_text(text, json_string_value(code));
+        else
+            say_code(json_string_value(code), text);
     }
 }
 

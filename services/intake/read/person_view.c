@@ -48,11 +48,13 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
     return does;
 }
 
-static json_t *competencies_in_words(const SHOWING *at, const json_t *codes)
+/* Hours store no list, so their day chooses among those that have the code. */
+static json_t *competencies_in_words(const SHOWING *at, wf_date day, const json_t *codes)
 {
     struct wf_buffer line = {0};
-    wf_competencies_say(at->intake->materials, at->association,
-                        wf_time_to_utc_date(wf_worker_now(at->intake->worker)), codes, &line);
+    struct wf_material_need need = {
+        .association = at->association, .on = day, .now = (day + 1) * WF_DAY};
+    wf_competencies_say(at->intake->materials, NULL, &need, codes, &line);
     json_t *text = line.length ? json_string(wf_buffer_string(&line)) : NULL;
     wf_buffer_fini(&line);
     return text;

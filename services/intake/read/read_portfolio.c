@@ -16,11 +16,52 @@ enum {
     PAGE_ENTRIES = 60
 }; /* opening the details costs most, so few are opened that do not fit the page */
 
+bool read_list_is_lost(const struct application_showing *at)
+{
+    const char *id = at->state->registration.competencies;
+    return id[0] && !wf_material_named(at->intake->materials, WF_MATERIAL_COMPETENCIES, id, 0);
+}
+
+static struct wf_material_need need_at_creation(const struct application_showing *at)
+{
+    const struct application_registration *known = &at->state->registration;
+    wf_time created = at->state->registered_at;
+    return (struct wf_material_need){
+        known->association, known->category, known->age_line,
+        created ? application_day(at->policy, at->state, created) : known->on, created};
+}
+
+/* While its file is lost, an application has the list that it would have gotten without that file. */
+static const struct wf_material *material_of(const struct application_showing *at)
+{
+    const struct application_registration *known = &at->state->registration;
+    const struct wf_materials *book = at->intake->materials;
+    if (!known->competencies[0])
+        return wf_competencies_by_date(book, known->association, known->on);
+    struct wf_material_need need = need_at_creation(at);
+    const struct wf_material *stored =
+        wf_material_named(book, WF_MATERIAL_COMPETENCIES, known->competencies, 0);
+    return stored ? stored : wf_material_choose(book, WF_MATERIAL_COMPETENCIES, &need);
+}
+
 static json_t *list_of(const struct application_showing *at)
 {
-    const struct application_registration *registration = &at->state->registration;
-    return wf_competencies_in(at->intake->materials, at->locale, registration->association,
-                              registration->category, registration->age_line, registration->on);
+    const struct application_registration *known = &at->state->registration;
+    const struct wf_material *material = material_of(at);
+    json_t *list = wf_competencies_in(material, at->locale, known->category, known->age_line);
+    if (at->audience == TO_SELF && material && material->is_marked)
+        wf_put_flag(list, "is_sample", true);
+    if (at->audience != TO_PORTAL && read_list_is_lost(at))
+        wf_put_text(list, "lost_list", known->competencies);
+    return list;
+}
+
+void read_say_competencies(const struct application_showing *at, const json_t *details,
+                           struct wf_buffer *text)
+{
+    struct wf_material_need need = need_at_creation(at);
+    wf_competencies_say(at->intake->materials, material_of(at), &need,
+                        json_object_get(details, "competencies"), text);
 }
 
 /* The places of the entries that are asked for, by kind.  -1: the cursor names none. */

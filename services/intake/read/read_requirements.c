@@ -205,13 +205,15 @@ static void add_dates(json_t *object, const struct rules *rules)
     wf_put(object, "renewal", renewal);
 }
 
-static json_t *ethics_json(const struct wf_materials *book, const char *association, wf_time now)
+static json_t *ethics_json(const struct rules *rules, enum wf_material_kind kind)
 {
-    const struct wf_ethics *code = wf_ethics_of(book, association, now);
-    if (!code)
+    struct wf_material_need need = {.association = rules->association->id, .now = rules->now};
+    const struct wf_material *text = wf_material_choose(rules->policy->materials, kind, &need);
+    if (!text)
         return NULL;
-    return json_pack("{s:s s:s s:s+}", "version", code->version, "title", code->title, "url",
-                     "/ethics/", association);
+    return json_pack("{s:s s:s s:o s:o*}", "version", text->name, "title", text->title, "url",
+                     json_sprintf("/%s/%s", wf_material_kind_code(kind), need.association),
+                     "sample", text->origin == WF_MATERIAL_SAMPLE ? json_true() : NULL);
 }
 
 static json_t *rules_json(const struct rules *rules)
@@ -236,7 +238,8 @@ static json_t *rules_json(const struct rules *rules)
     wf_put(object, "ageLines",
            read_names(&endorse__v1__age_line__descriptor, rules->edition->age_lines));
     wf_put(object, "raterRoles", read_names(&endorse__v1__rater_role__descriptor, UINT32_MAX));
-    wf_put(object, "ethics", ethics_json(rules->policy->materials, association->id, rules->now));
+    wf_put(object, "ethics", ethics_json(rules, WF_MATERIAL_ETHICS));
+    wf_put(object, "agreement", ethics_json(rules, WF_MATERIAL_AGREEMENT));
     add_dates(object, rules);
     wf_put(object, "categories", categories);
     return object;

@@ -58,6 +58,10 @@ json_t *read_missing(const struct requirement_list *list);
 json_t *read_entries(struct application_showing *at, wf_show_f *view);
 /* The list; for a portal, with the number of entries that name each item. */
 json_t *read_competencies(struct application_showing *at);
+/* Marks go by the order of a list, so they mean nothing while another stands in for it. */
+bool read_list_is_lost(const struct application_showing *at);
+void read_say_competencies(const struct application_showing *at, const json_t *details,
+                           struct wf_buffer *text);
 json_t *read_unknown_competencies(const struct application_showing *at, const json_t *details);
 /* The advisor's comments as a new list of {section, words, by, on}.  It needs only `intake`, `state`, and `error`, and
  * only works inside the answer to a question about that application, which must fail at once on NULL. */

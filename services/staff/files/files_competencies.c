@@ -15,9 +15,14 @@ static bool has_marks(const json_t *review)
     return strchr(wf_text_in(review, "marks"), '1') != NULL;
 }
 
+static const json_t *list_of(struct page *page)
+{
+    return files_part(page, json_pack("{s:s}", "part", "competencies"));
+}
+
 json_t *files_competencies(struct page *page)
 {
-    return json_object_get(files_part(page, json_pack("{s:s}", "part", "competencies")), "items");
+    return json_object_get(list_of(page), "items");
 }
 
 json_t *files_areas(json_t *items)
@@ -54,6 +59,8 @@ void files_check_competencies(json_t *items, const json_t *codes)
 
 const char *files_read_marks(struct page *page, const json_t *items)
 {
+    if (wf_text_in(list_of(page), "lost_list")[0])
+        return "";
     g_autoptr(GString) marks = g_string_new("");
     FOR_EACH_IN (item, items) {
         bool is_met = wf_list_has(page_fields(page, "met"), wf_text_in(item, "code")) ||
@@ -175,6 +182,7 @@ static bool has_lost_details(const json_t *entries)
 bool files_add_competencies(struct page *page, json_t *file, const char *own_marks)
 {
     json_t *items = files_competencies(page);
+    const char *lost = wf_text_in(list_of(page), "lost_list");
     size_t gaps = 0;
     add_entries(items, json_object_get(file, "entries"));
     for (size_t i = 0; i < json_array_size(items); i++) {
@@ -187,13 +195,17 @@ bool files_add_competencies(struct page *page, json_t *file, const char *own_mar
         wf_put(item, "verdicts", verdicts_on(json_object_get(file, "reviews"), i));
     }
     json_t *model = page_keep(
-        page, json_pack("{s:o s:b s:b s:s}", "areas", files_areas(items), "can_mark",
-                        own_marks != NULL, "is_unused", gaps == json_array_size(items), "covered",
-                        page_say(page, TEXT_COVERED,
-                                 {"have", wf_number((int64_t)(json_array_size(items) - gaps))},
-                                 {"all", wf_number((int64_t)json_array_size(items))})));
+        page,
+        json_pack("{s:o s:b s:b s:s}", "areas", files_areas(items), "can_mark",
+                  own_marks && !lost[0], "is_unused", gaps == json_array_size(items), "covered",
+                  page_say(page, TEXT_COVERED,
+                           {"have", wf_number((int64_t)(json_array_size(items) - gaps))},
+                           {"all", wf_number((int64_t)json_array_size(items))})));
+    wf_put_text(model, "lost_list", lost);
     wf_put_flag(model, "is_unsure", has_lost_details(json_object_get(file, "entries")));
     wf_put_text(file, "competencies_part",
-                json_array_size(items) ? page_render(page, "files_competencies.html", model) : "");
+                json_array_size(items) || lost[0]
+                    ? page_render(page, "files_competencies.html", model)
+                    : "");
     return items != NULL;
 }
