@@ -2,6 +2,7 @@
 
 #include "operator_desk.h"
 #include "operator_seal.h"
+#include "own_case.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
 #include "paper_queue.h"
@@ -154,15 +155,32 @@ int paper_view_unblinded(void *service, struct wf_worker *worker, const Protobuf
 
 /* ---- at the desk.  See operator/SPEC.md, "Redactors at the desk" ---- */
 
+/* The page shows the vignettes, so it is not for someone whose own application could need them. */
+static int check_secrecy(struct intake *intake, const char *redactor, const char *form,
+                         struct wf_error *error)
+{
+    const struct wf_material *exam =
+        wf_material_named(intake->materials, WF_MATERIAL_EXAM, form, 0);
+    struct operator_state state = {0};
+    bool is_secret = false;
+    if (!exam || exam->origin == WF_MATERIAL_SAMPLE)
+        return 0;
+    if (operator_load(intake, redactor, &state, &(struct paper_signer){0}, error) ||
+        own_refresh(intake, error) ||
+        (state.person[0] && own_person_could_need(intake, state.person, exam, &is_secret, error)))
+        return -1;
+    return is_secret ? wf_fail(error, WF_DENIED, "their own application could need this exam") : 0;
+}
+
 /* 1 if the paper waits for this redactor, 0 if not, and -1 if the store fails. */
-static int waits_for(const struct intake *intake, const char *handle,
-                     const struct paper_state *paper, const struct paper_signer *signer,
-                     struct wf_error *error)
+static int waits_for(struct intake *intake, const char *handle, const struct paper_state *paper,
+                     const struct paper_signer *signer, struct wf_error *error)
 {
     if (paper->state != PAPER_CHECKING || paper_is_canary(paper) ||
         paper_may_redact(paper, signer) != PAPER_REASON_NONE)
         return 0;
-    if (operator_check_not_writer(intake, signer->id, handle, error) == 0)
+    if (operator_check_not_writer(intake, signer->id, handle, error) == 0 &&
+        check_secrecy(intake, signer->id, paper->form, error) == 0)
         return 1;
     return error->code == WF_DENIED ? 0 : -1;
 }
