@@ -295,7 +295,7 @@ START_TEST(spec_3_all_that_comes_of_each_message)
             show(line);
     }
     free(inputs);
-    ck_assert(told_is_as_kept(path, wf_buffer_string(&told)));
+    told_expect(path, wf_buffer_string(&told));
 }
 END_TEST
 

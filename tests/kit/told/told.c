@@ -504,7 +504,7 @@ static void take_line(struct told *told, char *line)
 
 static void finish(struct told *told, const char *path)
 {
-    ck_assert(told_is_as_kept(path, wf_buffer_string(&told->text)));
+    told_expect(path, wf_buffer_string(&told->text));
     for (size_t i = 0; i < told->aggregate_count; i++)
         wf_cache_fini(&told->aggregates[i].cache);
     wf_pool_fini(&told->pool);

@@ -37,7 +37,7 @@ struct told_program {
     const char *const (*variables)[2]; /* name, value; ends with NULL */
 };
 
-/* Aborts the test where what comes out is not what the file says.  Always held: the state that is read back is the
+/* Fails the program where what comes out is not what the file says.  Always held: the state that is read back is the
  * state; after a deadline the next one is later; a message is not longer than its row allows. */
 void told_play(const struct told_program *program, const char *path);
 /* The same for a file that says of each message: its sentence in a story, the fields whose value never reaches the

@@ -304,6 +304,6 @@ void told_decoders(const struct told_program *program, const char *path)
         tell(&text, "checked:", bounded->str);
         tell(&text, "limits:", limits->str);
     }
-    ck_assert(told_is_as_kept(path, wf_buffer_string(&text)));
+    told_expect(path, wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }

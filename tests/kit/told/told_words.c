@@ -1,5 +1,6 @@
 #include "told_words.h"
 
+#include "wf_error.h"
 #include "wf_seal.h"
 
 #include <check.h>
@@ -7,6 +8,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 const char *told_type(const char *type, char text[static 80])
 {
@@ -62,22 +65,58 @@ json_t *told_shortened(const json_t *value)
     return copy;
 }
 
+static char *diff_with_file(const char *path, const char *text)
+{
+    g_autofree char *actual = NULL;
+    char *differences = NULL;
+    int file = g_file_open_tmp("endorse-told-XXXXXX", &actual, NULL);
+    WF_ASSERT(file >= 0);
+    (void)close(file);
+    const char *words[] = {"diff", "--text", "--new-file", "--unified=1", path, actual, NULL};
+    g_auto(GStrv) command = g_strdupv((char **)(uintptr_t)words);
+    bool has_run = g_file_set_contents(actual, text, -1, NULL) &&
+                   g_spawn_sync(NULL, command, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, &differences,
+                                NULL, NULL, NULL);
+    (void)unlink(actual);
+    return has_run ? differences : g_strdup("diff could not be run\n");
+}
+
 bool told_is_as_kept(const char *path, const char *text)
 {
     g_autofree char *kept = NULL;
     if (getenv("TOLD_WRITE"))
         (void)g_file_set_contents(path, text, -1, NULL);
     (void)g_file_get_contents(path, &kept, NULL, NULL);
-    g_auto(GStrv) expected = g_strsplit(kept ? kept : "", "\n", 0);
-    g_auto(GStrv) got = g_strsplit(text, "\n", 0);
-    for (size_t i = 0; expected[i] || got[i]; i++) {
-        if (g_strcmp0(expected[i], got[i]) == 0)
-            continue;
-        (void)fprintf(stderr,
-                      "%s:%zu differs; if that is right, run this with TOLD_WRITE=1\nexpected %s\n "
-                      "    got %s\n",
-                      path, i + 1, expected[i] ? expected[i] : "", got[i] ? got[i] : "");
-        return false;
-    }
-    return true;
+    if (strcmp(kept ? kept : "", text) == 0)
+        return true;
+    g_autofree char *differences = diff_with_file(path, text);
+    (void)fprintf(stderr, "%s differs; if that is right, run this with TOLD_WRITE=1\n%s", path,
+                  differences);
+    return false;
+}
+
+/* Check runs each test in a process of its own, so the count is in shared memory. */
+static unsigned *differing;
+static pid_t runner;
+
+__attribute__((constructor)) static void share_count(void)
+{
+    runner = getpid();
+    differing =
+        mmap(NULL, sizeof *differing, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    WF_ASSERT(differing != MAP_FAILED);
+}
+
+__attribute__((destructor)) static void fail_if_any_differed(void)
+{
+    if (getpid() != runner || *differing == 0)
+        return;
+    (void)fflush(stdout);
+    (void)fprintf(stderr, "Error: transcripts that differ: %u\n", *differing);
+    _exit(EXIT_FAILURE);
+}
+
+void told_expect(const char *path, const char *text)
+{
+    *differing += !told_is_as_kept(path, text);
 }

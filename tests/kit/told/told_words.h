@@ -14,7 +14,9 @@ const char *told_type(const char *type, char text[static 80]);
 enum wf_message told_message(const char *name);
 /* A copy with its long texts shortened. */
 json_t *told_shortened(const json_t *value);
-/* Compares the text with a file, and prints the first line that differs.  TOLD_WRITE=1 writes the file first. */
+/* Compares the text with a file, and prints all lines that differ.  TOLD_WRITE=1 writes the file first. */
 bool told_is_as_kept(const char *path, const char *text);
+/* The same, but a difference fails the program only at its end, so that its other transcripts are compared too. */
+void told_expect(const char *path, const char *text);
 
 #endif

@@ -209,8 +209,7 @@ static void compare(void)
     const char *name = program_invocation_short_name;
     g_autofree char *path = g_strdup_printf(WF_SOURCE_DIR "/tests/codec/steps/%.*s.txt",
                                             (int)(strlen(name) - strlen("_test")), name);
-    if (!told_is_as_kept(path, shared->written))
-        exit(EXIT_FAILURE);
+    told_expect(path, shared->written);
 }
 
 void real_run_all(SRunner *runner, enum print_output mode) __asm__("__real_srunner_run_all");
