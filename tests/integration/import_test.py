@@ -205,6 +205,10 @@ def check_whose_rows(system):
     names = "Ana Beth Whose", "Bob Whose", "Rob Lee Whose", "Dana Beth Whose"
     paid = "Name,Amount,Date\n" + "".join(f"{name},25,{day}\n" for name in names)
     sees(trial("payments", paid), "1 ready", "3 with a question", "Rob Whose (rob@whose.example)", "For the record of Dana Beth Whose, MSW")
+    for amounts, notes in (([25], [f"It counts for the renewal due {due:%B} {due.day}, {due.year}."]), ([10], ["$15 owed"]),
+                           ([40], ["credit of $15"]), ([10, 15], ["It counts for", "It counts for"])):
+        told = terminal("payments", "Name,Amount,Date\n" + "".join(f"Rob Whose,{amount},{day}\n" for amount in amounts), "--dry-run")
+        assert all(note in row.get("note", "") for note, row in zip(notes, told["people"], strict=True)), dump(told)
     told = terminal("payments", paid, "--without-unclear")
     assert [row["row"] for row in told["questions"]] == [2, 3, 4] and told["imported"], dump(told)
     sees(trial("payments", paid), "Row 5, Dana Beth Whose: This is already on record")

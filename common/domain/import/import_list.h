@@ -126,6 +126,7 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     const char *ending;       /* a question: import it although an endorsement has ended? */
     const char *hint;         /* a sentence that is shown if the row is left out */
     const char *balance;      /* a sentence on what a payment leaves owed, or to spare */
+    const char *pays;         /* a sentence on which renewal a payment counts for */
     const char *choices;      /* the answers to the row's question: lines of "value\tlabel" */
     const char *application;  /* that a payment is for */
     const char *shared;       /* what the row found on record, as words of import_share() */

@@ -114,8 +114,18 @@ static void put_facts(json_t *object, const struct import_row *row, enum import_
     wf_put_optional(object, "application", row->whose.application ? row->whose.application : "");
 }
 
-static json_t *rows_of(struct import_list *list, const struct import_answers *answers,
-                       bool left_out)
+/* People need no note on a payment that is just right, but scripts rely on one. */
+static const char *note_of(const struct ctl *ctl, struct import_list *list,
+                           const struct import_row *row)
+{
+    const char *note = import_row_note(list, row);
+    if (!ctl->json || !row->whose.pays)
+        return note;
+    return ctl_format("%s%s%s", note, note[0] ? " " : "", row->whose.pays);
+}
+
+static json_t *rows_of(const struct ctl *ctl, struct import_list *list,
+                       const struct import_answers *answers, bool left_out)
 {
     const struct wf_edition *edition =
         answers->policy ? wf_policy_edition(answers->policy, answers->today) : NULL;
@@ -130,7 +140,7 @@ static json_t *rows_of(struct import_list *list, const struct import_answers *an
             wf_put_optional(object, "note", row->whose.hint ? row->whose.hint : "");
         } else {
             wf_put_text(object, "person", row->id);
-            wf_put_optional(object, "note", import_row_note(list, row));
+            wf_put_optional(object, "note", note_of(ctl, list, row));
             wf_put_optional(object, "record", row->is_there ? import_row_record(list, row) : "");
             put_facts(object, row, answers->kind);
             wf_put_optional(
@@ -346,8 +356,8 @@ static int tell_job(struct job *job)
     json_auto_t *whole = json_pack(
         "{s:s,s:s,s:b,s:o,s:o,s:o,s:o}", "import", job->run.id, "association", job->run.association,
         "imported", job->is_sent, "columns", columns_of(job->table, &job->list), "people",
-        rows_of(&job->list, &job->answers, false), "questions", questions_of(&job->list), "leftOut",
-        rows_of(&job->list, &job->answers, true));
+        rows_of(ctl, &job->list, &job->answers, false), "questions", questions_of(&job->list),
+        "leftOut", rows_of(ctl, &job->list, &job->answers, true));
     wf_put(whole, "unused", unused_of(&job->list));
     if (wf_table_sheets(job->table) > 1)
         wf_put_text(whole, "sheet", wf_table_sheet(job->table, wf_table_chosen(job->table))->name);

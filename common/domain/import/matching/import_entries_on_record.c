@@ -1244,6 +1244,10 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
             note_balance(source, list, row, TEXT_LEAVES_CREDIT, credit);
         else if (i + 1 == paying->len || by_person(paying->pdata + i, paying->pdata + i + 1))
             note_balance(source, list, row, TEXT_LEAVES_OWED, wf_number_in(tried, "owed"));
+        wf_date due = (wf_date)wf_number_in(tried, "due");
+        if (due && !row->whose.balance)
+            row->whose.pays =
+                import_say(list, TEXT_PAYS_RENEWAL, {"due", wf_day(import_locale(source), due)});
     }
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
