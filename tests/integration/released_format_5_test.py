@@ -5,7 +5,7 @@ import pathlib
 
 import records
 import released
-from released_checks import letter_files
+from released_checks import MISSING, letter_files
 from released_season import check_afterwards, check_backup, check_facts, check_typed_and_issued, new_recipients
 
 from facts_2b462e5a import House, letters_had
@@ -16,7 +16,9 @@ EXPECTED = released.expected(COMMIT)
 CAST, NAMES = EXPECTED["cast"], EXPECTED["names"]
 
 # The rows are as in released_format_4_test.py.
-CORRECTED = []
+CORRECTED = [
+    ("facts/own rules/*/categories/6/exam/forms/0", MISSING, "That release offered the sample exam beside Prairie's own, which replaces it."),
+]
 
 
 def check_own_files(system):
