@@ -160,6 +160,7 @@ members: |
   passed          boolean       The applicant passed.
   personId        string        The applicant's person ID.
   questions       string        The path of a public page with the questions that raters get.
+  passPercent     integer       The percent of `most` that these essays needed.
   raterId         string        The rater's person ID.
   reason          string        The [reason's code](/docs/reasons).
   reasons         string[]      The codes that the reviewers gave.

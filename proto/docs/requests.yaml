@@ -884,6 +884,7 @@ shapes:
     title    string  Its title.
     language string  Its language.
     answers  integer How many answers it takes. If it has more prompts, examinees choose, and you send `prompts` with the essays.
+    passPercent? integer The percent of the points with which the essays pass.
     prompts  ExamPrompt[] Its vignettes, in order. Their words are secret.
     sample?  boolean It is our invented sample, and not the association's own exam.
   ExamPrompt: |

@@ -251,6 +251,7 @@ json_t *desk_view_model(const struct desk_view *view)
     wf_put_text(model, "code", view->code);
     wf_put_text(model, "csrf", view->csrf);
     wf_put_text(model, "form_title", view->form->title);
+    wf_put_flag(model, "is_sample", view->form->material->is_marked);
     wf_put(model, "introduction", wf_exam_paragraphs(view->form->introduction));
     wf_put_text(model, "status", status_words(seat_listed_state(seat)));
     model_day(model, "respond_by", seat->state == SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);

@@ -19,4 +19,4 @@ wf_library(
   DEPENDS wf_exam_core wf_exam wf_record wf_mirror wf_runtime wf_wire wf_port PkgConfig::JANSSON PRIVATE wf_conf wf_materials PkgConfig::SODIUM)
 # The second implementation of the result; without its agreement nothing is released.
 add_subdirectory(recheck)
-wf_program(endorse-exam LINKS wf_exam_service exam_recheck wf_program_main)
+wf_program(endorse-exam LINKS wf_exam_service PkgConfig::GLIB exam_recheck wf_program_main)

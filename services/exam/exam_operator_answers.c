@@ -2,6 +2,7 @@
  * correction reveals that a sheet is locked.  See SPEC.md, "What operations see". */
 #include "office_board.h"
 
+#include "office_scales.h"
 #include "pool_loads.h"
 #include "wf_config.h"
 #include "wf_member.h"
@@ -13,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ANSWER_MOST = 90 * 1024, PAGE_ROWS = 200 };
+enum { ANSWER_MOST = 90 * 1024, PAGE_ROWS = 200, PAGE_BYTES = 32 * 1024 };
 
 static int give_page(json_t *value, uint32_t next, struct wf_buffer *reply, struct wf_error *error)
 {
@@ -89,7 +90,9 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
             return -1;
         }
     FOR_EACH_IN (row, rows) {
-        add_waits(row, g_tree_lookup(board, wf_text_in(row, "handle")));
+        const struct board_paper *paper = g_tree_lookup(board, wf_text_in(row, "handle"));
+        add_waits(row, paper);
+        office_scales_mark(exam, paper, row);
     }
     return give_page(rows, partition < WF_PARTITIONS ? partition + 1 : 0, reply, error);
 }
@@ -146,6 +149,7 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
         "text_questioned", paper->paused, "text_version", (int)paper->text_version, "appeals",
         (int)(paper->resolution > 0 ? paper->resolution - 1 : 0));
     add_waits(answer, g_tree_lookup(board, id));
+    office_scales_mark(service, g_tree_lookup(board, id), answer);
     add_corrections(answer, g_tree_lookup(board, id));
     if (json_array_size(reasons))
         (void)json_object_set(answer, "reasons", reasons);
@@ -230,11 +234,18 @@ static int answer_stats(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    json_t *rows = exam_stats(service, worker, error);
-    (void)payload;
+    json_auto_t *rows = exam_stats(service, worker, error);
+    uint32_t from = ((const Endorse__V1__ExamStats *)payload)->from, at = from ? from - 1 : 0;
     (void)id;
     (void)state;
-    return rows ? give(rows, reply, error) : -1;
+    if (!rows)
+        return -1;
+    json_t *page = json_array();
+    for (size_t bytes = 0; at < json_array_size(rows) && (!from || bytes < PAGE_BYTES); at++) {
+        bytes += json_dumpb(json_array_get(rows, at), NULL, 0, JSON_COMPACT);
+        (void)json_array_append(page, json_array_get(rows, at));
+    }
+    return give_page(page, at < json_array_size(rows) ? at + 1 : 0, reply, error);
 }
 
 const struct wf_question exam_questions[] = {

@@ -2,6 +2,7 @@
 #include "exam_service.h"
 
 #include "office_board.h"
+#include "office_scales.h"
 #include "rule_pack_file.h"
 
 #include <glib.h>
@@ -30,6 +31,7 @@ int exam_service_init(struct exam_service *service, const char *rules_folder,
 void exam_service_fini(struct exam_service *service)
 {
     office_board_close(service);
+    office_scales_free(service->scales);
     g_free(service->packs);
     wf_arena_fini(&service->arena);
     memset(service, 0, sizeof *service);

@@ -1,6 +1,7 @@
 /* endorse-exam: wiring only.  See SPEC.md. */
 #include "exam_service.h"
 
+#include "office_scales.h"
 #include "recheck.h"
 #include "wf_config.h"
 #include "wf_shared_settings.h"
@@ -11,6 +12,7 @@
 
 static const struct wf_setting settings[] = {
     WF_SHARED_RULES_DIR,
+    WF_SHARED_EXAM_FORMS_DIR_OR(""),
     {"respond_days", WF_SETTING_NUMBER, "5", 1, 90, "days a reader has to accept a seat"},
     {"due_days", WF_SETTING_NUMBER, "21", 1, 365, "days a reader has to lock their scores"},
     {"grace_days", WF_SETTING_NUMBER, "3", 0, 60,
@@ -52,7 +54,10 @@ static int open_exam(struct wf_worker *worker, void **service, struct wf_error *
         .keep_text_days = (int32_t)wf_config_number(config, "keep_text_days"),
     };
     exam->recheck = recheck;
-    return exam_service_init(exam, wf_config_text(config, "rules_dir"), error);
+    if (exam_service_init(exam, wf_config_text(config, "rules_dir"), error))
+        return -1;
+    exam->scales = office_scales_read(wf_config_text(config, "exam_forms_dir"), error);
+    return exam->scales ? 0 : -1;
 }
 
 static int start(void *service, struct wf_worker *worker, struct wf_error *error)
@@ -66,8 +71,16 @@ static int start(void *service, struct wf_worker *worker, struct wf_error *error
 static int reload(void *service, struct wf_error *error)
 {
     struct exam_service *exam = service;
-    return exam_service_reload(exam, wf_config_text(wf_worker_config(exam->worker), "rules_dir"),
-                               error);
+    const struct wf_config *config = wf_worker_config(exam->worker);
+    struct exam_scales *scales =
+        office_scales_read(wf_config_text(config, "exam_forms_dir"), error);
+    if (!scales || exam_service_reload(exam, wf_config_text(config, "rules_dir"), error)) {
+        office_scales_free(scales);
+        return -1;
+    }
+    office_scales_free(exam->scales);
+    exam->scales = scales;
+    return 0;
 }
 
 static void close_exam(void **service)
@@ -104,6 +117,7 @@ int main(int argc, char **argv)
         .close = close_exam,
         .policy = policy,
         .reload = reload,
+        .turn = office_scales_turn,
         .perform = exam_perform,
         .aside = exam_lay_aside,
         .seal_text = exam_seal_reason,

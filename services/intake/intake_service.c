@@ -29,6 +29,7 @@ static const struct wf_setting settings[] = {
     WF_SHARED_POLICY_DIR,
     WF_SHARED_FORMS_DIR_OR(""),
     WF_SHARED_EXAM_FORMS_DIR,
+    WF_SHARED_RULES_DIR_OR(""),
     {"exam_office", WF_SETTING_TEXT, "Alliance", 0, 0,
      "code in whose name mails go to exam readers"},
     WF_SHARED_KEEP_TEXT_DAYS,

@@ -81,7 +81,7 @@ def check_first_own_files(system):
     own = pathlib.Path(system.state, "own")
     for name, readers in (("forms/ours.conf", "reference gateway"), ("forms/ours.competencies", "intake"),
                           ("ethics/MassAIMH.txt", "intake renewal gateway courier"), ("mail/rating-request.txt", "courier"),
-                          ("exam/forms/ours.conf", "intake desk"), ("exam/rules/ours.conf", "exam")):
+                          ("exam/forms/ours.conf", "intake exam desk"), ("exam/rules/ours.conf", "intake exam")):
         (own / name).write_text("a mistake\n")
         rows = system.doors.ctl("policy", "reload", may_fail=True)
         assert [row["name"].split(".")[0] for row in rows if row["result"] != "in force"] == readers.split(), (name, rows)

@@ -82,8 +82,10 @@ static json_t *ask_stats(struct ctl *ctl, struct wf_error *error)
 {
     Endorse__V1__ExamStats question = ENDORSE__V1__EXAM_STATS__INIT;
     json_auto_t *rows = json_array();
-    int result = ctl_query_each(ctl, WF_MESSAGE_EXAM_STATS, WF_EXAM, &question.base,
-                                &endorse__v1__exam_answer__descriptor, add_rows, rows, error);
+    int result = ctl_installation_read(ctl, error);
+    for (unsigned i = 0; !result && i < ctl_instances(ctl, WF_EXAM); i++)
+        result = ask_pages(ctl, WF_MESSAGE_EXAM_STATS, "exam", i, &question.base, &question.from,
+                           rows, error);
     return result ? NULL : json_incref(rows);
 }
 
@@ -94,6 +96,8 @@ static int table(struct ctl *ctl, json_t *rows, const char *empty, const char *c
     for (size_t i = 0; !ctl->json && i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
         wf_put_text(row, "category", ctl_name("category", wf_text_in(row, "category")));
+        if (wf_flag_in(row, "wrong_scale"))
+            wf_put(row, "form", json_sprintf("%s (wrong scale)", wf_text_in(row, "form")));
     }
     ctl_table(ctl, rows, empty, columns);
     json_decref(rows);

@@ -45,6 +45,8 @@ static void take_paper(struct office_board *board, const char *handle, const str
     memcpy(entry->language, paper->language, sizeof entry->language);
     entry->state = paper->state;
     entry->category = paper->category;
+    entry->pack = paper->pack;
+    entry->is_forgotten = paper->forgotten;
     entry->round = paper->round;
     entry->waits = paper_waits(paper);
     entry->may_call = paper_may_call(paper);

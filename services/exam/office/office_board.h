@@ -21,7 +21,8 @@ struct board_paper {
     int32_t category;
     uint32_t round;
     unsigned waits;
-    bool may_call, is_spent, has_half_pin, has_lost_sheet;
+    bool may_call, is_spent, has_half_pin, has_lost_sheet, is_forgotten;
+    struct adjudicate_pack pack;
     struct exam_token office, author;
     GArray *seats;       /* of struct board_seat: those that are live or locked */
     struct paper *whole; /* only while a committee has it */

@@ -64,11 +64,10 @@ static void add_counts(json_t *rubric, json_t *criteria)
 }
 
 static int add_group(const struct exam_service *service, const json_t *handles, struct paper *paper,
-                     json_t *rubrics, struct wf_error *error)
+                     json_t *rubric, struct wf_error *error)
 {
     struct wf_load loads[STAFF_REPORT_GROUP] = {0};
     json_auto_t *criteria = json_object();
-    json_t *rubric = NULL;
     for (size_t i = 0; i < STAFF_REPORT_GROUP; i++) {
         loads[i] =
             (struct wf_load){.kind = "paper", .id = json_string_value(json_array_get(handles, i))};
@@ -82,7 +81,6 @@ static int add_group(const struct exam_service *service, const json_t *handles, 
         wf_fields_fini(&loads[i].fields);
         if (fails || !paper->pack.name[0])
             continue;
-        rubric = member(rubrics, paper->pack.name);
         count_paper(criteria, paper);
         wf_put_flag(member(rubric, "forms"), paper->form, true);
     }
@@ -90,7 +88,7 @@ static int add_group(const struct exam_service *service, const json_t *handles, 
     return fails ? -1 : 0;
 }
 
-/* Returns intake's numbers, plus {papers, rubrics: {pack: {forms, criteria: {id: {papers, same,
+/* Returns intake's numbers, plus {papers, rubrics: {key: {forms, criteria: {id: {papers, same,
  * near}}}}}. */
 int exam_answer_agreement(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                           const char *id, const void *state, struct wf_buffer *reply,
@@ -102,9 +100,11 @@ int exam_answer_agreement(void *service, struct wf_worker *worker, const Protobu
     g_autofree struct paper *paper = g_new0(struct paper, 1);
     int result = 0;
     (void)worker, (void)id, (void)state;
-    for (size_t i = 0; !result && i < json_array_size(groups); i++)
-        result =
-            add_group(service, json_array_get(groups, i), paper, member(answer, "rubrics"), error);
+    for (size_t i = 0; !result && i < json_array_size(groups); i++) {
+        const char *key = json_string_value(json_array_get(json_object_get(asked, "keys"), i));
+        json_t *rubric = member(member(answer, "rubrics"), key ? key : "");
+        result = add_group(service, json_array_get(groups, i), paper, rubric, error);
+    }
     wf_put_number(answer, "papers", STAFF_REPORT_GROUP * (int64_t)json_array_size(groups));
     wf_put_number(answer, "counted", wf_number_in(asked, "counted"));
     wf_put_number(answer, "waiting", wf_number_in(asked, "waiting"));

@@ -14,14 +14,9 @@
 #include <jansson.h>
 #include <string.h>
 
-enum {
-    FORMS_MAX = 64,
-    PAPERS_MAX = 4096,
-    READERS_MAX = POOL_READERS_MAX,
-    SCORES = ADJUDICATE_CRITERIA_MAX + 1
-};
+enum { PAPERS_MAX = 4096, READERS_MAX = POOL_READERS_MAX, SCORES = ADJUDICATE_CRITERIA_MAX + 1 };
 
-/* Double readings of one form; score 0 is the total, the others are its criteria. */
+/* Double readings of one form on one scale; score 0 is the total, the others are its criteria. */
 struct form_stats {
     char form[EXAM_NAME_MAX + 1];
     char language[EXAM_LANGUAGE_MAX + 1];
@@ -36,7 +31,7 @@ struct form_stats {
 struct gathering {
     struct exam_service *service;
     struct form_stats *forms;
-    size_t form_count, paper_count;
+    size_t form_count;
     struct paper *paper;
     struct pool *pool;
     struct exam_anonymity *anonymity;
@@ -47,27 +42,38 @@ struct gathering {
     bool failed;
 };
 
+static bool has_same_scale(const struct adjudicate_pack *one, const struct adjudicate_pack *other)
+{
+    return one->criteria_count == other->criteria_count && one->total_least == other->total_least &&
+           one->total_most == other->total_most;
+}
+
 static struct form_stats *form_of(struct gathering *gathering, const struct paper *paper)
 {
     for (size_t i = 0; i < gathering->form_count; i++) {
         struct form_stats *form = &gathering->forms[i];
         if (strcmp(form->form, paper->form) == 0 && form->category == paper->category &&
-            strcmp(form->language, paper->language) == 0)
+            strcmp(form->language, paper->language) == 0 &&
+            has_same_scale(&form->pack, &paper->pack))
             return form;
     }
-    if (gathering->form_count == FORMS_MAX)
-        return NULL;
+    gathering->forms = g_renew(struct form_stats, gathering->forms, gathering->form_count + 1);
     struct form_stats *form = &gathering->forms[gathering->form_count++];
+    memset(form, 0, sizeof *form);
     memcpy(form->form, paper->form, sizeof form->form);
     memcpy(form->language, paper->language, sizeof form->language);
     form->category = paper->category;
     form->pack = paper->pack;
-    for (size_t i = 0; i < SCORES; i++) {
-        form->first[i] = g_malloc0_n(PAPERS_MAX, sizeof(int32_t));
-        form->second[i] = g_malloc0_n(PAPERS_MAX, sizeof(int32_t));
-    }
-    form->seen = g_malloc0_n((size_t)PAPERS_MAX * EXAM_PLACES, sizeof *form->seen);
     return form;
+}
+
+static void add_room(struct form_stats *form)
+{
+    for (size_t i = 0; i < SCORES; i++) {
+        form->first[i] = g_renew(int32_t, form->first[i], form->papers);
+        form->second[i] = g_renew(int32_t, form->second[i], form->papers);
+    }
+    form->seen = g_renew(struct stats_observation, form->seen, form->seen_count + PAPER_SEATS_MAX);
 }
 
 static uint32_t reader_of(struct gathering *gathering, const char *id)
@@ -108,9 +114,10 @@ static void add(struct gathering *gathering, const struct paper *paper)
 {
     struct form_stats *form = form_of(gathering, paper);
     int32_t a = paper_seat_at(paper, 1), b = paper_seat_at(paper, 2);
-    if (!form || form->papers == PAPERS_MAX)
+    if (form->papers == PAPERS_MAX)
         return;
     form->papers++;
+    add_room(form);
     exam_anonymity_add(gathering->anonymity, paper, (uint32_t)(form - gathering->forms),
                        pool_of(gathering, form));
     form->third += paper->result.path == ADJUDICATE_PATH_THIRD;
@@ -138,8 +145,7 @@ static void take_paper(void *context, struct wf_bytes member, struct wf_bytes va
     struct wf_load load = {.kind = "paper"};
     char handle[WF_ID_MAX + 1];
     (void)value;
-    if (gathering->failed || member.length > WF_ID_MAX ||
-        gathering->paper_count++ == (size_t)FORMS_MAX * PAPERS_MAX)
+    if (gathering->failed || member.length > WF_ID_MAX)
         return;
     memcpy(handle, member.data, member.length);
     handle[member.length] = '\0';
@@ -264,10 +270,8 @@ json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struc
     const struct wf_config *config = wf_worker_config(worker);
     unsigned instances = wf_config_instances(config, WF_EXAM);
     struct gathering gathering = {.service = service,
-                                  .forms = g_malloc0_n(FORMS_MAX, sizeof *gathering.forms),
                                   .paper = g_malloc0_n(1, sizeof *gathering.paper),
                                   .pool = g_malloc0_n(1, sizeof *gathering.pool),
-                                  .gauges = g_malloc0_n(FORMS_MAX, sizeof *gathering.gauges),
                                   .readers = g_malloc0_n(READERS_MAX, sizeof *gathering.readers)};
     json_t *rows = NULL;
     load_pool(&gathering, (wf_date)(wf_worker_now(worker) / WF_DAY));
@@ -280,6 +284,7 @@ json_t *exam_stats(struct exam_service *service, struct wf_worker *worker, struc
         *error = gathering.error;
     } else {
         rows = json_array();
+        gathering.gauges = g_new0(struct stats_gauge, gathering.form_count + 1);
         exam_anonymity_gauge(gathering.anonymity, (uint32_t)gathering.form_count, gathering.gauges);
     }
     for (size_t i = 0; rows && i < gathering.form_count; i++)

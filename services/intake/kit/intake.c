@@ -1,6 +1,7 @@
 /* What the floors share: opening, closing, and the acts that intake gives itself. */
 #include "intake_part.h"
 
+#include "rule_pack_file.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_materials.h"
@@ -31,7 +32,13 @@ int intake_read_texts(struct intake *intake, struct wf_error *error)
                                           .competencies = forms,
                                           .rating = forms,
                                           .exam = wf_config_text(config, "exam_forms_dir")};
-    return wf_materials_read(intake->materials, folders, error);
+    const char *rules = folder_or_none(config, "rules_dir");
+    g_autofree struct rule_packs *packs = rules ? rule_packs_read(rules, error) : NULL;
+    if ((rules && !packs) || wf_materials_read(intake->materials, folders, error))
+        return -1;
+    g_free(intake->policy.packs);
+    intake->policy.packs = g_steal_pointer(&packs);
+    return 0;
 }
 
 int intake_open(struct intake *intake, struct wf_error *error)
@@ -81,6 +88,7 @@ void intake_close(void **service)
         g_free(intake->floors[i]);
     }
     wf_materials_free(intake->materials);
+    g_free(intake->policy.packs);
     explicit_bzero(intake, sizeof *intake);
     g_clear_pointer(service, g_free);
 }

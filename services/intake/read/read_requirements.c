@@ -10,6 +10,7 @@
 #include "wf_branding.h"
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_exam_scoring.h"
 #include "wf_fees.h"
 
 #include <glib.h>
@@ -100,16 +101,21 @@ json_t *read_fees(const struct wf_association *association, wf_date on, int32_t 
 }
 
 /* Names a form and its prompts, but never their words. */
-static json_t *exam_form_json(const struct wf_exam_form *form)
+static json_t *exam_form_json(const struct wf_exam_form *form, const struct rule_packs *packs)
 {
     json_t *prompts = json_array();
     bool are_all_required = form->answer_count == form->prompt_count;
     for (int32_t i = 0; i < form->prompt_count; i++)
         wf_append(prompts, json_pack("{s:s s:b}", "id", form->prompts[i].id, "required",
                                      are_all_required || form->prompts[i].is_required));
-    return json_pack("{s:s s:s s:s s:i s:o s:o*}", "form", form->name, "title", form->title,
-                     "language", form->language, "answers", form->answer_count, "prompts", prompts,
-                     "sample", form->material->origin == WF_MATERIAL_SAMPLE ? json_true() : NULL);
+    json_t *object =
+        json_pack("{s:s s:s s:s s:i s:o s:o*}", "form", form->name, "title", form->title,
+                  "language", form->language, "answers", form->answer_count, "prompts", prompts,
+                  "sample", form->material->origin == WF_MATERIAL_SAMPLE ? json_true() : NULL);
+    struct adjudicate_pack scoring;
+    if (wf_exam_scoring(form, packs, &scoring))
+        wf_put_number(object, "passPercent", scoring.pass_percent);
+    return object;
 }
 
 static json_t *exam_json(const struct rules *rules, int32_t category)
@@ -121,7 +127,7 @@ static json_t *exam_json(const struct rules *rules, int32_t category)
     FOR_EACH_MATERIAL (material, book, WF_MATERIAL_EXAM) {
         if (wf_material_is_offered(book, material, &need))
             (void)json_array_insert_new(forms, material == proposed ? 0 : json_array_size(forms),
-                                        exam_form_json(material->body));
+                                        exam_form_json(material->body, rules->policy->packs));
     }
     wf_put_number(exam, "items", rules->edition->exam_part1_items);
     wf_put_number(exam, "itemsToPass", rules->edition->exam_part1_pass);

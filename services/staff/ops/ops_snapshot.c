@@ -32,6 +32,8 @@ void ops_look(struct page *page, struct wf_health *health)
     health->findings[WF_CONDITION_DESK_ADDRESS_WAITS] = (struct wf_finding){0};
     health->findings[WF_CONDITION_DESK_NO_REDACTOR] = (struct wf_finding){0};
     health->findings[WF_CONDITION_ONLY_DOUBTS_CHECKED] = (struct wf_finding){0};
+    /* A registrar who takes essays back would see whose handle goes. */
+    health->findings[WF_CONDITION_PAPER_SCALE].detail[0] = '\0';
 }
 
 bool ops_needs_person(const struct wf_health *health, enum wf_condition condition)

@@ -37,6 +37,8 @@ static void read_config(struct intake_world *world)
                            WF_SOURCE_DIR "/deploy/policy",
                            "--ethics-dir",
                            WF_SOURCE_DIR "/deploy/ethics",
+                           "--rules-dir",
+                           WF_SOURCE_DIR "/deploy/exam/rules",
                            "--exam-forms-dir",
                            WF_SOURCE_DIR "/deploy/exam/forms",
                            "--door-endpoint",

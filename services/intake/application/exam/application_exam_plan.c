@@ -133,6 +133,8 @@ static json_t *result_json(const struct wf_materials *forms, const struct applic
     if (exam->resolution > 0) {
         wf_put(data, "score", points(exam->score_hundredths));
         wf_put_number(data, "most", exam->most);
+        if (exam->pass_percent)
+            wf_put_number(data, "passPercent", exam->pass_percent);
         wf_put(data, "criteria", criteria_json(form, exam));
         wf_put(data, "comments", comments_json(form, exam));
         wf_put_number(data, "resolution", exam->resolution);

@@ -7,6 +7,7 @@
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_current.h"
+#include "wf_exam_scoring.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -14,7 +15,7 @@
 
 /* Makes up top scores for a pass and bottom scores for a failure, which hold under any rule pack.
  * A failed appeal keeps its scores. */
-static void pack_scores(const struct application_exam *exam, const struct wf_exam_form *form,
+static void pack_scores(const struct application_exam *exam, const struct adjudicate_pack *pack,
                         bool passed, struct wf_buffer *kept)
 {
     Endorse__V1__SandboxScored scored = ENDORSE__V1__SANDBOX_SCORED__INIT;
@@ -23,16 +24,18 @@ static void pack_scores(const struct application_exam *exam, const struct wf_exa
     result.handle = (char *)exam->paper;
     result.resolution = (uint32_t)exam->resolution + 1;
     result.passed = passed;
+    result.pass_percent = pack->pass_percent;
     result.criteria = list;
-    for (int32_t i = 0; i < form->criterion_count; i++) {
-        const struct wf_exam_criterion *criterion = &form->criteria[i];
+    int32_t sheets = pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1;
+    for (int32_t i = 0; i < pack->criteria_count; i++) {
+        const struct adjudicate_criterion *criterion = &pack->criteria[i];
         endorse__v1__criterion_result__init(&rows[i]);
-        rows[i].criterion = (char *)criterion->id;
-        rows[i].most = criterion->most;
-        rows[i].hundredths =
-            MAX(100 * (passed ? criterion->most : criterion->least), exam->criteria[i].hundredths);
-        result.score_hundredths += rows[i].hundredths;
-        result.most += criterion->most;
+        rows[i].criterion = (char *)criterion->name;
+        rows[i].most = sheets * criterion->most;
+        rows[i].hundredths = MAX(100 * sheets * (passed ? criterion->most : criterion->least),
+                                 exam->criteria[i].hundredths);
+        result.score_hundredths += criterion->weight * rows[i].hundredths;
+        result.most += criterion->weight * rows[i].most;
         list[result.n_criteria++] = &rows[i];
     }
     scored.kept = &result;
@@ -53,10 +56,14 @@ int portal_seal_scores(void *service, const struct wf_event_meta *meta, struct w
     if (!wf_config_flag(wf_worker_config(intake->worker), "sandbox") ||
         strcmp(file->portal, meta->actor) != 0 || !waits || !form)
         return wf_fail(error, WF_DENIED, "this portal has no essays here that wait for a result");
+    struct adjudicate_pack pack;
+    if (!wf_exam_scoring(form, intake->policy.packs, &pack))
+        return wf_fail(error, WF_DENIED,
+                       "the form of these essays has no rule pack or no pass mark");
     Endorse__V1__SandboxScored *wanted =
         endorse__v1__sandbox_scored__unpack(NULL, payload.length, payload.data);
     WF_ASSERT(wanted); /* the runtime has validated it */
-    pack_scores(exam, form, wanted->passed, kept);
+    pack_scores(exam, &pack, wanted->passed, kept);
     endorse__v1__sandbox_scored__free_unpacked(wanted, NULL);
     return 0;
 }

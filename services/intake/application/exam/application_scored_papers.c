@@ -1,9 +1,9 @@
-/* Papers of one rule pack form groups in the order in which they were first scored.  The index is only added to, so no
+/* Papers of one rubric form groups in the order in which they were first scored.  The index is only added to, so no
  * retake, erasure, or replaced essay changes a full group, and two reports differ by whole groups or not at all. */
 #include "application_scored_papers.h"
 
 #include "wf_arena.h"
-#include "wf_exam_form.h"
+#include "wf_exam_scoring.h"
 #include "wf_json.h"
 #include "wf_member.h"
 #include "wf_staff.h"
@@ -13,12 +13,14 @@
 #include <glib.h>
 
 #define SCORED "scored-papers"
+#define DEFAULT_PACK "endorsement"
 /* Marks the second entry of a paper that was taken back.  It replaces the association and prefixes
  * the handle. */
 #define TAKEN_BACK "~"
 enum { GROUPS_MOST = 150 }; /* as many as fit in one question to exam */
+enum { KEY_LENGTH = 16 };
 /* The words of an entry.  The handle is its member in the index. */
-enum { PACK, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
+enum { RUBRIC, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
 
 struct held_paper {
     const char *handle, *form;
@@ -47,6 +49,25 @@ static bool has_scored(const struct application_state *state, const char *handle
     return false;
 }
 
+/* Forms share a rubric if their criteria have the same titles and ranges.  A sample, or a file with a pack that was
+ * written for it, goes by the pack's name, so that the groups which earlier releases began still fill. */
+static char *rubric_key(const struct intake *intake, const struct wf_exam_form *form)
+{
+    const struct adjudicate_pack *pack = rule_pack_named(intake->policy.packs, form->rule_pack);
+    struct rubric rubric = wf_exam_rubric(form);
+    if (form->material->origin == WF_MATERIAL_SAMPLE ||
+        (pack && strcmp(pack->name, DEFAULT_PACK) != 0 && rubric_matches(&rubric, pack)))
+        return g_strdup(form->rule_pack);
+    g_autoptr(GString) text = g_string_new(NULL);
+    for (int32_t i = 0; i < form->criterion_count; i++) {
+        const struct wf_exam_criterion *criterion = &form->criteria[i];
+        g_string_append_printf(text, "%s %d %d %s\n", criterion->id, criterion->least,
+                               criterion->most, criterion->title);
+    }
+    g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text->str, -1);
+    return g_strndup(digest, KEY_LENGTH);
+}
+
 static void note(const struct intake *intake, struct wf_plan *plan, const struct held_paper *paper,
                  const char *association, const char *prefix)
 {
@@ -56,7 +77,8 @@ static void note(const struct intake *intake, struct wf_plan *plan, const struct
         return;
     wf_date_format(paper->sitting_on, sitting);
     g_autofree char *member = g_strconcat(prefix, paper->handle, NULL);
-    g_autofree char *entry = g_strdup_printf("%s %016" G_GINT64_FORMAT " %s %s", form->rule_pack,
+    g_autofree char *rubric = rubric_key(intake, form);
+    g_autofree char *entry = g_strdup_printf("%s %016" G_GINT64_FORMAT " %s %s", rubric,
                                              wf_plan_now(plan), association, sitting);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
                                            .name = wf_bytes_of(SCORED),
@@ -87,9 +109,10 @@ static void take_entry(void *entries, struct wf_bytes handle, struct wf_bytes va
                                     (int)handle.length, (const char *)handle.data));
 }
 
-static int by_text(const void *one, const void *other)
+/* Compares what follows the rubric. */
+static int by_time(const void *one, const void *other)
 {
-    return strcmp(*(char *const *)one, *(char *const *)other);
+    return strcmp(strchr(*(char *const *)one, ' '), strchr(*(char *const *)other, ' '));
 }
 
 static json_t *taken_back_of(const GPtrArray *entries)
@@ -103,49 +126,56 @@ static json_t *taken_back_of(const GPtrArray *entries)
     return handles;
 }
 
-/* Removes a paper from a group that is not full.  That is safe, since no report has shown it. */
-static void leave_group(json_t *papers, const char *handle)
+/* Removes a paper from a group that is not full.  That is safe, since no report has shown it.  All are searched,
+ * because an upgrade or an edit can change the key of its form. */
+static void leave_group(json_t *open, const char *handle)
 {
-    for (size_t i = json_array_size(papers); i-- > 0;) {
-        if (g_strcmp0(json_string_value(json_array_get(papers, i)), handle) == 0)
-            (void)json_array_remove(papers, i);
+    for (void *at = json_object_iter(open); at; at = json_object_iter_next(open, at)) {
+        json_t *papers = json_object_iter_value(at);
+        for (size_t i = json_array_size(papers); i-- > 0;) {
+            if (g_strcmp0(json_string_value(json_array_get(papers, i)), handle) == 0)
+                (void)json_array_remove(papers, i);
+        }
     }
 }
 
-/* {groups: [[handle]], counted, waiting, beyond}.  The numbers say how many of the period's papers are in these
+/* {groups: [[handle]], keys: [rubric], counted, waiting, beyond}.  The numbers say how many of the period's papers are in these
  * groups, in one that is not full yet, and in those that do not fit. */
 static json_t *groups_of(const GPtrArray *entries, const char *place, const json_t *asked)
 {
-    json_t *groups = json_array(), *passed = json_pack("{s:o}", "groups", groups);
+    json_t *groups = json_array(), *keys = json_array();
+    json_t *passed = json_pack("{s:o s:o}", "groups", groups, "keys", keys);
     json_auto_t *open = json_object(), *own = json_object(), *taken_back = taken_back_of(entries);
     for (guint i = 0; i < entries->len; i++) {
         g_auto(GStrv) words = g_strsplit(entries->pdata[i], " ", 0);
         if (g_strv_length(words) != WORDS)
             continue;
         if (strcmp(words[ASSOCIATION], TAKEN_BACK) == 0) {
-            leave_group(json_object_get(open, words[PACK]), words[HANDLE] + 1);
+            leave_group(open, words[HANDLE] + 1);
             continue;
         }
         bool is_own = !wf_flag_in(taken_back, words[HANDLE]) &&
                       wf_office_serves(place, words[ASSOCIATION]) &&
                       strcmp(words[SITTING], wf_text_in(asked, "from")) >= 0 &&
                       strcmp(words[SITTING], wf_text_in(asked, "until")) <= 0;
-        if (!json_object_get(open, words[PACK]))
-            wf_put(open, words[PACK], json_array());
-        json_t *papers = json_object_get(open, words[PACK]);
+        if (!json_object_get(open, words[RUBRIC]))
+            wf_put(open, words[RUBRIC], json_array());
+        json_t *papers = json_object_get(open, words[RUBRIC]);
         wf_append(papers, json_string(words[HANDLE]));
-        wf_put_more(own, words[PACK], is_own);
+        wf_put_more(own, words[RUBRIC], is_own);
         wf_put_more(passed, "waiting", is_own);
         if (json_array_size(papers) < STAFF_REPORT_GROUP)
             continue;
-        int64_t count = wf_number_in(own, words[PACK]);
+        int64_t count = wf_number_in(own, words[RUBRIC]);
         bool fits = json_array_size(groups) < GROUPS_MOST;
-        if (count && fits)
+        if (count && fits) {
             (void)json_array_append(groups, papers);
+            wf_append(keys, json_string(words[RUBRIC]));
+        }
         wf_put_more(passed, fits ? "counted" : "beyond", count);
         wf_put_more(passed, "waiting", -count);
-        wf_put_number(own, words[PACK], 0);
-        wf_put(open, words[PACK], json_array());
+        wf_put_number(own, words[RUBRIC], 0);
+        wf_put(open, words[RUBRIC], json_array());
     }
     return passed;
 }
@@ -161,7 +191,7 @@ int report_pass_on(struct intake *intake, struct wf_staff_request *request, stru
     if (wf_store_hashes(wf_worker_store(intake->worker), everywhere, SCORED, take_entry, entries,
                         error))
         return -1;
-    g_ptr_array_sort(entries, by_text);
+    g_ptr_array_sort(entries, by_time);
     json_auto_t *asked = json_loads(question->json, 0, NULL),
                 *groups = groups_of(entries, question->association, asked);
     wf_json_dump(groups, &text);

@@ -408,8 +408,8 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
 {
     const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
-    int32_t percent = edition ? edition->exam_part2_pass_percent : 0;
-    /* The form's scoring rules decide part two.  The policy's mark is stated only if it explains the result. */
+    int32_t percent = exam->pass_percent;
+    /* A paper that failed by a criterion's floor has reached the mark, so stating it would mislead. */
     if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
         percent = 0;
     if (draft->earlier) {

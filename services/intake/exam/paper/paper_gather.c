@@ -13,6 +13,7 @@
 #include "paper_queue.h"
 #include "paper_redact.h"
 #include "person_directory.h"
+#include "reader_examinees.h"
 #include "redact_fold.h"
 #include "wf_arena.h"
 #include "wf_current.h"
@@ -233,6 +234,8 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     /* Exam knows a paper's office by the second token.
      * See services/exam/office/SPEC.md, "The chief reader's papers". */
     conflict_of_staff(&gathering->tokens, state->association);
+    examinee_form_tokens(wf_exam_form_named(gathering->intake->materials, state->form),
+                         &gathering->tokens);
     if (gather_person(gathering, state->person, true, error) < 0)
         return -1;
     for (int32_t i = 0; i < state->person_count; i++) {
@@ -306,7 +309,7 @@ static void tell(struct gathering *gathering, const struct wf_address *paper, ui
     message.n_hits = (size_t)gathering->result.hit_count;
     message.hits = paper_pack_hits(gathering->state, gathering->result.hits,
                                    gathering->result.hit_count, hits);
-    message.n_lengths = gathering->result.answer_count;
+    message.n_lengths = (size_t)gathering->state->prompt_count;
     message.lengths = gathering->result.lengths;
     (void)intake_submit(gathering->intake, WF_MESSAGE_PAPER_GATHERED, *paper, "gathered",
                         &message.base);

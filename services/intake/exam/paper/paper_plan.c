@@ -15,6 +15,7 @@
 #include "paper_texts.def"
 
 struct planning {
+    const struct intake *intake;
     struct wf_plan *plan;
     const struct paper_event *event;
     const struct paper_state *before, *after;
@@ -51,17 +52,40 @@ static ProtobufCBinaryData gathered_key(const struct planning *planning)
     return data_of(key.data, key.length);
 }
 
+struct scale_rows {
+    Endorse__V1__CriterionRange rows[WF_EXAM_CRITERIA_MAX], *list[WF_EXAM_CRITERIA_MAX];
+};
+
+static void add_scale(Endorse__V1__PaperSealed *message, const struct wf_exam_form *form,
+                      struct scale_rows *scale)
+{
+    for (int32_t i = 0; i < form->criterion_count; i++) {
+        endorse__v1__criterion_range__init(&scale->rows[i]);
+        scale->rows[i].criterion = (char *)form->criteria[i].id;
+        scale->rows[i].min = form->criteria[i].least;
+        scale->rows[i].max = form->criteria[i].most;
+        scale->list[i] = &scale->rows[i];
+    }
+    message->criteria = scale->list;
+    message->n_criteria = (size_t)form->criterion_count;
+    message->pass_percent = (uint32_t)form->pass_percent;
+}
+
 static void seal(struct planning *planning)
 {
     Endorse__V1__PaperSealed message = ENDORSE__V1__PAPER_SEALED__INIT;
     struct paper_token_rows tokens;
     const struct paper_state *after = planning->after;
     const struct paper_text *text = &after->text;
+    const struct wf_exam_form *form = wf_exam_form_named(planning->intake->materials, after->form);
+    struct scale_rows scale;
+    if (form)
+        add_scale(&message, form, &scale);
     message.category = (Endorse__V1__Category)after->category;
     message.age_line = (Endorse__V1__AgeLine)after->age_line;
     message.form = (char *)after->form;
     message.language = (char *)after->language;
-    message.rule_pack = (char *)after->rule_pack;
+    message.rule_pack = (char *)(form ? form->rule_pack : after->rule_pack);
     message.text_version = text->version;
     message.text_sha256 = data_of(text->sha256, sizeof text->sha256);
     message.sealed_text = data_of(text->sealed.bytes, text->sealed.length);
@@ -265,13 +289,14 @@ static int paper_plan(void *service, const void *before, const void *event,
 {
     const struct paper_event *told = event;
     const struct paper_effects *list = effects;
-    struct planning planning = {.plan = plan,
+    struct planning planning = {.intake = service,
+                                .plan = plan,
                                 .event = told,
                                 .before = before,
                                 .after = after,
                                 .effects = effects,
                                 .handle = told->meta.self.id};
-    (void)service, (void)error;
+    (void)error;
     for (int32_t i = 0; verdict.step == WF_APPLIED && i < list->count; i++)
         carry_out(&planning, &list->list[i]);
     if (verdict.step == WF_APPLIED && told->kind == PAPER_EVENT_RECEIVED && !paper_is_canary(after))

@@ -165,20 +165,30 @@ static void find_hits(const struct redact_dictionary *dictionary, const struct w
     redact_tokens_fini(&cut);
 }
 
-static struct answer answer_of(const Endorse__V1__EssaySubmitted *essay, size_t place)
+char *paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index, const char *id)
 {
-    return (struct answer){.prompt = (int32_t)place,
-                           .text = essay->answers[place],
-                           .length = (uint32_t)strlen(essay->answers[place])};
+    for (size_t i = 0; i < essay->n_answers; i++)
+        if (i < essay->n_prompts ? strcmp(essay->prompts[i], id) == 0 : i == (size_t)index)
+            return essay->answers[i];
+    return NULL;
+}
+
+static struct answer answer_of(const Endorse__V1__EssaySubmitted *essay,
+                               const struct wf_exam_form *form, int32_t prompt)
+{
+    const char *text = paper_answer_to(essay, prompt, form->prompts[prompt].id);
+    return (struct answer){
+        .prompt = prompt, .text = text, .length = text ? (uint32_t)strlen(text) : 0};
 }
 
 static void find_all(const struct redact_dictionary *dictionary, const struct wf_exam_form *form,
                      const Endorse__V1__EssaySubmitted *essay, struct redact_result *result)
 {
     struct proposals proposals = {0};
-    for (size_t i = 0; i < essay->n_answers && i < PAPER_PROMPTS; i++) {
-        struct answer answer = answer_of(essay, i);
-        find_hits(dictionary, form, &answer, result, &proposals);
+    for (int32_t i = 0; i < form->prompt_count; i++) {
+        struct answer answer = answer_of(essay, form, i);
+        if (answer.text)
+            find_hits(dictionary, form, &answer, result, &proposals);
     }
     for (int32_t i = 0; i < proposals.count; i++)
         result->crowded |=
@@ -292,20 +302,21 @@ void redact_essay(const struct redact_dictionary *dictionary, const struct wf_ex
     struct wf_buffer texts[PAPER_PROMPTS] = {{0}};
     find_all(dictionary, form, essay, result);
     keep_removed(state, result);
-    for (size_t i = 0; i < essay->n_answers && i < PAPER_PROMPTS; i++) {
+    for (int32_t i = 0; i < form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &form->prompts[i];
-        struct answer answer = answer_of(essay, i);
+        struct answer answer = answer_of(essay, form, i);
+        if (!answer.text)
+            continue;
         write_answer(state, result, &answer, &texts[i]);
         endorse__v1__paper_answer__init(&answers[i]);
         answers[i].prompt = (char *)prompt->id;
         answers[i].text = (char *)texts[i].data;
-        list[i] = &answers[i];
+        list[message.n_answers++] = &answers[i];
         result->lengths[i] = answer.length;
-        message.n_answers = result->answer_count = i + 1;
     }
     message.answers = list;
     wf_pack(&message.base, &result->text);
-    for (size_t i = 0; i < message.n_answers; i++)
+    for (size_t i = 0; i < PAPER_PROMPTS; i++)
         wf_buffer_wipe(&texts[i]);
 }
 

@@ -14,10 +14,12 @@ struct redact_result {
     struct wf_buffer text; /* packed PaperText */
     int32_t hit_count;
     struct paper_hit hits[PAPER_HITS];
-    size_t answer_count;
-    uint32_t lengths[PAPER_PROMPTS]; /* of the answers as they were written */
+    uint32_t lengths[PAPER_PROMPTS]; /* of the answers as they were written, by prompt */
 };
 #define COUNT_OF_hits hit_count
+
+/* The answer to the form's prompt with this index and ID, or NULL if the writer chose others. */
+char *paper_answer_to(const Endorse__V1__EssaySubmitted *essay, int32_t index, const char *id);
 
 void redact_learn_writer(struct redact_dictionary *dictionary, const struct paper_record *writer);
 void redact_learn_companion(struct redact_dictionary *dictionary,

@@ -2,10 +2,11 @@
 
 #include "operator_desk.h"
 #include "operator_seal.h"
-#include "own_case.h"
 #include "paper_codec.h"
 #include "paper_gather.h"
 #include "paper_queue.h"
+#include "paper_redact.h"
+#include "reader_examinees.h"
 #include "wf_arena.h"
 #include "wf_config.h"
 #include "wf_messages.h"
@@ -64,12 +65,12 @@ static void show_answers(const struct paper_state *paper, const Endorse__V1__Ess
                          Endorse__V1__PaperAnswer *rows, Endorse__V1__PaperAnswer **list,
                          Endorse__V1__RedactionShown *shown)
 {
-    for (size_t i = 0; i < essay->n_answers && i < PAPER_PROMPTS; i++) {
+    for (int32_t i = 0; i < paper->prompt_count; i++) {
         endorse__v1__paper_answer__init(&rows[i]);
         rows[i].prompt = (char *)paper->prompts[i].id;
-        rows[i].text = essay->answers[i];
-        list[i] = &rows[i];
-        shown->n_answers = i + 1;
+        rows[i].text = paper_answer_to(essay, i, rows[i].prompt);
+        if (rows[i].text)
+            list[shown->n_answers++] = &rows[i];
     }
     shown->answers = list;
 }
@@ -124,6 +125,8 @@ int paper_view_redaction(void *service, struct wf_worker *worker, const Protobuf
         return wf_fail(error, WF_DENIED, "%s", paper_reasons[reason].text);
     if (!paper->answers.length)
         return wf_fail(error, WF_NOT_FOUND, "there is no such paper, or it is void");
+    if (examinee_check_redactor(service, signer.id, paper->form, error))
+        return -1;
     return paper_show_answers(service, id, paper, reply, error);
 }
 
@@ -155,23 +158,6 @@ int paper_view_unblinded(void *service, struct wf_worker *worker, const Protobuf
 
 /* ---- at the desk.  See operator/SPEC.md, "Redactors at the desk" ---- */
 
-/* The page shows the vignettes, so it is not for someone whose own application could need them. */
-static int check_secrecy(struct intake *intake, const char *redactor, const char *form,
-                         struct wf_error *error)
-{
-    const struct wf_material *exam =
-        wf_material_named(intake->materials, WF_MATERIAL_EXAM, form, 0);
-    struct operator_state state = {0};
-    bool is_secret = false;
-    if (!exam || exam->origin == WF_MATERIAL_SAMPLE)
-        return 0;
-    if (operator_load(intake, redactor, &state, &(struct paper_signer){0}, error) ||
-        own_refresh(intake, error) ||
-        (state.person[0] && own_person_could_need(intake, state.person, exam, &is_secret, error)))
-        return -1;
-    return is_secret ? wf_fail(error, WF_DENIED, "their own application could need this exam") : 0;
-}
-
 /* 1 if the paper waits for this redactor, 0 if not, and -1 if the store fails. */
 static int waits_for(struct intake *intake, const char *handle, const struct paper_state *paper,
                      const struct paper_signer *signer, struct wf_error *error)
@@ -180,7 +166,7 @@ static int waits_for(struct intake *intake, const char *handle, const struct pap
         paper_may_redact(paper, signer) != PAPER_REASON_NONE)
         return 0;
     if (operator_check_not_writer(intake, signer->id, handle, error) == 0 &&
-        check_secrecy(intake, signer->id, paper->form, error) == 0)
+        examinee_check_redactor(intake, signer->id, paper->form, error) == 0)
         return 1;
     return error->code == WF_DENIED ? 0 : -1;
 }

@@ -10,6 +10,7 @@ struct exam_floor {
     struct paper_queue *checks;  /* owned; NULL until first read */
     wf_time desk_look_at;        /* monotonic: next look at who cannot sign in */
     uint64_t desk_look_mark;     /* wf_current_mark() at the last successful look */
+    uint64_t examinee_checksum;  /* of readers' open applications at that look; 0: none yet */
 };
 
 #endif

@@ -7,6 +7,7 @@
 #include "paper_queue.h"
 #include "person_core.h"
 #include "reader_codec.h"
+#include "reader_examinees.h"
 #include "reader_knows.h"
 #include "reader_roll.h"
 #include "reader_staff.h"
@@ -204,7 +205,9 @@ static int look(struct intake *intake, json_t *rows, struct wf_error *error)
     if (!intake->holds_door) /* another instance keeps these conditions */
         return 0;
     wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
-    return close_erased(intake, rows, error) ? -1 : paper_queue_look(intake, error);
+    if (close_erased(intake, rows, error) || paper_queue_look(intake, error))
+        return -1;
+    return examinee_recheck_readers(intake, error);
 }
 
 /* A failed check changes no condition: a lost store and a damaged record raise their own. */

@@ -3,6 +3,7 @@
 #include "account.h"
 #include "exam_floor.h"
 #include "person_directory.h"
+#include "reader_examinees.h"
 #include "reader_knows.h"
 #include "reader_roll.h"
 #include "wf_arena.h"
@@ -161,6 +162,8 @@ static int find_bars(struct intake *intake, GHashTable *team, const struct reade
     if (add_tokens(intake, team, state->person, bars, error) ||
         (state->office[0] && !state->erased &&
          add_other_records(intake, team, reader->card.email, bars, error)))
+        return -1;
+    if (examinee_person_tokens(intake, state->person, reader->card.email, &bars->avoids, error))
         return -1;
     return reader_knows_tokens(intake, &state->knows, &bars->avoids, error);
 }

@@ -255,3 +255,9 @@ void conflict_of_staff(struct conflict_set *set, const char *place)
     add_exact(set, PERSON, wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }
+
+void conflict_of_exam(struct conflict_set *set, const char *association, int32_t category)
+{
+    g_autofree char *text = g_strdup_printf("exam-of\n%s\n%d", association, category);
+    add_exact(set, PERSON, text);
+}

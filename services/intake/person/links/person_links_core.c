@@ -216,6 +216,8 @@ struct wf_verdict person_rule_linked(struct person_work *work)
         person_remember_portal(work->after, link->association, work->event->is.linked.portal);
         person_note_case(work, work->event->is.linked.portal, link->association);
     }
+    if (is_own && work->after->reader[0]) /* They must not read the exam that they will take. */
+        person_push(work, PERSON_TOUCH_READER, 0);
     if (link->role == LINKED_RATER || link->role == LINKED_PROVIDER)
         person_note_helper(work, work->event->is.linked.portal, link->association);
     if (link->role == LINKED_RATER)

@@ -4,6 +4,7 @@
 #include "wf_category_names.h"
 #include "wf_conf_folder.h"
 #include "wf_config.h"
+#include "wf_exam_scoring.h"
 #include "wf_materials.h"
 #include "wf_member.h"
 #include "wf_say.h"
@@ -190,12 +191,66 @@ static void check_folder(struct survey survey, const char *setting, const char *
         add_file(&survey, folders[0], error.text, true);
 }
 
+static void check_scoring(const struct survey *survey, const struct wf_exam_form *form)
+{
+    const struct rule_packs *packs = survey->intake->policy.packs;
+    const char *path = form->material->source.path;
+    struct adjudicate_pack scoring;
+    struct wf_buffer reason = {0};
+    if (!packs || wf_exam_scoring(form, packs, &scoring))
+        return;
+    wf_say(&reason,
+           rule_pack_named(packs, form->rule_pack) ? TEXT_NOTICE_NO_PASS_MARK : TEXT_NOTICE_NO_PACK,
+           {"pack", form->rule_pack});
+    add_file(survey, path ? path : form->name, wf_buffer_string(&reason), true);
+    wf_buffer_fini(&reason);
+}
+
+static int check_pack(void *context, const char *path, const char *name, struct wf_error *error)
+{
+    const struct survey *survey = context;
+    struct adjudicate_pack pack;
+    bool is_used = false, is_overlaid = false;
+    if (!g_str_has_suffix(name, ".conf")) {
+        add_file(survey, path, TEXT_NOTICE_UNREAD_PACK, true);
+        return 0;
+    }
+    if (rules_file_read(path, &pack, error))
+        return -1;
+    FOR_EACH_MATERIAL (material, survey->intake->materials, WF_MATERIAL_EXAM) {
+        const struct wf_exam_form *form = material->body;
+        struct rubric rubric = wf_exam_rubric(form);
+        if (strcmp(form->rule_pack, pack.name) != 0)
+            continue;
+        is_used = true;
+        is_overlaid |= material->origin == WF_MATERIAL_FILE && !rubric_matches(&rubric, &pack);
+    }
+    if (!is_used || is_overlaid)
+        add_file(survey, path, is_used ? TEXT_NOTICE_PACK_OVERLAID : TEXT_NOTICE_PACK_UNUSED,
+                 !is_used);
+    return 0;
+}
+
+/* A single folder is the shipped one, whose packs for score files no form names. */
+static void check_packs(struct survey *survey)
+{
+    g_auto(GStrv) folders =
+        wf_conf_folder_split(wf_config_text(wf_worker_config(survey->intake->worker), "rules_dir"));
+    struct wf_error error = {0};
+    FOR_EACH_MATERIAL (material, survey->intake->materials, WF_MATERIAL_EXAM)
+        check_scoring(survey, material->body);
+    if (g_strv_length(folders) > 1 &&
+        wf_conf_folder_read(folders[0], "", check_pack, survey, &error))
+        add_file(survey, folders[0], error.text, true);
+}
+
 static json_t *files_json(const struct intake *intake)
 {
     struct survey survey = {.intake = intake, .rows = json_array()};
     check_folder(survey, "ethics_dir", TEXT_NOTICE_UNREAD_ETHICS);
     check_folder(survey, "forms_dir", TEXT_NOTICE_UNREAD_FORM);
     check_folder(survey, "exam_forms_dir", TEXT_NOTICE_UNREAD_EXAM);
+    check_packs(&survey);
     for (size_t i = 0; i < intake->materials->count; i++) {
         if (intake->materials->all[i]->origin == WF_MATERIAL_FILE)
             check_read_file(&survey, intake->materials->all[i]);
