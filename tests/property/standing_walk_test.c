@@ -4,6 +4,7 @@
  * state has a deadline that a tick moves, the registry shows exactly what is active, and rules that begin
  * later leave everything as it was decided before. */
 #include "check_main.h"
+#include "kit/standing/policy_copy.h"
 #include "standing_history.h"
 #include "standing_registry.h"
 #include "standing_rules.h"
@@ -555,7 +556,7 @@ static void later_rules_change_nothing(const struct wf_association *association,
         return;
     wf_date from =
         wf_policy_local_date(book, association, history->times[0]) + 400 + (wf_date)draw(400);
-    changed = *book;
+    policy_copy(&changed, book);
     change_rules(&changed, association->id, from);
     struct standing_policy later = {.book = &changed, .ethics = policy.ethics};
     for (int i = 0; i < history->count; i++) {

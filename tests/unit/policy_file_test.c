@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -277,6 +278,47 @@ START_TEST(missing_folder_and_missing_network_are_errors)
     error = (struct wf_error){.code = WF_OK};
     ck_assert_int_eq(wf_policy_read(folder, book, &error), -1);
     ck_assert_ptr_nonnull(strstr(error.text, "network.conf cannot be read"));
+}
+END_TEST
+
+static void add_edition(char *text, size_t size, int number)
+{
+    size_t used = strlen(text);
+    (void)snprintf(text + used, size - used, "edition \"%d-02-01\" { review_days = %d }\n",
+                   2030 + number, number);
+}
+
+START_TEST(a_policy_has_64_editions_and_the_next_is_refused)
+{
+    char text[4096] = OWN_HEAD;
+    const struct wf_association *own = &book->associations[0];
+    file_write("Own.conf", text);
+    ck_assert_int_eq(wf_policy_read(folder, book, &error), 0);
+    for (int number = own->edition_count + 1; number <= 64; number++)
+        add_edition(text, sizeof text, number);
+    file_write("Own.conf", text);
+    ck_assert_msg(wf_policy_read(folder, book, &error) == 0, "%s", error.text);
+    ck_assert_int_eq(own->edition_count, 64);
+    ck_assert_int_eq(wf_policy_edition_named(own, "2094-02-01")->review_days, 64);
+    add_edition(text, sizeof text, 65);
+    fails(text, "Own.conf: more than 64 editions, counting those of network.conf; merge");
+}
+END_TEST
+
+/* Later rounds get memory that the allocator has used before, as a reload does. */
+START_TEST(unused_editions_take_no_memory)
+{
+    size_t page = (size_t)sysconf(_SC_PAGESIZE);
+    file_write("Own.conf", OWN_HEAD);
+    for (int round = 0; round < 4; round++) {
+        struct wf_policy_book *opened = NULL;
+        ck_assert_int_eq(wf_policy_open(folder, &opened, &error), 0);
+        char *unused = (char *)&opened->associations[0].editions[WF_EDITIONS_MAX / 2];
+        unsigned char resident = 0;
+        ck_assert_int_eq(mincore(unused - (uintptr_t)unused % page, page, &resident), 0);
+        ck_assert_int_eq(resident & 1, 0);
+        free(opened);
+    }
 }
 END_TEST
 

@@ -70,13 +70,21 @@ cfg_t *wf_policy_section_setting(cfg_t *file, wf_date on, int category, const ch
                                  cfg_t **edition)
 {
     cfg_t *found = NULL;
-    for (cfg_t *section = NULL; (section = edition_next(file, section, on));) {
+    cfg_opt_t *editions = cfg_getopt(file, "edition");
+    wf_date newest = WF_NO_DATE;
+    /* Editions may come in any order, but the newest is usually last. */
+    for (unsigned i = cfg_opt_size(editions); i > 0; i--) {
+        cfg_t *section = cfg_opt_getnsec(editions, i - 1);
+        wf_date date = wf_policy_edition_date(section);
+        if (date <= newest || date > on)
+            continue;
         cfg_t *giver =
             category ? cfg_gettsec(section, "category", wf_category_code(category)) : section;
         if (category && !wf_policy_gives(giver, key))
             giver = cfg_gettsec(section, "category", WF_POLICY_EVERY);
         if (wf_policy_gives(giver, key)) {
             found = giver;
+            newest = date;
             *edition = section;
         }
     }
@@ -130,8 +138,10 @@ static void editions_make(const struct wf_policy_source *network, struct wf_poli
         if (!next)
             return;
         if (association->edition_count == WF_EDITIONS_MAX) {
-            wf_policy_mistake(own, 0, "more than %d editions with those of %s", WF_EDITIONS_MAX,
-                              WF_POLICY_NETWORK_FILE);
+            wf_policy_mistake(own, 0,
+                              "more than %d editions, counting those of %s; merge the oldest ones, "
+                              "and check the effect with `endorsectl policy dry-run`",
+                              WF_EDITIONS_MAX, WF_POLICY_NETWORK_FILE);
             return;
         }
         struct wf_edition *edition = &association->editions[association->edition_count++];

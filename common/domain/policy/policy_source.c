@@ -129,7 +129,7 @@ static int announce(cfg_t *section, cfg_opt_t *option, const char *value, void *
 static int check_value(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
 {
     static _Thread_local union {
-        struct wf_association association;
+        char association[offsetof(struct wf_association, editions)]; /* no key lies behind that */
         struct wf_edition edition;
         struct wf_category_policy category;
     } scratch;

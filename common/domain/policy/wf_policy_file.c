@@ -5,6 +5,21 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+/* Zeroed memory for a book, most of which is never used.  calloc() would touch all of a block that it reuses, and
+ * huge pages would make the gaps resident. */
+static void *sparse_new(size_t size)
+{
+    size_t page = (size_t)sysconf(_SC_PAGESIZE), rounded = (size + page - 1) / page * page;
+    void *memory = aligned_alloc(page, rounded);
+    WF_ASSERT(memory != NULL);
+    (void)madvise(memory, rounded, MADV_NOHUGEPAGE);
+    if (madvise(memory, rounded, MADV_DONTNEED) != 0)
+        memset(memory, 0, rounded);
+    return memory;
+}
 
 static int add_name(void *names, const char *path, const char *name, struct wf_error *error)
 {
@@ -74,8 +89,7 @@ static int folder_read(struct reading *reading, struct wf_error *error)
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
     if (wf_policy_each_file(reading->folder, add_name, names, error) != 0)
         return -1;
-    reading->files = calloc(1, sizeof *reading->files);
-    WF_ASSERT(reading->files != NULL);
+    reading->files = sparse_new(sizeof *reading->files);
     struct wf_policy_source *network = &reading->files->network;
     wf_policy_source_read(reading->folder, WF_POLICY_NETWORK_FILE, NULL, network);
     if (network->file != NULL)
@@ -164,6 +178,15 @@ static void log_skipped(const struct wf_policy_source *source)
     }
 }
 
+/* Writes nothing to the pages of unused editions and fees. */
+static void association_copy(struct wf_association *to, const struct wf_association *from)
+{
+    memcpy(to, from, offsetof(struct wf_association, editions));
+    memcpy(to->editions, from->editions, (size_t)from->edition_count * sizeof from->editions[0]);
+    if (to->fees.count != 0)
+        to->fees.count = 0;
+}
+
 int wf_policy_read(const char *folder, struct wf_policy_book *book, struct wf_error *error)
 {
     struct wf_policy_files *files = NULL;
@@ -175,7 +198,8 @@ int wf_policy_read(const char *folder, struct wf_policy_book *book, struct wf_er
         log_skipped(&files->own[i]);
     book->count = files->book.count;
     memcpy(book->digest, files->book.digest, sizeof book->digest);
-    memcpy(book->associations, files->book.associations, count * sizeof book->associations[0]);
+    for (size_t i = 0; i < count; i++)
+        association_copy(&book->associations[i], &files->book.associations[i]);
     memcpy(book->zones, files->book.zones, count * sizeof book->zones[0]);
     wf_policy_files_close(&files);
     return 0;
@@ -183,8 +207,7 @@ int wf_policy_read(const char *folder, struct wf_policy_book *book, struct wf_er
 
 int wf_policy_open(const char *folder, struct wf_policy_book **book, struct wf_error *error)
 {
-    *book = calloc(1, sizeof **book);
-    WF_ASSERT(*book != NULL);
+    *book = sparse_new(sizeof **book);
     if (wf_policy_read(folder, *book, error) == 0)
         return 0;
     free(*book);

@@ -1,3 +1,4 @@
+#include "policy_copy.h"
 #include "wf_ethics.h" /* before the fixture's `association`, which a parameter of it would shadow */
 
 #include "standing_fixture.h"
@@ -78,7 +79,7 @@ void setup(void)
         read_shipped();
     book = malloc(sizeof *book);
     ck_assert_ptr_nonnull(book);
-    memcpy(book, shipped, sizeof *book);
+    policy_copy(book, shipped);
     free_supervision(book);
     offer_leave_beside_emeritus(book);
     static struct wf_ethics code = {.version = "2026", .earlier = "2024"};
