@@ -162,7 +162,8 @@ def check_everyone_names_the_same_fee(office):
     fees = office.get("/more/fees").follow("Change fees").submit("Save", reason=WHY, **{"from": f"{office.year + 1}-07-01", "fee-3-0": "70"})
     sees(fees, "Family Associate $33.50 $50 $70", f"it covers is the one due December 31, {office.year + 1}")
     sees(fees.follow("Withdraw").submit("Withdraw", reason=WHY), "Family Associate $33.50 $50 $45")
-    sees(office.get("/more/rules"), "Renewal fee $45 Your association", "Registration fee $33.50")
+    sees(office.get("/more/rules"), "Registration fee $33.50",
+         f"Renewal fee $45 Applies from the renewal due December 31, {office.year + 1}. Before: $25. Your association")
     shown = system.doors.ctl("policy", "show", ASSOCIATION, "--category", "FA", "--on", str(system.doors.today()))["figures"]
     assert [each["value"] for each in shown if each["key"] == "renewal_fee"] == ["USD 45"], shown
     system.doors.ctl("policy", "reload")
