@@ -87,7 +87,8 @@ def rules(told):
     write("wrong/MassAIMH.conf", shipped + 'edition "2030-01-01" { reviewer = 1 }\n')
     shutil.copytree("rules", "wide")
     write("wide/network.conf", pathlib.Path("rules/network.conf").read_text(encoding="utf-8") + 'edition "2036-01-01" { reviewers = 3 rating_link_days = 70 }\n')
-    told.type("""policy new New --policy dear
+    told.type("""policy new New --like Nowhere --policy dear
+        policy new New --policy dear
         policy check
         +policy check strict/MassAIMH.conf --strict
         policy check strict

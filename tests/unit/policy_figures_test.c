@@ -279,9 +279,9 @@ START_TEST(a_fee_of_the_workspace_is_told_from_its_first_day)
     open_own(OWN_HEAD);
     ck_assert(wf_fees_take(&fees, line));
     wf_policy_files_amend(files, "Own", &fees);
-    ck_assert(!find("Own", "2025-05-31", "registration_fee", 2).found.is_of_workspace);
+    ck_assert(find("Own", "2025-05-31", "registration_fee", 2).found.line > 0);
     struct wanted fee = find("Own", "2025-06-01", "registration_fee", 2);
-    ck_assert(fee.found.is_of_workspace && !fee.file[0] && !fee.found.line);
+    ck_assert(!fee.file[0] && !fee.found.line);
     ck_assert_str_eq(fee.found.value, "USD 12.50");
     ck_assert_str_eq(fee.found.edition, "2025-06-01");
     ck_assert_str_eq(fee.found.source, "set in the workspace; change 7");
@@ -289,35 +289,96 @@ START_TEST(a_fee_of_the_workspace_is_told_from_its_first_day)
 }
 END_TEST
 
+/* Leaves out what a new file never takes from another association. */
 static void list_value(void *context, const struct wf_policy_figure *figure)
 {
-    g_string_append_printf(context, "%s %d %s\n", figure->key, figure->category, figure->value);
+    static const char *const own[] = {
+        "name",           "regions",         "disclaimer", "trademark_line",
+        "copyright_line", "redaction_check", NULL};
+    if (!g_strv_contains(own, figure->key))
+        g_string_append_printf(context, "%s %d %s\n", figure->key, figure->category, figure->value);
+}
+
+static char *values_in(const struct wf_policy_files *from, const char *association)
+{
+    GString *values = g_string_new(NULL);
+    ck_assert_int_eq(
+        wf_policy_figures(from, association, day("2026-06-01"), list_value, values, &error), 0);
+    return g_string_free(values, FALSE);
 }
 
 static char *values_of(const char *own)
 {
-    GString *values = g_string_new(NULL);
     wf_policy_files_close(&files);
     open_own(own);
-    ck_assert_int_eq(wf_policy_figures(files, "Own", day("2026-06-01"), list_value, values, &error),
-                     0);
-    return g_string_free(values, FALSE);
+    return values_in(files, "Own");
 }
 
-START_TEST(a_new_file_decides_the_same_with_its_commented_figures_switched_on)
+static char *template_of(const struct wf_policy_files *from, const char *like)
 {
     struct wf_buffer out = {0};
-    open_own(OWN_HEAD);
-    ck_assert_int_eq(wf_policy_template(files, "Own", day("2026-06-01"), &out, &error), 0);
-    g_autofree char *text = g_strndup((const char *)out.data, out.length);
+    ck_assert_int_eq(wf_policy_template(from, "Own", like, day("2026-06-01"), &out, &error), 0);
+    char *text = g_strndup((const char *)out.data, out.length);
     wf_buffer_fini(&out);
-    g_autoptr(GRegex) comment = g_regex_new("^ +# (?=\\w+ = )", G_REGEX_MULTILINE, 0, NULL);
+    return text;
+}
+
+START_TEST(a_new_file_is_short_and_decides_the_same_with_its_commented_figures_switched_on)
+{
+    open_own(OWN_HEAD);
+    g_autofree char *text = template_of(files, NULL);
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+    ck_assert_uint_le(g_strv_length(lines), 65);
+    /* A line that would replace several values says so. */
+    ck_assert(strstr(text, "Processing fee; the network has FA 25, FS 100, "));
+    g_autoptr(GRegex) comment =
+        g_regex_new("^ +# (?=\\w+ = )(?!.*the network has)", G_REGEX_MULTILINE, 0, NULL);
     g_autofree char *all = g_regex_replace_literal(comment, text, -1, 0, "", 0, NULL);
     g_autofree char *inherited = values_of(text), *own = values_of(all);
     ck_assert(strcmp(inherited, own) == 0);
     ck_assert_str_eq(find("Own", "2026-06-01", "reviewers", 0).file, "Own.conf");
-    ck_assert_str_eq(find("Own", "2026-06-01", "rater_roles", 2).file, "Own.conf");
+    ck_assert_str_eq(find("Own", "2026-06-01", "renewal_training_hours", 8).file, "Own.conf");
     ck_assert_str_eq(find("Own", "2026-06-01", "redaction_check", 0).found.value, "always");
+}
+END_TEST
+
+START_TEST(a_new_file_can_have_the_rules_of_any_shipped_association)
+{
+    struct wf_policy_files *shipped = NULL;
+    ck_assert_int_eq(wf_policy_files_open(WF_SOURCE_DIR "/deploy/policy", &shipped, &error), 0);
+    const struct wf_policy_book *book = wf_policy_files_book(shipped);
+    for (int32_t i = 0; i < book->count; i++) {
+        const char *like = book->associations[i].id;
+        g_autofree char *text = template_of(shipped, like);
+        g_autofree char *theirs = values_in(shipped, like), *ours = values_of(text);
+        ck_assert_msg(strcmp(theirs, ours) == 0, "the rules differ from those of %s", like);
+        struct wanted unsourced = {.key = ""};
+        wf_policy_unsourced(files, take, &unsourced);
+        ck_assert_int_eq(unsourced.count, 0);
+    }
+    wf_policy_files_close(&shipped);
+}
+END_TEST
+
+START_TEST(a_copy_has_the_rules_of_its_day_and_nothing_that_names_the_other_association)
+{
+    g_autoptr(GString) model =
+        g_string_new(OWN_HEAD "edition \"2030-01-01\" { reviewers = 4 }\n"
+                              "edition \"2025-01-01\" { reviewers = 3 redaction_check = doubts }\n"
+                              "edition \"2020-01-01\" { reviewers = 2\n"
+                              " category \"FS\" { label = \"A \\\"#1\\\" \\\\ $\\{HOME}\" } }\n");
+    (void)g_string_replace(model, "name = \"Own\"",
+                           "name = theirs coordinator_email = \"theirs@example.org\" "
+                           "trademark_line = theirs keep_files_months = 24",
+                           1);
+    open_own(model->str);
+    g_autofree char *text = template_of(files, "Own");
+    ck_assert(!strstr(text, "theirs") && !strstr(text, "US-CO"));
+    g_free(values_of(text));
+    ck_assert_str_eq(find("Own", "2031-01-01", "reviewers", 0).found.value, "3");
+    ck_assert_str_eq(find("Own", "2031-01-01", "redaction_check", 0).found.value, "doubts");
+    ck_assert_str_eq(find("Own", "2031-01-01", "keep_files_months", 0).found.value, "24 months");
+    ck_assert_str_eq(find("Own", "2031-01-01", "label", 2).found.value, "A \"#1\" \\ ${HOME}");
 }
 END_TEST
 

@@ -34,7 +34,6 @@ static void amend(const struct walk *walk, struct wf_policy_figure *figure)
     struct wf_fee fee = wf_fee_of(&at, kind, figure->category);
     if (fee.by == NULL)
         return;
-    figure->is_of_workspace = true;
     figure->file = "";
     figure->line = 0;
     wf_date_format(fee.by->from, figure->edition);

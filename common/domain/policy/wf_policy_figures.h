@@ -23,7 +23,8 @@ const struct wf_policy_book *wf_policy_files_book(const struct wf_policy_files *
 void wf_policy_files_amend(struct wf_policy_files *files, const char *association,
                            const struct wf_fees *fees);
 
-/* One value, and where it comes from. */
+/* One value, and where it comes from.  A fee that was set in the workspace has no file, no line, and its first day
+ * as edition. */
 struct wf_policy_figure {
     const char *key; /* as in the file: "training_hours" */
     const char
@@ -35,9 +36,7 @@ struct wf_policy_figure {
     const char *file;    /* "MassAIMH.conf", or "network.conf" where it is inherited */
     char edition[16];    /* the one of that file which gives it; empty if is_association */
     int line;
-    bool
-        is_of_workspace; /* a fee that was set there: no file, no line, and its first day as edition */
-    char source[160];    /* the comment beside it: "[MI-POL2]", "assumed"; empty: it has none */
+    char source[160]; /* the comment beside it: "[MI-POL2]", "assumed"; empty: it has none */
 };
 /* Borrowed for the call. */
 typedef void wf_policy_figure_f(void *context, const struct wf_policy_figure *figure);
@@ -63,8 +62,9 @@ typedef void wf_policy_idle_f(void *context, const char *file, int line, const c
                               const char *why);
 void wf_policy_idle(const struct wf_policy_files *files, wf_policy_idle_f *each, void *context);
 
-/* Appends a commented policy file for a new association, with the network's values on that date. */
-int wf_policy_template(const struct wf_policy_files *files, const char *id, wf_date on,
-                       struct wf_buffer *out, struct wf_error *error) WF_MUST_CHECK;
+/* Appends a short policy file for a new association, with the network's values on that date as comments.  It sets
+ * the rules that the file of the association `like`, if not NULL, sets then.  WF_NOT_FOUND: `like` has no file. */
+int wf_policy_template(const struct wf_policy_files *files, const char *id, const char *like,
+                       wf_date on, struct wf_buffer *out, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -67,16 +67,22 @@ static void add_row(void *context, const struct wf_policy_figure *figure)
     wf_append(context, row);
 }
 
-int ctl_policy_rows(const struct wf_policy_files *files, const char *association, wf_date on,
-                    json_t *rows, struct wf_error *error)
+/* There are too many for the text of an error. */
+static void print_associations(const struct wf_policy_files *files)
 {
     const struct wf_policy_book *book = wf_policy_files_book(files);
-    if (wf_policy_figures(files, association, on, add_row, rows, error) == 0)
-        return 0;
-    for (int32_t i = 0; i < book->count; i++) /* too many for the text of an error */
+    for (int32_t i = 0; i < book->count; i++)
         (void)fprintf(stderr, "%s%s%s",
                       i ? "" : "Associations with a policy: ", book->associations[i].id,
                       i + 1 < book->count ? ", " : ".\n");
+}
+
+int ctl_policy_rows(const struct wf_policy_files *files, const char *association, wf_date on,
+                    json_t *rows, struct wf_error *error)
+{
+    if (wf_policy_figures(files, association, on, add_row, rows, error) == 0)
+        return 0;
+    print_associations(files);
     return -1;
 }
 
@@ -110,9 +116,11 @@ int ctl_policy_new(struct ctl *ctl, struct wf_error *error)
     const char *folder = ctl_policy_folder(ctl);
     g_autofree char *path = wf_conf_folder_find(folder, ctl_format("%s.conf", ctl->words[0]));
     bool failed = wf_policy_files_open(folder, &files, error) ||
-                  wf_policy_template(files, ctl->words[0], wf_time_to_utc_date(ctl_wall_clock()),
-                                     &text, error) ||
+                  wf_policy_template(files, ctl->words[0], ctl_value(ctl, "--like"),
+                                     wf_time_to_utc_date(ctl_wall_clock()), &text, error) ||
                   create_file(path, &text, error);
+    if (failed && files && error->code == WF_NOT_FOUND)
+        print_associations(files);
     wf_policy_files_close(&files);
     wf_buffer_fini(&text);
     return failed ? -1 : ctl_done(ctl, ctl_fill(TEXT_POLICY_WROTE, {"file", path}));
