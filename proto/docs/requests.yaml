@@ -722,8 +722,10 @@ shapes:
     recommendation?     string   `recommend` if the rater recommends the applicant.
     recommendationText? string   Their choice in the form's words.
     remarks?            string   Their closing remarks.
+    form?               string   The name of the rater's form. Compare scores only within one form.
+    min?                integer  The bottom of the scale.
     most?               integer  The top of the scale.
-    domains?            object[] Each has `domain`, `mean`, and `answers` with `item`, `question`, `score`, `answer`, and `remark`.
+    domains?            object[] The form's sections, 1 to 12. Each has `id`, `domain` (its title), `mean`, and `answers` with `item`, `question`, `score`, `answer`, and `remark`.
     reason?             string   Why they declined.
     reasonWithheld?     boolean  That reason is not for reviewers.
 

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A new page starts after this many bytes.  An answer is never split. */
-enum { PAGE_BYTES = 40 * 1024 };
+/* Of JSON, which also holds the questions.  An answer is never split, so a longer one has a page to itself. */
+enum { PAGE_BYTES = 64 * 1024 };
 
 struct telling {
     struct ratings_service *service;
@@ -60,6 +60,7 @@ static json_t *domain_json(const struct wf_form *form, int section,
         sum += given->answers[i]->score;
         scored += given->answers[i]->score != WF_FORM_NOT_ENOUGH;
     }
+    wf_put_text(object, "id", form->sections[section].id);
     wf_put_text(object, "domain", form->sections[section].title);
     int32_t hundredths = scored ? sum * 100 / scored : 0;
     wf_put(object, "mean", scored ? json_real(hundredths / 100.0) : json_null());
@@ -81,6 +82,8 @@ static void put_form(json_t *object, const struct wf_form *form,
     wf_put_text(object, "recommendationText",
                 recommends ? form->recommend_label : form->do_not_recommend_label);
     wf_put_text(object, "remarks", given->remarks);
+    wf_put_text(object, "form", form->name);
+    wf_put_number(object, "min", form->scale[0].value);
     wf_put_number(object, "most", form->scale[form->scale_count - 1].value);
     wf_put(object, "domains", domains);
 }
@@ -214,13 +217,15 @@ int ratings_tell(struct ratings_service *service, const struct ratings_state *st
     const struct ratings_request *request = next_wanted(&telling, wanted->after);
     uint32_t last = 0;
     int result = next_wanted(&telling, 0) ? 0 : deny(error);
-    for (size_t bytes = 0; !result && request && bytes <= PAGE_BYTES;
-         request = next_wanted(&telling, last)) {
+    for (; !result && request; request = next_wanted(&telling, last)) {
         /* Fail if another reader was recorded meanwhile: skipping the answer would hide the gap. */
         result = ratings_may_read(request, wanted->reviewer_id, now)
                      ? tell(&telling, request, list, error)
                      : deny(error);
-        bytes += request->paper.length;
+        if (last && json_dumpb(list, NULL, 0, JSON_COMPACT) > PAGE_BYTES) {
+            (void)json_array_remove(list, json_array_size(list) - 1);
+            break;
+        }
         last = request->number;
     }
     if (!result)

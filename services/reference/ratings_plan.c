@@ -82,13 +82,16 @@ static void mail(const struct outgoing *out, enum ratings_mail kind, unsigned or
     const struct ratings_request *request = out->request;
     char due_on[WF_DATE_TEXT];
     wf_date_format(ratings_due_on(&out->service->policy, out->after, request), due_on);
+    struct wf_form copy;
+    const struct wf_form *form = ratings_asked_form(&out->service->policy, request, &copy);
     struct wf_value pairs[] = {{"category", wf_category_title(edition_of(out), out->after->category,
                                                               out->after->age_line)},
                                {"role", ratings_role_words(request->role)},
                                {"due_on", due_on},
                                {"waiver", request->waived ? TEXT_WAIVED : TEXT_KEPT},
                                {"privacy", privacy_in(out, "en")},
-                               {"privacy-es", privacy_in(out, "es")}};
+                               {"privacy-es", privacy_in(out, "es")},
+                               {"minutes", form ? wf_number(wf_form_minutes(form)) : ""}};
     enum { PAIRS = sizeof pairs / sizeof pairs[0] };
     bool has_link = kind != RATINGS_MAIL_THANKS && kind != RATINGS_MAIL_WITHDRAWN;
     size_t count = has_link ? PAIRS : 1;

@@ -1,9 +1,11 @@
-/* links: wf_materials */
+/* links: wf_materials wf_check */
 /* The files of deploy/forms: what is read, and what is refused with file and line. */
 #include "check_main.h"
-#include "wf_form.h"
+#include "wf_form_page.h"
 #include "wf_materials.h"
+#include "wf_member.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -210,6 +212,116 @@ START_LOOP_TEST(a_translation_may_differ_only_in_words, 0, sizeof changes / size
     int result = wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error);
     ck_assert(unlink(spanish) == 0 && rmdir(inner) == 0);
     ck_assert_msg(result && strstr(error.text, "only its words may differ"), "%s", error.text);
+}
+END_TEST
+
+/* The shipped form's texts with other choices, sections, and items. */
+static char *text_with(const char *questions)
+{
+    return g_strdup_printf("%.*s%s", (int)(strstr(shipped, "choice \"1\"") - shipped), shipped,
+                           questions);
+}
+
+static struct wf_material *publish(const char *questions, const char *spanish,
+                                   struct wf_error *error)
+{
+    g_autofree char *text = text_with(questions), *translated = text_with(spanish);
+    struct wf_material *material =
+        wf_material_parse("rating-0", text, spanish[0] ? translated : "", error);
+    if (material)
+        wf_materials_add(book, material);
+    return material;
+}
+
+#define SCALE "choice 1 {label=No} choice 2 {label=Yes} "
+
+START_TEST(only_a_file_with_the_three_old_sections_is_reordered)
+{
+    static const char questions[] =
+        SCALE "domain thinking {title=T} domain reflection {title=R} "
+              "domain working-with-others {title=W} item a {domain=thinking text=A}";
+    struct wf_error error = {0};
+    g_autofree char *text = text_with(questions);
+    put(1, text);
+    ck_assert(!wf_materials_read(book, (struct wf_material_folders){.rating = folder}, &error));
+    ck_assert_int_eq(form_for(1, 1, 0)->items[0].section, 2);
+    const struct wf_form *published = publish(questions, "", &error)->body;
+    ck_assert_int_eq(published->items[0].section, 0);
+}
+END_TEST
+
+START_TEST(a_form_fits_only_where_it_has_items_in_either_language)
+{
+    struct wf_error error = {0};
+    const struct wf_material *material =
+        publish(SCALE "domain a {title=A} domain b {title=B} "
+                      "item a {domain=a text=A categories={FS} age_lines={IMH}} "
+                      "item b {domain=b text=B categories={FA} age_lines={ECMH}}",
+                SCALE "domain a {title=Una} domain b {title=Otra} item a {domain=a text=A} item b "
+                      "{domain=b text=B}",
+                &error);
+    ck_assert_msg(material, "%s", error.text);
+    ck_assert(form_for(2, 1, 0) && form_for(1, 2, 0));
+    ck_assert(!form_for(1, 1, 0) && !form_for(2, 2, 0) && !form_for(5, 1, 0));
+    json_auto_t *model = wf_form_preview(material, "es-US", 1, 2);
+    const json_t *sections = json_object_get(model, "sections");
+    ck_assert_uint_eq(json_array_size(sections), 1);
+    ck_assert_str_eq(wf_text_in(json_array_get(sections, 0), "title"), "Otra");
+    ck_assert_int_eq(wf_number_in(json_array_get(sections, 0), "number"), 1);
+}
+END_TEST
+
+static const struct {
+    int sections, items, label_bytes;
+    const char *problem;
+} sizes[] = {{12, 80, 160, ""},
+             {13, 80, 160, "1 to 12 domains"},
+             {12, 81, 160, "1 to 80 items"},
+             {12, 80, 161, "at most 160"}};
+
+START_LOOP_TEST(each_limit_is_named, 0, G_N_ELEMENTS(sizes))
+{
+    struct wf_error error = {0};
+    g_autoptr(GString) text = g_string_new(SCALE);
+    g_string_append_printf(text, "choice 3 {label=%0*d}\n", sizes[_i].label_bytes, 0);
+    for (int i = 0; i < sizes[_i].sections; i++)
+        g_string_append_printf(text, "domain s%d {title=S}\n", i);
+    for (int i = 0; i < sizes[_i].items; i++)
+        g_string_append_printf(text, "item i%d {domain=s0 text=I}\n", i);
+    ck_assert_int_eq(publish(text->str, "", &error) != NULL, !sizes[_i].problem[0]);
+    ck_assert_msg(strstr(error.text, sizes[_i].problem), "%s", error.text);
+}
+END_TEST
+
+/* Two labels, and what the first choice is called. */
+static const char *const labels[][3] = {{"Not yet: never seen", "Steady", "Not yet"},
+                                        {"Agree: somewhat", "Agree: strongly", "Agree: somewhat"},
+                                        {"Only 1:1", "In groups", "Only 1:1"},
+                                        {": odd", "Even", ": odd"}};
+
+START_LOOP_TEST(a_label_is_cut_at_its_colon_only_if_that_leaves_a_name, 0, G_N_ELEMENTS(labels))
+{
+    struct wf_form form = {.scale_count = 2};
+    strcpy(form.scale[0].label, labels[_i][0]);
+    strcpy(form.scale[1].label, labels[_i][1]);
+    json_auto_t *model = wf_form_model(&form);
+    ck_assert_str_eq(wf_text_in(json_array_get(json_object_get(model, "scale"), 0), "label"),
+                     labels[_i][2]);
+}
+END_TEST
+
+START_TEST(the_owner_checks_the_total_of_a_draft)
+{
+    static const struct wf_form form = {.item_remarks = true,
+                                        .item_remark_max = 2,
+                                        .remarks_max = WF_FORM_REMARKS_TOTAL_MAX,
+                                        .item_count = 1,
+                                        .items = {{.id = "a"}}};
+    struct wf_form_answers answers = {
+        .count = 1, .rows = {{"a", 0, 1}}, .remarks_bytes = WF_FORM_REMARKS_TOTAL_MAX - 1};
+    ck_assert_int_eq(wf_form_check(&form, &answers, true, NULL), WF_FORM_OK);
+    answers.rows[0].remark_bytes++;
+    ck_assert_int_eq(wf_form_check(&form, &answers, true, NULL), WF_FORM_TOTAL_TOO_LONG);
 }
 END_TEST
 

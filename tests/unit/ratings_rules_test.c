@@ -335,6 +335,23 @@ START_TEST(a_rater_keeps_their_language_when_the_category_is_corrected)
 }
 END_TEST
 
+START_TEST(a_request_keeps_its_items_when_the_category_is_corrected)
+{
+    struct wf_form *form = ratings_policy_small()->forms->all[0]->body;
+    form->items[0].categories = 1u << 5;
+    (void)ask(1, "R-1", ratings_day(0));
+    event.is_corrected = true;
+    event.request = 2;
+    event.category = 2;
+    strcpy(event.rater_id, "R-2");
+    ck_assert_int_eq(step(ratings_day(0)).step, WF_APPLIED);
+    ck_assert_int_eq(submit(1, 0, ratings_day(1)).step, WF_APPLIED);
+    ck_assert_uint_eq(submit(2, 0, ratings_day(1)).reason,
+                      RATINGS_FORM_REASONS + (int)WF_FORM_UNKNOWN_ITEM);
+    form->items[0].categories = 0;
+}
+END_TEST
+
 START_TEST(new_requests_are_checked)
 {
     char rater[8] = "R-a";

@@ -2,6 +2,7 @@
 /* SPEC 4 and 5 of endorse-reference: what a rater writes is read by nobody who is not told, and a link
  * that is no longer good has one answer. */
 #include "check_main.h"
+#include "kit/one_material.h"
 #include "ratings_world.h"
 
 #include <stdlib.h>
@@ -131,7 +132,7 @@ START_TEST(the_mail_names_category_role_day_and_waiver)
     ck_assert_str_eq(mail->link_application, RATINGS_WORLD_APPLICATION);
     ck_assert_uint_eq(mail->link_request, 1);
     ck_assert_uint_eq(mail->link_generation, 1);
-    ck_assert_uint_eq(mail->n_arguments, 6);
+    ck_assert_uint_eq(mail->n_arguments, 7);
     for (size_t i = 0; i < 5; i++) {
         ck_assert_str_eq(mail->arguments[i]->name, want[i][0]);
         ck_assert_str_eq(mail->arguments[i]->value, want[i][1]);
@@ -287,13 +288,17 @@ static void answer_at_length(void)
 {
     static const char *const raters[] = {"", "R-1", "R-2", "R-3", "R-4"};
     static const uint32_t arrivals[] = {2, 3, 4, 1};
+    static char remark[WF_FORM_REMARKS_TOTAL_MAX / 2];
+    static struct wf_form roomy;
+    roomy = *wf_form_named(world->service.policy.forms, "small", 3);
+    roomy.item_remark_max = roomy.remarks_max = sizeof remark;
+    world->service.policy.forms = one_material(WF_MATERIAL_RATING, "small", 3, &roomy);
+    memset(remark, 'x', sizeof remark - 1);
     for (int i = 0; i < 4; i++) {
         (void)ratings_world_ask(world, arrivals[i], raters[arrivals[i]], ratings_day(0));
-        (void)form(WF_MESSAGE_RATING_SUBMITTED, arrivals[i], "x", ratings_day(0));
+        (void)form(WF_MESSAGE_RATING_SUBMITTED, arrivals[i], remark, ratings_day(0));
     }
     (void)read_as("portal/MA", "V-1", ratings_day(2));
-    for (int i = 0; i < 4; i++)
-        world->state.requests[i].paper.length = WF_FORM_REMARKS_TOTAL_MAX;
 }
 
 /* Appends the page, and returns where the next begins; -1 if it is refused. */

@@ -92,7 +92,8 @@ START_TEST(every_message_for_this_machine_has_its_handler)
     for (size_t i = 0; i < ratings_handler_count; i++) {
         const struct wf_handler *handler = &ratings_handlers[i];
         bool by_token = !strcmp(wf_message_row(handler->message)->kind, "token");
-        ck_assert_int_eq(by_token || handler->message == WF_MESSAGE_RATINGS_ERASED,
+        ck_assert_int_eq(by_token || handler->message == WF_MESSAGE_RATINGS_ERASED ||
+                             handler->message == WF_MESSAGE_RATING_REQUESTED,
                          handler->seal != NULL);
         ck_assert_int_eq(by_token, handler->resolve != NULL);
     }

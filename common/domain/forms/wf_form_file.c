@@ -6,6 +6,7 @@
 #include "endorse/v1/events.pb-c.h"
 
 #include <glib.h>
+#include <limits.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -343,6 +344,26 @@ static int read_spanish(struct wf_material *material, struct wf_error *error)
                    material->spanish_source.path, name);
 }
 
+static bool has_item_for(const struct wf_form *form, int category, int age_line)
+{
+    for (int32_t i = 0; i < form->item_count; i++) {
+        if (wf_form_item_is_for(&form->items[i], category, age_line))
+            return true;
+    }
+    return false;
+}
+
+/* Raters get another form where this one would ask them nothing. */
+static void find_gaps(struct wf_material *material)
+{
+    for (int age_line = 0; age_line < (int)G_N_ELEMENTS(material->gaps); age_line++) {
+        for (int category = 0; category < (int)sizeof material->gaps[0] * CHAR_BIT; category++) {
+            if (!has_item_for(material->body, category, age_line))
+                material->gaps[age_line] |= (uint16_t)(1u << category);
+        }
+    }
+}
+
 int wf_form_parse(struct wf_material *material, const struct wf_materials *others,
                   struct wf_error *error)
 {
@@ -358,5 +379,6 @@ int wf_form_parse(struct wf_material *material, const struct wf_materials *other
     (void)g_strlcpy(material->name, form->name, sizeof material->name);
     (void)g_strlcpy(material->title, form->title, sizeof material->title);
     material->version = form->version;
+    find_gaps(material);
     return material->spanish_source.text ? read_spanish(material, error) : 0;
 }

@@ -59,6 +59,7 @@ static json_t *head(const struct rate_view *view)
                 wf_category_abbreviation(view->edition, view->category, view->age_line));
     put_said(model, "role", view, role_of(view->role));
     (void)json_object_update_new(model, wf_form_model(view->form));
+    wf_put_flag(model, "is_sample", view->form->material && view->form->material->is_marked);
     wf_put_text(model, "decline_question", view->form->decline_question);
     wf_put_text(model, "privacy", wf_form_privacy(view->form, view->waived, view->promise));
     return model;

@@ -111,12 +111,13 @@ bool files_quotes_rating(struct page *page, const json_t *file, const char *text
 
 /* ---- the table ---- */
 
-static json_t *domain_of(const json_t *rating, size_t domain)
+/* The rating's own answers to a section of any rating, or NULL if it was not asked. */
+static json_t *domain_of(const json_t *rating, const json_t *domain)
 {
-    return json_array_get(json_object_get(rating, "domains"), domain);
+    return staff_find(json_object_get(rating, "domains"), "id", json_object_get(domain, "id"));
 }
 
-static json_t *question_row(const json_t *columns, size_t domain, const json_t *question)
+static json_t *question_row(const json_t *columns, const json_t *domain, const json_t *question)
 {
     json_t *cells = json_array();
     int64_t lowest = INT32_MAX, highest = 0;
@@ -124,7 +125,9 @@ static json_t *question_row(const json_t *columns, size_t domain, const json_t *
         json_t *answer = staff_find(json_object_get(domain_of(rating, domain), "answers"), "item",
                                     json_object_get(question, "item"));
         int64_t score = wf_number_in(answer, "score");
-        json_t *cell = answer ? json_copy(answer) : json_pack("{s:s}", "answer", TEXT_NOT_ASKED);
+        json_t *cell = answer
+                           ? json_copy(answer)
+                           : json_pack("{s:s s:b}", "answer", TEXT_NOT_ASKED, "is_unasked", true);
         wf_put_number(cell, "bar", score * BAR_STEPS / MAX(wf_number_in(rating, "most"), 1));
         wf_append(cells, cell);
         lowest = score > 0 ? MIN(lowest, score) : lowest;
@@ -135,8 +138,8 @@ static json_t *question_row(const json_t *columns, size_t domain, const json_t *
                      highest - lowest >= DIFFERENCE);
 }
 
-/* Raters may have had different versions of the form, so it has every question that any of them got. */
-static json_t *domain_rows(const json_t *columns, size_t domain)
+/* Raters may have had different items or versions of the form, so it has every question that any of them got. */
+static json_t *domain_rows(const json_t *columns, const json_t *domain)
 {
     json_t *means = json_array(), *questions = json_array();
     FOR_EACH_IN (column, columns) {
@@ -152,20 +155,22 @@ static json_t *domain_rows(const json_t *columns, size_t domain)
                 wf_append(questions, question_row(columns, domain, answer));
         }
     }
-    return json_pack("{s:s s:o s:o}", "domain",
-                     wf_text_in(domain_of(json_array_get(columns, 0), domain), "domain"), "means",
-                     means, "questions", questions);
+    return json_pack("{s:s s:s s:o s:o}", "id", wf_text_in(domain, "id"), "domain",
+                     wf_text_in(domain, "domain"), "means", means, "questions", questions);
 }
 
-static json_t *table_of(json_t *columns)
+static void fill_table(json_t *table)
 {
-    const json_t *first = json_array_get(columns, 0);
-    json_t *parts = json_array();
-    json_t *table = json_pack("{s:O s:o s:I}", "columns", columns, "parts", parts, "most",
-                              (json_int_t)wf_number_in(first, "most"));
-    for (size_t domain = 0; domain_of(first, domain); domain++) {
-        wf_append(parts, domain_rows(columns, domain));
-        FOR_EACH_IN (row, json_object_get(json_array_get(parts, domain), "questions")) {
+    json_t *columns = json_object_get(table, "columns"), *parts = json_array();
+    wf_put(table, "parts", parts);
+    FOR_EACH_IN (column, columns) {
+        FOR_EACH_IN (domain, json_object_get(column, "domains")) {
+            if (!staff_find(parts, "id", json_object_get(domain, "id")))
+                wf_append(parts, domain_rows(columns, domain));
+        }
+    }
+    FOR_EACH_IN (part, parts) {
+        FOR_EACH_IN (row, json_object_get(part, "questions")) {
             wf_put_more(table, "question_count", 1);
             if (wf_flag_in(row, "differs"))
                 wf_put_more(table, "differences", 1);
@@ -173,7 +178,19 @@ static json_t *table_of(json_t *columns)
                 wf_put_more(table, "remarked", 1);
         }
     }
-    return table;
+}
+
+/* Scores stand side by side only within one form and one scale. */
+static void add_column(json_t *tables, json_t *rating)
+{
+    json_int_t min = wf_number_in(rating, "min"), max = wf_number_in(rating, "most");
+    json_auto_t *key = json_sprintf("%s %lld %lld", wf_text_in(rating, "form"), min, max);
+    json_t *table = staff_find(tables, "key", key);
+    if (!table) {
+        table = json_pack("{s:O s:I s:I s:[]}", "key", key, "min", min, "most", max, "columns");
+        wf_append(tables, table);
+    }
+    wf_append(json_object_get(table, "columns"), json_incref(rating));
 }
 
 /* One person with two addresses has two records, and so counts twice.  "" if no two names are alike. */
@@ -195,7 +212,7 @@ static const char *alike_rater(const json_t *raters)
 
 void files_add_ratings(struct page *page, json_t *file)
 {
-    json_t *ratings = page_keep(page, json_array()), *columns = page_keep(page, json_array());
+    json_t *ratings = page_keep(page, json_array()), *tables = json_array();
     wf_put_flag(file, "ratings_away", has_answers(file) && !read_ratings(page, ratings));
     ratings = staff_sorted(page, ratings, "request");
     FOR_EACH_IN (rating, ratings) {
@@ -209,12 +226,14 @@ void files_add_ratings(struct page *page, json_t *file)
             if (wf_flag_in(rating, "is_against"))
                 wf_put_flag(file, "is_against_unreadable", true);
         }
-        if (domain_of(rating, 0))
-            wf_append(columns, json_incref(rating));
+        if (json_object_get(rating, "domains"))
+            add_column(tables, rating);
     }
     wf_put_optional(file, "rated_twice", alike_rater(json_object_get(file, "raters")));
-    if (json_array_size(columns) > 0)
-        wf_put(file, "table", table_of(columns));
+    FOR_EACH_IN (table, tables)
+        fill_table(table);
+    wf_put(file, "rating_tables", tables);
+    wf_put_flag(file, "has_several_forms", json_array_size(tables) > 1);
     wf_put(file, "voices", json_incref(ratings));
     wf_put_text(file, "ratings_part", page_render(page, "files_ratings.html", file));
 }
