@@ -250,30 +250,44 @@ void staff_bulk_add(struct staff_bulk *bulk, json_t *row, const char *refusal)
     wf_put(bulk->chosen, wf_text_in(row, "id"), copy);
 }
 
+static json_t *data_for(const struct staff_form *form, const json_t *row)
+{
+    json_t *data = json_copy(form->data);
+    (void)json_object_update(data, json_object_get(row, "act_data"));
+    return data;
+}
+
+/* False: the form has a problem. */
+static bool pack_for(const struct staff_form *form, const json_t *row, struct wf_buffer *packed)
+{
+    struct page_call call = {.message = form->act->message, .data = data_for(form, row)};
+    if (protobuf_c_message_descriptor_get_field_by_name(wf_message_row(call.message)->descriptor,
+                                                        "association"))
+        wf_put_text(call.data, "association", form->page->association);
+    return page_pack(form->page, &call, packed);
+}
+
 /* NULL: the form has a problem. */
 static struct staff_sending *open_sending(const struct staff_bulk *bulk)
 {
     const struct staff_form *form = &bulk->form;
-    struct page *page = form->page;
-    struct page_call call = {.message = form->act->message};
-    struct wf_buffer packed = {0};
-    if (page_stashed(page))
-        return page_stashed(page);
-    call.data = json_copy(form->data);
-    if (protobuf_c_message_descriptor_get_field_by_name(wf_message_row(call.message)->descriptor,
-                                                        "association"))
-        wf_put_text(call.data, "association", page->association);
-    if (!page_pack(page, &call, &packed)) {
-        wf_buffer_fini(&packed);
-        return NULL;
+    if (page_stashed(form->page))
+        return page_stashed(form->page);
+    size_t count = json_array_size(bulk->in), ready = 0;
+    g_autofree struct wf_buffer *packed = g_new0(struct wf_buffer, count);
+    while (ready < count && pack_for(form, json_array_get(bulk->in, ready), &packed[ready]))
+        ready++;
+    struct staff_sending *sending =
+        ready == count ? staff_sending_create(form->page, form->row->did) : NULL;
+    for (size_t i = 0; i < count; i++) {
+        if (sending) {
+            wf_bulk_add_item(sending->bulk, wf_text_in(json_array_get(bulk->in, i), "id"), 0);
+            wf_bulk_add_step(
+                sending->bulk,
+                &(struct wf_bulk_step){form->act->message, .packed = wf_buffer_bytes(&packed[i])});
+        }
+        wf_buffer_fini(&packed[i]);
     }
-    struct staff_sending *sending = staff_sending_create(page, form->row->did);
-    FOR_EACH_IN (one, bulk->in) {
-        wf_bulk_add_item(sending->bulk, wf_text_in(one, "id"), 0);
-        wf_bulk_add_step(sending->bulk,
-                         &(struct wf_bulk_step){call.message, .packed = wf_buffer_bytes(&packed)});
-    }
-    wf_buffer_fini(&packed);
     return sending;
 }
 
@@ -314,7 +328,7 @@ json_t *staff_bulk_send(struct staff_bulk *bulk, bool is_dry)
         form->id = wf_text_in(row, "id");
         const struct page_answer *answer =
             form->send(form, (struct page_call){.message = form->act->message,
-                                                .data = json_copy(form->data),
+                                                .data = data_for(form, row),
                                                 .is_dry = is_dry,
                                                 .is_optional = !is_alone});
         wf_put_flag(row, "is_done", answer->is_ok);

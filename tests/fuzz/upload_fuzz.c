@@ -53,7 +53,9 @@ static void try(const json_t *files, size_t choice)
     if (!terms.forms) {
         terms.on = wf_date_from_civil((struct wf_civil){2026, 11, 2});
         terms.forms =
-            load("[{'name':'form-1','categories':1,'prompts':['The quiet baby','Biting']}]");
+            load("[{'name':'form-1','offeredTo':{'':1},'spare':1,'required':1,"
+                 "'prompts':['The quiet baby','Biting','Twins'],'texts':['Pim is quiet.'],"
+                 "'questions':['a) Why? b) What would you do first?']}]");
         terms.examinees = load("[" EXAMINEE("APP-1", "Ada Sample") "," EXAMINEE(
             "APP-2", "José Ejemplo") "," EXAMINEE("APP-3", "José Ejemplo") "]");
     }

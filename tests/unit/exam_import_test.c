@@ -40,6 +40,8 @@ static void set_up(void)
                       "prompts", "The quiet baby", "Biting", "name", "form-2", "categories", 2,
                       "prompts", "A waiting list");
     wf_put(json_array_get(forms, 0), "texts", json_pack("[s s]", PROMPT_1, PROMPT_2));
+    FOR_EACH_IN (form, forms)
+        wf_put(form, "offeredTo", json_pack("{s:O}", "", json_object_get(form, "categories")));
     for (int i = 0; i < 6; i++)
         (void)json_array_append_new(
             examinees, json_pack("{s:o s:o s:s s:i s:i s:i s:s s:b s:b s:b}", "id",
@@ -515,10 +517,10 @@ END_TEST
 START_TEST(essays_need_exactly_one_form_of_their_category)
 {
     exam_files_add(&files, "APP-1.txt", wf_bytes_of(BOTH));
-    wf_put_number(json_array_get(forms, 0), "categories", 2);
+    wf_put_number(json_object_get(json_array_get(forms, 0), "offeredTo"), "", 2);
     expect("-There is no exam form for the category of Ada Sample*");
-    wf_put_number(json_array_get(forms, 0), "categories", 3);
-    wf_put_number(json_array_get(forms, 1), "categories", 3);
+    wf_put_number(json_object_get(json_array_get(forms, 0), "offeredTo"), "", 3);
+    wf_put_number(json_object_get(json_array_get(forms, 1), "offeredTo"), "", 3);
     expect("?Which exam form*");
     answer_all("form-1");
     expect(ADAS);
@@ -752,6 +754,163 @@ START_TEST(the_last_byte_of_text_is_kept_and_no_sheet_is_cut)
     exam_files_add(&files, "s.csv", wf_bytes_of("ID,Correct\nAPP-5,048"));
     exam_files_add(&files, "s.csv", wf_bytes_of("ID,Correct\nAPP-2,48"));
     expect("APP-1=48 APP-2=48 !s.csv*2*16 MB* !s.csv*3*16 MB*");
+}
+END_TEST
+
+/* ---- two of three vignettes, with lettered questions ---- */
+
+#define THREE "I would wait with the father and the twins."
+#define ASK_A "What might the baby be feeling?"
+#define ASK_B "Describe your first three visits."
+#define SECOND "\nVignette 2\n" TWO
+#define THIRD "\nVignette 3\n" THREE
+#define TWINS                                                                                      \
+    "Two cribs stand in the room.\na) Whom would you ask to come?\nb) What would you leave for "   \
+    "later?"
+#define SHEET(first, second, third)                                                                \
+    "Answer two. You have 90 minutes.\nVignette 1: The quiet baby (required)\n" VIGNETTE           \
+    "\na) " ASK_A "\nb) " ASK_B "\nc) Why?\n" first "\nVignette 2: Biting\n" PROMPT_2 "\n" second  \
+    "\nVignette 3: Twins\n" TWINS "\n" third
+
+static void use_two_of_three(const char *first_questions)
+{
+    ck_assert(!json_object_update_new(
+        json_array_get(forms, 0),
+        json_pack("{s:i s:i s:s s:[sss] s:[sss] s:[sss] s:[sss]}", "spare", 1, "required", 1,
+                  "introduction", "Answer two. You have 90 minutes.", "prompts", "The quiet baby",
+                  "Biting", "Twins", "promptIds", "p1", "p2", "p3", "texts", VIGNETTE, PROMPT_2, "",
+                  "questions", first_questions, "", TWINS)));
+}
+
+/* The ways in which a form's file can list its questions. */
+static const char *const listings[] = {"a) " ASK_A "\n\nb) " ASK_B "\n\nc) Why?",
+                                       "a) " ASK_A "\nb) " ASK_B "\nc) Why?",
+                                       "a) " ASK_A " b) " ASK_B " c) Why?"};
+
+/* `dialog` has each question and then its answer.  `second` and `text` are what goes in beside the first answer. */
+static const struct {
+    const char *name, *content, *second, *text, *dialog[5];
+} choices[] = {
+    {"APP-1.txt", BOTH, "p2", .text = TWO},
+    {"APP-1.txt", THIRD "\nVignette 1\n" ONE, "p3", .text = THREE},
+    {"APP-1.txt", "1. Vignette 1\n" ONE "\n2. Vignette 3\n" THREE, "p3", .text = THREE},
+    {"APP-1.txt", SHEET(ONE, TWO, ""), "p2", .text = TWO},
+    {"APP-1.txt", SHEET(ONE, "", THREE), "p3", .text = THREE},
+    {"APP-1.txt", SHEET(ONE, "Not chosen", THREE), "p3", .text = THREE},
+    {"APP-1.txt", SHEET(ONE, TWO, "Click or tap here to enter text."), "p2", .text = TWO},
+    {"e.csv", "ID,Essay 1,Essay 2,Essay 3\nAPP-1," ONE "," TWO ",", "p2", .text = TWO},
+    {"e.csv", "ID,Essay 1,Essay 2,Essay 3\nAPP-1," ONE ",n/a," THREE, "p3", .text = THREE},
+    {"e.csv", "ID,Prompt,Response\nAPP-1,Twins," THREE "\nAPP-1,1," ONE, "p3", .text = THREE},
+    {"e.csv", "ID,Essay 1,Essay 2\nAPP-1," ONE ",Vignette 3: " THREE, "p3", .text = THREE},
+    {"e.csv", "ID,Essay 1,Essay 2\nAPP-1," ONE "," THREE, "p3", THREE, {"?Which prompt*", "3"}},
+    {"APP-1.txt", "Answer 1\n" ONE "\nAnswer 2\n" THREE, "p3", THREE, {"?Which prompt*", "3"}},
+    {"APP-1.txt", BOTH THIRD, "p3", THREE, {"?*2 of its 3*has 3*", "2"}},
+    {"APP-1.txt", BOTH THIRD, "p2", TWO, {"?*has 3*", "1", "?*has 3*", "3"}},
+    {"APP-1.txt",
+     SHEET(ONE, "", ""),
+     "p3",
+     "(no answer)",
+     {"?*only 1*", "3", "?*“Twins”*", "blank"}},
+    {"e.csv",
+     "ID,Q1,Vignette 3a,Vignette 3b\nAPP-1," ONE "," TWO "," THREE,
+     "p3",
+     "a)\n" TWO "\n\nb)\n" THREE,
+     {"?What is under*", "essay-3"}},
+};
+
+START_LOOP_TEST(two_of_three_answers_go_in, 0, G_N_ELEMENTS(choices))
+{
+    use_two_of_three(listings[0]);
+    exam_files_add(&files, choices[_i].name, wf_bytes_of(choices[_i].content));
+    for (const char *const *step = choices[_i].dialog; *step; step += 2) {
+        expect(step[0]);
+        answer_all(step[1]);
+    }
+    expect("APP-1 en[" ONE "]*");
+    const json_t *ready = json_object_get(row_of("essays", 0), "answers");
+    ck_assert_uint_eq(json_array_size(ready), 2);
+    ck_assert_str_eq(wf_text_in(json_array_get(ready, 1), "promptId"), choices[_i].second);
+    ck_assert_str_eq(wf_text_in(json_array_get(ready, 1), "text"), choices[_i].text);
+}
+END_TEST
+
+START_TEST(no_other_answer_replaces_a_required_one)
+{
+    use_two_of_three(listings[0]);
+    exam_files_add(&files, "APP-1.txt", wf_bytes_of(SECOND THIRD));
+    expect("?We did not find an answer to “The quiet baby”*");
+    answer_all("blank");
+    expect("?*Which answer should readers not get*");
+    answer_all("3");
+    expect("APP-1 en[(no answer)][" TWO "] -“Twins” counts as not chosen*");
+}
+END_TEST
+
+static const struct {
+    const char *written, *kept;
+} lettered[] = {
+    {"a) " ASK_A "\n" ONE "\nb) " ASK_B "\nc) Why?\n" THREE, "a)\n" ONE "\n\nb)\n\nc)\n" THREE},
+    {"• " ASK_A "\n" ONE "\n• " ASK_B "\n• Why?\n" THREE, "a)\n" ONE "\n\nb)\n\nc)\n" THREE},
+    {"(i) " ASK_A " " ONE "\n(ii) " ASK_B " So.\n(iii) Why? " THREE,
+     "a)\n" ONE "\n\nb)\nSo.\n\nc)\n" THREE},
+    {"a) " ASK_A "\nb) " ASK_B "\n" ONE "\nc) Why?", "a)\n\nb)\n" ONE "\n\nc)"},
+    {ASK_B "\n" ONE, "b)\n" ONE},
+    {"a) " ONE "\nc) " THREE, "a) " ONE "\nc) " THREE},
+};
+
+START_LOOP_TEST(answers_keep_their_letters, 0, G_N_ELEMENTS(lettered) * G_N_ELEMENTS(listings))
+{
+    size_t index = (size_t)_i / G_N_ELEMENTS(listings);
+    g_autofree char *text = g_strconcat("Vignette 1\n", lettered[index].written, SECOND, NULL);
+    g_autofree char *ready = g_strconcat("APP-1 en[", lettered[index].kept, "][" TWO "]", NULL);
+    use_two_of_three(listings[(size_t)_i % G_N_ELEMENTS(listings)]);
+    exam_files_add(&files, "APP-1.txt", wf_bytes_of(text));
+    expect(ready);
+}
+END_TEST
+
+START_TEST(the_sheet_gives_the_letters_that_a_form_lacks)
+{
+    use_two_of_three(ASK_A " " ASK_B);
+    exam_files_add(&files, "APP-1.txt",
+                   wf_bytes_of("Vignette 1\nA. " ASK_A "\n" ONE "\nB. " ASK_B "\n" THREE SECOND));
+    expect("APP-1 en[A.\n" ONE "\n\nB.\n" THREE "][" TWO "]");
+}
+END_TEST
+
+static const struct {
+    const char *stored, *written, *result;
+} repeats[] = {
+    {ONE "\n1. " THREE, "a) " ASK_A "\n" ONE "\nb) " ASK_B "\n1. " THREE, ""},
+    {"• " ONE "\n• " THREE, "a) " ONE "\nb) " THREE, ""},
+    {ONE, "a) " ASK_A "\n" ONE " More.", "?Other essays*"},
+    {"a)\n" ONE, "b) " ASK_B "\n" ONE, "?Other essays*"},
+};
+
+START_LOOP_TEST(essays_that_were_imported_without_letters_are_known, 0, G_N_ELEMENTS(repeats))
+{
+    char first[WF_EXAM_MARK + 1], second[WF_EXAM_MARK + 1];
+    g_autofree char *text = g_strconcat("Vignette 1\n", repeats[_i].written, SECOND, NULL);
+    wf_exam_answer_mark(repeats[_i].stored, first);
+    wf_exam_answer_mark(TWO, second);
+    ck_assert(
+        !json_object_update_new(json_array_get(examinees, 5),
+                                json_pack("{s:s s:s s:[ss]}", "form", "form-1", "essaysLanguage",
+                                          "en", "answerMarks", first, second)));
+    wf_put(json_array_get(forms, 0), "questions", json_pack("[s]", listings[0]));
+    wf_put(json_array_get(forms, 0), "offeredTo",
+           json_object()); /* A newer form has replaced it. */
+    exam_files_add(&files, "Lee Done.txt", wf_bytes_of(text));
+    expect(repeats[_i].result);
+}
+END_TEST
+
+START_TEST(a_title_counts_by_the_examinees_own_form)
+{
+    wf_put(json_array_get(forms, 1), "prompts", json_pack("[ss]", "Biting", "The quiet baby"));
+    wf_put_text(json_array_get(examinees, 0), "sittingForm", "form-2");
+    exam_files_add(&files, "e.csv", wf_bytes_of("ID,The quiet baby,Biting\nAPP-1," TWO "," ONE));
+    expect(ADAS);
 }
 END_TEST
 

@@ -134,17 +134,27 @@ bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *exa
 
 enum { GAP_MOST = 40, PASSAGE_WORDS_LEAST = 5, ALTERED_LETTERS = 60 };
 
-/* Splits each prompt into paragraphs and questions, since an examinee may answer below each one. */
+/* Splits a text into paragraphs and questions, since an examinee may answer below each one. */
+static void add_passages(json_t *passages, const char *text, bool are_questions)
+{
+    g_autofree char *tidy = exam_tidy(text);
+    g_auto(GStrv) parts = g_regex_split_simple(
+        "\\n\\n|(?<=\\?)\\s|\\n(?=\\(?\\w{1,3}[.)] )|(?<=[.:]) (?=\\(?\\w\\) )", tidy, 0, 0);
+    for (char **part = parts; *part; part++) {
+        size_t length = are_questions ? exam_letter_length(*part) : 0;
+        wf_append(passages, json_pack("{s:s% s:s s:b}", "letter", *part, length, "text",
+                                      *part + length, "is_question", are_questions));
+    }
+}
+
 json_t *exam_passages_of(const json_t *form)
 {
-    const json_t *texts = json_object_get(form, "texts");
+    const json_t *vignettes = json_object_get(form, "texts");
     json_t *prompts = json_array();
-    for (size_t i = 0; i < json_array_size(texts); i++) {
-        g_autofree char *tidy = exam_tidy(exam_text_at(texts, i));
-        g_auto(GStrv) parts = g_regex_split_simple("\\n\\n|(?<=\\?)\\s", tidy, 0, 0);
+    for (size_t i = 0; i < json_array_size(vignettes); i++) {
         json_t *passages = json_array();
-        for (char **part = parts; *part; part++)
-            wf_append(passages, json_string(*part));
+        add_passages(passages, exam_text_at(vignettes, i), false);
+        add_passages(passages, exam_text_at(json_object_get(form, "questions"), i), true);
         wf_append(prompts, passages);
     }
     return prompts;
@@ -177,15 +187,36 @@ static const char *after_passage(const char *passage, const char *text, bool *is
     return letters && (end > text || !*end || *end == '\n') ? end + strspn(end, " \n") : NULL;
 }
 
-const char *exam_after_passages(const json_t *passages, const char *text, bool *is_altered)
+const char *exam_after_passages(const json_t *passages, const char *text, GString *letters,
+                                bool *is_altered)
 {
     const char *at = text;
-    for (size_t i = 0; i < json_array_size(passages); i++) {
-        /* Anyone may write a short question such as "Why?", so it counts only right after another passage. */
-        const char *passage = exam_text_at(passages, i),
-                   *after = after_passage(passage, at, is_altered);
-        if (after && (at > text || exam_word_count(passage) >= PASSAGE_WORDS_LEAST))
-            at = after;
+    FOR_EACH_IN (passage, passages) {
+        const char *words = wf_text_in(passage, "text"), *letter = wf_text_in(passage, "letter");
+        const char *after = after_passage(words, at, is_altered);
+        size_t typed = after ? 0 : exam_letter_length(at);
+        if (typed)
+            after = after_passage(words, at + typed, is_altered);
+        /* Anyone may write a short question such as "Why?", so it counts only with its letter, or right after another passage. */
+        if (!after ||
+            (at == text && !(typed && letter[0]) && exam_word_count(words) < PASSAGE_WORDS_LEAST))
+            continue;
+        /* Readers see the form's letters, so those win over the sheet's. */
+        if (letter[0])
+            g_string_append_printf(letters, "\n\n%s", letter);
+        else if (typed && wf_flag_in(passage, "is_question"))
+            g_string_append_printf(letters, "\n\n%.*s", (int)typed, at);
+        at = after;
     }
     return at;
+}
+
+const char *exam_after_introduction(const json_t *form, const char *text)
+{
+    g_auto(GStrv) lines = g_strsplit(wf_text_in(form, "introduction"), "\n", 0);
+    for (char **line = lines; *line; line++) {
+        const char *after = after_passage(*line, text, &(bool){false});
+        text = after ? after : text;
+    }
+    return text;
 }

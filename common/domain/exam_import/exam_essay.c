@@ -45,7 +45,9 @@ static struct heading titled(struct exam_reading *reading, const json_t *own, co
         const json_t *form = i ? json_array_get(reading->terms->forms, i - 1) : own;
         const json_t *titles = json_object_get(reading->titles, wf_text_in(form, "name"));
         for (size_t k = 0; k < json_array_size(titles); k++) {
-            if (!g_str_has_suffix(words, exam_text_at(titles, k)))
+            /* A title such as "Vignette 1" says nothing about the form. */
+            if (!g_str_has_suffix(words, exam_text_at(titles, k)) ||
+                numbered(exam_text_at(titles, k)).number)
                 continue;
             g_autofree char *before =
                 g_strndup(words, strlen(words) - strlen(exam_text_at(titles, k)));
@@ -56,13 +58,37 @@ static struct heading titled(struct exam_reading *reading, const json_t *own, co
     return (struct heading){.rest = ""};
 }
 
+/* The words of a heading, without a last remark such as "(required)". */
+static const char *without_remark(struct exam_reading *reading, const char *words)
+{
+    static const char *const remarks[] = {" required ", " optional ", " obligatoria ",
+                                          " opcional "};
+    for (size_t i = 0; i < G_N_ELEMENTS(remarks); i++) {
+        if (g_str_has_suffix(words, remarks[i]))
+            return exam_keep(reading, g_strndup(words, strlen(words) - strlen(remarks[i]) + 1));
+    }
+    return words;
+}
+
+/* A line that is only a heading.  Word may have put a number before it. */
+static struct heading whole_heading(struct exam_reading *reading, const json_t *form,
+                                    const char *line)
+{
+    const char *words = exam_words(reading, line);
+    const char *plain = without_remark(
+        reading, exam_letter_length(line) ? exam_words(reading, exam_after_letter(line)) : words);
+    struct heading heading = titled(reading, form, words);
+    if (!heading.number && plain != words)
+        heading = titled(reading, form, plain);
+    if (!heading.number)
+        heading = numbered(words);
+    return !heading.number && plain != words && numbered(plain).word ? numbered(plain) : heading;
+}
+
 static struct heading heading_of(struct exam_reading *reading, const json_t *form, const char *line)
 {
     static const char *const marks[] = {":", ".", ")", " - ", "–", "—"};
-    const char *words = strlen(line) < LINE_BYTES ? exam_words(reading, line) : " ";
-    struct heading heading = titled(reading, form, words);
-    if (!heading.number)
-        heading = numbered(words);
+    struct heading heading = whole_heading(reading, form, strlen(line) < LINE_BYTES ? line : "");
     for (size_t i = 0; !heading.number && i < G_N_ELEMENTS(marks); i++) {
         const char *mark = g_strstr_len(line, 40, marks[i]);
         g_autofree char *start = mark ? g_strndup(line, (gsize)(mark - line)) : NULL;
@@ -110,17 +136,57 @@ struct parting {
     int prompted;          /* the number of the last prompt whose own text was left out, or 0 */
     enum exam_label above; /* of the line before, if it had no value */
     const char *doubt;
+    GString *letters; /* of the questions that were left out since the last line of the answer */
+    size_t
+        lead; /* bytes of the text's first letters, if they are several and no others have followed */
+    bool is_unsure; /* `number` may count the examinee's answers, and not the form's prompts */
 };
+
+/* With two of three, "Essay 2" may answer the third vignette, unless there is a column "Essay 3" too. */
+static bool may_count_answers(const struct parting *parting, const char *heading, int columns)
+{
+    const json_t *form = parting->examinee->form;
+    const char *words = exam_words(parting->reading, heading);
+    bool follows_choice = false;
+    for (int number = 1; number <= parting->number; number++)
+        follows_choice |= !exam_is_required(form, number);
+    return follows_choice && MAX(parting->number, columns) <= exam_answer_count(form) &&
+           import_has_any(words, "essay|answer|response|ensayo|respuesta") &&
+           !import_has_any(words, "vignette|prompt|case|scenario|vineta|caso");
+}
+
+static void write_letters(struct parting *parting)
+{
+    GString *letters = parting->letters;
+    if (!letters->len)
+        return;
+    bool are_several = g_strrstr(letters->str, "\n\n") != letters->str;
+    parting->lead = !parting->text->len && are_several ? letters->len : 0;
+    g_string_append_printf(parting->text, "%s\n", letters->str);
+    g_string_truncate(letters, 0);
+}
+
+static void write_line(struct parting *parting, const char *line)
+{
+    write_letters(parting);
+    g_string_append_printf(parting->text, "%s\n", line);
+}
 
 static void end_piece(struct parting *parting)
 {
-    g_autofree char *text = exam_tidy(parting->text->str);
+    if (parting->text->len)
+        write_letters(parting);
+    /* One essay below all the questions answers them all.  With their letters, it would seem to answer only the last. */
+    g_autofree char *text = exam_tidy(parting->text->str + parting->lead);
+    g_string_truncate(parting->letters, 0);
+    parting->lead = 0;
     if (!text[0])
         return;
     wf_append(
         parting->pieces,
         json_pack("{s:s s:i s:s s:s s:o*}", "where", parting->essay->where, "number",
-                  parting->number, "text", text, "dropped", parting->dropped->str, "has_prompt",
+                  parting->is_unsure ? 0 : parting->number, "text", text, "dropped",
+                  parting->dropped->str, "has_prompt",
                   parting->prompted && parting->prompted == parting->number ? json_true() : NULL));
     g_string_truncate(parting->text, 0);
     g_string_truncate(parting->dropped, 0);
@@ -136,7 +202,8 @@ static bool begins_answer(const struct parting *parting, const struct heading *h
         return heading->word == parting->word;
     if (parting->essay->number)
         return heading->word && !parting->text->len &&
-               (parting->essay->has_cover || heading->number == parting->number);
+               (parting->essay->has_cover || parting->is_unsure ||
+                heading->number == parting->number);
     return heading->word || (!parting->text->len && heading->number == 1);
 }
 
@@ -154,6 +221,9 @@ static void take_heading(struct parting *parting, const struct heading *heading,
     parting->has_heading = true;
     parting->above = EXAM_NO_LABEL;
     parting->number = heading->number;
+    g_autofree char *label = g_strndup(line, strlen(line) - strlen(heading->rest));
+    parting->is_unsure =
+        !heading->form && may_count_answers(parting, label, parting->essay->columns);
 }
 
 /* A prompt's own text also says which answer follows, as a heading does. */
@@ -163,11 +233,12 @@ static const char *after_own_prompt(struct parting *parting, const char *text)
         json_object_get(parting->reading->passages, wf_text_in(parting->examinee->form, "name"));
     size_t count = json_array_size(prompts);
     bool is_altered = false;
+    g_autoptr(GString) letters = g_string_new(NULL);
     for (size_t i = 0; i < count; i++) {
         /* Prompts may share a question, so the current one goes first. */
         int number = (int)((i + (size_t)MAX(parting->number - 1, 0)) % count) + 1;
-        const char *after =
-            exam_after_passages(json_array_get(prompts, (size_t)number - 1), text, &is_altered);
+        const char *after = exam_after_passages(json_array_get(prompts, (size_t)number - 1), text,
+                                                letters, &is_altered);
         if (after == text)
             continue;
         if (!parting->has_heading && !parting->prompted)
@@ -175,6 +246,8 @@ static const char *after_own_prompt(struct parting *parting, const char *text)
         if (number != parting->number)
             end_piece(parting);
         parting->number = parting->prompted = number;
+        parting->is_unsure = false;
+        g_string_append(parting->letters, letters->str);
         return after;
     }
     if (is_altered && !parting->doubt)
@@ -213,7 +286,7 @@ static void take_line(struct parting *parting, const char *text)
     if (exam_is_cover_line(parting->reading, parting->examinee, &line, place))
         g_string_append_printf(parting->dropped, "%s%s", parting->dropped->len ? " / " : "", text);
     else
-        g_string_append_printf(parting->text, "%s\n", text);
+        write_line(parting, text);
     parting->above = place == EXAM_ON_COVER && !line.value[0] ? line.label : EXAM_NO_LABEL;
 }
 
@@ -235,10 +308,12 @@ static const char *take_next(struct parting *parting, const char *text)
         text += heading.rest - line;
     }
     const char *after = after_prompt(parting, text);
+    if (after == text && !parting->has_heading && !parting->prompted)
+        after = exam_after_introduction(parting->examinee->form, text);
     if (after > text)
         return after;
     if (is_heading)
-        g_string_append_printf(parting->text, "%s\n", heading.rest);
+        write_line(parting, heading.rest);
     else
         take_line(parting, line);
     return next;
@@ -332,7 +407,7 @@ static const char *ask_prompt(struct exam_reading *reading, struct examinee *exa
 
 static void place_piece(struct exam_reading *reading, struct examinee *examinee, json_t *piece)
 {
-    long prompts = (long)json_array_size(json_object_get(examinee->form, "prompts"));
+    long prompts = exam_prompt_count(examinee->form);
     long number = prompts == 1 ? 1 : wf_number_in(piece, "number");
     const char *text = wf_text_in(piece, "text");
     if (number >= 1 && number <= prompts) {
@@ -346,52 +421,33 @@ static void place_piece(struct exam_reading *reading, struct examinee *examinee,
     }
 }
 
-static const json_t *form_named(const struct exam_reading *reading, const char *name)
+/* Reads the heading of a column or row again, now that the form is known: another may have the title in another place. */
+static void take_outer_heading(struct parting *parting)
 {
-    for (size_t i = 0; name && i < json_array_size(reading->terms->forms); i++) {
-        const json_t *form = json_array_get(reading->terms->forms, i);
-        if (g_ascii_strcasecmp(wf_text_in(form, "name"), name) == 0)
-            return form;
-    }
-    return NULL;
-}
-
-static const json_t *form_for(struct exam_reading *reading, struct examinee *examinee,
-                              const struct exam_essay *essay)
-{
-    json_auto_t *options = json_object();
-    const json_t *found = NULL;
-    int category = (int)wf_number_in(examinee->row, "categoryNumber");
-    FOR_EACH_IN (form, reading->terms->forms) {
-        if (!(wf_number_in(form, "categories") >> category & 1))
-            continue;
-        if (form == form_named(reading, essay->form))
-            return form;
-        found = form;
-        wf_put_said(options, wf_text_in(form, "name"), TEXT_EXAM_FROM,
-                    {"what", wf_text_in(form, "title")}, {"where", wf_text_in(form, "name")});
-    }
-    if (!found)
-        (void)exam_note(reading, "left_out", essay->where,
-                        exam_say(reading, TEXT_EXAM_NO_FORM, {"name", examinee->name}));
-    if (json_object_size(options) < 2)
-        return found;
-    return form_named(reading, exam_ask(reading, &(struct exam_question){
-                                                     wf_text_in(examinee->row, "categoryName"),
-                                                     TEXT_EXAM_WHICH_FORM, json_incref(options),
-                                                     .about = examinee}));
+    const struct exam_essay *essay = parting->essay;
+    struct heading heading = heading_of(parting->reading, parting->examinee->form, essay->heading);
+    if (heading.form == parting->examinee->form)
+        parting->number = heading.number;
+    else
+        parting->is_unsure = may_count_answers(parting, essay->heading, essay->columns);
+    if (exam_letter_in(essay->heading))
+        g_string_printf(parting->letters, "\n\n%c)", exam_letter_in(essay->heading));
 }
 
 void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
                      const struct exam_essay *essay)
 {
-    if (!examinee->form && !(examinee->form = form_for(reading, examinee, essay)))
+    if (!examinee->form && !(examinee->form = exam_form_for(reading, examinee, essay)))
         return;
-    g_autoptr(GString) text = g_string_new(NULL), dropped = g_string_new(NULL);
+    g_autoptr(GString) text = g_string_new(NULL), dropped = g_string_new(NULL),
+                       letters = g_string_new(NULL);
     json_auto_t *pieces = json_array();
     struct parting parting = {
-        reading, examinee, essay, pieces, text, dropped, .number = essay->number};
-    if (form_named(reading, essay->form) && form_named(reading, essay->form) != examinee->form)
+        reading,           examinee, essay, pieces, text, dropped, .number = essay->number,
+        .letters = letters};
+    take_outer_heading(&parting);
+    if (exam_form_named(reading, essay->form) &&
+        exam_form_named(reading, essay->form) != examinee->form)
         parting.doubt = exam_say(reading, TEXT_EXAM_OTHER_FORM, {"text", essay->form},
                                  {"name", examinee->name});
     for (const char *at = essay->text; *at;)
@@ -481,5 +537,6 @@ void exam_read_document(struct exam_reading *reading, const json_t *file)
         return;
     remark_on_parts(reading, essay.where, left);
     essay.number = prompt_of_path(wf_text_in(file, "name"), clues.path);
+    essay.heading = essay.number ? clues.path : "";
     exam_read_essay(reading, examinee, &essay);
 }

@@ -25,15 +25,17 @@ struct exam_terms {
     wf_date on;
     const json_t *
         examinees; /* intake's rows, with `categoryName`, `passMark`, `essaysMark`, `answerMarks`, and `earlierMarks` */
-    const json_t
-        *forms; /* {name, title, categories, prompts: [title], texts: [vignette and question]} */
+    /* {name, title, label, association, categories, offeredTo: {association: categories}, prompts: [title], isSecret, isEarly}.
+     * Without either flag, a form also has an `introduction`, the bits of the `required` prompts, the `spare` count of prompts that stay
+     * unanswered, and lists by prompt: `promptIds`, `texts` (vignettes), and `questions`. */
+    const json_t *forms;
     const json_t *answers; /* by a question's `field`: a list with the `value` of an option */
 };
 /* A new object of lists:
  *   refused, left_out, remarks   {where, text}, and the `id` of an examinee whose page has the remedy
  *   questions                    {field, where, text, options, is_open, is_assumed, takes_anyone}
  *   scores, essays               what is ready: {id, examId, name, replaces}, and {where, correct, items, before} or
- *                                {form, language, answers: [{prompt, where, text, dropped, has_prompt}]}
+ *                                {form, language, answers: [{prompt, promptId, where, text, dropped, has_prompt}]}
  *   known, missing               {where: a name, text: the parts} that are on record already, or awaited afterward
  *   everyone                     {where: an application, text}: the further options of a question that `takes_anyone` */
 json_t *exam_trial(const json_t *files, const struct exam_terms *terms);

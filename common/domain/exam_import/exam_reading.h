@@ -118,9 +118,22 @@ enum exam_place { EXAM_ON_COVER, EXAM_ABOVE_ANSWER, EXAM_IN_ANSWER };
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
                         const struct exam_line *line, enum exam_place place);
 json_t *exam_passages_of(const json_t *form); /* a new list for each prompt */
-/* Skips the prompt's own passages at the start of `text`, and returns the rest. Sets `is_altered`
- * if the text begins like a passage and then differs. */
-const char *exam_after_passages(const json_t *passages, const char *text, bool *is_altered);
+/* Skips the prompt's own passages at the start of `text`, and returns the rest.  Appends the letter of each skipped question
+ * to `letters`, as a paragraph.  Sets `is_altered` if the text begins like a passage and then differs. */
+const char *exam_after_passages(const json_t *passages, const char *text, GString *letters,
+                                bool *is_altered);
+const char *exam_after_introduction(const json_t *form, const char *text);
+
+/* ---- exam_letters.c ---- */
+/* The bytes of a question's letter at the start of the text, such as "a)", "(ii)", or "3."; or 0. */
+size_t exam_letter_length(const char *text);
+const char *exam_after_letter(const char *text);
+char exam_letter_in(const char *heading); /* the "b" of "Vignette 1b", or 0 */
+/* Letters that are a line of their own, or all that begin a line. */
+enum exam_letters { EXAM_LONE_LETTERS, EXAM_ALL_LETTERS };
+char *exam_without_letters(const char *text, enum exam_letters which); /* a new text */
+/* A new list of the text's mark, and those that it had in releases that dropped letters. */
+json_t *exam_marks_of(const char *text);
 
 /* ---- exam_essay.c ---- */
 void exam_read_document(struct exam_reading *reading, const json_t *file);
@@ -128,9 +141,11 @@ void exam_read_document(struct exam_reading *reading, const json_t *file);
 int exam_prompt_of(struct exam_reading *reading, const char *heading);
 struct exam_essay {
     const char *where, *text;
-    int number;       /* of its prompt, if that is known from outside the text; or 0 */
-    const char *form; /* as a file gives it, or "" */
-    bool has_cover;   /* it is a whole file, so it may begin with a cover */
+    int number;          /* of its prompt, if that is known from outside the text; or 0 */
+    const char *form;    /* as a file gives it, or "" */
+    bool has_cover;      /* it is a whole file, so it may begin with a cover */
+    const char *heading; /* the words that gave `number`, or "" */
+    int columns;         /* the highest number among a sheet's essay columns, or 0 */
 };
 void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
                      const struct exam_essay *essay);
@@ -138,6 +153,18 @@ void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
  * the question is open, or the essays are left out. */
 bool exam_settle_lacking(struct exam_reading *reading, const struct examinee *examinee,
                          unsigned number, const char *title);
+
+/* ---- exam_choice.c ---- */
+const json_t *exam_form_named(const struct exam_reading *reading, const char *name);
+/* NULL if that is still a question, or the essay is left out. */
+const json_t *exam_form_for(struct exam_reading *reading, struct examinee *examinee,
+                            const struct exam_essay *essay);
+int exam_prompt_count(const json_t *form);
+int exam_answer_count(const json_t *form);
+bool exam_is_required(const json_t *form, int number);
+bool exam_is_placeholder(const char *text);
+/* The prompts whose answers go in, as bits by their numbers.  0 if a question is open, or the essays are left out. */
+unsigned exam_settle_choice(struct exam_reading *reading, const struct examinee *examinee);
 
 /* ---- exam_markup.c ---- */
 char *exam_without_markup(const char *text); /* a new text */

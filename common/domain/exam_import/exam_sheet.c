@@ -34,7 +34,8 @@ struct sheet {
     const char *where;
     const json_t *rows;
     size_t header, width;
-    bool has_prose; /* under the heading of an essay */
+    int essay_columns; /* the highest number in their headings, even above an empty one */
+    bool has_prose;    /* under the heading of an essay */
     enum meaning columns[WF_TABLE_COLUMNS_MAX];
 };
 
@@ -62,14 +63,19 @@ static bool is_filled(const struct sheet *sheet, const char *text)
     return exam_words(sheet->reading, text)[1] && g_ascii_strcasecmp(text, "n/a") != 0;
 }
 
-/* The columns of one essay are joined. */
+/* The columns of one essay are joined, each with its question's letter if its heading has one. */
 static const char *cell_of(const struct sheet *sheet, size_t row, enum meaning meaning)
 {
     GString *all = g_string_new(NULL);
     for (size_t i = 0; i < sheet->width; i++) {
         const char *text = cell(sheet, row, i);
-        if (sheet->columns[i] == meaning && is_filled(sheet, text))
-            g_string_append(g_string_append(all, all->len ? "\n" : ""), text);
+        if (sheet->columns[i] != meaning || !is_filled(sheet, text))
+            continue;
+        char letter = exam_letter_in(cell(sheet, sheet->header, i));
+        g_string_append(all, all->len ? "\n" : "");
+        if (letter && meaning >= FIRST_ESSAY)
+            g_string_append_printf(all, "\n%c)\n", letter);
+        g_string_append(all, text);
     }
     return exam_keep(sheet->reading, g_string_free(all, FALSE));
 }
@@ -275,6 +281,8 @@ static bool settle_columns(struct sheet *sheet)
         sheet->columns[i] = heading_means(sheet->reading, cell(sheet, sheet->header, i));
         sheet->has_prose |= sheet->columns[i] >= ESSAY && sheet->columns[i] < UNUSED &&
                             survey_of(sheet, i).words > 1;
+        if (sheet->columns[i] >= FIRST_ESSAY && sheet->columns[i] < UNUSED)
+            sheet->essay_columns = MAX(sheet->essay_columns, (int)(sheet->columns[i] - ESSAY));
     }
     struct sheet guessed = *sheet;
     for (size_t i = 0; i < sheet->width; i++) {
@@ -389,13 +397,17 @@ static void read_essays(const struct sheet *sheet, size_t row, struct examinee *
             !is_filled(sheet, cell(sheet, row, i)))
             continue;
         is_read[meaning] = true;
-        exam_read_essay(
-            sheet->reading, examinee,
-            &(struct exam_essay){
-                column_where(sheet, row_where(sheet, row), i), cell_of(sheet, row, meaning),
-                meaning == ESSAY ? exam_prompt_of(sheet->reading, cell_of(sheet, row, PROMPT))
-                                 : (int)(meaning - ESSAY),
-                .form = cell_of(sheet, row, FORM)});
+        const char *heading =
+            meaning == ESSAY ? cell_of(sheet, row, PROMPT) : cell(sheet, sheet->header, i);
+        int named = exam_prompt_of(sheet->reading, heading),
+            number = meaning == ESSAY ? named : (int)(meaning - ESSAY);
+        struct exam_essay essay = {column_where(sheet, row_where(sheet, row), i),
+                                   cell_of(sheet, row, meaning),
+                                   number,
+                                   .form = cell_of(sheet, row, FORM),
+                                   .heading = number == named ? heading : "",
+                                   .columns = sheet->essay_columns};
+        exam_read_essay(sheet->reading, examinee, &essay);
     }
 }
 

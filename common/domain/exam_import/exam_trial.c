@@ -3,7 +3,7 @@
 
 #include "wf_exam_answer_mark.h"
 
-enum { ANSWER_MAX = 30000 /* as in fields.def */, ESSAY_WORDS_LEAST = 5, QUESTIONS_MAX = 5000 };
+enum { ANSWER_MAX = 30000 /* as in fields.def */, QUESTIONS_MAX = 5000 };
 
 /* Whether the examinee is on record as absent from Part One (`is_score`) or the essays. Call it for
  * a part that has no result. A part that failed only by a deadline is no absence. */
@@ -146,26 +146,24 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
 
 /* ---- essays ---- */
 
-/* The name of someone who has the text on record, unless the examinee has it too; or NULL. */
+/* The name of someone who has a text with one of these marks on record, unless the examinee has it too; or NULL. */
 static const char *other_owner(const struct exam_reading *reading, const struct examinee *examinee,
-                               const char *text)
+                               const json_t *marks)
 {
-    char mark[WF_EXAM_MARK + 1];
-    wf_exam_answer_mark(text, mark);
-    json_t *owners = json_object_get(reading->owners, mark);
-    return json_object_get(owners, wf_text_in(examinee->row, "id"))
-               ? NULL
-               : json_string_value(json_object_iter_value(json_object_iter(owners)));
+    FOR_EACH_IN (mark, marks) {
+        json_t *owners = json_object_get(reading->owners, json_string_value(mark));
+        if (json_object_get(owners, wf_text_in(examinee->row, "id")))
+            return NULL;
+        if (owners)
+            return json_string_value(json_object_iter_value(json_object_iter(owners)));
+    }
+    return NULL;
 }
 
-static bool has_text(const struct examinee *examinee, const char *list, const char *text)
+static bool has_text(const struct examinee *examinee, const char *list, const json_t *marks)
 {
-    const json_t *marks = json_object_get(examinee->row, list);
-    char mark[WF_EXAM_MARK + 1];
-    for (size_t i = 0; i < json_array_size(marks); i++) {
-        if (i == 0)
-            wf_exam_answer_mark(text, mark);
-        if (strcmp(mark, exam_text_at(marks, i)) == 0)
+    FOR_EACH_IN (stored, json_object_get(examinee->row, list)) {
+        if (FIRST_IN(mark, marks, json_equal(mark, stored)))
             return true;
     }
     return false;
@@ -174,15 +172,13 @@ static bool has_text(const struct examinee *examinee, const char *list, const ch
 static bool is_plausible(struct exam_reading *reading, const struct examinee *examinee,
                          const json_t *answer)
 {
-    const char *text = wf_text_in(answer, "text"), *owner = other_owner(reading, examinee, text);
+    const char *text = wf_text_in(answer, "text");
+    json_auto_t *marks = exam_marks_of(text);
+    const char *owner = other_owner(reading, examinee, marks);
     bool is_shared = json_object_size(json_object_get(reading->writers, text)) > 1;
     bool is_old =
-        has_text(examinee, "earlierMarks", text) && !has_text(examinee, "answerMarks", text);
-    /* An empty form says where to write, as Word's "Click or tap here to enter text." does. */
-    bool is_empty = exam_word_count(text) < ESSAY_WORDS_LEAST ||
-                    (strlen(text) < 200 &&
-                     g_regex_match_simple("^\\W*(click|type|enter|write)\\b.*\\b(here|below)\\b",
-                                          text, G_REGEX_CASELESS, 0));
+        has_text(examinee, "earlierMarks", marks) && !has_text(examinee, "answerMarks", marks);
+    bool is_empty = exam_is_placeholder(text);
     const char *const doubts[] = {is_empty    ? TEXT_EXAM_TEXT_SHORT
                                   : owner     ? TEXT_EXAM_TEXT_OWNED
                                   : is_old    ? TEXT_EXAM_TEXT_OLD
@@ -252,14 +248,32 @@ static const char *language_of(struct exam_reading *reading, const struct examin
                                                      .options = options});
 }
 
+/* Whether the essays on record are these without their letters, as earlier releases imported them. */
+static bool lack_only_letters(const struct examinee *examinee, const char *const *texts,
+                              const char *language)
+{
+    bool lack = false;
+    for (size_t i = 0; texts[i]; i++) {
+        json_auto_t *marks = exam_marks_of(texts[i]);
+        const json_t *stored = json_array_get(json_object_get(examinee->row, "answerMarks"), i);
+        if (!FIRST_IN(mark, marks, json_equal(mark, stored)))
+            return false;
+        lack |= !json_equal(json_array_get(marks, 0), stored);
+    }
+    return lack && strcmp(language, wf_text_in(examinee->row, "essaysLanguage")) == 0 &&
+           strcmp(wf_text_in(examinee->form, "name"), wf_text_in(examinee->row, "form")) == 0;
+}
+
+/* `texts` has "" for each prompt that was not chosen. */
 static bool add_essays(struct exam_reading *reading, const struct examinee *examinee,
                        json_t *answers, const char *const *texts, const char *language)
 {
     char mark[WF_EXAM_MARK + 1];
     const char *form = wf_text_in(examinee->form, "name");
     bool is_there = wf_flag_in(examinee->row, "hasEssays");
-    wf_exam_essays_mark(form, language, texts, json_array_size(answers), mark);
-    if (is_there && strcmp(mark, wf_text_in(examinee->row, "essaysMark")) == 0) {
+    wf_exam_essays_mark(form, language, texts, (size_t)exam_prompt_count(examinee->form), mark);
+    if (is_there && (strcmp(mark, wf_text_in(examinee->row, "essaysMark")) == 0 ||
+                     lack_only_letters(examinee, texts, language))) {
         (void)exam_note(reading, "known", examinee->name, TEXT_EXAM_ESSAYS);
         return true;
     }
@@ -271,7 +285,7 @@ static bool add_essays(struct exam_reading *reading, const struct examinee *exam
     if (ready)
         (void)json_object_update_new(
             ready, json_pack("{s:s s:s s:s s:s s:s s:O}", "form", form, "form_title",
-                             wf_text_in(examinee->form, "title"), "language", language,
+                             wf_text_in(examinee->form, "label"), "language", language,
                              "language_name", named, "mark", mark, "answers", answers));
     return ready != NULL;
 }
@@ -282,15 +296,16 @@ static bool settle_essays(struct exam_reading *reading, const struct examinee *e
     const char *texts[WF_EXAM_PROMPTS_MAX + 1] = {0};
     json_auto_t *answers = json_array();
     size_t longest = 0;
-    for (unsigned i = 0; i < json_array_size(prompts); i++) {
-        if (!exam_settle_lacking(reading, examinee, i + 1, exam_text_at(prompts, i)))
-            return false;
-    }
+    unsigned chosen = exam_settle_choice(reading, examinee);
     for (size_t i = 0; i < MIN(json_array_size(prompts), WF_EXAM_PROMPTS_MAX); i++) {
-        json_t *answer = answer_to(reading, examinee, i + 1, exam_text_at(prompts, i));
+        json_t *answer = chosen >> (i + 1) & 1
+                             ? answer_to(reading, examinee, i + 1, exam_text_at(prompts, i))
+                             : NULL;
+        texts[i] = wf_text_in(answer, "text");
         if (!answer)
             continue;
-        texts[i] = wf_text_in(answer, "text");
+        wf_put_optional(answer, "promptId",
+                        exam_text_at(json_object_get(examinee->form, "promptIds"), i));
         longest = MAX(longest, strlen(texts[i]));
         wf_put_said(answer, "prompt", TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
                     {"title", exam_text_at(prompts, i)});
@@ -298,10 +313,10 @@ static bool settle_essays(struct exam_reading *reading, const struct examinee *e
         wf_put_text(answer, "start", exam_excerpt(reading, texts[i]));
         wf_append(answers, answer);
     }
-    if (json_array_size(answers) < json_array_size(prompts))
+    if ((int)json_array_size(answers) < exam_answer_count(examinee->form))
         return false;
     g_autofree char *all = g_strjoinv(" ", (char **)texts);
-    if (longest > ANSWER_MAX || strlen(all) >= WF_EXAM_ANSWER_MAX + json_array_size(answers)) {
+    if (longest > ANSWER_MAX || strlen(all) >= WF_EXAM_ANSWER_MAX + json_array_size(prompts)) {
         (void)exam_note(reading, "refused",
                         exam_say(reading, TEXT_EXAM_FROM,
                                  {"what", wf_text_in(json_array_get(answers, 0), "where")},

@@ -6,6 +6,7 @@
 #include "own_case.h"
 #include "person_directory.h"
 #include "person_visible_names.h"
+#include "report_forms.h"
 #include "wf_show.h"
 #include "wf_slice.h"
 
@@ -115,6 +116,21 @@ static bool can_correct(const struct row *row)
 static bool is_open(const struct row *row)
 {
     return !row->is_earlier && row->brief->state == APPLICATION_EXAM_ELIGIBLE;
+}
+
+static bool can_choose_form(const struct row *row)
+{
+    const struct application_exam *exam = &row->kept->exam;
+    return is_open(row) && exam->id[0] && exam->step != EXAM_ELIGIBLE &&
+           (exam_parts_owed(exam) | exam_parts_taken_late(exam)) & EXAM_TWO;
+}
+
+/* The form of the attempt's own essays, or else the one that it was scheduled with, or "". */
+static const char *form_of(const struct row *row)
+{
+    int32_t parts =
+        row->is_earlier ? attempt_parts_in(&row->attempt) : exam_parts_in(&row->kept->exam);
+    return parts & EXAM_TWO ? row->attempt.form : row->attempt.sitting_form;
 }
 
 /* ---- the views ---- */
@@ -265,6 +281,8 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
         if (members)
             (void)json_object_update(shown, members);
     }
+    if (listing->view->picks == picks_one)
+        wf_put(shown, "formLabel", report_form_label(at.intake, form_of(row)));
     return shown;
 }
 
@@ -331,6 +349,27 @@ static void count_row(json_t *counts, const struct row *row)
                    exam->retake_parts ? exam->retake_on : row->kept->eligible_until);
 }
 
+/* Adds `forms`, as {formLabel, count} for each form of the sitting, and whether anyone `canChooseForm`. */
+static void count_forms(const struct listing *listing, json_t *answer)
+{
+    json_auto_t *counts = json_object();
+    json_t *forms = json_array(), *count;
+    const char *name;
+    for (guint i = 0; i < listing->rows->len; i++) {
+        const struct row *row = &g_array_index(listing->rows, struct row, i);
+        if (form_of(row)[0] || can_choose_form(row))
+            wf_put_more(counts, form_of(row), 1);
+        if (can_choose_form(row))
+            wf_put_flag(answer, "canChooseForm", true);
+    }
+    json_object_foreach(counts, name, count)
+    {
+        wf_append(forms, json_pack("{s:o s:O}", "formLabel",
+                                   report_form_label(listing->asked.intake, name), "count", count));
+    }
+    wf_put(answer, "forms", forms);
+}
+
 static int by_day(const void *left, const void *right)
 {
     return ((const struct row *)right)->attempt.sitting_on -
@@ -383,6 +422,8 @@ static json_t *list(struct listing *listing, struct wf_error *error)
         bool is_first = !json_object_get(asked->arguments, "after") || wf_flag_in(answer, "isAnew");
         for (guint i = 0; is_first && i < listing->rows->len; i++)
             count_row(answer, &g_array_index(listing->rows, struct row, i));
+        if (wf_flag_in(asked->arguments, "withForms"))
+            count_forms(listing, answer);
     }
     own_close(&listing->own);
     return answer;

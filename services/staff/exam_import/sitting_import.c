@@ -207,9 +207,8 @@ static void record(struct page *page, void *import)
 /* NULL: not yet. */
 static struct import *open_import(struct page *page, const struct sitting_roster *roster)
 {
-    const json_t *forms =
-        staff_ask_list(page, WF_MESSAGE_ESSAYS_ASKED, "intake",
-                       json_pack("{s:s s:b}", "view", "forms", "withTexts", true));
+    const json_t *forms = staff_ask_list(page, WF_MESSAGE_ESSAYS_ASKED, "intake",
+                                         json_pack("{s:s s:s}", "view", "sitting", "on", page->id));
     if (!forms)
         return NULL;
     struct import *import = g_new(struct import, 1);

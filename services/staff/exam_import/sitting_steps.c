@@ -42,14 +42,18 @@ static void add_essays(struct wf_bulk *bulk, const json_t *ready)
 {
     Endorse__V1__EssaySubmitted essay = ENDORSE__V1__ESSAY_SUBMITTED__INIT;
     const json_t *answers = json_object_get(ready, "answers");
-    char *texts[WF_EXAM_PROMPTS_MAX];
+    char *texts[WF_EXAM_PROMPTS_MAX], *prompts[WF_EXAM_PROMPTS_MAX];
     essay.exam_id = (char *)wf_text_in(ready, "examId");
     essay.form = (char *)wf_text_in(ready, "form");
     essay.language = (char *)wf_text_in(ready, "language");
     essay.answers = texts;
     essay.n_answers = MIN(json_array_size(answers), WF_EXAM_PROMPTS_MAX);
-    for (size_t i = 0; i < essay.n_answers; i++)
+    essay.prompts = prompts;
+    essay.n_prompts = essay.n_answers;
+    for (size_t i = 0; i < essay.n_answers; i++) {
         texts[i] = (char *)wf_text_in(json_array_get(answers, i), "text");
+        prompts[i] = (char *)wf_text_in(json_array_get(answers, i), "promptId");
+    }
     add_step(bulk, WF_MESSAGE_ESSAY_SUBMITTED, &essay.base);
 }
 

@@ -85,9 +85,13 @@ static void add_text(struct page *page, json_t *paper)
     const json_t *text = page_ask(page, WF_MESSAGE_PAPER_TEXT_READ, "intake",
                                   json_pack("{s:s s:s s:s}", "view", "text", "handle", page->id,
                                             "ticket", wf_text_in(paper, "ticket")));
+    json_t *answered = json_array();
     FOR_EACH_IN (prompt, json_object_get(paper, "prompts")) {
         wf_put_text(prompt, "written", wf_text_in(text, wf_text_in(prompt, "id")));
+        if (json_object_get(text, wf_text_in(prompt, "id")))
+            (void)json_array_append(answered, prompt);
     }
+    wf_put(paper, "prompts", answered);
 }
 
 void committee_show(struct page *page)
@@ -99,6 +103,10 @@ void committee_show(struct page *page)
                                : NULL;
     if (!form || (page->web.is_post && vote(page, json_object_get(form, "criteria"))))
         return;
+    if (wf_flag_in(paper, "is_mine") && wf_flag_in(form, "isSecret")) {
+        page_show(page, "committee_secret.html", wf_text_in(paper, "paper"), json_incref(paper));
+        return;
+    }
     if (wf_flag_in(paper, "is_mine")) {
         (void)json_object_update_new(paper, json_deep_copy(form));
         add_text(page, paper);

@@ -34,6 +34,7 @@ static json_t *delays_model(struct page *page, const json_t *summary)
     wf_put_optional(model, "stalled_since",
                     day_of(page, wf_number_in(json_object_get(summary, "others"), "since")));
     wf_put_optional(model, "held_since", day_of(page, wf_number_in(summary, "heldSince")));
+    wf_put_flag(model, "is_secret", wf_flag_in(summary, "hasSecret"));
     wf_put_flag(model, "checks", staff_roles_here(page) & STAFF_REGISTRAR);
     wf_put_flag(model, "invites", staff_roles_here(page) & STAFF_COORDINATOR);
     wf_put_flag(model, "at_network", !page->policy);

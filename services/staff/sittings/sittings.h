@@ -21,4 +21,13 @@ extern const struct staff_field venue_field;
 /* Reads the day of a sitting into an ExamScheduled. */
 extern const struct staff_field sitting_field;
 
+/* ---- sittings_exam_forms.c ---- */
+
+/* If the form schedules, this adds the menu for the examinee's category to {{>sittings_menus.html}}.  `on` is the day of the
+ * sitting, or "" if that is still to be typed. */
+void sittings_offer_forms(const struct staff_form *form, const json_t *examinee, const char *on);
+/* The name that was chosen in that menu, or "". */
+const char *sittings_chosen_form(const struct staff_form *form, const json_t *examinee);
+extern const struct staff_field exam_form_field; /* It must follow "sittingOn". */
+
 #endif

@@ -20,7 +20,7 @@ static bool starts_checked(const struct staff_form *form, const json_t *row)
         return page_field(form->page, "all")[0] == 'y';
     if (wf_flag_in(form->facts, "is_release"))
         return strcmp(wf_text_in(row, "stage"), "held") == 0;
-    return wf_flag_in(form->facts, "is_hold");
+    return wf_flag_in(form->facts, "is_hold") || wf_flag_in(form->facts, "is_exam_form");
 }
 
 /* It stands for what the page shows of one examinee's result. */
@@ -61,6 +61,15 @@ static void offer(const struct staff_form *form, const json_t *rows)
     wf_put(form->facts, "offered", offered);
 }
 
+static json_t *act_data_of(const struct staff_form *form, const json_t *row)
+{
+    json_t *data = json_object();
+    wf_put_optional(data, "form", sittings_chosen_form(form, row));
+    if (wf_flag_in(form->facts, "is_exam_form"))
+        wf_put_text(data, "examId", wf_text_in(row, "examId"));
+    return data;
+}
+
 static void choose(struct staff_bulk *bulk, const json_t *rows)
 {
     const json_t *ids = page_fields(bulk->form.page, "examinee");
@@ -75,6 +84,8 @@ static void choose(struct staff_bulk *bulk, const json_t *rows)
             continue;
         json_t *row = json_object_get(listed, id);
         json_auto_t *gone = json_pack("{s:s s:s}", "id", id, "name", id);
+        if (row)
+            wf_put(row, "act_data", act_data_of(&bulk->form, row));
         staff_bulk_add(bulk, row ? row : gone, obstacle_to(&bulk->form, row));
     }
     if (!bulk->chosen)
@@ -126,6 +137,10 @@ static void serve(struct page *page, const char *name, const char *view, const c
         sittings_ask(page, view, json_pack("{s:s s:s}", "on", on, "only", only)), "rows");
     if (!rows)
         return;
+    FOR_EACH_IN (row, rows) {
+        if (wf_flag_in(row, bulk.form.row->source))
+            sittings_offer_forms(&bulk.form, row, wf_flag_in(facts, "is_move") ? "" : on);
+    }
     if (is_sent(page)) {
         choose(&bulk, rows);
         if (act(&bulk))

@@ -166,13 +166,17 @@ void sittings_form(struct page *page)
     struct staff_form form = {page, examinee, "application", page->id, .send = sittings_send};
     if (!examinee)
         return;
-    if (!staff_form_open(&form, forms, page->second_id)) {
+    if (!staff_form_open(&form, forms, page->second_id) ||
+        (wf_flag_in(examinee, "is_exam_form") && !wf_flag_in(examinee, "canChooseForm"))) {
         if (form.row)
             page_done(page, wf_text_in(examinee, "url"), TEXT_MOVED_ON);
         else
             page_not_found(page);
         return;
     }
+    sittings_offer_forms(
+        &form, examinee,
+        wf_text_in(examinee, wf_flag_in(examinee, "is_exam_form") ? "on" : "retakeOn"));
     if (staff_form_read(&form)) {
         staff_form_record(&form);
         if (staff_form_send(&form)) {

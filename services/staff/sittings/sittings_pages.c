@@ -125,6 +125,7 @@ void sittings_one(struct page *page)
     json_t *arguments = staff_this_page(page);
     wf_put_text(arguments, "on", page->id);
     wf_put_flag(arguments, "withAbsences", true);
+    wf_put_flag(arguments, "withForms", true);
     wf_put_text(arguments, "stage",
                 wf_label("examinee", page_field(page, "stage"), NULL) ? page_field(page, "stage")
                                                                       : "");

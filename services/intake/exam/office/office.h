@@ -19,7 +19,13 @@ int office_mark_question(const struct own *own, json_t *asked,
 /* For an asker who knows the writers, such as a registrar: sets "office", and "chiefs", which has
  * the "office" and "own" marks of each chief reader. */
 void office_mark_chiefs(const struct own *own, json_t *asked);
-/* office_text.c: answers PAPER_TEXT_READ. */
+/* office_text.c.  Sets whether the member's own application could need the exam form of this name. */
+int office_is_secret(const struct own *own, const char *form, bool *is_secret,
+                     struct wf_error *error) WF_MUST_CHECK;
+/* The same as a refusal.  An essay gives its questions away, so this guards papers too. */
+int office_check_secrecy(const struct own *own, const char *form,
+                         struct wf_error *error) WF_MUST_CHECK;
+/* Answers PAPER_TEXT_READ. */
 intake_answer_f office_text_answer;
 
 /* office_seal.c.  Appends the packed act, with the seal of the actor's account in its member "seal". */

@@ -76,7 +76,9 @@ static int pass_vote(const struct own *own, const struct wf_staff_request *reque
 {
     Endorse__V1__CommitteeVoted vote = *(const Endorse__V1__CommitteeVoted *)request->payload;
     struct wf_staff_request marked = *request;
-    if (office_mark_question(own, marks, error))
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    if (paper_load(own->intake, request->to.id, paper, error) ||
+        office_check_secrecy(own, paper->form, error) || office_mark_question(own, marks, error))
         return -1;
     vote.marks =
         (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));

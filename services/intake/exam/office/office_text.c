@@ -17,7 +17,31 @@
 struct viewing {
     const struct intake *intake;
     const char *place;
+    struct own own;
 };
+
+int office_is_secret(const struct own *own, const char *form, bool *is_secret,
+                     struct wf_error *error)
+{
+    const struct wf_material *exam =
+        wf_material_named(own->intake->materials, WF_MATERIAL_EXAM, form, 0);
+    struct own member;
+    *is_secret = false;
+    if (!exam)
+        return 0;
+    own_open_beside(&member, own, own->member, own->place);
+    int result = own_could_need(&member, exam, is_secret, error);
+    own_close(&member);
+    return result;
+}
+
+int office_check_secrecy(const struct own *own, const char *form, struct wf_error *error)
+{
+    bool is_secret;
+    if (office_is_secret(own, form, &is_secret, error))
+        return -1;
+    return is_secret ? wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_SECRET) : 0;
+}
 
 static json_t *criterion_json(const struct wf_exam_criterion *criterion)
 {
@@ -29,16 +53,22 @@ static json_t *criterion_json(const struct wf_exam_criterion *criterion)
                      "guidance", criterion->guidance, "levels", levels);
 }
 
-/* Answers {form} with that exam form. */
+/* Answers {form} with that exam form, or with {isSecret}. */
 static json_t *view_form(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     const struct wf_exam_form *form =
         wf_exam_form_named(viewing->intake->materials, wf_text_in(asked, "form"));
-    if (!form) {
+    const char *owner = form ? form->material->association : "";
+    if (!form || (owner[0] && !wf_office_serves(viewing->place, owner))) {
         (void)wf_fail(error, WF_NOT_FOUND, "there is no such form");
         return NULL;
     }
+    bool is_secret;
+    if (office_is_secret(&viewing->own, form->name, &is_secret, error))
+        return NULL;
+    if (is_secret)
+        return json_pack("{s:b}", "isSecret", true);
     json_t *prompts = json_array(), *criteria = json_array();
     for (int32_t i = 0; i < form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &form->prompts[i];
@@ -79,7 +109,8 @@ static json_t *view_text(void *context, const json_t *asked, struct wf_error *er
         return NULL;
     }
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (paper_load(viewing->intake, handle, paper, error))
+    if (paper_load(viewing->intake, handle, paper, error) ||
+        office_check_secrecy(&viewing->own, paper->form, error))
         return NULL;
     Endorse__V1__PaperText *text =
         wf_office_serves(viewing->place, paper->association)
@@ -103,6 +134,10 @@ int office_text_answer(void *service, struct wf_worker *worker, const ProtobufCM
     static const struct wf_view views[] = {{"form", view_form}, {"text", view_text}, {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
-    return wf_view_answer(views, &(struct viewing){service, question->association}, question, reply,
-                          error);
+    struct viewing viewing = {service, .place = question->association};
+    if (own_open(&viewing.own, service, question->account, viewing.place, error))
+        return -1;
+    int result = wf_view_answer(views, &viewing, question, reply, error);
+    own_close(&viewing.own);
+    return result;
 }

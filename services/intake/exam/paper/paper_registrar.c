@@ -1,5 +1,6 @@
 #include "paper_registrar.h"
 
+#include "office.h"
 #include "operator_desk.h"
 #include "own_case.h"
 #include "paper_gather.h"
@@ -23,6 +24,7 @@ static bool may_check(const struct own *own, const char *association, const char
 struct viewing {
     struct own own;
     GPtrArray *theirs, *others; /* in this scope: what the asker may check, and the rest */
+    bool has_secret;            /* the asker could need the form of one of the rest */
 };
 
 static json_t *tally_of(const GPtrArray *papers)
@@ -64,7 +66,7 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
     return result;
 }
 
-/* Answers {hasPapers, theirs, others: {count, since} or null, heldSince}.  A hold comes without the
+/* Answers {hasPapers, hasSecret, theirs, others: {count, since} or null, heldSince}.  A hold comes without the
  * writer's name, because whoever placed it knows the paper's handle. */
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
 {
@@ -78,8 +80,8 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
         wf_store_zsets(wf_worker_store(viewing->own.intake->worker), NULL, PAPER_INDEX_EXAMINING, 0,
                        HELD_OF_ONE_PARTITION, take_earliest, &papers, error))
         return NULL;
-    return json_pack("{s:b,s:o,s:o,s:I}", "hasPapers", papers.since != 0, "theirs",
-                     tally_of(viewing->theirs), "others",
+    return json_pack("{s:b,s:b,s:o,s:o,s:I}", "hasSecret", viewing->has_secret, "hasPapers",
+                     papers.since != 0, "theirs", tally_of(viewing->theirs), "others",
                      stalled ? tally_of(viewing->others) : json_null(), "heldSince",
                      (json_int_t)holds.since);
 }
@@ -128,6 +130,26 @@ static json_t *view_paper(void *context, const json_t *asked, struct wf_error *e
     return json_object();
 }
 
+static int sort_papers(struct viewing *viewing, const GPtrArray *queue, struct wf_error *error)
+{
+    json_auto_t *secrets = json_object(); /* by form, since each answer reads the store */
+    for (guint i = 0; i < queue->len; i++) {
+        struct paper_queued *paper = queue->pdata[i];
+        if (!wf_office_serves(viewing->own.place, paper->association))
+            continue;
+        bool may = may_check(&viewing->own, paper->association, paper->person);
+        bool is_secret = wf_flag_in(secrets, paper->form);
+        if (may && !json_object_get(secrets, paper->form)) {
+            if (office_is_secret(&viewing->own, paper->form, &is_secret, error))
+                return -1;
+            wf_put_flag(secrets, paper->form, is_secret);
+        }
+        viewing->has_secret |= is_secret;
+        g_ptr_array_add(may && !is_secret ? viewing->theirs : viewing->others, paper);
+    }
+    return 0;
+}
+
 int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
@@ -143,14 +165,9 @@ int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufC
         return -1;
     if (queue->len)
         own_find_namesakes(&viewing.own);
-    for (guint i = 0; i < queue->len; i++) {
-        struct paper_queued *paper = queue->pdata[i];
-        if (wf_office_serves(question->association, paper->association))
-            g_ptr_array_add(may_check(&viewing.own, paper->association, paper->person) ? theirs
-                                                                                       : others,
-                            paper);
-    }
-    int result = wf_view_answer(views, &viewing, question, reply, error);
+    int result = sort_papers(&viewing, queue, error)
+                     ? -1
+                     : wf_view_answer(views, &viewing, question, reply, error);
     own_close(&viewing.own);
     return result;
 }
@@ -163,9 +180,11 @@ static int admit(struct intake *intake, const char *account, const char *place,
     struct own own;
     if (own_open(&own, intake, account, place, error))
         return -1;
-    bool may = may_check(&own, paper->association, paper->person);
+    int result = may_check(&own, paper->association, paper->person)
+                     ? office_check_secrecy(&own, paper->form, error)
+                     : wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_UNKNOWN].text);
     own_close(&own);
-    return may ? 0 : wf_fail(error, WF_DENIED, "%s", paper_reasons[PAPER_REASON_UNKNOWN].text);
+    return result;
 }
 
 int paper_check_text_answer(void *service, struct wf_worker *worker,

@@ -1,66 +1,43 @@
-/* The exam's forms, and fingerprints ("marks") that show whether a file has the stored essays. */
+/* Fingerprints ("marks") that show whether a file has the stored essays. */
 #include "report.h"
 
 #include "paper_gather.h"
 #include "paper_key.h"
+#include "report_forms.h"
 #include "wf_arena.h"
 #include "wf_exam_answer_mark.h"
 #include "wf_seal.h"
-#include "wf_slice.h"
 #include "wf_views.h"
 
 #include "endorse/v1/events.pb-c.h"
 
 #include <glib.h>
 
-enum { FORMS_AT_ONCE = 16, MARKS_AT_ONCE = 50, ESSAY_ARENA = 256 * 1024 };
+enum { MARKS_AT_ONCE = 50, ESSAY_ARENA = 256 * 1024 };
 
-struct viewing {
-    struct intake *intake;
-    const Endorse__V1__StaffQuestion *question;
-};
-
-/* Answers "forms" with rows of {name, title, categories, prompts: [title], criteria: {id: title}}.
- * {withTexts} adds `texts`, each prompt's vignette and question; a reply has room for one
- * form's. */
-static json_t *view_forms(void *context, const json_t *asked, struct wf_error *error)
+/* Adds the fingerprint of all the essays, and one for each answer if `marks` has "answerMarks".  The answers count in the
+ * form's order, with an empty one for each prompt that was not chosen. */
+static void add_marks(const struct intake *intake, const Endorse__V1__EssaySubmitted *essay,
+                      json_t *marks)
 {
-    const struct wf_materials *book = ((const struct viewing *)context)->intake->materials;
-    bool with_texts = wf_flag_in(asked, "withTexts");
-    g_autoptr(GPtrArray) forms = g_ptr_array_new();
-    (void)error;
-    FOR_EACH_MATERIAL (material, book, WF_MATERIAL_EXAM) {
-        if (material->origin != WF_MATERIAL_CANARY)
-            g_ptr_array_add(forms, material->body);
-    }
-    struct wf_slice slice = wf_slice_of(asked, forms->len, with_texts ? 1 : FORMS_AT_ONCE, 0);
-    for (size_t i = slice.from; i < slice.to; i++) {
-        const struct wf_exam_form *form = forms->pdata[i];
-        json_t *prompts = json_array(), *criteria = json_object(), *texts = json_array();
-        for (int32_t k = 0; with_texts && k < form->prompt_count; k++)
-            wf_append(texts, json_sprintf("%s\n\n%s", form->prompts[k].vignette,
-                                          form->prompts[k].question));
-        for (int32_t k = 0; k < form->prompt_count; k++)
-            wf_append(prompts, json_string(form->prompts[k].title));
-        for (int32_t k = 0; k < form->criterion_count; k++)
-            wf_put_text(criteria, form->criteria[k].id, form->criteria[k].title);
-        wf_append(slice.rows, json_pack("{s:s s:s s:i s:o s:o s:o}", "name", form->name, "title",
-                                        form->title, "categories", form->categories, "prompts",
-                                        prompts, "criteria", criteria, "texts", texts));
-    }
-    return slice.answer;
-}
-
-/* Adds the fingerprint of all the essays, and one for each answer if `marks` has "answerMarks". */
-static void add_marks(const Endorse__V1__EssaySubmitted *essay, json_t *marks)
-{
+    const struct wf_exam_form *form =
+        essay->n_prompts ? wf_exam_form_named(intake->materials, essay->form) : NULL;
+    size_t count = form ? (size_t)form->prompt_count : MIN(essay->n_answers, WF_EXAM_PROMPTS_MAX);
+    const char *answers[WF_EXAM_PROMPTS_MAX];
     char mark[WF_EXAM_MARK + 1];
     json_t *each = json_object_get(marks, "answerMarks");
-    wf_exam_essays_mark(essay->form, essay->language, (const char *const *)essay->answers,
-                        essay->n_answers, mark);
+    for (size_t i = 0; i < count; i++) {
+        answers[i] = form ? "" : essay->answers[i];
+        for (size_t k = 0; form && k < essay->n_prompts; k++) {
+            if (strcmp(essay->prompts[k], form->prompts[i].id) == 0)
+                answers[i] = essay->answers[k];
+        }
+    }
+    wf_exam_essays_mark(essay->form, essay->language, answers, count, mark);
     wf_put_text(marks, "essaysMark", mark);
-    for (size_t i = 0; each && i < essay->n_answers; i++) {
-        wf_exam_answer_mark(essay->answers[i], mark);
+    wf_put_text(marks, "essaysLanguage", essay->language);
+    for (size_t i = 0; each && i < count; i++) {
+        wf_exam_answer_mark(answers[i], mark);
         wf_append(each, json_string(mark));
     }
 }
@@ -77,7 +54,7 @@ static int mark_of(const struct intake *intake, const char *handle, json_t *mark
             ? NULL
             : paper_open_answers(intake, handle, paper, &arena, error);
     if (essay)
-        add_marks(essay, marks);
+        add_marks(intake, essay, marks);
     wf_arena_clear(&arena);
     wf_arena_fini(&arena);
     return essay || error->code == WF_NOT_FOUND || error->code == WF_BROKEN ? 0 : -1;
@@ -105,11 +82,11 @@ static void note_handle(void *context, const char *id, const struct read_brief *
     wf_put_text(finding->handles, id, handle);
 }
 
-/* Answers "marks" {on, applications, isBrief} with {application: {essaysMark, answerMarks,
- * earlierMarks}}, for the first 50 applications. */
+/* Answers "marks" {on, applications, isBrief} with {application: {essaysMark, essaysLanguage,
+ * answerMarks, earlierMarks}}, for the first 50 applications. */
 static json_t *view_marks(void *context, const json_t *asked, struct wf_error *error)
 {
-    const struct viewing *viewing = context;
+    const struct report_viewing *viewing = context;
     json_auto_t *handles = json_object(), *earlier = json_object(), *marks = json_object();
     struct finding finding = {.handles = handles, .earlier = earlier};
     if (!wf_date_parse(wf_text_in(asked, "on"), &finding.on))
@@ -151,8 +128,12 @@ int report_essays_answer(void *service, struct wf_worker *worker, const Protobuf
                          const char *id, const void *state, struct wf_buffer *reply,
                          struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"forms", view_forms}, {"marks", view_marks}, {0}};
-    struct viewing viewing = {service, (const void *)payload};
+    static const struct wf_view views[] = {{"forms", report_view_forms},
+                                           {"offers", report_view_offers},
+                                           {"sitting", report_view_sitting},
+                                           {"marks", view_marks},
+                                           {0}};
+    struct report_viewing viewing = {service, (const void *)payload};
     (void)worker, (void)id, (void)state;
     return wf_view_answer(views, &viewing, viewing.question, reply, error);
 }
