@@ -316,11 +316,12 @@ static void verb_decide(const struct words *words, struct application_event *eve
     copy_word(event->is.decision.reasons[0], words, 4, "");
     copy_word(event->is.decision.reasons[1], words, 5, "");
 }
-/* sit <exam> <day> <place> */
+/* sit <exam> <day> <place> <form> */
 static void verb_sit(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_EXAM_SCHEDULED;
     copy_word(event->is.sitting.exam, words, 1, "ex1");
+    copy_word(event->is.sitting.form, words, 4, "");
     event->is.sitting.on = date_or_none(word_or(words, 2, "2026-03-02"));
     (void)snprintf(event->is.sitting.venue.place, sizeof event->is.sitting.venue.place, "%s",
                    word_or(words, 3, ""));
@@ -334,7 +335,7 @@ static void verb_part(const struct words *words, struct application_event *event
     event->is.part.items = atoi(word_or(words, 3, "60"));
     event->is.part.part = atoi(word_or(words, 4, "1"));
 }
-/* essay <exam> <answers> known|unknown */
+/* essay <exam> <answers> known|unknown <form> */
 static void verb_essay(const struct words *words, struct application_event *event)
 {
     struct application_essay *essay = &event->is.essay;
@@ -344,6 +345,7 @@ static void verb_essay(const struct words *words, struct application_event *even
     if (atoi(word_or(words, 2, "2")) != 2)
         essay->refusal = APPLICATION_REASON_ANSWERS_DIFFER;
     essay->form_known = strcmp(word_or(words, 3, "known"), "known") == 0;
+    (void)snprintf(essay->form, sizeof essay->form, "%s", word_or(words, 4, ""));
     essay->form_categories = 1 << 7;
 }
 /* retake <part> <asked> <sitting> */
