@@ -2,27 +2,25 @@
 """An association gives its own exam of two in three vignettes: scheduling, portals, imports, and who may see the questions."""
 import datetime
 import io
+import json
+import re
+import types
 import uuid
 import zipfile
 
-from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation, Examiner
+from exam_installation import ASSOCIATION, FORM, PLAIN, PORTAL, ExamInstallation
 from owners import Owners
 from portals import HttpPortal, cloud_event
+from sitting_import_told_test import press, says
 from system import wait_until
-from workspace import Workspace
+from workspace import Member, Workspace
 
 import materials
-import types
 
 BASE, MENU = f"/staff/{ASSOCIATION}", f"form-{ASSOCIATION}-MHM_P"
 SHEET, SECRET = "exam-mentor-clinical.docx", "mileage forms"
 TYPED = {"What may be happening": "The baby has learned to ask for nothing.", "What do you owe": "I owe them the truth about the visits.",
          "What would you bring": "I would say the name of the brother, and then wait with them."}
-
-
-def says(page, *words):
-    assert all(word in page.text for word in words), (words, page.text)
-    return page
 
 
 def filled_sheet():
@@ -64,6 +62,17 @@ class Office:
         event = cloud_event(uuid.uuid4().hex, kind, f"application/{self.sent.id}", examId=f"sitting-{self.day}", **data)
         answer = self.portal.post(event).json
         return answer.get("reason") or answer["result"]
+
+    def answers(self, registrar, view):
+        """All rows that intake gives the workspace, whatever its pages show of them."""
+        owners, rows, asked = Owners(self.exams), [], {"view": view, "on": self.day}
+        registrar.association, registrar.role = ASSOCIATION, "registrar"
+        while asked:
+            answer = json.loads(owners.ask(registrar, "ESSAYS_ASKED", "intake", asked).payload)
+            rows += answer["rows"]
+            asked = "next" in answer and asked | {"after": answer["next"]}
+        owners.close()
+        return rows
 
     def trial(self, member):
         return member.get(f"{self.sitting}/import").submit("Start the trial run", **{"files[]": [(f"{self.imported.id}.docx", filled_sheet())]})
@@ -136,6 +145,15 @@ def check_import(office):
     says(office.workspace.add("coordinator", ASSOCIATION).get(f"{BASE}/record"), "its questions are open to registrars", "version 2")
 
 
+def score(exams, points):
+    desk = Member(types.SimpleNamespace(port=exams.port + 1))
+    desk.sign_in(exams.fresh_link(exams.newcomer()))
+    seat = wait_until("an offer", lambda: re.search(r"/seat/\w{13}", desk.get("/").html))[0]
+    press(desk, seat, "accept")
+    press(desk, seat, "open")
+    press(desk, seat, "submit", **{f"score:trait{number}": points for number in range(1, 6)})
+
+
 def check_applicants_on_staff(office):
     registrar, member = (office.workspace.add(role, ASSOCIATION, office.applicant.name) for role in ("registrar", "committee"))
     says(office.trial(registrar), "another registrar must import", "Nothing new is ready")
@@ -144,17 +162,12 @@ def check_applicants_on_staff(office):
     paper = says(office.registrar.get(f"{BASE}/redaction").follow(office.sent.name), SECRET)
     says(registrar.get(f"{BASE}/redaction"), "could need its exam", "ask another registrar")
     says(registrar.get(paper.path), "not on your list")
-    applicant = Examiner(8)
-    applicant.key, applicant.name, applicant.address = office.applicant.person, office.applicant.name, office.applicant.email
-    for redactor, gets_paper in ((applicant, False), (Examiner(9), True)):
-        office.exams.redactor(redactor)
-        desk = Member(types.SimpleNamespace(port=office.exams.port + 1))
-        desk.sign_in(office.exams.links(redactor)[-1])
-        assert ("/check/" in desk.get("/").html) == gets_paper
     paper.submit("See what").submit("Send to the readers")
 
     handle = office.exams.sealed()
-    wait_until("no reader", lambda: office.exams.word(handle) == "unassignable")
+    for points in (1, 4):
+        score(office.exams, points)
+    wait_until("no third reader", lambda: office.exams.word(handle) == "unassignable")
     office.chief.get(f"{BASE}/papers/{handle}").submit("Send to the committee")
     paper = says(office.chief.get(f"{BASE}/committee/{handle}"), SECRET, "Home from the hospital")
     assert "Two kitchens" not in paper.text

@@ -299,6 +299,12 @@ static const char *take_next(struct parting *parting, const char *text)
         g_string_append(parting->text, parting->text->len ? "\n" : "");
         return next;
     }
+    /* The introduction goes first, since "Answer two." looks like a heading. */
+    const char *after = parting->has_heading || parting->prompted
+                            ? text
+                            : exam_after_introduction(parting->examinee->form, text);
+    if (after > text)
+        return after;
     struct heading heading = heading_of(parting->reading, parting->examinee->form, line);
     bool is_heading = begins_answer(parting, &heading);
     if (is_heading) {
@@ -307,9 +313,7 @@ static const char *take_next(struct parting *parting, const char *text)
             return next;
         text += heading.rest - line;
     }
-    const char *after = after_prompt(parting, text);
-    if (after == text && !parting->has_heading && !parting->prompted)
-        after = exam_after_introduction(parting->examinee->form, text);
+    after = after_prompt(parting, text);
     if (after > text)
         return after;
     if (is_heading)

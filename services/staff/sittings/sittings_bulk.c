@@ -20,7 +20,7 @@ static bool starts_checked(const struct staff_form *form, const json_t *row)
         return page_field(form->page, "all")[0] == 'y';
     if (wf_flag_in(form->facts, "is_release"))
         return strcmp(wf_text_in(row, "stage"), "held") == 0;
-    return wf_flag_in(form->facts, "is_hold") || wf_flag_in(form->facts, "is_exam_form");
+    return wf_flag_in(form->facts, "is_hold") || wf_flag_in(form->facts, "is_choose");
 }
 
 /* It stands for what the page shows of one examinee's result. */
@@ -65,7 +65,7 @@ static json_t *act_data_of(const struct staff_form *form, const json_t *row)
 {
     json_t *data = json_object();
     wf_put_optional(data, "form", sittings_chosen_form(form, row));
-    if (wf_flag_in(form->facts, "is_exam_form"))
+    if (wf_flag_in(form->facts, "is_choose"))
         wf_put_text(data, "examId", wf_text_in(row, "examId"));
     return data;
 }

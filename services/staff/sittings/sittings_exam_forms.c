@@ -58,7 +58,7 @@ const char *sittings_chosen_form(const struct staff_form *form, const json_t *ex
     if (!menu)
         return "";
     const char *key = key_of(form->page, examinee), *name = page_field(form->page, key);
-    bool is_valid = name[0] ? wf_id_is_valid(name) : !wf_flag_in(form->facts, "is_exam_form");
+    bool is_valid = name[0] ? wf_id_is_valid(name) : !wf_flag_in(form->facts, "is_choose");
     if (!is_valid && !wf_text_in(menu, "problem")[0]) {
         page_problem(form->page, key, TEXT_CHOOSE_FORM);
         wf_put_text(menu, "problem", page_error_of(form->page, key));

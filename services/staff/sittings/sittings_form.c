@@ -167,7 +167,7 @@ void sittings_form(struct page *page)
     if (!examinee)
         return;
     if (!staff_form_open(&form, forms, page->second_id) ||
-        (wf_flag_in(examinee, "is_exam_form") && !wf_flag_in(examinee, "canChooseForm"))) {
+        (wf_flag_in(examinee, "is_choose") && !wf_flag_in(examinee, "canChooseForm"))) {
         if (form.row)
             page_done(page, wf_text_in(examinee, "url"), TEXT_MOVED_ON);
         else
@@ -176,7 +176,7 @@ void sittings_form(struct page *page)
     }
     sittings_offer_forms(
         &form, examinee,
-        wf_text_in(examinee, wf_flag_in(examinee, "is_exam_form") ? "on" : "retakeOn"));
+        wf_text_in(examinee, wf_flag_in(examinee, "is_choose") ? "on" : "retakeOn"));
     if (staff_form_read(&form)) {
         staff_form_record(&form);
         if (staff_form_send(&form)) {
