@@ -12,9 +12,12 @@ enum { DEPTH_MAX = 64 };
 /* Where the parser is in a flow of paragraphs.  A text box or a note is a flow of its own. */
 struct flow {
     GString *text;
-    unsigned skipped_at; /* the depth of the element that is being skipped, or 0 */
+    struct docx_layout *layout; /* takes each paragraph out of `text`, or is NULL */
+    unsigned skipped_at;        /* the depth of the element that is being skipped, or 0 */
     unsigned skipped_as; /* what that element leaves out, unless it turns out to be a text box */
     bool may_hold_box, in_run, in_text, is_paragraph_hidden, is_hidden, is_struck, is_item;
+    char list[16]; /* the ID of an item's list */
+    int list_level;
 };
 
 struct document {
@@ -41,12 +44,6 @@ static void refuse_type(void *document, const char *name, const char *system_id,
     spoil(document, TEXT_UNPACK_DAMAGED);
 }
 
-static bool is_on(const char **attributes)
-{
-    return !g_strv_contains((const char *const[]){"0", "false", "off", NULL},
-                            attribute(attributes, "val"));
-}
-
 static bool names_hiding_style(const struct document *document, const char **attributes)
 {
     return g_hash_table_contains(document->docx->hiding, attribute(attributes, "val"));
@@ -59,10 +56,19 @@ static void add(struct document *document, const char *text, size_t length)
         document->docx->left_out |= at->is_hidden ? WF_LEFT_HIDDEN : WF_LEFT_STRUCK;
         return;
     }
-    g_string_append(at->text, at->is_item ? "• " : "");
+    if (at->layout)
+        docx_layout_text(at->layout, text, length);
+    else if (at->is_item)
+        docx_layout_marker(document->docx->layout, at->list, at->list_level, "•", at->text);
     at->is_item = false;
     g_string_append_len(at->text, text, (gssize)length);
     if (at->text->len > WF_UNPACK_TEXT_MAX)
+        spoil(document, TEXT_UNPACK_LONG);
+}
+
+static void lay_out(struct document *document)
+{
+    if (document->at.layout && !docx_layout_paragraph(document->at.layout, document->at.text))
         spoil(document, TEXT_UNPACK_LONG);
 }
 
@@ -81,6 +87,7 @@ static void place_asides(struct document *document)
     if (document->aside_at)
         return;
     add(document, document->asides->str, document->asides->len);
+    lay_out(document);
     g_string_truncate(document->asides, 0);
 }
 
@@ -184,6 +191,7 @@ static void begin_style(void *context, const char *name, const char **attributes
     struct document *document = context;
     if (++document->depth > DEPTH_MAX)
         spoil(document, TEXT_UNPACK_DEEP);
+    docx_layout_style(document->docx->layout, name, attributes);
     if (is(name, "style")) {
         g_free(document->id);
         document->id = g_strndup(attribute(attributes, "styleId"), 255);
@@ -192,6 +200,22 @@ static void begin_style(void *context, const char *name, const char **attributes
                 (is(name, "basedOn") && names_hiding_style(document, attributes)))) {
         (void)g_hash_table_add(document->docx->hiding, g_strdup(document->id));
     }
+}
+
+static void begin_list(void *context, const char *name, const char **attributes)
+{
+    struct document *document = context;
+    if (++document->depth > DEPTH_MAX)
+        spoil(document, TEXT_UNPACK_DEEP);
+    docx_layout_list(document->docx->layout, name, attributes);
+}
+
+/* Tables are often marked with the check marks of Wingdings. */
+static void add_symbol(struct document *document, const char *code)
+{
+    guint64 symbol = g_ascii_strtoull(code, NULL, 16);
+    const char *text = symbol == 0xf0fc || symbol == 0xf0fe ? "✓" : " ";
+    add(document, text, strlen(text));
 }
 
 static void begin_in_run(struct document *document, const char *name, const char **attributes)
@@ -205,6 +229,8 @@ static void begin_in_run(struct document *document, const char *name, const char
         document->at.is_struck |= is_on(attributes);
     else if (is(name, "br") || is(name, "cr"))
         add(document, "\n", 1);
+    else if (is(name, "sym") && document->at.layout)
+        add_symbol(document, attribute(attributes, "char"));
     else if (is(name, "tab") || is(name, "ptab") || is(name, "sym"))
         add(document, " ", 1);
     else if (is(name, "footnoteReference") || is(name, "endnoteReference"))
@@ -219,6 +245,8 @@ static void begin_body(void *context, const char *name, const char **attributes)
     document->at.in_text = false;
     if (!enter(document, name))
         return;
+    if (document->at.layout)
+        docx_layout_begin(document->at.layout, name, attributes);
     if (is(name, "r")) {
         document->at.in_run = true;
         document->at.is_hidden = document->at.is_paragraph_hidden;
@@ -229,6 +257,9 @@ static void begin_body(void *context, const char *name, const char **attributes)
         document->at.is_paragraph_hidden = names_hiding_style(document, attributes);
     } else if (is(name, "numId")) {
         document->at.is_item = is_on(attributes);
+        (void)g_strlcpy(document->at.list, attribute(attributes, "val"), sizeof document->at.list);
+    } else if (is(name, "ilvl")) {
+        document->at.list_level = g_ascii_digit_value(*attribute(attributes, "val"));
     }
 }
 
@@ -266,8 +297,12 @@ static void end_element(void *context, const char *name)
         at->in_run = at->is_hidden = at->is_struck = false;
     } else if (!at->skipped_at && is(name, "p")) {
         at->is_paragraph_hidden = at->is_item = false;
+        at->list_level = 0;
         add(document, "\n\n", 2);
+        lay_out(document);
         place_asides(document);
+    } else if (!at->skipped_at && at->layout) {
+        docx_layout_end(at->layout, name);
     }
     document->depth--;
 }
@@ -292,34 +327,40 @@ static void parse(struct document *document, struct wf_bytes part, XML_StartElem
         spoil(document, TEXT_UNPACK_DAMAGED);
 }
 
-struct docx table_docx_open(void)
+struct docx table_docx_open(bool as_outline)
 {
-    return (struct docx){g_string_new(NULL), g_string_new(NULL),
+    GString *text = g_string_new(NULL);
+    return (struct docx){text,
+                         g_string_new(NULL),
+                         docx_layout_new(text),
+                         as_outline,
                          .hiding = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                          .notes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free)};
 }
 
 const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_bytes xml)
 {
-    static const XML_StartElementHandler begin[] = {[DOCX_STYLES] = begin_style,
-                                                    [DOCX_NOTES] = begin_notes,
-                                                    [DOCX_BODY] = begin_body,
-                                                    [DOCX_MARGIN] = begin_body,
-                                                    [DOCX_PROPERTIES] = begin_property};
-    g_autoptr(GString) asides = g_string_new(NULL), unused = g_string_new(NULL);
-    GString *text = part == DOCX_BODY ? docx->text : part > DOCX_BODY ? docx->margins : unused;
+    static const XML_StartElementHandler begin[] = {
+        [DOCX_STYLES] = begin_style, [DOCX_LISTS] = begin_list,
+        [DOCX_NOTES] = begin_notes,  [DOCX_BODY] = begin_body,
+        [DOCX_MARGIN] = begin_body,  [DOCX_PROPERTIES] = begin_property};
+    g_autoptr(GString) asides = g_string_new(NULL), scratch = g_string_new(NULL);
+    GString *text = part == DOCX_BODY ? docx->text : part > DOCX_BODY ? docx->margins : scratch;
     struct document document = {.docx = docx, .at.text = text, .asides = asides};
     unsigned left_out = docx->left_out;
-    /* Skips parsing the styles unless one hides text, since they are most of a short document. */
+    if (part == DOCX_BODY && docx->as_outline)
+        document.at = (struct flow){.text = scratch, .layout = docx->layout};
+    /* Skips parsing the styles unless they are needed, since they are most of a short document. */
     if (part != DOCX_BODY &&
-        (!xml.length ||
-         (part == DOCX_STYLES && !memmem(xml.data, xml.length, "vanish", strlen("vanish")))))
+        (!xml.length || (part == DOCX_STYLES && !docx->as_outline &&
+                         !memmem(xml.data, xml.length, "vanish", strlen("vanish")))))
         return NULL;
     parse(&document, xml, begin[part]);
     if (document.aside_at)
         end_aside(&document);
     if (asides->len)
         place_asides(&document);
+    lay_out(&document);
     XML_ParserFree(document.parser);
     g_free(document.id);
     if (part > DOCX_BODY) /* A logo in the header is no part of an answer. */
@@ -331,6 +372,7 @@ void table_docx_close(struct docx *docx)
 {
     (void)g_string_free(docx->text, TRUE);
     (void)g_string_free(docx->margins, TRUE);
+    docx_layout_free(docx->layout);
     g_hash_table_destroy(docx->hiding);
     g_hash_table_destroy(docx->notes);
 }

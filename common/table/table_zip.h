@@ -23,6 +23,12 @@ static inline const char *attribute(const char **attributes, const char *name)
     return "";
 }
 
+static inline bool is_on(const char **attributes)
+{
+    return !g_strv_contains((const char *const[]){"0", "false", "off", NULL},
+                            attribute(attributes, "val"));
+}
+
 /* NULL if it is damaged. */
 static inline zip_t *open_archive(struct wf_bytes file)
 {
@@ -37,16 +43,32 @@ static inline zip_t *open_archive(struct wf_bytes file)
 }
 
 /* table_docx.c: reads the parts of a Word document, which must come in this order. */
-enum docx_part { DOCX_STYLES, DOCX_NOTES, DOCX_BODY, DOCX_MARGIN, DOCX_PROPERTIES };
+enum docx_part { DOCX_STYLES, DOCX_LISTS, DOCX_NOTES, DOCX_BODY, DOCX_MARGIN, DOCX_PROPERTIES };
 struct docx {
     GString *text, *margins;
+    struct docx_layout *layout;
+    bool as_outline;
     unsigned left_out;
     GHashTable *hiding; /* the IDs of the styles that hide their text */
     GHashTable *notes;  /* their texts, by "f" or "e" and their ID */
 };
-struct docx table_docx_open(void);
+struct docx table_docx_open(bool as_outline);
 /* Returns why it cannot be read, or NULL. */
 const char *table_docx_read(struct docx *docx, enum docx_part part, struct wf_bytes xml);
 void table_docx_close(struct docx *docx);
+
+/* docx_layout.c: writes the outline.  It gets each element of the styles, the lists, and the body's main flow. */
+struct docx_layout *docx_layout_new(GString *outline);
+void docx_layout_free(struct docx_layout *layout);
+void docx_layout_style(struct docx_layout *layout, const char *name, const char **attributes);
+void docx_layout_list(struct docx_layout *layout, const char *name, const char **attributes);
+/* Counts an item of a list, and appends "2. ", "b) ", or the bullet.  List "0" is none, and `index` is the level. */
+void docx_layout_marker(struct docx_layout *layout, const char *id, int index, const char *bullet,
+                        GString *out);
+void docx_layout_begin(struct docx_layout *layout, const char *name, const char **attributes);
+void docx_layout_text(struct docx_layout *layout, const char *text, size_t length);
+/* Ends a paragraph, and empties `words`.  False: the outline is too long. */
+bool docx_layout_paragraph(struct docx_layout *layout, GString *words);
+void docx_layout_end(struct docx_layout *layout, const char *name);
 
 #endif

@@ -84,13 +84,11 @@ static const char *take_document(struct wf_unpacking *unpacking, const char *nam
     static const struct {
         const char *pattern; /* NULL: the main part */
         enum docx_part part;
-    } parts[] = {{"word/styles.xml", DOCX_STYLES},
-                 {"word/*notes.xml", DOCX_NOTES},
-                 {NULL, DOCX_BODY},
-                 {"word/header*.xml", DOCX_MARGIN},
-                 {"word/footer*.xml", DOCX_MARGIN},
+    } parts[] = {{"word/styles.xml", DOCX_STYLES},      {"word/numbering.xml", DOCX_LISTS},
+                 {"word/*notes.xml", DOCX_NOTES},       {NULL, DOCX_BODY},
+                 {"word/header*.xml", DOCX_MARGIN},     {"word/footer*.xml", DOCX_MARGIN},
                  {"docprops/core.xml", DOCX_PROPERTIES}};
-    struct docx docx = table_docx_open();
+    struct docx docx = table_docx_open(unpacking->as_outline);
     const char *fault = NULL;
     for (size_t k = 0; k < G_N_ELEMENTS(parts); k++) {
         for (zip_int64_t i = 0; !fault && i < zip_get_num_entries(archive, 0); i++) {
@@ -103,6 +101,8 @@ static const char *take_document(struct wf_unpacking *unpacking, const char *nam
             fault = read_entry(unpacking, archive, i, PART_MAX, &xml);
             if (!fault)
                 fault = table_docx_read(&docx, parts[k].part, wf_buffer_bytes(&xml));
+            if (parts[k].part == DOCX_LISTS && !docx.as_outline)
+                fault = NULL; /* An essay can do with bullets. */
             wf_buffer_fini(&xml);
         }
     }
@@ -209,7 +209,7 @@ static const char *take_text(struct wf_unpacking *unpacking, const char *name, s
     struct wf_buffer text = {0};
     const char *fault =
         table_text(file, &text, NULL) ? TEXT_UNPACK_DAMAGED : other_format(wf_buffer_bytes(&text));
-    if (!fault && has_columns(wf_buffer_string(&text)))
+    if (!fault && !unpacking->as_outline && has_columns(wf_buffer_string(&text)))
         fault = take_table(unpacking, name, file);
     else if (!fault && text.length > WF_UNPACK_TEXT_MAX)
         fault = TEXT_UNPACK_LONG;

@@ -46,6 +46,9 @@ struct wf_unpacking {
     void (*take)(void *context, const struct wf_unpacked *file);
     void *context;
     size_t files, bytes; /* so far */
+    /* A Word document's text keeps its structure, in lines such as "Title: x", "# x", "- x", "a) x", and "x | y".  Its
+     * own bars get a backslash.  A text file stays a text, even with tabs. */
+    bool as_outline;
 };
 void wf_unpack_file(struct wf_unpacking *unpacking, const char *name, struct wf_bytes file);
 

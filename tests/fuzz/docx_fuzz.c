@@ -1,6 +1,7 @@
-/* links: wf_table wf_base */
+/* links: wf_outline wf_table wf_base */
 /* The XML parts of a Word document.  Each "@@" becomes a deleted and a hidden run with a word that must not show. */
 #include "fuzz_files.h"
+#include "fuzz_outline.h"
 
 #include "wf_unpack_file.h"
 
@@ -35,6 +36,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     wf_unpack_file(&(struct wf_unpacking){.take = take, .context = &seen}, "essay.docx",
                    wf_buffer_bytes(&file));
     WF_ASSERT(seen.files == 1);
+    wf_unpack_file(&(struct wf_unpacking){take, &seen, .as_outline = true}, "code.docx",
+                   wf_buffer_bytes(&file));
+    fuzz_outline("code.docx", wf_buffer_bytes(&file));
     wf_buffer_fini(&file);
     return 0;
 }

@@ -1,7 +1,8 @@
-/* links: wf_exam_import wf_table wf_base */
+/* links: wf_exam_import wf_outline wf_table wf_base */
 /* A testing vendor's upload, to scores and essays.  The first line is the file's name.  With none, the rest is the
- * list that a browser carries from one form to the next. */
+ * list that a browser carries from one form to the next.  Each file is also read as every kind of material. */
 #include "fuzz_files.h"
+#include "fuzz_outline.h"
 
 #include "exam_import.h"
 
@@ -75,6 +76,7 @@ static json_t *read_upload(const char *name, const uint8_t *data, size_t size)
     struct wf_buffer file = {0};
     fuzz_pack(data, size, &file);
     exam_files_add(&files, name, wf_buffer_bytes(&file));
+    fuzz_outline(name, wf_buffer_bytes(&file));
     wf_buffer_fini(&file);
     /* No file vanishes without a word. */
     WF_ASSERT(json_array_size(files.list) > 0 && files.unpacking.bytes <= WF_UNPACK_BYTES_MAX);

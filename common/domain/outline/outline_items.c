@@ -1,0 +1,366 @@
+/* Reads items under headings, from lists or from tables. */
+#include "outline.h"
+
+#define YES "^(?:x|y|yes|s[ií]|1|true|required|[✓✔√☑☒✅•●]\\x{fe0f}?)$"
+#define NO "^(?:|n|no|0|false|n/?a|[–—☐□-])$"
+#define BOX "[☐□❑○◯◻]"
+#define ANSWER "^(?:" BOX "? ?(?:\\d|\\?|n/?[ao])?|o|_+|\\[ ?\\]|\\( ?\\))$"
+#define CODE "^(?:[a-z]{0,4}[ .-]?\\d[\\w.-]{0,12}\\)?|[a-z][.)])$"
+
+enum role {
+    COLUMN_OTHER,
+    COLUMN_GROUP,
+    COLUMN_CODE,
+    COLUMN_TEXT,
+    COLUMN_NAMES,
+    COLUMN_MARKS,
+    COLUMN_ANSWER
+};
+
+struct column {
+    enum role role;
+    unsigned audience; /* of COLUMN_MARKS */
+    bool is_reported;
+};
+
+struct reader {
+    struct outline *job;
+    struct item_list list;
+    struct item_group *group;
+    const struct line *sheet, *header;
+    struct column *columns;
+    unsigned audience; /* that the sheet or a heading names */
+    bool has_item;     /* since the last heading */
+    bool lacks_header;
+};
+
+static void begin_group(struct reader *reader, const struct line *line, const char *title)
+{
+    struct item_list *list = &reader->list;
+    size_t index = 0;
+    while (index < list->group_count && g_ascii_strcasecmp(list->groups[index].title, title) != 0)
+        index++;
+    if (index == list->group_count)
+        list->groups[list->group_count++] = (struct item_group){line, title, .guidance = ""};
+    reader->group = &list->groups[index];
+    reader->has_item = false;
+}
+
+/* A sheet for each category repeats the items that they share. */
+static bool merge_item(struct reader *reader, const struct item *item)
+{
+    for (size_t i = 0; i < reader->list.item_count; i++) {
+        struct item *earlier = &reader->list.items[i];
+        if (earlier->group != item->group || strcmp(earlier->text, item->text) != 0 ||
+            strcmp(earlier->code, item->code) != 0)
+            continue;
+        if (!(item->audience & ~earlier->audience))
+            unused_say(reader->job, item->line, TEXT_OUTLINE_REPEATED,
+                       {"line", wf_number(earlier->line->number)});
+        earlier->audience |= item->audience;
+        return true;
+    }
+    return false;
+}
+
+static void add_item(struct reader *reader, struct item item)
+{
+    static const char coded[] =
+        "^(?:- )?(\\d+(?:\\.\\d+)+|(?-i)[A-Z]{1,4}[.-]?\\d+(?:\\.\\d+)*)[.:)]? (?:[–—-] )?(.+)";
+    struct outline *job = reader->job;
+    bool is_rating = job->kind == WF_MATERIAL_RATING;
+    if (!is_rating && !item.code[0] && outline_matches(coded, item.text)) {
+        item.code = outline_capture(job, coded, item.text, 1);
+        item.text = outline_capture(job, coded, item.text, 2);
+    } else if (is_rating || !item.code[0]) {
+        item.text = outline_replace(job, "^(?:" MARKER "|" BOX ") (.)", item.text, "\\1");
+    }
+    if (is_rating)
+        item.text = outline_replace(
+            job, "(?:(?: " BOX "(?: ?\\d)?){2,9}| 1 2 3(?: \\d){0,4})(?: n/a)?$", item.text, "");
+    item.code = is_rating ? "" : outline_replace(job, "[.)]$", item.code, "");
+    if (!reader->group && !reader->sheet)
+        problem_say(job, item.line, TEXT_OUTLINE_NO_HEADING);
+    if (!reader->group)
+        begin_group(reader, item.line, reader->sheet ? reader->sheet->text : "");
+    item.group = reader->group;
+    reader->has_item = true;
+    if (merge_item(reader, &item))
+        return;
+    item.group->item_count++;
+    reader->list.items[reader->list.item_count++] = item;
+}
+
+/* ---- tables ---- */
+
+static enum role role_named(const struct outline *job, const char *name)
+{
+    static const char *const patterns[] = {
+        [COLUMN_GROUP] =
+            "^(?:competency |core )?(?:[aá]rea|section|domain|heading|secci[oó]n|dominio)s?(?: "
+            "name| of expertise)?:?$",
+        [COLUMN_CODE] =
+            "^(?:item )?(?:#|no|nr|number|code|id|ref|c[oó]digo|n[uú]m(?:ero)?|n\\.?º)\\.?$",
+        [COLUMN_TEXT] = "^(?:[ií]tems?|competenc(?:y|ies|ias?)|questions?|statements?|text|"
+                        "description|knowledge or skill|"
+                        "preguntas?|texto|(?:the|this) applicant|la persona solicitante)[.…: ]*$",
+        [COLUMN_NAMES] = "^(?:categor(?:y|ies|[ií]as?)|age[ -]lines?|applies to|endorsements?)$"};
+    for (enum role role = COLUMN_GROUP; role <= COLUMN_NAMES; role++) {
+        if (outline_matches(patterns[role], name))
+            return role;
+    }
+    if (audience_named(name))
+        return COLUMN_MARKS;
+    return job->kind == WF_MATERIAL_RATING && outline_matches("^(?:\\d|\\?|n/?[ao])$", name)
+               ? COLUMN_ANSWER
+               : COLUMN_OTHER;
+}
+
+static bool has_column(const struct reader *reader, enum role role)
+{
+    for (size_t i = 0; reader->header && i < reader->header->cell_count; i++) {
+        if (reader->columns[i].role == role)
+            return true;
+    }
+    return false;
+}
+
+static bool is_header(const struct reader *reader, const struct line *row)
+{
+    size_t names = 0, categories = 0;
+    if (reader->header && strcmp(row->whole, reader->header->whole) == 0)
+        return true;
+    bool is_first = row[-1].type != LINE_ROW || row->follows_gap;
+    for (size_t i = 0; i < row->cell_count; i++) {
+        enum role role = outline_matches(NO, row->cells[i])
+                             ? COLUMN_OTHER
+                             : role_named(reader->job, row->cells[i]);
+        names += role >= COLUMN_GROUP && role <= COLUMN_NAMES;
+        categories += role == COLUMN_MARKS && !has_column(reader, COLUMN_NAMES);
+    }
+    if (names + categories >= 2 || (names && !reader->header))
+        return true;
+    return is_first && reader->job->kind == WF_MATERIAL_RATING && row[1].type == LINE_ROW &&
+           (names || (!outline_matches(BOX, row->whole) && outline_matches(BOX, row[1].whole)) ||
+            (strstr(row->whole, "| 2 | 3") && !strstr(row[1].whole, "| 2 | 3")));
+}
+
+static void read_header(struct reader *reader, const struct line *header)
+{
+    const struct line *example = header + 1;
+    struct column *columns = outline_keep(reader->job, g_new0(struct column, header->cell_count));
+    size_t longest = 0, longest_length = 0;
+    unsigned age_lines = 0;
+    reader->header = header;
+    reader->columns = columns;
+    while (example->type && example->type != LINE_ROW)
+        example++;
+    for (size_t i = 0; i < header->cell_count; i++) {
+        enum role role = role_named(reader->job, header->cells[i]);
+        const char *cell = outline_cell(example, i);
+        if (role == COLUMN_TEXT && outline_matches(CODE, cell))
+            role = COLUMN_CODE;
+        columns[i].role = role <= COLUMN_TEXT && has_column(reader, role) ? COLUMN_OTHER : role;
+        columns[i].audience = audience_named(header->cells[i]);
+        if (g_ascii_strcasecmp(header->cells[i], "ERS") != 0)
+            age_lines |= audience_age_lines(columns[i].audience);
+        if (columns[i].role == COLUMN_OTHER && strlen(cell) > longest_length) {
+            longest = i;
+            longest_length = strlen(cell);
+        }
+    }
+    /* ERS has one name in both age lines, so it follows the other columns. */
+    for (size_t i = 0; i < header->cell_count; i++) {
+        if (g_ascii_strcasecmp(header->cells[i], "ERS") == 0)
+            columns[i].audience &= audience_of(0, age_lines);
+    }
+    if (has_column(reader, COLUMN_TEXT) || !longest_length)
+        return;
+    columns[longest].role = COLUMN_TEXT;
+    if (header->cells[longest][0])
+        unused_say(reader->job, header, TEXT_OUTLINE_TEXT_COLUMN,
+                   {"column", header->cells[longest]});
+}
+
+static void report_column(struct reader *reader, size_t index, const char *cell)
+{
+    struct outline *job = reader->job;
+    const char *name = reader->header->cells[index][0] ? reader->header->cells[index]
+                                                       : outline_format(job, "%zu", index + 1);
+    if (reader->columns[index].is_reported)
+        return;
+    reader->columns[index].is_reported = true;
+    bool is_mark = outline_matches(YES, cell) && !g_ascii_isdigit(cell[0]);
+    if ((is_mark || audience_named(cell)) && !outline_matches("^notes?$", name))
+        problem_say(job, reader->header, TEXT_OUTLINE_UNKNOWN_COLUMN, {"column", name});
+    else
+        unused_say(job, reader->header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
+}
+
+static unsigned audience_of_row(struct reader *reader, const struct line *row)
+{
+    unsigned audience = reader->audience, categories = 0, age_lines = 0;
+    bool needs_mark = false;
+    for (size_t i = 0; i < reader->header->cell_count; i++) {
+        const struct column *column = &reader->columns[i];
+        const char *cell = outline_cell(row, i);
+        if (column->role == COLUMN_NAMES && audience_named(cell))
+            audience &= audience_named(cell);
+        else if (column->role == COLUMN_NAMES && cell[0])
+            problem_say(reader->job, row, TEXT_OUTLINE_UNKNOWN_CATEGORY, {"words", cell});
+        if (column->role != COLUMN_MARKS)
+            continue;
+        bool is_age_line = column->audience != EVERYONE &&
+                           audience_categories(column->audience) == audience_categories(EVERYONE);
+        needs_mark |= !is_age_line;
+        if (outline_matches(NO, cell))
+            continue;
+        *(is_age_line ? &age_lines : &categories) |= column->audience;
+        if (!outline_matches(YES, cell))
+            problem_say(reader->job, row, TEXT_OUTLINE_UNKNOWN_MARK, {"words", cell},
+                        {"column", reader->header->cells[i]});
+    }
+    audience &= (needs_mark ? categories : EVERYONE) & (age_lines ? age_lines : EVERYONE);
+    /* The English outline says who gets each item. */
+    if (!audience && strcmp(row->field, "outline") == 0)
+        problem_say(reader->job, row, TEXT_OUTLINE_FOR_NO_ONE);
+    return audience ? audience : EVERYONE;
+}
+
+static void read_row(struct reader *reader, const struct line *row)
+{
+    struct item item = {row, .code = "", .text = ""};
+    bool is_only_group = true;
+    for (size_t i = 0; i < row->cell_count; i++) {
+        const char *cell = row->cells[i];
+        if (!cell[0])
+            continue;
+        if (i >= reader->header->cell_count) {
+            problem_say(reader->job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
+            break;
+        }
+        enum role role = reader->columns[i].role;
+        is_only_group &= role == COLUMN_GROUP;
+        if (role == COLUMN_GROUP)
+            begin_group(reader, row, cell);
+        else if (role == COLUMN_CODE)
+            item.code = cell;
+        else if (role == COLUMN_TEXT)
+            item.text = cell;
+        else if (role == COLUMN_OTHER || (role == COLUMN_ANSWER && !outline_matches(ANSWER, cell)))
+            report_column(reader, i, cell);
+    }
+    if (item.text[0]) {
+        item.audience = audience_of_row(reader, row);
+        add_item(reader, item);
+    } else if (!is_only_group) {
+        unused_say(reader->job, row, TEXT_OUTLINE_NO_ITEM_TEXT);
+    }
+}
+
+/* Without a header, only a code, a text, and boxes for answers are plain enough. */
+static void read_bare_row(struct reader *reader, const struct line *row)
+{
+    size_t text = !row->cells[0][0] || outline_matches(CODE, row->cells[0]);
+    bool is_plain = outline_cell(row, text)[0];
+    for (size_t i = text + 1; i < row->cell_count; i++)
+        is_plain &= outline_matches(reader->job->kind == WF_MATERIAL_RATING ? ANSWER : "^" BOX "?$",
+                                    row->cells[i]);
+    if (is_plain)
+        add_item(reader, (struct item){row, NULL, text ? row->cells[0] : "", row->cells[text],
+                                       .audience = reader->audience});
+    else if (!reader->lacks_header || row[-1].type != LINE_ROW)
+        problem_say(reader->job, row, TEXT_OUTLINE_NO_HEADER);
+    reader->lacks_header |= !is_plain;
+}
+
+/* ---- other lines ---- */
+
+/* Whether the lines between two headings have no list and no table, so that each is an item. */
+static bool is_in_plain_list(const struct line *line)
+{
+    const struct line *before = line, *after = line;
+    while (before->type == LINE_TEXT)
+        before--;
+    while (after->type == LINE_TEXT)
+        after++;
+    return (before->type == LINE_HEADING ||
+            (before->type == LINE_SHEET && after->type != LINE_HEADING)) &&
+           after->type != LINE_ITEM && after->type != LINE_ROW &&
+           !outline_matches(
+               "^(?:instruc|directions|introduc|notes?$|about|read ?me|comments|thank)",
+               before->text);
+}
+
+static void read_text(struct reader *reader, const struct line *line)
+{
+    struct outline *job = reader->job;
+    bool is_rating = job->kind == WF_MATERIAL_RATING;
+    if (is_rating && outline_matches("^(?:overall, )?(?:do|would) you recommend", line->text))
+        unused_say(job, line, TEXT_OUTLINE_RECOMMENDATION);
+    else if (is_in_plain_list(line))
+        add_item(reader, (struct item){line, NULL, "", line->text, .audience = reader->audience});
+    else if (!is_rating || reader->has_item || (!reader->group && reader->list.item_count))
+        unused_say(job, line, TEXT_OUTLINE_NO_ITEM);
+    else if (outline_matches("confiden[tc]ial\\b|an[oó]n[yi]m|\\bwaive|not be (?:shared|shown)",
+                             line->text))
+        unused_say(job, line, TEXT_OUTLINE_PRIVACY);
+    else if (!reader->group)
+        reader->list.introduction =
+            outline_join(job, reader->list.introduction, "\n\n", line->text);
+    else if (!strstr(reader->group->guidance, line->text))
+        reader->group->guidance = outline_join(job, reader->group->guidance, "\n\n", line->text);
+}
+
+static void read_line(struct reader *reader, const struct line *line)
+{
+    struct outline *job = reader->job;
+    if (line->type == LINE_SHEET) {
+        unsigned named =
+            audience_named(line->text) ? audience_named(line->text) : audience_in_title(line->text);
+        *reader =
+            (struct reader){job, reader->list, .sheet = line, .audience = named ? named : EVERYONE};
+    } else if (line->type == LINE_HEADING && audience_in_title(line->text) &&
+               audience_named(line->text)) {
+        reader->audience = audience_named(line->text);
+        reader->group = NULL;
+    } else if (line->type == LINE_HEADING) {
+        begin_group(reader, line, outline_replace(job, "(?<=.):$", line->text, ""));
+    } else if (job->kind == WF_MATERIAL_RATING &&
+               outline_matches("^(?:- )?1 ?=|^(?:score|value|points) \\|", line->whole)) {
+        problem_say(job, line, TEXT_OUTLINE_SECOND_SCALE);
+    } else if (line->type == LINE_ITEM) {
+        add_item(reader, (struct item){line, NULL, "", outline_words(job, line),
+                                       .audience = reader->audience});
+    } else if (line->type == LINE_TEXT) {
+        read_text(reader, line);
+    } else if (is_header(reader, line)) {
+        read_header(reader, line);
+    } else if (reader->header) {
+        read_row(reader, line);
+    } else {
+        read_bare_row(reader, line);
+    }
+}
+
+struct item_list outline_items(struct outline *job, const char *field)
+{
+    const struct line *lines = outline_lines(job, field);
+    struct reader reader = {job, .list.introduction = "", .audience = EVERYONE};
+    size_t count = 0;
+    while (lines[count].type)
+        count++;
+    reader.list.groups = outline_keep(job, g_new0(struct item_group, count + 1));
+    reader.list.items = outline_keep(job, g_new0(struct item, count + 1));
+    for (const struct line *line = lines; line->type; line++) {
+        if (!outline_skips(job, line))
+            read_line(&reader, line);
+    }
+    for (size_t i = 0; i < reader.list.group_count; i++) {
+        if (!reader.list.groups[i].item_count)
+            unused_say(job, reader.list.groups[i].line, TEXT_OUTLINE_EMPTY_GROUP);
+    }
+    if (!reader.list.item_count && !reader.lacks_header && (count || strcmp(field, "outline") == 0))
+        problem_say(job, FIELD(field), TEXT_OUTLINE_NO_ITEMS);
+    return reader.list;
+}

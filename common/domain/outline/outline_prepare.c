@@ -1,0 +1,302 @@
+/* All guessing about a document's layout.  It only rewrites the box and the fields, where people see and correct it. */
+#include "outline.h"
+
+enum { WRAPPED_LINE_MIN = 50 };
+
+#define BULLET "[•·▪■◦○●‣➢➤►❖\\x{f000}-\\x{f0ff}]"
+
+static bool has_items(const struct outline *job)
+{
+    return job->kind == WF_MATERIAL_COMPETENCIES || job->kind == WF_MATERIAL_RATING;
+}
+
+/* ---- pasted text ---- */
+
+/* Excel puts a cell with a line break between quotation marks. */
+static char *without_quoted_cells(struct outline *job, const char *text)
+{
+    char **parts =
+        outline_split(job,
+                      "(?|(?<=\t)\"((?:[^\"\t\n]++|\"\")*+\n(?:[^\"\t]++|\"\")*+)\"(?=[\t\n]|$)"
+                      "|(?<![^\n])\"((?:[^\"\t\n]++|\"\")*+\n(?:[^\"\t]++|\"\")*+)\"(?=\t))",
+                      text);
+    for (size_t i = 0; parts[i]; i++) {
+        if (i % 2)
+            parts[i] = outline_replace(job, "\"\"", outline_one_line(job, parts[i]), "\"");
+    }
+    return outline_keep(job, g_strjoinv("", parts));
+}
+
+static const char *with_plain_bullet(struct outline *job, const char *text)
+{
+    text = outline_replace(job, "^\\s*[o§]\t", text, "  - ");
+    return outline_replace(job, "^(\\s*)(?:" BULLET "|[*–—]\\s)\\s*+(?!\\|)", text, "\\1- ");
+}
+
+/* Elsewhere, a tab only indents a line or follows its marker. */
+static bool begins_table(struct outline *job, const char *text)
+{
+    if (outline_matches("^\\s*" MARKER "\\s[^\t]*\t*$", with_plain_bullet(job, text)))
+        return false;
+    return outline_matches(
+        has_items(job) ? "\\S *\t\\s*\\S" : "\t[^\t]+\t[^\t]+\t|\\S\t[^\t]+\t\\S", text);
+}
+
+static const char *without_tabs(struct outline *job, const char *pasted)
+{
+    g_auto(GStrv) texts =
+        g_strsplit(without_quoted_cells(job, outline_clean(job, pasted)), "\n", -1);
+    GString *out = g_string_new(NULL);
+    bool in_table = false;
+    for (char **text = texts; *text; text++) {
+        in_table = strchr(*text, '\t') && (in_table || begins_table(job, *text));
+        if (in_table)
+            g_string_append(out,
+                            outline_replace(job, "\t",
+                                            outline_replace(job, "\\|", g_strchomp(*text), "\\\\|"),
+                                            " | "));
+        else
+            g_string_append(out, outline_replace(job, "\t", with_plain_bullet(job, *text), "  "));
+        g_string_append_c(out, '\n');
+    }
+    return outline_keep(job, g_string_free(out, FALSE));
+}
+
+/* Text from a PDF or an email breaks its lines in the middle of sentences. */
+static bool continues(const struct outline *job, const struct line *start, const struct line *line)
+{
+    return line->type == LINE_TEXT && !line->follows_gap &&
+           (start->type == LINE_ITEM || (start->type == LINE_TEXT && !has_items(job))) &&
+           strlen(line[-1].whole) >= WRAPPED_LINE_MIN &&
+           !outline_matches("[.?!:]$", line[-1].whole) &&
+           g_unichar_islower(g_utf8_get_char(line->whole));
+}
+
+static const char *written(struct outline *job, const struct line *lines)
+{
+    GString *out = g_string_new(NULL);
+    const struct line *start = lines - 1;
+    for (const struct line *line = lines; line->type; line++) {
+        if (line->is_removed)
+            continue;
+        if (!line[-1].is_removed && continues(job, start, line)) {
+            g_string_append_printf(out, " %s", line->whole);
+            continue;
+        }
+        if (out->len)
+            g_string_append(out, line->follows_gap ? "\n\n" : "\n");
+        g_string_append_printf(out, "%*s%s", 2 * line->level, "", line->whole);
+        start = line;
+    }
+    return outline_keep(job, g_string_free(out, FALSE));
+}
+
+/* ---- headings and levels ---- */
+
+/* Letters and bullets in a numbered list belong to the number above them. */
+static void indent_subitems(struct line *lines)
+{
+    bool is_numbered = false;
+    for (struct line *line = lines; line->type; line++) {
+        if (line->type != LINE_ITEM || line[-1].type != LINE_ITEM || line->follows_gap)
+            is_numbered = g_ascii_isdigit(line->marker[0]);
+        else if (is_numbered && !line->level && !g_ascii_isdigit(line->marker[0]) &&
+                 !g_ascii_isupper(line->marker[0]))
+            line->level = 1;
+    }
+}
+
+static bool is_short_label(const struct line *line)
+{
+    return outline_matches("^(?=.*\\pL)[^_☐□]{1,80}(?<![.,;?!…”\"])$", line->text);
+}
+
+static bool looks_like_heading(const struct outline *job, const struct line *line)
+{
+    const struct line *next = line + 1;
+    if (job->kind == WF_MATERIAL_EXAM)
+        return line->type == LINE_TEXT &&
+               outline_matches("^" VIGNETTE
+                               " #?(?:\\d|[a-f]|one|two|three)(?: ?[:.(–—-].{0,120})?$",
+                               line->text);
+    if (!is_short_label(line) || !next->type || g_unichar_islower(g_utf8_get_char(line->text)))
+        return false;
+    if (line->type == LINE_ITEM)
+        return has_items(job) && !line->level &&
+               (next->level || g_str_has_prefix(next->marker, line->marker)) &&
+               (next->level || strlen(next->marker) > strlen(line->marker));
+    if (line->type != LINE_TEXT || (!has_items(job) && g_str_has_suffix(line->text, ":")))
+        return false;
+    if (next->type != LINE_TEXT)
+        return next->type == LINE_ITEM || next->type == LINE_ROW;
+    if (has_items(job))
+        return (line->follows_gap || !line[-1].type) && !next->follows_gap;
+    return !is_short_label(next) &&
+           (line->follows_gap || !line[-1].type || outline_matches("[.?!]$", line[-1].text));
+}
+
+/* A text that marks any heading is taken to mark them all. */
+static void mark_headings(struct outline *job, struct line *lines)
+{
+    for (const struct line *line = lines; line->type; line++) {
+        if (line->type == LINE_HEADING && job->kind != WF_MATERIAL_EXAM)
+            return;
+    }
+    for (struct line *line = lines; line->type; line++) {
+        if (looks_like_heading(job, line))
+            line->whole = outline_format(job, "# %s", line->whole);
+    }
+}
+
+/* ---- fields ---- */
+
+/* Fills a field unless it is filled, and returns whether it now has this value. */
+static bool propose(struct outline *job, json_t *typed, const char *field, const char *value)
+{
+    if (value[0] && !outline_field(job, field)[0])
+        wf_put_text(typed, field, value);
+    return strcmp(outline_field(job, field), outline_one_line(job, value)) == 0;
+}
+
+static void move_to_field(struct outline *job, json_t *typed, const char *field, const char *value,
+                          struct line *first, const struct line *end)
+{
+    if (!propose(job, typed, field, value))
+        return;
+    for (; first < end; first++)
+        first->is_removed = true;
+}
+
+static void lift_title(struct outline *job, json_t *typed, const char *field, struct line *lines)
+{
+    struct line *line = lines + (lines->type == LINE_SHEET);
+    bool names_kind = (line->type == LINE_TEXT || line->type == LINE_HEADING) &&
+                      is_short_label(line) &&
+                      outline_matches("code of|código "
+                                      "de|agreement|acuerdo|competenc|rating|referenc|\\bexam(?:en|"
+                                      "ination)?\\b|part (?:two|2)",
+                                      line->text) &&
+                      !outline_matches("^" VIGNETTE "|:$", line->text) &&
+                      !(has_items(job) && line[1].type == LINE_ITEM && !line[1].follows_gap);
+    for (struct line *other = lines; other->type && line->type != LINE_TITLE; other++) {
+        if (other->type == LINE_TITLE)
+            line = other;
+    }
+    if (line->type != LINE_TITLE && !names_kind)
+        return;
+    move_to_field(job, typed, field, line->text, line, line + 1);
+    unsigned audience = audience_in_title(line->text);
+    if (!audience || (job->kind != WF_MATERIAL_RATING && job->kind != WF_MATERIAL_EXAM) ||
+        outline_field(job, "categories")[0])
+        return;
+    (void)propose(job, typed, "categories",
+                  audience_category_codes(job, audience_categories(audience)));
+    if (job->kind == WF_MATERIAL_RATING)
+        (void)propose(job, typed, "ageLines",
+                      audience_age_line_codes(job, audience_age_lines(audience)));
+}
+
+static bool names_scale(const struct line *line)
+{
+    return outline_matches(
+        "^(?:rating )?(?:scale|escala|score|rating|value|points|puntaje):?(?: \\| [^|]+)?$",
+        line->text);
+}
+
+static void lift_scale(struct outline *job, json_t *typed, const char *field, struct line *lines)
+{
+    for (struct line *line = lines; line->type; line++) {
+        struct line *first = line, *end = line;
+        const char *scale = "";
+        while (names_scale(first - 1))
+            first--;
+        for (; end->type == line->type; end++) {
+            const char *text =
+                outline_replace(job, "^(?:rating )?(?:scale|escala): ", end->whole, "");
+            if (!outline_matches(SCALE_LINE, text) ||
+                (first == line && !outline_matches("^(?:- )?\\d+ ?=", text)))
+                break;
+            text = outline_replace(job, SCALE_LINE, text, "\\1 = \\2");
+            scale =
+                outline_join(job, scale, "\n",
+                             outline_replace(job, "(?:[,;]| \\|)? (\\d+) ?= ?", text, "\n\\1 = "));
+        }
+        if (strchr(scale, '\n')) {
+            move_to_field(job, typed, field, scale, first, end);
+            line = end - 1;
+        }
+    }
+}
+
+static void lift_rubric(struct outline *job, json_t *typed, struct line *lines)
+{
+    struct line *first = lines, *end;
+    const char *rubric = "";
+    while (first->type && !outline_is_rubric_header(job, first))
+        first++;
+    for (end = first; end->type == LINE_ROW || outline_stated_pass(job, end); end++)
+        rubric = outline_join(job, rubric, "\n", end->whole);
+    if (rubric[0])
+        move_to_field(job, typed, "rubric", rubric,
+                      first - outline_matches("^(?:\\w+ )?r[uú]brica?:?$", first[-1].text), end);
+}
+
+static void propose_exam_rules(struct outline *job, json_t *typed)
+{
+    const char *required = "", *pass;
+    int vignettes = 0;
+    for (const struct line *line = outline_lines(job, "rubric"); line->type; line++) {
+        if ((pass = outline_stated_pass(job, line)))
+            (void)propose(job, typed, "pass", pass);
+    }
+    for (const struct line *line = outline_lines(job, "outline"); line->type; line++) {
+        vignettes += outline_begins_vignette(line);
+        if (outline_begins_vignette(line) && outline_matches(REQUIRED_NOTE, line->text))
+            required = outline_join(job, required, ", ", wf_number(vignettes));
+        if (!vignettes && outline_stated_answers(job, line))
+            (void)propose(job, typed, "answer", wf_number(outline_stated_answers(job, line)));
+        if (!vignettes && (pass = outline_stated_pass(job, line)))
+            (void)propose(job, typed, "pass", pass);
+    }
+    (void)propose(job, typed, "required", required);
+}
+
+/* Stores the changed lines, and reads them again. */
+static struct line *rewrite(struct outline *job, json_t *typed, const struct line *lines)
+{
+    wf_put_text(typed, lines->field, written(job, lines));
+    return outline_lines(job, lines->field);
+}
+
+static void prepare_box(struct outline *job, json_t *typed, const char *box, const char *title,
+                        const char *scale)
+{
+    if (!wf_text_in(typed, box)[0])
+        return;
+    wf_put_text(typed, box, without_tabs(job, wf_text_in(typed, box)));
+    struct line *lines = rewrite(job, typed, outline_lines(job, box));
+    lift_title(job, typed, title, lines);
+    if (job->kind == WF_MATERIAL_RATING)
+        lift_scale(job, typed, scale, lines);
+    if (job->kind == WF_MATERIAL_EXAM)
+        lift_rubric(job, typed, lines);
+    lines = rewrite(job, typed, lines);
+    indent_subitems(lines);
+    mark_headings(job, lines);
+    wf_put_text(typed, box, written(job, lines));
+}
+
+void wf_outline_prepare(enum wf_material_kind kind, json_t *typed)
+{
+    struct outline job = outline_open(kind, typed);
+    if (outline_check_size(&job)) {
+        prepare_box(&job, typed, "outline", "title", "scale");
+        prepare_box(&job, typed, "spanish", "spanishTitle", "spanishScale");
+        if (kind == WF_MATERIAL_EXAM) {
+            wf_put_text(typed, "rubric", without_tabs(&job, wf_text_in(typed, "rubric")));
+            wf_put_text(typed, "rubric", written(&job, outline_lines(&job, "rubric")));
+            propose_exam_rules(&job, typed);
+        }
+    }
+    outline_close(&job);
+}

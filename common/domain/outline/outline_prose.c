@@ -1,0 +1,52 @@
+/* The text of a Code of Ethics or an Endorsement Agreement. */
+#include "outline.h"
+
+#include "wf_ethics.h"
+
+struct shape {
+    size_t headings, items, paragraphs;
+};
+
+static struct shape write_prose(struct outline *job, const char *box, const char *title,
+                                GString *out)
+{
+    struct shape shape = {0};
+    enum line_type before = LINE_END;
+    g_string_append_printf(out, "Version: draft\nTitle: %s\n\n",
+                           outline_title(job, title, WF_ETHICS_TITLE));
+    size_t start = out->len;
+    for (const struct line *line = outline_lines(job, box); line->type; line++) {
+        if (outline_skips(job, line))
+            continue;
+        bool is_heading = line->type == LINE_HEADING || line->type == LINE_SHEET,
+             is_item = line->type == LINE_ITEM;
+        if (before && !(is_item && before == LINE_ITEM))
+            g_string_append_c(out, '\n');
+        g_string_append_printf(out, "%*s%s%s\n", 2 * line->level, "", is_heading ? "# " : "",
+                               outline_words(job, line));
+        shape.headings += is_heading;
+        shape.items += is_item;
+        shape.paragraphs += !is_heading && !is_item;
+        before = line->type;
+    }
+    if (!shape.items && !shape.paragraphs)
+        problem_say(job, FIELD(box), TEXT_OUTLINE_NO_TEXT);
+    (void)outline_check_length(job, FIELD(box), TEXT_OUTLINE_THE_TEXT, out->str + start,
+                               WF_ETHICS_TEXT);
+    return shape;
+}
+
+void outline_prose(struct outline *job)
+{
+    struct shape english = write_prose(job, "outline", "title", job->text);
+    outline_count(job, english.headings, "heading", "headings");
+    outline_count(job, english.paragraphs, "paragraph", "paragraphs");
+    outline_count(job, english.items, "list item", "list items");
+    if (!outline_has_spanish(job))
+        return;
+    struct shape spanish = write_prose(job, "spanish", "spanishTitle", job->spanish);
+    (void)outline_check_same(job, FIELD("spanish"), "headings", english.headings, spanish.headings);
+    (void)outline_check_same(job, FIELD("spanish"), "paragraphs", english.paragraphs,
+                             spanish.paragraphs);
+    (void)outline_check_same(job, FIELD("spanish"), "list items", english.items, spanish.items);
+}

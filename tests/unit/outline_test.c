@@ -1,0 +1,509 @@
+/* links: wf_outline wf_import wf_table */
+/* Documents as associations bring them become materials, and each mistake is reported at its line. */
+#include "check_main.h"
+
+#include "../fuzz/fuzz_files.h"
+#include "../fuzz/fuzz_outline.h"
+#include "wf_unpack_file.h"
+
+static void assert_like(const char *what, const char *text, const char *pattern)
+{
+    ck_assert_msg(g_pattern_match_simple(pattern ? pattern : "", text), "%s: %.3000s", what, text);
+}
+
+/* Findings are compared as "field:line", and counts as they are. */
+static void assert_list(const char *what, const json_t *result, const char *name,
+                        const char *pattern)
+{
+    g_autoptr(GString) text = g_string_new(NULL);
+    g_autofree char *all = json_dumps(json_object_get(result, name), 0);
+    g_autofree char *context = g_strdup_printf("%s, %s %.900s", what, name, all);
+    FOR_EACH_IN (one, json_object_get(result, name)) {
+        if (json_is_string(one))
+            g_string_append_printf(text, "%s%s", one_at ? "; " : "", json_string_value(one));
+        else
+            g_string_append_printf(text, "%s:%d ", wf_text_in(one, "field"),
+                                   (int)wf_number_in(one, "line"));
+    }
+    assert_like(context, g_strchomp(text->str), pattern);
+}
+
+/* The page prepares the fields at each save, so a second time must change nothing. */
+static json_t *convert(enum wf_material_kind kind, json_t *typed)
+{
+    wf_outline_prepare(kind, typed);
+    json_auto_t *again = json_deep_copy(typed);
+    wf_outline_prepare(kind, again);
+    ck_assert_msg(json_equal(typed, again), "%.3000s", wf_text_in(again, "outline"));
+    return wf_outline_convert(kind, typed);
+}
+
+/* What programs load, as the fields of a next version. */
+static json_t *published(enum wf_material_kind kind, const json_t *typed, const json_t *result)
+{
+    struct wf_material *material = fuzz_material(kind, typed, result);
+    json_t *fields = material ? wf_outline_of(material) : NULL;
+    wf_material_free(material);
+    return fields;
+}
+
+static void assert_round_trip(enum wf_material_kind kind, const json_t *fields)
+{
+    json_auto_t *typed = json_deep_copy(fields), *result = convert(kind, typed);
+    json_auto_t *again = published(kind, typed, result);
+    const char *name;
+    json_t *value;
+    assert_list(wf_text_in(fields, "title"), result, "problems", NULL);
+    assert_list(wf_text_in(fields, "title"), result, "unused", NULL);
+    json_object_foreach((json_t *)fields, name, value)
+        assert_like(name, wf_text_in(again, name), json_string_value(value));
+}
+
+/* ---- files ---- */
+
+static void read_file(const char *folder, const char *name, struct wf_buffer *file)
+{
+    g_autofree char *path = g_build_filename(WF_SOURCE_DIR, "tests", folder, name, NULL),
+                    *bytes = NULL;
+    size_t length;
+    ck_assert(g_file_get_contents(path, &bytes, &length, NULL));
+    fuzz_pack((const uint8_t *)bytes, length, file);
+}
+
+static json_t *upload(json_t *typed, const char *field, const char *folder, const char *name)
+{
+    struct wf_buffer file = {0};
+    read_file(folder, name, &file);
+    json_t *result = wf_outline_upload(typed, field, name, wf_buffer_bytes(&file));
+    wf_buffer_fini(&file);
+    return result;
+}
+
+static const struct {
+    const char *name;
+    enum wf_material_kind kind;
+    const char *counts, *unused;
+    struct wf_value published[7];
+} files[] = {
+    {"code-of-ethics.docx",
+     WF_MATERIAL_ETHICS,
+     "8 headings; 2 paragraphs; 28 list items",
+     "outline:??",
+     {{"title", "Code of Ethics"},
+      {"outline", "People *\n# If You Have a Concern\n\n1. Talk *\n4. Tell * practice.\n"}}},
+    {"code-of-ethics-pasted.txt",
+     WF_MATERIAL_ETHICS,
+     "8 headings; 2 paragraphs; 28 list items",
+     NULL,
+     {{"outline", "People *\n# Plain Dealing\n\n- A Prairie *"}}},
+    {"agreement.docx",
+     WF_MATERIAL_AGREEMENT,
+     "1 paragraph; 13 list items",
+     NULL,
+     {{"outline",
+       "By signing*\n6. Keeping *\n  a) report *\n  c) sign *\n7. The registry*\n10. Ending*"}}},
+    {"competencies.xlsx",
+     WF_MATERIAL_COMPETENCIES,
+     "11 areas; 61 items; 36 for IFA; *; 61 for IMHM-R/F; none *",
+     NULL,
+     {{"title", "Prairie AIMH competencies (invented)"},
+      {"outline", "*\n1.10 | a parent’s own illness | IMHS, *# Research\n11.1 | designing a study "
+                  "| IMHM-R/F\n*"}}},
+    {"rating-forms.xlsx",
+     WF_MATERIAL_RATING,
+     "5 sections; 40 items; 24 for IFA; 33 for IFS; *; 40 for IMHM-C, *",
+     NULL,
+     {{"scale", "1 = Not yet: *\n5 = A model: *"}, {"ageLines", "IMH"}}},
+    {"rating-form-ifs.docx",
+     WF_MATERIAL_RATING,
+     "5 sections; 33 items; 33 for IFS; none *",
+     "outline:??",
+     {{"scale", "1 = Not yet: *\n5 = A model: *"},
+      {"categories", "FS"},
+      {"outline", "Mark one * see it.\n\n# Knowledge in Use\n- Explains *"}}},
+    {"exam-mentor-clinical.docx",
+     WF_MATERIAL_EXAM,
+     "3 vignettes; 2 to answer; 1 required; 12 questions; 5 criteria",
+     NULL,
+     {{"categories", "MHM_C"},
+      {"required", "1"},
+      {"answer", "2"},
+      {"pass", "75%"},
+      {"outline", "You have 90 *# The Friday hour\nYou have *Questions:\na) What is Wren *"},
+      {"rubric",
+       "Criterion | Look for | 1 | 2 | 3 | 4\nThe child’s experience | Is the child *"}}}};
+
+START_LOOP_TEST(an_associations_files_need_no_correction, 0, G_N_ELEMENTS(files))
+{
+    enum wf_material_kind kind = files[_i].kind;
+    const char *name = files[_i].name;
+    json_auto_t *typed = json_pack("{s:s}", "title", strstr(name, "pasted") ? "Ours" : "");
+    json_decref(upload(typed, "outline", "materials", name));
+    if (kind == WF_MATERIAL_EXAM)
+        json_decref(upload(typed, "rubric", "materials", "exam-rubric.xlsx"));
+    json_auto_t *result = convert(kind, typed), *fields = published(kind, typed, result);
+    assert_list(name, result, "problems", NULL);
+    assert_list(name, result, "unused", files[_i].unused);
+    assert_list(name, result, "counts", files[_i].counts);
+    for (const struct wf_value *field = files[_i].published; field->name; field++)
+        assert_like(name, wf_text_in(fields, field->name), field->value);
+    assert_round_trip(kind, fields);
+}
+END_TEST
+
+START_TEST(word_keeps_its_numbers_and_tables)
+{
+    json_auto_t *typed = json_object(),
+                *result = upload(typed, "outline", "fuzz/corpus/docx", "layout");
+    wf_outline_prepare(WF_MATERIAL_ETHICS, typed);
+    ck_assert_str_eq(wf_text_in(typed, "outline"),
+                     "# Styled\nIV. Four\n  (a) Inner\nV. Five\n  (a) Again\nI. Restarted\n- "
+                     "Bullet\n\n# Bold\n\nA bold sentence.\n\n"
+                     "# Merged\nWide \\| cell | | ✓\n| Two lines | Last");
+    assert_list("deleted text", result, "unused", "outline:0");
+}
+END_TEST
+
+static void check_essay(void *context, const struct wf_unpacked *file)
+{
+    (void)context;
+    assert_like(
+        "essay", file->text,
+        "Styled\n\nIV. Four\n\n(a) Inner\n\n*\n\n• Bullet\n\nBold\n\n*\n\nWide | cell\n\n*");
+}
+
+START_TEST(an_essay_gets_only_the_numbers)
+{
+    struct wf_buffer file = {0};
+    read_file("fuzz/corpus/docx", "layout", &file);
+    wf_unpack_file(&(struct wf_unpacking){.take = check_essay}, "a.docx", wf_buffer_bytes(&file));
+    wf_buffer_fini(&file);
+}
+END_TEST
+
+START_TEST(a_refused_file_keeps_what_was_typed)
+{
+    g_autofree char *large = g_strnfill(WF_MATERIAL_BYTES_MAX + 1, 'a');
+    const char *const texts[] = {"%PDF-1.4", " \n", "== a.txt\nOne\n== b.txt\nTwo", large};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        struct wf_buffer file = {0};
+        fuzz_pack((const uint8_t *)texts[i], strlen(texts[i]), &file);
+        json_auto_t *typed = json_pack("{s:s}", "outline", "Kept");
+        json_auto_t *result = wf_outline_upload(typed, "outline", "a", wf_buffer_bytes(&file));
+        assert_list("file", result, "problems", "outline:0");
+        ck_assert_str_eq(wf_text_in(typed, "outline"), "Kept");
+        wf_buffer_fini(&file);
+    }
+}
+END_TEST
+
+START_TEST(a_version_can_start_from_each_sample)
+{
+    const char *ethics = WF_SOURCE_DIR "/deploy/ethics", *forms = WF_SOURCE_DIR "/deploy/forms";
+    struct wf_materials *book = wf_materials_new();
+    ck_assert_int_eq(
+        wf_materials_read(book,
+                          (struct wf_material_folders){ethics, ethics, forms, forms,
+                                                       WF_SOURCE_DIR "/deploy/exam/forms"},
+                          NULL),
+        0);
+    for (size_t i = 0; i < book->count; i++) {
+        json_auto_t *fields = wf_outline_of(book->all[i]);
+        if (book->all[i]->kind == WF_MATERIAL_EXAM)
+            wf_put_text(fields, "pass", "80%");
+        if (book->all[i]->origin != WF_MATERIAL_CANARY)
+            assert_round_trip(book->all[i]->kind, fields);
+    }
+    wf_materials_free(book);
+}
+END_TEST
+
+/* ---- typed and pasted ---- */
+
+static const struct {
+    const char *name;
+    enum wf_material_kind kind;
+    const char *outline;
+    struct wf_value fields[3];
+    const char *problems, *unused;
+    struct wf_value published;
+} cases[] = {
+    {"Word's bullets and tabs", WF_MATERIAL_ETHICS,
+     "Code of Ethics\r\n"
+     "\r\n"
+     "Care\r\n"
+     "•\tListen.\r\n"
+     "o\tTwice.\r\n"
+     "\r\n"
+     "Steps\r\n"
+     "1.\tAsk:\r\n"
+     "a)\tfirst\r\n"
+     "2.\tAct.\r\n"
+     "Signature: _____ Date: _____",
+     .fields = {{"title", ""}}, .unused = "outline:9",
+     .published = {"outline", "# Care\n"
+                              "\n"
+                              "- Listen.\n"
+                              "  - Twice.\n"
+                              "\n"
+                              "# Steps\n"
+                              "\n"
+                              "1. Ask:\n"
+                              "  a) first\n"
+                              "2. Act.\n"}},
+    {"a blank in a promise", WF_MATERIAL_ETHICS, "I, ______, sign this.",
+     .published = {"outline", "I, ______, sign this.\n"}},
+    {"lines of a PDF", WF_MATERIAL_ETHICS,
+     "- We listen to each family for as long as it takes, and\n"
+     "then we act.",
+     .published = {"outline", "- We listen * takes, and then we act.\n"}},
+    {"a clause that Spanish lacks", WF_MATERIAL_ETHICS,
+     "1. One.\n"
+     "2. Two.",
+     .fields = {{"spanish", "1. Uno."}}, .problems = "spanishTitle:0 spanish:0"},
+    {"cells from Excel", WF_MATERIAL_COMPETENCIES,
+     "Area\tNo.\tItem\tIFA\tIFS\tERS\n"
+     "Play\t1.1\t\"Sits\n"
+     "and \"\"waits\"\"\"\tx\t✓\t\n"
+     "\t1.2\tThis | that\tNo\tYes\tx\n",
+     .published = {"outline", "Code | Competency | Categories\n"
+                              "\n"
+                              "# Play\n"
+                              "1.1 | Sits and \"waits\" | IFA, IFS\n"
+                              "1.2 | This \\| that | IFS, ERS (IMH)"}},
+    {"columns that list categories", WF_MATERIAL_COMPETENCIES,
+     "Domain | Item | Competency | Category | Age line | Source\n"
+     "Play | TF-3 | Waits | Family Associate; MHM-R/F | ECMH | A book\n"
+     "| TF-4 | Sings",
+     .unused = "outline:1",
+     .published = {"outline", "Code | Competency | Categories\n"
+                              "\n"
+                              "# Play\n"
+                              "TF-3 | Waits | ECFA, ECMHM-R/F\n"
+                              "TF-4 | Sings | all"}},
+    {"a sheet for each category", WF_MATERIAL_COMPETENCIES,
+     "Sheet: IFA\n"
+     "# Play\n"
+     "1.1 Waits\n"
+     "Sheet: IFS\n"
+     "# Play\n"
+     "1.1 Waits\n"
+     "1.2 Sings",
+     .published = {"outline", "Code | Competency | Categories\n"
+                              "\n"
+                              "# Play\n"
+                              "1.1 | Waits | IFA, IFS\n"
+                              "1.2 | Sings | IFS"}},
+    {"age lines that differ", WF_MATERIAL_COMPETENCIES,
+     "# Play\n"
+     "# | Item | IFA | ECFS\n"
+     "1 | Waits | x | x",
+     .published = {"outline", "Code | Competency | Categories\n"
+                              "\n"
+                              "# Play\n"
+                              "1 | Waits | IFA\n"
+                              "1-ec | Waits | ECFS"}},
+    {"a code from the words", WF_MATERIAL_COMPETENCIES,
+     "Play\n"
+     "Waits\n"
+     "Sings\n"
+     "\n"
+     "Rest\n"
+     "Waits",
+     .published = {"outline", "Code | Competency | Categories\n"
+                              "\n"
+                              "# Play\n"
+                              "waits-008dbe | Waits | all\n"
+                              "sings-* | Sings | all\n"
+                              "\n"
+                              "# Rest\n"
+                              "waits-rest-* | Waits | all"}},
+    {"numbered areas", WF_MATERIAL_COMPETENCIES,
+     "1. Play\n"
+     "1.1 Waits\n"
+     "2. Rest\n"
+     "2.1 Naps",
+     .published = {"outline", "Code | Competency | Categories\n"
+                              "\n"
+                              "# 1. Play\n"
+                              "1.1 | Waits | all\n"
+                              "\n"
+                              "# 2. Rest\n"
+                              "2.1 | Naps | all"}},
+    {"all problems at once", WF_MATERIAL_COMPETENCIES,
+     "- Early\n"
+     "# Play\n"
+     "Code | Item | IFA | Level II\n"
+     "1 | Waits | maybe | x\n"
+     "1 | Sings | x\n"
+     "3 & 4 | Naps | x\n"
+     "5 | Eats\n"
+     "6 | Runs | x | | more\n"
+     "A remark.\n"
+     "# Empty",
+     .fields = {{"title", ""}},
+     .problems = "title:0 outline:1 outline:3 outline:4 outline:5 outline:6 outline:7 outline:8",
+     .unused = "outline:9 outline:10"},
+    {"a table without a header", WF_MATERIAL_COMPETENCIES,
+     "Play | Waits | x\n"
+     "| Sings | x",
+     .problems = "outline:1"},
+    {"Spanish in another order", WF_MATERIAL_COMPETENCIES,
+     "# Play\n"
+     "1.1 Waits\n"
+     "1.2 Sings\n"
+     "# Rest\n"
+     "- Naps",
+     .fields = {{"spanish", "# Juego\n"
+                            "1.2 Canta\n"
+                            "1.1 Espera\n"
+                            "# Paz\n"
+                            "- Uno\n"
+                            "- Dos"}},
+     .problems = "spanish:2 spanish:3 spanish:4"},
+    {"a scale in one line", WF_MATERIAL_RATING,
+     "Scale: 3 = Often, 2 = At times, 1 = Never\n"
+     "# Play\n"
+     "1. Waits",
+     .fields = {{"scale", ""}},
+     .published = {"scale", "1 = Never\n"
+                            "2 = At times\n"
+                            "3 = Often"}},
+    {"a paper form", WF_MATERIAL_RATING,
+     "Welcome.\n"
+     "Your answers are confidential.\n"
+     "Name: ______\n"
+     "# Play\n"
+     "Think of a visit.\n"
+     "1. Waits 1 2 3 4 5\n"
+     "2. Sings ☐ ☐ ☐\n"
+     "Thank you.",
+     .unused = "outline:2 outline:3 outline:8",
+     .published = {"outline", "Welcome.\n"
+                              "\n"
+                              "# Play\n"
+                              "Think of a visit.\n"
+                              "- Waits\n"
+                              "- Sings"}},
+    {"two scales", WF_MATERIAL_RATING,
+     "1 = Never\n"
+     "2 = Often\n"
+     "# Play\n"
+     "- Waits",
+     .problems = "outline:1"},
+    {"a scale from zero", WF_MATERIAL_RATING,
+     "# Play\n"
+     "- Waits",
+     .fields = {{"scale", "0 = Never\n"
+                          "1 = Often\n"
+                          "1 = Always\n"
+                          "N/A"}},
+     .problems = "scale:1 scale:3", .unused = "scale:4"},
+    {"a category without items", WF_MATERIAL_RATING,
+     "Section | Item | IFA\n"
+     "Play | Waits | x",
+     .problems = "categories:0", .unused = "outline:2"},
+    {"a pasted exam", WF_MATERIAL_EXAM,
+     "Answer one of the two vignettes.\n"
+     "Vignette 1: Tea\n"
+     "Ada has:\n"
+     "•\ta cup\n"
+     "She cries.\n"
+     "1.\tWhy?\n"
+     "Think back.\n"
+     "2.\tWhat now?\n"
+     "Vignette 2\n"
+     "Bo sleeps.\n"
+     "What do you see?\n"
+     "The end.",
+     .fields = {{"names", "Ada, Bob"}}, .unused = "outline:12 names:1",
+     .published = {"outline", "Answer one of the two vignettes.\n"
+                              "\n"
+                              "# Tea\n"
+                              "Ada has:\n"
+                              "\n"
+                              "- a cup\n"
+                              "\n"
+                              "She cries.\n"
+                              "\n"
+                              "Questions:\n"
+                              "1. Why?\n"
+                              "\n"
+                              "Think back.\n"
+                              "\n"
+                              "2. What now?\n"
+                              "\n"
+                              "# Vignette 2\n"
+                              "Bo sleeps.\n"
+                              "\n"
+                              "Questions:\n"
+                              "What do you see?"}},
+    {"a rubric below the vignettes", WF_MATERIAL_EXAM,
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n"
+     "# Scoring rubric\n"
+     "Criteria\tStrong (2)\t1 - Fair\t0 points\n"
+     "Care\tMuch\tSome\tNone\n"
+     "Pass: 1 of 2",
+     .fields = {{"rubric", ""}, {"pass", ""}},
+     .published = {"rubric", "Criterion | Look for | 0 | 1 | 2\n"
+                             "Care |  | None | Fair: Some | Strong: Much"}},
+    {"points round down", WF_MATERIAL_EXAM,
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n",
+     .fields = {{"rubric", "Criterion | 1 | 2 | 3\n"
+                           "Care | a | b | c"},
+                {"pass", "2 points"}},
+     .published = {"pass", "66%"}},
+    {"points of another total", WF_MATERIAL_EXAM,
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n",
+     .fields = {{"pass", "15 of 20"}}, .problems = "pass:0"},
+    {"points or percent", WF_MATERIAL_EXAM,
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n",
+     .fields = {{"pass", "1"}}, .problems = "pass:0"},
+    {"fields against the text", WF_MATERIAL_EXAM,
+     "Answer two of the three vignettes.\n"
+     "You pass with 80%.\n"
+     "# Zero (required)\n"
+     "A story.\n"
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n"
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n",
+     .fields = {{"answer", "3"}, {"required", "2, 7"}},
+     .problems = "outline:1 outline:2 outline:3 required:0 outline:3"},
+    {"a faulty rubric", WF_MATERIAL_EXAM,
+     "# One\n"
+     "Ada cries.\n"
+     "a) Why?\n",
+     .fields = {{"rubric", "Criterion | Weight | 1 | 2 | 4\n"
+                           "Care | 2 | a | | c\n"
+                           "| 1 | a | b | c\n"
+                           "Total | 3"}},
+     .problems = "rubric:1 rubric:1 rubric:2 rubric:3", .unused = "rubric:4"}};
+
+START_LOOP_TEST(a_text_is_read_or_its_lines_are_named, 0, G_N_ELEMENTS(cases))
+{
+    json_auto_t *typed = fuzz_fields();
+    wf_put_text(typed, "outline", cases[_i].outline);
+    for (const struct wf_value *field = cases[_i].fields; field->name; field++)
+        wf_put_text(typed, field->name, field->value);
+    json_auto_t *result = convert(cases[_i].kind, typed),
+                *fields = published(cases[_i].kind, typed, result);
+    assert_list(cases[_i].name, result, "problems", cases[_i].problems);
+    assert_list(cases[_i].name, result, "unused", cases[_i].unused);
+    if (fields)
+        assert_like(cases[_i].name, wf_text_in(fields, cases[_i].published.name),
+                    cases[_i].published.value);
+}
+END_TEST
+
+TEST_MAIN("outline", .timeout = 60);
