@@ -59,6 +59,17 @@ COMMENTS = {"kai APPROVE": "The work entry and the supervisor's rating tell the 
             "lee MORE_INFORMATION": "The portfolio is sound, but one rater has doubts after only two observations. A fourth would settle it."}
 AREAS = ["theory", "law", "systems", "direct-service", "working-with-others", "communicating", "thinking", "reflection"]
 HOW_TO_PAY = "Pay online, or mail a check to Example State AIMH, 1 Sample Street, Sampletown. Please write your name on it."
+ETHICS = """This code was invented for the demo. We hold ourselves to it in all our work with young children and their families.
+
+# With families
+
+- I listen before I advise.
+- I keep what a family tells me private, and I explain the limits of that at the start.
+
+# With colleagues
+
+- I bring my doubts to reflective supervision.
+- I say when a task is beyond my training, and I help find someone who can do it."""
 
 Event = dict[str, Any]
 
@@ -135,6 +146,8 @@ def review(doors: Any, files: list[Any]) -> None:
 
 
 def set_up(robin: Any) -> None:
+    robin.fill(f"/staff/{ASSOCIATION}/materials/ethics/edit", title="Example State Code of Ethics", outline=ETHICS)
+    robin.fill(f"{robin.url}/publish")
     robin.fill(f"/staff/{ASSOCIATION}/more/own-pages", pages="on")
     robin.fill(f"/staff/{ASSOCIATION}/more/fees/paying", text=HOW_TO_PAY, link="https://pay.example/aimh", reason="For the demo.")
 

@@ -72,6 +72,13 @@ static gint by_order(gconstpointer one, gconstpointer other)
     return ((const struct staff_link *)one)->order - ((const struct staff_link *)other)->order;
 }
 
+/* The chief reader has no page More, so what they may open of the association is in their menu. */
+static bool is_listed(const struct staff_link *link, unsigned where, unsigned roles)
+{
+    return link->where == where || (where == STAFF_MENU && roles & STAFF_CHIEF_READER &&
+                                    link->where == STAFF_MORE_ASSOCIATION);
+}
+
 json_t *staff_links(struct page *page, unsigned where)
 {
     const char *place = staff_is_at_ops(page) ? "/ops" : "/A";
@@ -84,7 +91,7 @@ json_t *staff_links(struct page *page, unsigned where)
     for (const struct staff_area *const *area = staff_areas; *area; area++) {
         for (const struct staff_link *link = (*area)->links; link && link->path; link++) {
             const struct staff_route *route =
-                link->where == where && g_str_has_prefix(link->path, place)
+                is_listed(link, where, roles) && g_str_has_prefix(link->path, place)
                     ? find(false, link->path, &params)
                     : NULL;
             if (route && route->roles & roles &&

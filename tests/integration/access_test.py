@@ -227,6 +227,8 @@ class House:
             "key": (self.browser("gateway"), "/.well-known/jwks.json", r"keys/([\w-]+)"),
             "mail": (self.browser("gateway"), "/sandbox/mail", r'href="/sandbox/mail/(.*?)"'),
             "line": (self.staff["coordinator"], f"/staff/{HOME}/today", r"/today/(\w+)/(?:aside|back)"),
+            "material": (self.staff["coordinator"], f"/staff/{HOME}/materials", r"/materials/(ethics-\w{14})"),
+            "shared-material": (self.staff["operations"], "/staff/ops/materials", r"/materials/(ethics-\w{14})"),
             "invitee": (self.staff["chief-reader"], f"/staff/{HOME}/readers?find=Invitee", r"/readers/(\w{26})"),
             "paper": (self.readers.get("redactor"), "/", r"/check/(\w+)"),
             "handle": (self.staff["chief-reader"], f"/staff/{HOME}/papers", r"/papers/(\w+)"),

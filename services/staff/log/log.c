@@ -45,6 +45,9 @@ void log_add_subject(struct page *page, json_t *row, const json_t *entry)
     } else if (g_str_has_prefix(about, "person/")) {
         about = name[0] ? name : page_say(page, TEXT_PERSON, {"number", id});
         url = staff_url(page, "/people/%s", id);
+    } else if (g_str_has_prefix(about, "material/")) {
+        about = TEXT_MATERIAL_VERSION;
+        url = staff_url(page, "/materials/%s", id);
     } else if (g_str_has_prefix(about, "restore/")) {
         wf_put_text(row, "about", TEXT_WHAT_WAS_LOST);
         wf_put_text(row, "url", staff_url(page, "/restores/%s", id));

@@ -10,6 +10,8 @@
 #include "material_texts.def"
 
 enum { ROWS_AT_ONCE = 100 };
+/* JSON can make six bytes of one, and a slice of pieces must still fit a frame. */
+enum { PIECE_MAX = 4096, PIECES_AT_ONCE = 5 };
 
 struct viewing {
     struct intake *intake;
@@ -70,6 +72,31 @@ static int judge_reading(const struct viewing *viewing, const struct wf_material
     return result;
 }
 
+/* ---- the words of a version, as rows {part, words} ---- */
+
+static void add_pieces(json_t *pieces, enum material_part part, const char *words)
+{
+    g_autofree char *valid = g_utf8_make_valid(words ? words : "", -1);
+    for (const char *at = valid, *end = NULL; *at; at = end) {
+        (void)g_utf8_validate_len(at, strnlen(at, PIECE_MAX), &end);
+        wf_append(pieces, json_pack("{ss ss%}", "part", material_part_names[part], "words", at,
+                                    (size_t)(end - at)));
+    }
+}
+
+/* The slice that was asked for, with the members of `head`, which it takes. */
+static json_t *slice_of_pieces(const json_t *asked, const json_t *pieces, json_t *head)
+{
+    uint32_t mark = 0;
+    FOR_EACH_IN (piece, pieces)
+        mark = wf_slice_mark(mark, wf_text_in(piece, "words"));
+    struct wf_slice slice = wf_slice_of(asked, json_array_size(pieces), PIECES_AT_ONCE, mark);
+    for (size_t i = slice.from; i < slice.to; i++)
+        wf_append(slice.rows, json_incref(json_array_get(pieces, i)));
+    (void)json_object_update_new(slice.answer, head);
+    return slice.answer;
+}
+
 /* ---- all versions of a scope ---- */
 
 static bool is_listed(const struct wf_material *material, const char *scope)
@@ -83,13 +110,13 @@ static json_t *row_of(const struct wf_material *material)
     static const char *const origins[] = {[WF_MATERIAL_FILE] = "file",
                                           [WF_MATERIAL_SAMPLE] = "sample",
                                           [WF_MATERIAL_PUBLISHED] = "published"};
-    return json_pack("{ss si ss ss ss ss si si si sI sI sb}", "id", material->name, "number",
+    return json_pack("{ss si ss ss ss ss si si si sI sI s[iii]}", "id", material->name, "number",
                      material->version, "kind", wf_material_kind_code(material->kind), "origin",
                      origins[material->origin], "title", material->title, "association",
                      material->association, "categories", material->categories, "ageLines",
                      material->age_lines, "from", material->from, "since",
-                     (json_int_t)material->since, "until", (json_int_t)material->until,
-                     "hasSpanish", material->spanish != NULL);
+                     (json_int_t)material->since, "until", (json_int_t)material->until, "gaps",
+                     material->gaps[0], material->gaps[1], material->gaps[2]);
 }
 
 static void take_draft(void *rows, struct wf_bytes member, struct wf_bytes value)
@@ -125,7 +152,7 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
     return slice.answer;
 }
 
-/* "file" {kind, id, number, association}: the row of a file, with its `text` and `spanish`, or with a `refusal`. */
+/* "file" {kind, id, number, association}: the row of a file, with slices of its words, or with a `refusal`. */
 static json_t *view_file(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -140,10 +167,13 @@ static json_t *view_file(void *context, const json_t *asked, struct wf_error *er
         if (judge_reading(viewing, file, &refusal, error))
             return NULL;
         json_t *row = row_of(file);
-        wf_put_text(row, refusal ? "refusal" : "text", refusal ? refusal : file->source.text);
-        if (!refusal && file->spanish_source.text)
-            wf_put_text(row, "spanish", file->spanish_source.text);
-        return row;
+        json_auto_t *pieces = json_array();
+        wf_put_optional(row, "refusal", refusal);
+        if (!refusal) {
+            add_pieces(pieces, MATERIAL_TEXT, file->source.text);
+            add_pieces(pieces, MATERIAL_SPANISH, file->spanish_source.text);
+        }
+        return slice_of_pieces(asked, pieces, row);
     }
     return not_found(error);
 }
@@ -206,7 +236,7 @@ static int judge_stored(const struct viewing *viewing, const char **refusal, str
     return judge_reading(viewing, exam ? exam : &draft, refusal, error);
 }
 
-/* "one" {part}: the head of the version, and as `words` its "outline", "text", or "spanish", unless it has a `refusal`. */
+/* "one": the head of the version, with slices of its words, or with a `refusal`. */
 static json_t *view_one(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
@@ -219,21 +249,20 @@ static json_t *view_one(void *context, const json_t *asked, struct wf_error *err
         return not_found(error);
     if (judge_stored(viewing, &refusal, error))
         return NULL;
+    json_auto_t *pieces = json_array();
     json_auto_t *answer = json_pack(
         "{ss sI ss sb sI sI sI ss*}", "id", viewing->id, "version", (json_int_t)state->version,
         "title", state->content.title, "isOurs", is_ours, "savedAt", (json_int_t)state->saved_at,
         "since", (json_int_t)state->since, "until", (json_int_t)state->until, "refusal", refusal);
     for (enum material_part part = 0; !refusal && part < MATERIAL_PARTS; part++) {
-        if (strcmp(wf_text_in(asked, "part"), material_part_names[part]) != 0)
-            continue;
         g_autofree char *words = material_open(viewing->intake, viewing->id, &state->content, part);
         if (!words) {
             (void)wf_fail(error, WF_BROKEN, "%s does not open with desk-key", viewing->id);
             return NULL;
         }
-        wf_put_text(answer, "words", words);
+        add_pieces(pieces, part, words);
     }
-    return json_incref(answer);
+    return slice_of_pieces(asked, pieces, json_incref(answer));
 }
 
 int material_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

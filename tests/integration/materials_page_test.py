@@ -1,0 +1,213 @@
+#!/usr/bin/python3
+"""The Materials page: each way to a published version, what it says beforehand, what it keeps, and who may use it."""
+import contextlib
+import json
+import re
+import types
+
+import materials
+from files_house import MASS, VIRGINIA, files_house
+from materials import EXAM, document, draft, id_of, publish
+from owners import Owners
+from vault import SCRIPT
+
+HOME = f"/staff/{MASS}/materials"
+RATING = {"outline": "# Listening\n- Listens to parents.\n- Keeps commitments.", "scale": "1 = Not yet\n2 = Often\n3 = Always"}
+EXAM_WORDS = ("Ottoline", "Perspicacity")
+
+
+def shows(page, *phrases, without=()):
+    for phrase in phrases:
+        assert phrase in page.text, (phrase, page)
+    for phrase in without:
+        assert phrase not in page.text, (phrase, page)
+    return page
+
+
+def in_use(member, kind, scope=MASS):
+    section = re.search(rf'<section id="{kind}".*?</section>', member.get(f"/staff/{scope}/materials").html, re.S)[0]
+    return [" ".join(re.sub("<.*?>", " ", row).split()) for row in re.findall("<li>.*?</li>", section, re.S) if "In use" in row]
+
+
+def typed(page, field="outline"):
+    return page.fields("Save and preview")[field][0]
+
+
+def samples_are_marked_and_adopted(house):
+    shows(house.robin.get(f"/staff/{MASS}/more").follow("Materials"), "Only the chief reader (Chris Markwell)")
+    exams = house.chris.get(f"/staff/{MASS}/today").follow("Materials")
+    shows(shows(exams, without=["Code of Ethics"]).follow("Use this as ours"), "This sample exam is public.")
+    scope = "MI-AIMH"
+    coordinator, chief = house.workspace.add("coordinator", scope), house.workspace.add("chief-reader", scope)
+    for kind in "ethics", "agreement", "competencies", "rating", "exam":
+        member = chief if kind == "exam" else coordinator
+        before = in_use(member, kind, scope)
+        assert before and all("Invented sample" in row for row in before), before
+        materials.adopt(member, scope, kind)
+        after = in_use(member, kind, scope)
+        assert len(after) == len(before) and not any("Invented sample" in row for row in after), after
+        for source in re.findall(rf'/materials/({kind}-[\w-]+)"', member.get(f"/staff/{scope}/materials").html):
+            shows(member.get(f"/staff/{scope}/materials/{source}"), "see it")
+            shows(draft(member, scope, source, **({"pass": "75%"} if kind == "exam" else {})), "Continue to publish")
+
+
+def every_document_is_previewed(house):
+    for kind, name in (("ethics", "code-of-ethics.docx"), ("ethics", "code-of-ethics-pasted.txt"), ("agreement", "agreement.docx"),
+                       ("rating", "rating-form-ifs.docx"), ("rating", "rating-forms.xlsx"), ("competencies", "competencies.xlsx")):
+        page = shows(draft(house.robin, MASS, kind, file=name), "We found", "Continue to publish")
+        if name.endswith(".xlsx"):
+            assert len(page.submit("Show", **{"for": "MHM_C-IMH"}).text) > len(page.text), page
+    shows(draft(house.chris, MASS, "exam", file="exam-mentor-clinical.docx", rubric_file="exam-rubric.xlsx"), "15 of 20", "Continue to publish")
+    page = draft(house.robin, MASS, "ethics", title="Ours", outline="We <b>listen</b>.", spanishTitle="Nuestro", spanish="Escuchamos.")
+    shows(shows(page, "We <b>listen</b>.").submit("Show", lang="es"), "Escuchamos.", without=["listen"])
+
+
+def publishing_and_retiring_say_what_changes(house):
+    robin = house.robin
+    page = draft(robin, MASS, "rating", title="First form", categories=["FS"], **RATING).follow("Continue to publish")
+    shows(page, "It is for Family Specialist.", "What it replaces", "sample stays in use for Family Associate", "under copyright",
+          "after one minute", "keep the form").submit("Publish")
+    first = id_of(page)
+    own, sample = in_use(robin, "rating")
+    assert own.startswith("First form In use within a minute For Family Specialist.") and "Family Specialist" not in sample, (own, sample)
+    shows(robin.get(re.search(r'"([^"]*/rating-file-\w+/publish)', robin.get(HOME).html)[1]), "would also replace a real text")
+    materials.take_effect(house.system)
+    assert in_use(robin, "rating")[0].startswith("First form In use For")
+
+    second = publish(robin, MASS, first, title="Second form")
+    assert second != first and in_use(robin, "rating")[0].startswith("Second form")
+    shows(robin.get(f"{HOME}/{first}"), "First form Not in use")
+    shows(robin.get(f"{HOME}/{second}").follow("Retire"), "What is then in use First form").submit("Retire")
+    assert in_use(robin, "rating")[0].startswith("First form")
+    shows(robin.get(f"/staff/{MASS}/record"), "Published a version: Second form", "Retired a version: Second form")
+
+    discarded = draft(robin, MASS, first, title="Third form").follow("Discard").submit("Discard")
+    shows(robin.get(HOME), without=["Third form"])
+    assert typed(discarded.follow("Start a new version"), "title") == "Third form"
+
+
+def problems_and_bad_files_lose_nothing(house):
+    page = draft(house.robin, MASS, "rating", title="é" * 200, outline="# Listening\n- " + "Long. " * 100, categories=["FA"])
+    linked = {link.attributes["href"] for link in page.all("a")}
+    assert {"#title", "#outline", "#scale"} <= linked and typed(page, "title") == "é" * 200 and typed(page, "categories") == "FA", page
+    shows(house.robin.post(f"{HOME}/{id_of(page)}/publish", revision=1), "To correct before publishing", without=["Continue to publish"])
+    upload = page.submit("Save and upload a file", outline="Keep these words.")
+    shows(upload.submit("Read the file"), "Please choose a file")
+    assert upload.submit("Read the file", file=("form.docx", b"PK\3\4 torn")).status == 422
+    shows(upload.submit("Read the file", file=("form.docx", bytes(9 << 20))), "at most 8 MB")
+    assert "Keep these words." in typed(upload.follow("Paste or type"))
+
+    huge = ("Far too many words.\n\n" * 30000).strip()
+    assert typed(shows(draft(house.robin, MASS, "ethics", outline=huge), "This is not saved")) == huge
+    page = house.chris.get(f"{HOME}/exam/upload").submit("Read the file", file=document("exam-mentor-clinical.docx"),
+                                                         rubric_file=("rubric.pdf", b"%PDF-1.4\0"))
+    page = shows(page, "We kept exam-mentor-clinical.docx").submit("Read the file", rubric_file=document("exam-rubric.xlsx"))
+    assert typed(page) and typed(page, "rubric"), page
+
+
+def colleagues_do_not_overwrite_each_other(house):
+    kai = house.workspace.add("coordinator", MASS, name="Kai Template")
+    preview = draft(house.robin, MASS, "agreement", title="Agreement", outline="First words.")
+    mine, check, discard = preview.follow("Edit the draft"), preview.follow("Continue to publish"), preview.follow("Discard")
+    draft(kai, MASS, id_of(preview), outline="Words of Kai.")
+    for stale in preview.follow("Continue to publish"), check.submit("Publish"), discard.submit("Discard"):
+        shows(stale, "so we did nothing", "Words of Kai.", "Edit the draft")
+    mine = shows(mine.submit("Save and preview", outline="Words of Robin."), "What was saved meanwhile", "Words of Kai.")
+    mine = shows(mine.submit("Save and preview"), "Words of Robin.", without=["Kai"]).follow("Edit the draft")
+    publish(kai, MASS, id_of(preview))
+    late = shows(mine.submit("Save and preview", outline="Late words."), "saved yours as a new draft", "Late words.")
+    assert id_of(mine.submit("Save and preview", outline="Late words.")) == id_of(late)
+    shows(kai.get(preview.path), "Words of Robin.", without=["Late words."])
+
+
+def the_largest_versions_come_back_whole(house):
+    """Quotation marks double in size each time that they are put into JSON."""
+    text = "\n\n".join(f"Rule {number} is " + "é" * 480 + "." for number in range(24))
+    page = house.robin.get(f"{HOME}/{publish(house.robin, MASS, 'ethics', title='Long', outline=text, spanishTitle='Largo', spanish=text)}/edit")
+    assert typed(page).strip() == typed(page, "spanish").strip() == text
+    quotes = "a" + '"' * 48000
+    assert typed(shows(draft(house.robin, MASS, "ethics", title="Quotes", outline=quotes), "Your draft is saved.")).strip() == quotes
+
+
+def a_corrected_exam_can_retire_the_old_one(house):
+    first = publish(house.chris, MASS, "exam", **EXAM)
+    page = draft(house.chris, MASS, first, title="Part Two, fall", outline=EXAM["outline"].replace("the door", f"the door of {MASS}"))
+    page = shows(page, "names your association").follow("Continue to publish")
+    shows(page, "names your association", "6 of 8", "third", "Retire “Part Two, spring”").submit("Publish")
+    assert sum("Part Two, " in row for row in in_use(house.robin, "exam")) == 2
+    page = draft(house.chris, MASS, first, title="Part Two, corrected").follow("Continue to publish")
+    shows(page, without=["names your association"]).submit("Publish", retires="yes")
+    assert re.findall(r"Part Two, (\w+)", str(in_use(house.robin, "exam"))) == ["corrected", "fall"]
+
+
+def exams_stay_secret(house):
+    ada = house.workspace.add("chief-reader", "network", name="Ada Applicant")
+    needed, other = (publish(ada, "network", "exam", **EXAM | {"categories": [category]}) for category in ("MHM_C", "MHM_P"))
+    shows(house.chris.get(f"{HOME}/{needed}"), *EXAM_WORDS, without=["Retire"])
+    for member in house.robin, house.workspace.add("auditor", MASS, name="Ash Prototype"):
+        shows(member.get(f"{HOME}/{needed}"), "The chief reader looks after exams", without=EXAM_WORDS)
+        shows(member.get(f"/staff/{MASS}/record"), "Published a version: Exam", without=[*EXAM_WORDS, "Part Two"])
+
+    case = house.draft("Ada Applicant")
+    house.office.tell(case.event("application.category.changed", {"category": "MHM_C", "ageLine": "IMH", "changedOn": str(house.office.today())}))
+    house.system.wait_quiet()
+    for step in "", "/edit", "/publish":
+        shows(ada.get(f"/staff/network/materials/{needed}{step}"), "Your own open application", without=EXAM_WORDS)
+    copy = ada.get(f"/staff/network/materials/{needed}/upload").submit("Read the file", rubric_file=document("exam-rubric.xlsx"))
+    shows(copy, "Your draft is saved.", without=EXAM_WORDS)
+    shows(ada.get(f"/staff/network/materials/{other}"), *EXAM_WORDS)
+
+    stored = b"".join(bytes.fromhex(value) for _, values in json.loads(house.system.redis("EVAL", SCRIPT, "0")) for value in values)
+    assert b"Listens to parents." in stored and not any(word.encode() in stored for word in EXAM_WORDS)
+
+
+def each_keeps_to_their_own(house):
+    val, sam = house.workspace.add("coordinator", VIRGINIA), house.workspace.add("operations")
+    ours = publish(house.robin, MASS, "ethics", title="Bay State code", outline="We listen.")
+    unpublished = id_of(draft(house.robin, MASS, ours))
+    shared = publish(sam, "ops", "ethics", title="Shared code", outline="We all listen.")
+    assert in_use(val, "ethics", VIRGINIA)[0].startswith("Shared code") and in_use(house.robin, "ethics")[0].startswith("Bay State")
+    shows(val.get(f"/staff/{VIRGINIA}/materials/{shared}"), "Published for all associations", without=["Retire"])
+    for member, scope in (val, VIRGINIA), (sam, "ops"):
+        shows(member.get(f"/staff/{scope}/materials"), without=["Bay State", "Part Two, fall"])
+        for step in "", "/edit", "/upload", "/publish", "/retire":
+            assert {member.get(f"/staff/{scope}/materials/{version}{step}").status for version in (ours, unpublished)} == {404}
+    ash = house.workspace.add("auditor", MASS, name="Ash Prototype")
+    shows(ash.get(HOME), without=["Upload a file", "Use this as ours"])
+    shows(ash.get(f"{HOME}/{unpublished}"), "We listen.", without=["Continue to publish"])
+    for path in "exam/edit", "unknown/edit", "ethics-0", "ethics-file-0/publish":
+        assert house.robin.get(f"{HOME}/{path}").status == 404, path
+
+    exam = id_of(draft(house.chris, MASS, "exam", **EXAM))
+    with contextlib.closing(Owners(house.system)) as owners:
+        def retires(member, scope, version, revision):
+            sender = types.SimpleNamespace(association=scope, account=member.account)
+            return owners.send(sender, "MATERIAL_RETIRED", f"intake/material/{version}", {"version": revision}, True).word == "ok"
+
+        for attempt in (val, VIRGINIA, ours, 2), (val, VIRGINIA, shared, 2), (sam, "ops", ours, 2), (ash, MASS, ours, 2), \
+                (house.chris, MASS, ours, 2), (house.robin, MASS, exam, 1):
+            assert not retires(*attempt), attempt
+        assert retires(house.robin, MASS, ours, 2)
+
+
+def a_long_list_is_folded(house):
+    for number in range(110):
+        publish(house.robin, MASS, "agreement", title=f"Edition {number}.", outline="We agree.")
+    page = house.robin.get(HOME)
+    assert page.text.count("Edition ") == 110
+    assert re.findall(r"Edition \d+", re.sub("<details>.*?</details>", "", page.html, flags=re.S)) == ["Edition 109"]
+
+
+def main():
+    with files_house() as house:
+        house.robin = house.workspace.add("coordinator", MASS)
+        house.chris = house.workspace.add("chief-reader", MASS, name="Chris Markwell")
+        for check in (samples_are_marked_and_adopted, every_document_is_previewed, publishing_and_retiring_say_what_changes,
+                      problems_and_bad_files_lose_nothing, colleagues_do_not_overwrite_each_other, the_largest_versions_come_back_whole,
+                      a_corrected_exam_can_retire_the_old_one, exams_stay_secret, each_keeps_to_their_own, a_long_list_is_folded):
+            check(house)
+            print("ok", check.__name__, flush=True)
+
+
+if __name__ == "__main__":
+    main()
