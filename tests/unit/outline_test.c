@@ -164,6 +164,17 @@ START_TEST(word_keeps_its_numbers_and_tables)
 }
 END_TEST
 
+START_TEST(hidden_parts_of_a_workbook_are_reported)
+{
+    json_auto_t *typed = json_object(),
+                *result = upload(typed, "outline", "unit/outline", "untidy.xlsx");
+    assert_like("sheets", wf_text_in(typed, "outline"),
+                "*Sheet: List\nLakeside *| new\nTheory | 3 | attachment, loss | *✓\nLaw | 5 | "
+                "ethics | x | x | x\n");
+    assert_list("two rows and a sheet", result, "unused", "outline:0 outline:0 outline:0");
+}
+END_TEST
+
 static void check_essay(void *context, const struct wf_unpacked *file)
 {
     (void)context;
@@ -385,6 +396,20 @@ static const struct {
                               "Think of a visit.\n"
                               "- Waits\n"
                               "- Sings"}},
+    {"a letterhead and a table for each section", WF_MATERIAL_RATING,
+     "# Lakeside\n# Rating Form\nYour name: |\n# Instructions\nBe fair.\n1 - Never\n2 - Often\n"
+     "Play | 1 | 2 | 3\nWaits | | |\n\nRest | 1 | 2 | 3\nNaps | | |\n# Last\nMail it.",
+     .fields = {{"title", ""}, {"scale", ""}},
+     .unused = "outline:1 outline:2 outline:10 outline:11",
+     .published = {"outline", "Be fair.\n\n# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"sections called categories", WF_MATERIAL_RATING, "Category | Question\nPlay | Waits",
+     .published = {"outline", "*\n# Play\n- Waits"}},
+    {"a header of two rows", WF_MATERIAL_COMPETENCIES,
+     "| | IMH | ECMH\nArea | Item | FA | FA\nPlay | Waits | x", .problems = "outline:2",
+     .unused = "outline:1"},
+    {"a cover above the vignettes", WF_MATERIAL_EXAM,
+     "# Lakeside\n# Case A (REQUIRED)\nAda cries.\n# Discussion questions\nExplain.",
+     .published = {"required", "1"}},
     {"two scales", WF_MATERIAL_RATING,
      "1 = Never\n"
      "2 = Often\n"
@@ -449,6 +474,9 @@ static const struct {
      .fields = {{"rubric", ""}, {"pass", ""}},
      .published = {"rubric", "Criterion | Look for | 0 | 1 | 2\n"
                              "Care |  | None | Fair: Some | Strong: Much"}},
+    {"required only by the introduction", WF_MATERIAL_EXAM,
+     "Vignette 2 is required.\n# A\nAda cries.\nWhy?\n# B\nBo naps.\nWhy?",
+     .published = {"required", "2"}},
     {"points round down", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"
@@ -503,6 +531,22 @@ START_LOOP_TEST(a_text_is_read_or_its_lines_are_named, 0, G_N_ELEMENTS(cases))
     if (fields)
         assert_like(cases[_i].name, wf_text_in(fields, cases[_i].published.name),
                     cases[_i].published.value);
+}
+END_TEST
+
+START_TEST(too_much_is_one_problem_and_is_kept)
+{
+    static const struct {
+        char byte;
+        size_t count;
+    } texts[] = {{'a', WF_MATERIAL_BYTES_MAX}, {'\n', 2001}, {'|', 1001}, {'\t', 1001}};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        g_autofree char *text = g_strnfill(texts[i].count, texts[i].byte);
+        json_auto_t *typed = json_pack("{s:s}", "outline", text),
+                    *result = convert(WF_MATERIAL_RATING, typed);
+        assert_list("too much", result, "problems", "outline:?");
+        ck_assert(strcmp(wf_text_in(typed, "outline"), text) == 0);
+    }
 }
 END_TEST
 

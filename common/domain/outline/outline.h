@@ -15,7 +15,8 @@
 
 /* Patterns.  They ignore case. */
 #define MARKER "(?:-|\\(?(?:\\d{1,3}|[a-z]|[ivx]{2,6})[.)]|\\d{1,3}(?:\\.\\d{1,3}){1,4}\\.?)"
-#define QUESTIONS_LINE "^(?:questions?|preguntas?):?$"
+#define QUESTIONS_LINE "^(?:(?:discussion |essay |reflection )?questions?|preguntas?):?$"
+#define INSTRUCTIONS "^(?:instructions|directions|introduction|instrucciones):?$"
 #define VIGNETTE "(?:vignette|case|scenario|viñeta|caso)"
 #define REQUIRED_NOTE "[(\\[](?:required|obligatori[ao])[)\\]]$"
 #define SCALE_LINE "^(?:- )?([0-9]{1,3})(?: ?[=|:.)–—-] ?| )(?![0-9]+ )(\\S.*)$"
@@ -52,6 +53,10 @@ void *outline_keep(struct outline *job, void *memory);
 /* Both texts, with the separator if neither is empty. */
 const char *outline_join(struct outline *job, const char *first, const char *separator,
                          const char *second);
+
+/* Joins in place, and frees the old text if the job owns it. */
+void outline_extend(struct outline *job, const char **text, const char *separator,
+                    const char *more);
 
 /* A pattern must be a literal. */
 bool outline_matches(const char *pattern, const char *text);
@@ -91,6 +96,7 @@ bool outline_check_size(struct outline *job);
 /* Returns the text.  `what` is a phrase such as "This heading". */
 const char *outline_check_length(struct outline *job, const struct line *line, const char *what,
                                  const char *text, size_t max);
+bool outline_is_paper_blank(const struct line *line); /* "Signature: ____" */
 /* Reports a second title or a blank to fill in on paper as unused, and returns whether it is one. */
 bool outline_skips(struct outline *job, const struct line *line);
 const char *outline_title(struct outline *job, const char *field, size_t max);

@@ -15,8 +15,7 @@ struct vignette {
 bool outline_begins_vignette(const struct line *line)
 {
     return line->type == LINE_HEADING && !outline_matches(QUESTIONS_LINE, line->text) &&
-           !outline_matches("^(?:instructions|directions|introduction|instrucciones):?$",
-                            line->text);
+           !outline_matches(INSTRUCTIONS, line->text);
 }
 
 /* Of "2" or "two"; 0 for anything else. */

@@ -32,6 +32,7 @@ struct reader {
     unsigned audience; /* that the sheet or a heading names */
     bool has_item;     /* since the last heading */
     bool lacks_header;
+    bool has_lists; /* Without lists or tables, plain lines are the items. */
 };
 
 static void begin_group(struct reader *reader, const struct line *line, const char *title)
@@ -125,11 +126,21 @@ static bool has_column(const struct reader *reader, enum role role)
     return false;
 }
 
+/* Whether the row's last cells name answers, for which the next row has only room. */
+static bool names_answers(const struct line *row)
+{
+    static const char room[] = "^" BOX "?$";
+    size_t count = 0;
+    for (size_t i = 1; i < row->cell_count; i++)
+        count += !outline_matches(room, row->cells[i]) && !outline_matches(YES, row->cells[i]) &&
+                 outline_matches(room, outline_cell(row + 1, i));
+    return count >= 2;
+}
+
 static bool is_header(const struct reader *reader, const struct line *row)
 {
     size_t names = 0, categories = 0;
-    if (reader->header && strcmp(row->whole, reader->header->whole) == 0)
-        return true;
+
     bool is_first = row[-1].type != LINE_ROW || row->follows_gap;
     for (size_t i = 0; i < row->cell_count; i++) {
         enum role role = outline_matches(NO, row->cells[i])
@@ -141,8 +152,33 @@ static bool is_header(const struct reader *reader, const struct line *row)
     if (names + categories >= 2 || (names && !reader->header))
         return true;
     return is_first && reader->job->kind == WF_MATERIAL_RATING && row[1].type == LINE_ROW &&
-           (names || (!outline_matches(BOX, row->whole) && outline_matches(BOX, row[1].whole)) ||
-            (strstr(row->whole, "| 2 | 3") && !strstr(row[1].whole, "| 2 | 3")));
+           (names || (!has_column(reader, COLUMN_MARKS) && !has_column(reader, COLUMN_NAMES) &&
+                      names_answers(row)));
+}
+
+/* Whether the column's name, such as ERS, is the same in both age lines. */
+static bool is_shared_name(const char *name)
+{
+    return outline_matches("^(?:ERS|endorsed|mentor)\\b", name);
+}
+
+static void read_category_columns(struct reader *reader)
+{
+    const struct line *header = reader->header;
+    unsigned age_lines = 0;
+    bool has_repeat = false;
+    for (size_t i = 0; i < header->cell_count; i++) {
+        if (!is_shared_name(header->cells[i]))
+            age_lines |= audience_age_lines(audience_named(header->cells[i]));
+    }
+    for (size_t i = 0; i < header->cell_count; i++) {
+        unsigned audience = audience_named(header->cells[i]) & audience_of(0, age_lines);
+        for (size_t k = 0; audience && !has_repeat && k < i; k++)
+            has_repeat = reader->columns[k].audience == audience;
+        reader->columns[i].audience = audience;
+    }
+    if (has_repeat)
+        problem_say(reader->job, header, TEXT_OUTLINE_SAME_COLUMN);
 }
 
 static void read_header(struct reader *reader, const struct line *header)
@@ -150,7 +186,8 @@ static void read_header(struct reader *reader, const struct line *header)
     const struct line *example = header + 1;
     struct column *columns = outline_keep(reader->job, g_new0(struct column, header->cell_count));
     size_t longest = 0, longest_length = 0;
-    unsigned age_lines = 0;
+    if (reader->header == header - 1)
+        unused_say(reader->job, reader->header, TEXT_OUTLINE_UPPER_HEADER);
     reader->header = header;
     reader->columns = columns;
     while (example->type && example->type != LINE_ROW)
@@ -160,24 +197,25 @@ static void read_header(struct reader *reader, const struct line *header)
         const char *cell = outline_cell(example, i);
         if (role == COLUMN_TEXT && outline_matches(CODE, cell))
             role = COLUMN_CODE;
+        if (role == COLUMN_NAMES && i == 0 && !reader->group && cell[0] &&
+            !audience_in_title(cell) && !audience_named(cell))
+            role = COLUMN_GROUP; /* Some authors call their sections categories. */
         columns[i].role = role <= COLUMN_TEXT && has_column(reader, role) ? COLUMN_OTHER : role;
-        columns[i].audience = audience_named(header->cells[i]);
-        if (g_ascii_strcasecmp(header->cells[i], "ERS") != 0)
-            age_lines |= audience_age_lines(columns[i].audience);
         if (columns[i].role == COLUMN_OTHER && strlen(cell) > longest_length) {
             longest = i;
             longest_length = strlen(cell);
         }
     }
-    /* ERS has one name in both age lines, so it follows the other columns. */
-    for (size_t i = 0; i < header->cell_count; i++) {
-        if (g_ascii_strcasecmp(header->cells[i], "ERS") == 0)
-            columns[i].audience &= audience_of(0, age_lines);
-    }
+    read_category_columns(reader);
     if (has_column(reader, COLUMN_TEXT) || !longest_length)
         return;
     columns[longest].role = COLUMN_TEXT;
-    if (header->cells[longest][0])
+    if (!header->cells[longest][0])
+        return;
+    /* A paper form often has a table for each section, with its name in the corner. */
+    if (has_column(reader, COLUMN_ANSWER) && longest == 0 && (!reader->group || reader->has_item))
+        begin_group(reader, header, header->cells[0]);
+    else
         unused_say(reader->job, header, TEXT_OUTLINE_TEXT_COLUMN,
                    {"column", header->cells[longest]});
 }
@@ -233,7 +271,7 @@ static void read_row(struct reader *reader, const struct line *row)
     bool is_only_group = true;
     for (size_t i = 0; i < row->cell_count; i++) {
         const char *cell = row->cells[i];
-        if (!cell[0])
+        if (outline_matches("^" BOX "?$", cell))
             continue;
         if (i >= reader->header->cell_count) {
             problem_say(reader->job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
@@ -276,7 +314,7 @@ static void read_bare_row(struct reader *reader, const struct line *row)
 
 /* ---- other lines ---- */
 
-/* Whether the lines between two headings have no list and no table, so that each is an item. */
+/* Whether only plain lines lie between two headings. */
 static bool is_in_plain_list(const struct line *line)
 {
     const struct line *before = line, *after = line;
@@ -292,24 +330,34 @@ static bool is_in_plain_list(const struct line *line)
                before->text);
 }
 
+static bool precedes_items(const struct line *line)
+{
+    while (line->type == LINE_TEXT || line->type == LINE_TITLE)
+        line++;
+    return line->type == LINE_ITEM || line->type == LINE_ROW;
+}
+
 static void read_text(struct reader *reader, const struct line *line)
 {
     struct outline *job = reader->job;
     bool is_rating = job->kind == WF_MATERIAL_RATING;
     if (is_rating && outline_matches("^(?:overall, )?(?:do|would) you recommend", line->text))
         unused_say(job, line, TEXT_OUTLINE_RECOMMENDATION);
-    else if (is_in_plain_list(line))
+    else if (!reader->has_lists && is_in_plain_list(line) &&
+             role_named(job, line->text) != COLUMN_TEXT)
         add_item(reader, (struct item){line, NULL, "", line->text, .audience = reader->audience});
-    else if (!is_rating || reader->has_item || (!reader->group && reader->list.item_count))
+    else if (!is_rating || reader->has_item ||
+             (!reader->group && (reader->list.item_count || reader->header)))
         unused_say(job, line, TEXT_OUTLINE_NO_ITEM);
     else if (outline_matches("confiden[tc]ial\\b|an[oó]n[yi]m|\\bwaive|not be (?:shared|shown)",
                              line->text))
         unused_say(job, line, TEXT_OUTLINE_PRIVACY);
     else if (!reader->group)
-        reader->list.introduction =
-            outline_join(job, reader->list.introduction, "\n\n", line->text);
+        outline_extend(job, &reader->list.introduction, "\n\n", line->text);
+    else if (!precedes_items(line))
+        unused_say(job, line, TEXT_OUTLINE_NO_ITEM);
     else if (!strstr(reader->group->guidance, line->text))
-        reader->group->guidance = outline_join(job, reader->group->guidance, "\n\n", line->text);
+        outline_extend(job, &reader->group->guidance, "\n\n", line->text);
 }
 
 static void read_line(struct reader *reader, const struct line *line)
@@ -318,11 +366,14 @@ static void read_line(struct reader *reader, const struct line *line)
     if (line->type == LINE_SHEET) {
         unsigned named =
             audience_named(line->text) ? audience_named(line->text) : audience_in_title(line->text);
-        *reader =
-            (struct reader){job, reader->list, .sheet = line, .audience = named ? named : EVERYONE};
+        *reader = (struct reader){job, reader->list, .sheet = line, .has_lists = reader->has_lists,
+                                  .audience = named ? named : EVERYONE};
     } else if (line->type == LINE_HEADING && audience_in_title(line->text) &&
                audience_named(line->text)) {
         reader->audience = audience_named(line->text);
+        reader->group = NULL;
+    } else if (line->type == LINE_HEADING && outline_matches(INSTRUCTIONS, line->text) &&
+               line[1].type == LINE_TEXT) {
         reader->group = NULL;
     } else if (line->type == LINE_HEADING) {
         begin_group(reader, line, outline_replace(job, "(?<=.):$", line->text, ""));
@@ -334,6 +385,8 @@ static void read_line(struct reader *reader, const struct line *line)
                                        .audience = reader->audience});
     } else if (line->type == LINE_TEXT) {
         read_text(reader, line);
+    } else if (reader->header && strcmp(line->whole, reader->header->whole) == 0) {
+        return; /* Each section or page may repeat it. */
     } else if (is_header(reader, line)) {
         read_header(reader, line);
     } else if (reader->header) {
@@ -347,9 +400,10 @@ struct item_list outline_items(struct outline *job, const char *field)
 {
     const struct line *lines = outline_lines(job, field);
     struct reader reader = {job, .list.introduction = "", .audience = EVERYONE};
-    size_t count = 0;
-    while (lines[count].type)
-        count++;
+    size_t count = 0, listed = 0;
+    for (; lines[count].type; count++)
+        listed += lines[count].type == LINE_ITEM || lines[count].type == LINE_ROW;
+    reader.has_lists = listed > 1;
     reader.list.groups = outline_keep(job, g_new0(struct item_group, count + 1));
     reader.list.items = outline_keep(job, g_new0(struct item, count + 1));
     for (const struct line *line = lines; line->type; line++) {

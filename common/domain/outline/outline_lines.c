@@ -39,6 +39,13 @@ const char *outline_join(struct outline *job, const char *first, const char *sep
     return outline_format(job, "%s%s%s", first, first[0] && second[0] ? separator : "", second);
 }
 
+void outline_extend(struct outline *job, const char **text, const char *separator, const char *more)
+{
+    const char *old = *text;
+    *text = outline_join(job, old, separator, more);
+    (void)g_ptr_array_remove_fast(job->memory, (void *)old);
+}
+
 /* ---- patterns ---- */
 
 /* Each pattern is compiled once, since most run on every line or cell. */
@@ -117,12 +124,19 @@ char *outline_clean(struct outline *job, const char *text)
 
 char *outline_one_line(struct outline *job, const char *text)
 {
-    return g_strstrip(outline_replace(job, "\\s{2,}|[\t\n]", outline_clean(job, text), " "));
+    char *line = g_strdelimit(outline_clean(job, text), "\t\n", ' '), *end = line;
+    for (const char *at = line; *at; at++) {
+        if (at[0] != ' ' || at[1] != ' ')
+            *end++ = *at;
+    }
+    *end = '\0';
+    return g_strstrip(line);
 }
 
 char *outline_as_cell(struct outline *job, const char *text)
 {
-    return outline_replace(job, "\\|", outline_one_line(job, text), "\\\\|");
+    g_auto(GStrv) parts = g_strsplit(outline_one_line(job, text), "|", -1);
+    return outline_keep(job, g_strjoinv("\\|", parts));
 }
 
 static char *unescaped(struct outline *job, const char *text)

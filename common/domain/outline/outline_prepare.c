@@ -1,7 +1,7 @@
 /* All guessing about a document's layout.  It only rewrites the box and the fields, where people see and correct it. */
 #include "outline.h"
 
-enum { WRAPPED_LINE_MIN = 50 };
+enum { WRAPPED_LINE_MIN = 50, TITLE_LINES = 3 };
 
 #define BULLET "[•·▪■◦○●‣➢➤►❖\\x{f000}-\\x{f0ff}]"
 
@@ -119,7 +119,8 @@ static bool looks_like_heading(const struct outline *job, const struct line *lin
                outline_matches("^" VIGNETTE
                                " #?(?:\\d|[a-f]|one|two|three)(?: ?[:.(–—-].{0,120})?$",
                                line->text);
-    if (!is_short_label(line) || !next->type || g_unichar_islower(g_utf8_get_char(line->text)))
+    if (!is_short_label(line) || outline_is_paper_blank(line) || !next->type ||
+        g_unichar_islower(g_utf8_get_char(line->text)))
         return false;
     if (line->type == LINE_ITEM)
         return has_items(job) && !line->level &&
@@ -130,7 +131,8 @@ static bool looks_like_heading(const struct outline *job, const struct line *lin
     if (next->type != LINE_TEXT)
         return next->type == LINE_ITEM || next->type == LINE_ROW;
     if (has_items(job))
-        return (line->follows_gap || !line[-1].type) && !next->follows_gap;
+        return (line->follows_gap || !line[-1].type || line[-1].type == LINE_ROW) &&
+               !next->follows_gap;
     return !is_short_label(next) &&
            (line->follows_gap || !line[-1].type || outline_matches("[.?!]$", line[-1].text));
 }
@@ -145,6 +147,18 @@ static void mark_headings(struct outline *job, struct line *lines)
     for (struct line *line = lines; line->type; line++) {
         if (looks_like_heading(job, line))
             line->whole = outline_format(job, "# %s", line->whole);
+    }
+}
+
+/* If the first vignette is called so, the headings above it belong to the introduction. */
+static void unmark_cover(struct outline *job, struct line *lines)
+{
+    struct line *first = lines;
+    while (first->type && !outline_matches("^# " VIGNETTE " #?(?:1|a|one)\\b", first->whole))
+        first++;
+    for (struct line *line = lines; first->type && line < first; line++) {
+        if (line->type == LINE_HEADING)
+            line->whole = outline_as_cell(job, line->text);
     }
 }
 
@@ -167,22 +181,36 @@ static void move_to_field(struct outline *job, json_t *typed, const char *field,
         first->is_removed = true;
 }
 
+/* Without Word's own style, it is a line at the top that names the kind, perhaps below a letterhead. */
+static struct line *find_title(const struct outline *job, struct line *lines)
+{
+    static const char kinds[] =
+        "code of|código de|agreement|acuerdo|competenc(?:ies|ias|y )|rating(?! scale)|"
+        "referenc|\\bexam(?:en|ination)?\\b|part (?:two|2)";
+    for (struct line *line = lines; line->type; line++) {
+        if (line->type == LINE_TITLE)
+            return line;
+    }
+    for (struct line *line = lines + (lines->type == LINE_SHEET); line - lines < TITLE_LINES;
+         line++) {
+        bool heads_items =
+            line->type && has_items(job) && line[1].type == LINE_ITEM && !line[1].follows_gap;
+        if ((line->type != LINE_TEXT && line->type != LINE_HEADING) || !is_short_label(line) ||
+            heads_items || outline_matches("^" VIGNETTE "|:$", line->text))
+            return NULL;
+        /* Among plain lines, "Cultural competencies" may be an item or an area. */
+        bool may_be_item =
+            has_items(job) && line[-1].type && line->type == LINE_TEXT && line[1].type != LINE_ROW;
+        if (!may_be_item && outline_matches(kinds, line->text))
+            return line;
+    }
+    return NULL;
+}
+
 static void lift_title(struct outline *job, json_t *typed, const char *field, struct line *lines)
 {
-    struct line *line = lines + (lines->type == LINE_SHEET);
-    bool names_kind = (line->type == LINE_TEXT || line->type == LINE_HEADING) &&
-                      is_short_label(line) &&
-                      outline_matches("code of|código "
-                                      "de|agreement|acuerdo|competenc|rating|referenc|\\bexam(?:en|"
-                                      "ination)?\\b|part (?:two|2)",
-                                      line->text) &&
-                      !outline_matches("^" VIGNETTE "|:$", line->text) &&
-                      !(has_items(job) && line[1].type == LINE_ITEM && !line[1].follows_gap);
-    for (struct line *other = lines; other->type && line->type != LINE_TITLE; other++) {
-        if (other->type == LINE_TITLE)
-            line = other;
-    }
-    if (line->type != LINE_TITLE && !names_kind)
+    struct line *line = find_title(job, lines);
+    if (!line)
         return;
     move_to_field(job, typed, field, line->text, line, line + 1);
     unsigned audience = audience_in_title(line->text);
@@ -199,7 +227,8 @@ static void lift_title(struct outline *job, json_t *typed, const char *field, st
 static bool names_scale(const struct line *line)
 {
     return outline_matches(
-        "^(?:rating )?(?:scale|escala|score|rating|value|points|puntaje):?(?: \\| [^|]+)?$",
+        "^(?:rating )?(?:scale|escala|key|legend|score|rating|value|points|puntaje):?(?: \\| "
+        "[^|]+)?$",
         line->text);
 }
 
@@ -208,18 +237,24 @@ static void lift_scale(struct outline *job, json_t *typed, const char *field, st
     for (struct line *line = lines; line->type; line++) {
         struct line *first = line, *end = line;
         const char *scale = "";
-        while (names_scale(first - 1))
+        while (line - first < TITLE_LINES && names_scale(first - 1))
             first--;
+        bool is_announced =
+            first < line ||
+            outline_matches(
+                "^[01]\\W+(?:never|rarely|not yet|not at all|poor|strongly disagree)(?:$|:)",
+                line->whole);
         for (; end->type == line->type; end++) {
+            if (end > line && outline_number(end->whole) == 1 && outline_number(line->whole) == 1)
+                break; /* Numbered items follow. */
             const char *text =
                 outline_replace(job, "^(?:rating )?(?:scale|escala): ", end->whole, "");
             if (!outline_matches(SCALE_LINE, text) ||
-                (first == line && !outline_matches("^(?:- )?\\d+ ?=", text)))
+                (!is_announced && !outline_matches("^(?:- )?\\d+ ?=", text)))
                 break;
             text = outline_replace(job, SCALE_LINE, text, "\\1 = \\2");
-            scale =
-                outline_join(job, scale, "\n",
-                             outline_replace(job, "(?:[,;]| \\|)? (\\d+) ?= ?", text, "\n\\1 = "));
+            outline_extend(job, &scale, "\n",
+                           outline_replace(job, "(?:[,;]| \\|)? (\\d+) ?= ?", text, "\n\\1 = "));
         }
         if (strchr(scale, '\n')) {
             move_to_field(job, typed, field, scale, first, end);
@@ -235,7 +270,7 @@ static void lift_rubric(struct outline *job, json_t *typed, struct line *lines)
     while (first->type && !outline_is_rubric_header(job, first))
         first++;
     for (end = first; end->type == LINE_ROW || outline_stated_pass(job, end); end++)
-        rubric = outline_join(job, rubric, "\n", end->whole);
+        outline_extend(job, &rubric, "\n", end->whole);
     if (rubric[0])
         move_to_field(job, typed, "rubric", rubric,
                       first - outline_matches("^(?:\\w+ )?r[uú]brica?:?$", first[-1].text), end);
@@ -243,7 +278,10 @@ static void lift_rubric(struct outline *job, json_t *typed, struct line *lines)
 
 static void propose_exam_rules(struct outline *job, json_t *typed)
 {
-    const char *required = "", *pass;
+    static const char must_answer[] =
+        "(?|\\banswer " VIGNETTE " (\\d),? and (?:either|one of)\\b|" VIGNETTE
+        " (\\d) is required)";
+    const char *required = "", *stated_required = NULL, *pass;
     int vignettes = 0;
     for (const struct line *line = outline_lines(job, "rubric"); line->type; line++) {
         if ((pass = outline_stated_pass(job, line)))
@@ -252,13 +290,16 @@ static void propose_exam_rules(struct outline *job, json_t *typed)
     for (const struct line *line = outline_lines(job, "outline"); line->type; line++) {
         vignettes += outline_begins_vignette(line);
         if (outline_begins_vignette(line) && outline_matches(REQUIRED_NOTE, line->text))
-            required = outline_join(job, required, ", ", wf_number(vignettes));
+            outline_extend(job, &required, ", ", wf_number(vignettes));
+        if (!vignettes && !stated_required)
+            stated_required = outline_capture(job, must_answer, line->text, 1);
         if (!vignettes && outline_stated_answers(job, line))
             (void)propose(job, typed, "answer", wf_number(outline_stated_answers(job, line)));
         if (!vignettes && (pass = outline_stated_pass(job, line)))
             (void)propose(job, typed, "pass", pass);
     }
-    (void)propose(job, typed, "required", required);
+    (void)propose(job, typed, "required",
+                  required[0] || !stated_required ? required : stated_required);
 }
 
 /* Stores the changed lines, and reads them again. */
@@ -283,6 +324,8 @@ static void prepare_box(struct outline *job, json_t *typed, const char *box, con
     lines = rewrite(job, typed, lines);
     indent_subitems(lines);
     mark_headings(job, lines);
+    if (job->kind == WF_MATERIAL_EXAM)
+        unmark_cover(job, lines);
     wf_put_text(typed, box, written(job, lines));
 }
 

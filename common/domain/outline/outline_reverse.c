@@ -5,11 +5,6 @@
 #include "wf_exam_form.h"
 #include "wf_form.h"
 
-static const struct outline_fields {
-    const char *box, *title, *scale;
-} in_english = {"outline", "title", "scale"},
-  in_spanish = {"spanish", "spanishTitle", "spanishScale"};
-
 /* Moves the text that was written so far into a field. */
 static void fill(struct outline *job, json_t *typed, const char *field)
 {
@@ -73,25 +68,25 @@ static void fill_competencies(struct outline *job, json_t *typed, const json_t *
 }
 
 static void fill_prose(struct outline *job, json_t *typed, const struct wf_ethics *text,
-                       const struct outline_fields *fields)
+                       const char *box, const char *title)
 {
     if (!text)
         return;
-    wf_put_text(typed, fields->title, text->title);
-    wf_put_text(typed, fields->box, unwrapped(job, text->text));
+    wf_put_text(typed, title, text->title);
+    wf_put_text(typed, box, unwrapped(job, text->text));
 }
 
 static void fill_rating(struct outline *job, json_t *typed, const struct wf_form *form,
-                        const struct outline_fields *fields)
+                        const char *box, const char *title, const char *scale)
 {
     bool is_table = false;
     if (!form)
         return;
-    wf_put_text(typed, fields->title, form->title);
+    wf_put_text(typed, title, form->title);
     for (int32_t i = 0; i < form->scale_count; i++)
         g_string_append_printf(job->text, "%d = %s\n", form->scale[i].value,
                                outline_as_cell(job, form->scale[i].label));
-    fill(job, typed, fields->scale);
+    fill(job, typed, scale);
     for (int32_t i = 0; i < form->item_count; i++)
         is_table |= form->items[i].categories || form->items[i].age_lines;
     g_string_append_printf(job->text, "%s\n%s", unwrapped(job, form->introduction),
@@ -112,7 +107,7 @@ static void fill_rating(struct outline *job, json_t *typed, const struct wf_form
                 g_string_append_printf(job->text, "- %s\n", outline_as_cell(job, item->text));
         }
     }
-    fill(job, typed, fields->box);
+    fill(job, typed, box);
 }
 
 /* Returns how many comments the row has. */
@@ -192,13 +187,13 @@ json_t *wf_outline_of(const struct wf_material *material)
         fill_exam(&job, typed, material->body);
     } else if (material->kind == WF_MATERIAL_RATING) {
         wf_put_text(typed, "ageLines", audience_age_line_codes(&job, material->age_lines));
-        fill_rating(&job, typed, material->body, &in_english);
-        fill_rating(&job, typed, material->spanish, &in_spanish);
+        fill_rating(&job, typed, material->body, "outline", "title", "scale");
+        fill_rating(&job, typed, material->spanish, "spanish", "spanishTitle", "spanishScale");
     } else if (material->kind == WF_MATERIAL_COMPETENCIES) {
         fill_competencies(&job, typed, material->body);
     } else {
-        fill_prose(&job, typed, material->body, &in_english);
-        fill_prose(&job, typed, material->spanish, &in_spanish);
+        fill_prose(&job, typed, material->body, "outline", "title");
+        fill_prose(&job, typed, material->spanish, "spanish", "spanishTitle");
     }
     outline_close(&job);
     return typed;

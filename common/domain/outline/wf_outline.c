@@ -3,7 +3,7 @@
 
 #include "wf_materials.h"
 
-enum { QUOTE_MAX = 60, LINES_MAX = 2000, FINDINGS_MAX = 2 * LINES_MAX };
+enum { QUOTE_MAX = 60, LINES_MAX = 2000, SIGNS_MAX = 1000, FINDINGS_MAX = 2 * LINES_MAX };
 
 /* Findings stay in the order of their lines. */
 static size_t index_for(const json_t *findings, const struct line *line)
@@ -35,6 +35,26 @@ void outline_count(struct outline *job, size_t count, const char *one, const cha
         wf_append(job->counts, json_string(wf_counted(count, one, many)));
 }
 
+/* The time to split a line grows with the square of its parts. */
+static bool check_field_size(struct outline *job, const char *field)
+{
+    struct line line = {.field = field, .whole = "", .number = 1};
+    int signs = 0;
+    for (const char *at = outline_clean(job, wf_text_in(job->typed, field)); *at; at++) {
+        line.number += *at == '\n' && at[1];
+        signs = *at == '\n' ? 0 : signs + (strchr("|\t,;=\"", *at) != NULL);
+        if (signs > SIGNS_MAX) {
+            problem_say(job, &line, TEXT_OUTLINE_LONG_LINE);
+            return false;
+        }
+    }
+    if (line.number > LINES_MAX)
+        problem_say(job, FIELD(field), TEXT_OUTLINE_TOO_MANY,
+                    {"count", wf_counted(line.number, "line", "lines")},
+                    {"max", wf_number(LINES_MAX)});
+    return line.number <= LINES_MAX;
+}
+
 bool outline_check_size(struct outline *job)
 {
     size_t bytes =
@@ -48,15 +68,8 @@ bool outline_check_size(struct outline *job)
     }
     json_object_foreach((json_t *)job->typed, field, value)
     {
-        size_t lines = 0;
-        for (const char *at = outline_clean(job, wf_text_in(job->typed, field)); *at; at++)
-            lines += *at == '\n';
-        if (lines > LINES_MAX) {
-            problem_say(job, FIELD(field), TEXT_OUTLINE_TOO_MANY,
-                        {"count", wf_counted(lines, "line", "lines")},
-                        {"max", wf_number(LINES_MAX)});
+        if (!check_field_size(job, field))
             return false;
-        }
     }
     return true;
 }
@@ -70,13 +83,19 @@ const char *outline_check_length(struct outline *job, const struct line *line, c
     return text;
 }
 
+bool outline_is_paper_blank(const struct line *line)
+{
+    if (line->type != LINE_TEXT && line->type != LINE_ROW)
+        return false;
+    if (outline_matches("^(?:(?:\\S+ )?(?:name|date|signature|applicant):|[_ |-])++$", line->whole))
+        return true;
+    return outline_matches("sign|name|date|firma|nombre|fecha|comment|title", line->whole) &&
+           outline_matches("^(?:[^_,.]{1,40}+__[ /_]*+)+$", line->whole);
+}
+
 bool outline_skips(struct outline *job, const struct line *line)
 {
-    bool is_blank = (line->type == LINE_TEXT || line->type == LINE_ROW) &&
-                    outline_matches("^(?:[_ "
-                                    "|-]+|(?=.*(?:sign|name|date|firma|nombre|fecha|comment|title))"
-                                    "(?:[^_,.]{1,40}+_{3,}+[ /_]*+)+)$",
-                                    line->whole);
+    bool is_blank = outline_is_paper_blank(line);
     if (line->type == LINE_TITLE)
         unused_say(job, line, TEXT_OUTLINE_OTHER_TITLE);
     else if (is_blank)
