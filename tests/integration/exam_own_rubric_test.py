@@ -2,11 +2,12 @@
 """An association's own exam, two of three vignettes on five criteria of 1 to 4, along each way that a paper can go."""
 import pathlib
 import re
+import shutil
 
 from exam_installation import ASSOCIATION, PORTAL, Examiner, ExamInstallation
 from portals import HttpPortal
 from remedy import remedy
-from system import wait_until
+from system import ROOT, wait_until
 from workspace import Workspace
 
 import mailbox_reader
@@ -72,14 +73,17 @@ def assert_only_answered(page):
 def check_missing_rules(exams):
     for head, words in (('rule_pack = "ours"', 'no rule pack "ours"'), ('rule_pack = "asap-1"', "has a pass mark")):
         assert words in install(exams, head=head) and words in exams.said("status")
-    assert "cannot be scored" not in install(exams)
+    shutil.copy(pathlib.Path(ROOT, "tests/released/own-43bc138e/exam/rules/prairie.conf"), pathlib.Path(exams.state, "own/exam/rules"))
+    assert "without the pack's weights" in install(exams, head='rule_pack = "prairie"')
+    said = install(exams)
+    assert "cannot be scored" not in said and "No exam form uses this rule pack" in said
 
 
 def check_examinees_get_nothing(exams):
     """The second applicant is a redactor, and the third is the only reader, under a second ID."""
     writer, redacting, reading = exams.cases[:3]
     enrolled = Examiner(0)
-    enrolled.address = f"applicant{reading.number}@home.example"
+    exams.publish(*reading.person_events(reading.person, reading.name, enrolled.address))
     exams.enrol(enrolled)
     exams.doors.ctl("operators", "add", "examinee", "--role", "redactor", "--person", redacting.person, "--as", "ann")
     barred = reader.sign_in(wait_until("a welcome", lambda: [each.entry for each in mailbox_reader.letters(exams.state) if each.entry])[-1])
@@ -95,8 +99,14 @@ def check_examinees_get_nothing(exams):
     wait_until("no reader", lambda: exams.word(handle) == "unassignable")
     assert [row["seats"] for row in exams.doors.ctl("exam", "workload")] == [0]
     exams.publish(reading.event("application.withdrawn", {"reason": "moved-away"}))
+    exams.addresses()
+    exams.wait_quiet()
+    sit(exams, redacting)
+    wait_until("a check", lambda: "/check/" in redactor.get(redactor.base))
+    redactor.check_papers()
     wait_until("an offer after the withdrawal", lambda: exams.doors.ctl("exam", "workload")[0]["seats"])
-    exams.publish(enrolled.events(reading, active=False)[-1])
+    exams.publish(enrolled.events(reading, active=False)[-1], redacting.event("application.withdrawn", {"reason": "moved-away"}))
+    exams.wait_quiet()
 
 
 def check_third_reader_and_appeal(exams, readers):
@@ -134,8 +144,9 @@ def check_wrong_scale_and_committee(exams, readers):
     handle = exams.sealed(before | {handle})
     readers.score(13, 17, 15)
     wait_until("the committee", lambda: exams.word(handle) == "committee")
-    exams.doors.ctl("exam", "split", handle, *(f"{each}=3" for each in CRITERIA), "--members", "ann", "--reason", "Agreed", "--as", "ann")
+    exams.doors.ctl("exam", "split", handle, ",".join(f"{each}=3" for each in CRITERIA), "--members", "ann", "--reason", "Agreed", "--as", "ann")
     assert result(exams, case, 2) == ("passed", 15, 20, 75)
+    assert sorted((row["form"], len(row["agreement"])) for row in exams.doors.ctl("exam", "stats")) == [("edited", 6), ("ours", 6)]
 
 
 def check_groups(exams):
