@@ -5,6 +5,7 @@ import pathlib
 import re
 import urllib.parse
 
+import materials
 import records
 from files_house import MASS, VIRGINIA, files_house
 from portals import fetch
@@ -145,6 +146,23 @@ def scores_are_compared_only_within_one_form(house, robin, case):
     assert all(words in text for words in ("different forms", "Visits on time", "Knocks first")), text
 
 
+def a_request_outlives_its_published_version(house, robin):
+    first = materials.publish(robin, MASS, "rating", file="rating-forms.xlsx", title="Our rating")
+    materials.take_effect(house.system)
+    case = house.draft("Parker Example")
+    link = open_form(house, case.raters[0])
+    items = items_at(link)
+    assert len(items) == 24 and "about 20 minutes" in house.letter(case.raters[0].email, "/rate/")
+    assert SAMPLE_ITEM in read(open_form(house, house.draft("Val Example", VIRGINIA).raters[0]))
+    materials.publish(robin, MASS, "rating", file="rating-form-ifs.docx", categories=["FA"])
+    materials.take_effect(house.system)
+    materials.retire(robin, MASS, first)
+    materials.take_effect(house.system)
+    assert len(items_at(replace_rater(house, case, case.raters[1]))) == 33
+    assert items_at(link) == items
+    send(link, answers(link, 5))
+
+
 def main():
     with files_house() as house:
         robin = house.workspace.add("coordinator", MASS)
@@ -157,6 +175,7 @@ def main():
         add_file(house, "largest", "2002-01-01", LARGEST)
         the_largest_form_takes_the_longest_answers(house, robin)
         scores_are_compared_only_within_one_form(house, robin, case)
+        a_request_outlives_its_published_version(house, robin)
         house.system.wait_quiet()
         assert records.damage_and_repair(house.system, {"reference/ratings"})
         assert SAMPLE_ITEM in read(early) and read(early).count(" checked>") == 14

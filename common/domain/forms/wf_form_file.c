@@ -128,10 +128,10 @@ static int read_section(cfg_t *cfg, struct wf_form_section *section, struct wf_e
 /* Earlier releases knew only these sections, and stored a rating's means in this order, whatever the file's. */
 static const char *const fixed_sections[] = {"reflection", "working-with-others", "thinking"};
 
-static bool has_fixed_order(cfg_t *cfg, const struct wf_material *material)
+static bool has_fixed_order(cfg_t *cfg, unsigned count, const struct wf_material *material)
 {
-    bool is_fixed = material->origin != WF_MATERIAL_PUBLISHED &&
-                    cfg_size(cfg, "domain") == G_N_ELEMENTS(fixed_sections);
+    bool is_fixed =
+        material->origin != WF_MATERIAL_PUBLISHED && count == G_N_ELEMENTS(fixed_sections);
     for (size_t i = 0; is_fixed && i < G_N_ELEMENTS(fixed_sections); i++)
         is_fixed = cfg_gettsec(cfg, "domain", fixed_sections[i]) != NULL;
     return is_fixed;
@@ -142,7 +142,7 @@ static int read_sections(cfg_t *cfg, struct wf_form *form, struct wf_error *erro
     unsigned count = cfg_size(cfg, "domain");
     if (count < 1 || count > WF_FORM_SECTIONS_MAX)
         return wf_conf_wrong(cfg, error, "a form has 1 to %d domains", WF_FORM_SECTIONS_MAX);
-    bool is_fixed = has_fixed_order(cfg, form->material);
+    bool is_fixed = has_fixed_order(cfg, count, form->material);
     for (unsigned i = 0; i < count; i++) {
         cfg_t *section = is_fixed ? cfg_gettsec(cfg, "domain", fixed_sections[i])
                                   : cfg_getnsec(cfg, "domain", i);
