@@ -330,11 +330,14 @@ static bool is_in_plain_list(const struct line *line)
                before->text);
 }
 
-static bool precedes_items(const struct line *line)
+/* Whether a paragraph stands where the introduction or a section's guidance does. */
+static bool introduces_items(const struct reader *reader, const struct line *line)
 {
+    if (!reader->group)
+        return !reader->list.item_count && !reader->header;
     while (line->type == LINE_TEXT || line->type == LINE_TITLE)
         line++;
-    return line->type == LINE_ITEM || line->type == LINE_ROW;
+    return !reader->has_item && (line->type == LINE_ITEM || line->type == LINE_ROW);
 }
 
 static void read_text(struct reader *reader, const struct line *line)
@@ -346,16 +349,13 @@ static void read_text(struct reader *reader, const struct line *line)
     else if (!reader->has_lists && is_in_plain_list(line) &&
              role_named(job, line->text) != COLUMN_TEXT)
         add_item(reader, (struct item){line, NULL, "", line->text, .audience = reader->audience});
-    else if (!is_rating || reader->has_item ||
-             (!reader->group && (reader->list.item_count || reader->header)))
+    else if (!is_rating || !introduces_items(reader, line))
         unused_say(job, line, TEXT_OUTLINE_NO_ITEM);
     else if (outline_matches("confiden[tc]ial\\b|an[oó]n[yi]m|\\bwaive|not be (?:shared|shown)",
                              line->text))
         unused_say(job, line, TEXT_OUTLINE_PRIVACY);
     else if (!reader->group)
         outline_extend(job, &reader->list.introduction, "\n\n", line->text);
-    else if (!precedes_items(line))
-        unused_say(job, line, TEXT_OUTLINE_NO_ITEM);
     else if (!strstr(reader->group->guidance, line->text))
         outline_extend(job, &reader->group->guidance, "\n\n", line->text);
 }
