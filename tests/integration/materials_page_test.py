@@ -9,7 +9,10 @@ import materials
 from files_house import MASS, VIRGINIA, files_house
 from materials import EXAM, document, draft, id_of, publish
 from owners import Owners
+from story import application
 from vault import SCRIPT
+
+import cast
 
 HOME = f"/staff/{MASS}/materials"
 RATING = {"outline": "# Listening\n- Listens to parents.\n- Keeps commitments.", "scale": "1 = Not yet\n2 = Often\n3 = Always"}
@@ -60,6 +63,26 @@ def every_document_is_previewed(house):
     shows(draft(house.chris, MASS, "exam", file="exam-mentor-clinical.docx", rubric_file="exam-rubric.xlsx"), "15 of 20", "Continue to publish")
     page = draft(house.robin, MASS, "ethics", title="Ours", outline="We <b>listen</b>.", spanishTitle="Nuestro", spanish="Escuchamos.")
     shows(shows(page, "We <b>listen</b>.").submit("Show", lang="es"), "Escuchamos.", without=["listen"])
+
+
+def the_editors_examples_work(house):
+    for kind, fields in ("ethics", {}), ("competencies", {}), ("rating", RATING), ("exam", EXAM):
+        member = house.chris if kind == "exam" else house.robin
+        examples = re.findall('<p class="letter">(.*?)</p>', member.get(f"{HOME}/{kind}/edit").html, re.S)
+        assert examples, kind
+        for example in examples:
+            shows(draft(member, MASS, kind, **fields | {"outline": example}), "Continue to publish", without=["did not use"])
+
+
+def every_field_survives_another_save(house):
+    rating = RATING | {"title": "Form", "categories": ["FA", "FS"], "ageLines": ["ECMH"], "spanishTitle": "Formulario",
+                       "spanish": "# Escuchar\n- Escucha.\n- Cumple.", "spanishScale": "1 = Aún no\n2 = A menudo\n3 = Siempre"}
+    exam = EXAM | {"language": "es", "answer": "2", "required": "1", "names": "Ottoline"}
+    for member, kind, fields in (house.robin, "rating", rating), (house.chris, "exam", exam):
+        sent = draft(member, MASS, id_of(draft(member, MASS, kind, **fields))).follow("Edit the draft").fields("Save and preview")
+        assert set(sent) == {*fields, "revision", "form-token"}, sent
+        for name, value in fields.items():
+            assert "".join(sent[name]).split() == "".join(value).split(), (name, sent[name])
 
 
 def publishing_and_retiring_say_what_changes(house):
@@ -132,24 +155,25 @@ def the_largest_versions_come_back_whole(house):
 def a_corrected_exam_can_retire_the_old_one(house):
     first = publish(house.chris, MASS, "exam", **EXAM)
     page = draft(house.chris, MASS, first, title="Part Two, fall", outline=EXAM["outline"].replace("the door", f"the door of {MASS}"))
-    page = shows(page, "names your association").follow("Continue to publish")
+    page = shows(page, "names your association", "list those names").follow("Continue to publish")
     shows(page, "names your association", "6 of 8", "third", "Retire “Part Two, spring”").submit("Publish")
     assert sum("Part Two, " in row for row in in_use(house.robin, "exam")) == 2
-    page = draft(house.chris, MASS, first, title="Part Two, corrected").follow("Continue to publish")
-    shows(page, without=["names your association"]).submit("Publish", retires="yes")
+    page = draft(house.chris, MASS, first, title="Part Two, corrected", names="Ottoline").follow("Continue to publish")
+    shows(page, without=["names your association", "list those names"]).submit("Publish", retires="yes")
     assert re.findall(r"Part Two, (\w+)", str(in_use(house.robin, "exam"))) == ["corrected", "fall"]
 
 
 def exams_stay_secret(house):
-    ada = house.workspace.add("chief-reader", "network", name="Ada Applicant")
-    needed, other = (publish(ada, "network", "exam", **EXAM | {"categories": [category]}) for category in ("MHM_C", "MHM_P"))
+    ada = house.workspace.add("chief-reader", "network", name="Ada Applicant", email="applicant10@home.example")
+    needed, other = (publish(ada, "network", "exam", **EXAM | {"categories": [category]}) for category in ("MHM_P", "MHM_C"))
     shows(house.chris.get(f"{HOME}/{needed}"), *EXAM_WORDS, without=["Retire"])
     for member in house.robin, house.workspace.add("auditor", MASS, name="Ash Prototype"):
         shows(member.get(f"{HOME}/{needed}"), "The chief reader looks after exams", without=EXAM_WORDS)
         shows(member.get(f"/staff/{MASS}/record"), "Published a version: Exam", without=[*EXAM_WORDS, "Part Two"])
 
-    case = house.draft("Ada Applicant")
-    house.office.tell(case.event("application.category.changed", {"category": "MHM_C", "ageLine": "IMH", "changedOn": str(house.office.today())}))
+    cast.TODAY = house.office.today()
+    case = application(10, "portal", "mentor")
+    house.office.tell(*case.opening())
     house.system.wait_quiet()
     for step in "", "/edit", "/publish":
         shows(ada.get(f"/staff/network/materials/{needed}{step}"), "Your own open application", without=EXAM_WORDS)
@@ -202,7 +226,8 @@ def main():
     with files_house() as house:
         house.robin = house.workspace.add("coordinator", MASS)
         house.chris = house.workspace.add("chief-reader", MASS, name="Chris Markwell")
-        for check in (samples_are_marked_and_adopted, every_document_is_previewed, publishing_and_retiring_say_what_changes,
+        for check in (samples_are_marked_and_adopted, every_document_is_previewed, the_editors_examples_work,
+                      every_field_survives_another_save, publishing_and_retiring_say_what_changes,
                       problems_and_bad_files_lose_nothing, colleagues_do_not_overwrite_each_other, the_largest_versions_come_back_whole,
                       a_corrected_exam_can_retire_the_old_one, exams_stay_secret, each_keeps_to_their_own, a_long_list_is_folded):
             check(house)

@@ -90,8 +90,8 @@ const json_t *materials_put_findings(struct page *page, json_t *model, enum wf_m
                                      const json_t *typed);
 /* The model of exam_preview.html, which the page keeps. */
 json_t *materials_exam_model(struct page *page, const struct wf_material *exam);
-/* For materials_exam_notes.html: the association's name, if this is an exam that has it. */
-void materials_flag_association(struct page *page, json_t *model,
-                                const struct materials_version *version);
+/* For materials_exam_notes.html: whether an exam names the association, or lists none of its own names. */
+void materials_put_exam_notes(struct page *page, json_t *model,
+                              const struct materials_version *version);
 
 #endif

@@ -107,7 +107,7 @@ const json_t *materials_put_findings(struct page *page, json_t *model, enum wf_m
     FOR_EACH_IN (finding, json_object_get(result, "unused"))
         wf_append(unused, json_string(materials_finding(page, finding)));
     FOR_EACH_IN (count, json_object_get(result, "counts"))
-        counts = page_join(page, counts, ", ", json_string_value(count));
+        counts = page_join(page, counts, " · ", json_string_value(count));
     wf_put_text(model, "counts", counts);
     return json_object_get(result, "problems");
 }
@@ -130,13 +130,17 @@ static void flag_if_named(json_t *model, const char *text, const char *name,
         wf_put_text(model, "named_association", name);
 }
 
-/* Readers serve all associations, so a name in the exam would tell them where the writer applied. */
-void materials_flag_association(struct page *page, json_t *model,
-                                const struct materials_version *version)
+void materials_put_exam_notes(struct page *page, json_t *model,
+                              const struct materials_version *version)
 {
     struct wf_branding branding;
-    if (version->kind != WF_MATERIAL_EXAM || !version->is_ours || !page->policy)
+    if (version->kind != WF_MATERIAL_EXAM || !version->is_ours || !version->text[0])
         return;
+    wf_put_flag(model, "lacks_names",
+                version->is_draft && staff_is(materials_typed(page, version), "names", ""));
+    if (!page->policy)
+        return;
+    /* Readers serve all associations, so a name in the exam would tell them where the writer applied. */
     flag_if_named(model, version->text, page->association, 0);
     flag_if_named(model, version->text, page->policy->name, G_REGEX_CASELESS);
     if (staff_read_branding(page, &branding))

@@ -103,7 +103,7 @@ void materials_preview(struct page *page)
     }
     if (version.is_draft && !version.refusal[0])
         put_findings(page, model, &version);
-    materials_flag_association(page, model, &version);
+    materials_put_exam_notes(page, model, &version);
     struct wf_material *material = materials_parse(&version);
     if (material)
         put_preview(page, model, material);

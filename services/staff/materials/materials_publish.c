@@ -61,7 +61,7 @@ static void put_changes(struct page *page, json_t *model, const struct materials
     wf_put_flag(model, "has_spanish", material->spanish != NULL);
     wf_put_text(model, "receivers", materials_audience_names(page, &usage, audiences));
     wf_put_text(model, "on_samples", materials_audience_names(page, &usage, on_samples));
-    materials_flag_association(page, model, version);
+    materials_put_exam_notes(page, model, version);
 }
 
 /* The exam from which this draft was begun, unless it is retired already. */

@@ -122,8 +122,7 @@ static json_t *row_of(const struct wf_material *material)
 static void take_draft(void *rows, struct wf_bytes member, struct wf_bytes value)
 {
     g_autofree char *id = g_strndup((const char *)member.data, member.length);
-    (void)json_object_set_new(rows, id,
-                              json_loadb((const char *)value.data, value.length, 0, NULL));
+    wf_put(rows, id, json_loadb((const char *)value.data, value.length, 0, NULL));
 }
 
 /* "list": slices of rows for the files, the published versions, and the scope's drafts. */
