@@ -37,6 +37,21 @@ static void take_id(struct wf_payload_reader *reader, char id[static WF_ID_MAX +
     (void)wf_fail(reader->error, WF_INVALID, "%s is not a valid ID", member);
 }
 
+static void choose_form(const struct ratings_policy *policy, Endorse__V1__RatingRequested *request,
+                        wf_time now)
+{
+    const struct wf_association *association =
+        wf_policy_association(policy->book, request->association);
+    if (!association)
+        return;
+    const struct wf_material_need need = {
+        request->association, (int)request->category, (int)request->age_line,
+        wf_policy_local_date(policy->book, association, now), now};
+    const struct wf_form *form = wf_form_for(policy->forms, &need);
+    request->form = (char *)(form ? form->name : "");
+    request->form_version = form ? form->version : 0;
+}
+
 int ratings_pin_form(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                      struct wf_buffer *kept, struct wf_error *error)
 {
@@ -44,32 +59,33 @@ int ratings_pin_form(void *service, const struct wf_event_meta *meta, struct wf_
     Endorse__V1__RatingRequested *request = (Endorse__V1__RatingRequested *)wf_unpack(
         &endorse__v1__rating_requested__descriptor, payload, &ratings->arena);
     if (request) {
-        const struct wf_form *form =
-            ratings_choose_form(&ratings->policy, request->association, (int32_t)request->category,
-                                (int32_t)request->age_line, meta->happened);
-        request->form = (char *)(form ? form->name : "");
-        request->form_version = form ? form->version : 0;
+        choose_form(&ratings->policy, request, meta->happened);
         wf_pack(&request->base, kept);
     }
     wf_arena_clear(&ratings->arena);
     return request ? 0 : wf_fail(error, WF_INVALID, "The payload cannot be read.");
 }
 
-static int decode_asked(const Endorse__V1__RatingRequested *from, struct ratings_event *event,
+static int decode_asked(const struct ratings_service *service,
+                        const Endorse__V1__RatingRequested *from, struct ratings_event *event,
                         struct wf_error *error)
 {
     struct wf_payload_reader reader = {.error = error};
     take_id(&reader, event->rater_id, from->rater_id, "raterId");
     take_id(&reader, event->applicant_id, from->applicant_id, "applicantId");
     PAYLOAD_TEXT(&reader, event->association, from, association);
-    PAYLOAD_TEXT(&reader, event->form, from, form);
+    Endorse__V1__RatingRequested pinned = *from;
+    /* A request that was parked before an upgrade names no form, and must not be lost. */
+    if (!pinned.form[0])
+        choose_form(&service->policy, &pinned, event->meta.happened);
+    PAYLOAD_TEXT(&reader, event->form, &pinned, form);
     if (!reader.bad && !wf_id_is_valid(event->association))
         return wf_fail(error, WF_INVALID, "association is not a valid ID");
     event->kind = RATINGS_EVENT_ASKED;
     event->request = from->request;
     event->category = (int32_t)from->category;
     event->age_line = (int32_t)from->age_line;
-    event->form_version = from->form_version;
+    event->form_version = pinned.form_version;
     event->role = (int32_t)from->role;
     event->waived = from->waived;
     event->is_corrected = from->is_corrected;
@@ -222,7 +238,7 @@ int ratings_decode(void *service, const ProtobufCMessage *payload, void *event,
     struct ratings_event *ratings = event;
     switch (ratings->meta.message) {
     case WF_MESSAGE_RATING_REQUESTED:
-        return decode_asked((const Endorse__V1__RatingRequested *)payload, ratings, error);
+        return decode_asked(service, (const Endorse__V1__RatingRequested *)payload, ratings, error);
     case WF_MESSAGE_RATING_WAIVER_CHANGED:
         ratings->kind = RATINGS_EVENT_WAIVER;
         ratings->request = ((const Endorse__V1__RatingWaiverChanged *)payload)->request;

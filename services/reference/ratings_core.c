@@ -98,18 +98,6 @@ bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, w
 
 /* ---- forms ---- */
 
-const struct wf_form *ratings_choose_form(const struct ratings_policy *policy,
-                                          const char *association_id, int32_t category,
-                                          int32_t age_line, wf_time now)
-{
-    const struct wf_association *association = wf_policy_association(policy->book, association_id);
-    if (!association)
-        return NULL;
-    wf_date today = wf_policy_local_date(policy->book, association, now);
-    return wf_form_for(policy->forms,
-                       &(struct wf_material_need){association_id, category, age_line, today, now});
-}
-
 const struct wf_form *ratings_asked_form(const struct ratings_policy *policy,
                                          const struct ratings_request *request,
                                          struct wf_form *copy)
@@ -342,9 +330,7 @@ static struct wf_verdict rule_ask(struct turn *turn)
     if (after->applicant_id[0] && !is_same_application(after, event))
         return wf_refused(RATINGS_APPLICATION_DIFFERS);
     const struct wf_form *form =
-        event->form[0] ? wf_form_named(turn->policy->forms, event->form, event->form_version)
-                       : ratings_choose_form(turn->policy, event->association, event->category,
-                                             event->age_line, turn->now);
+        wf_form_named(turn->policy->forms, event->form, event->form_version);
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
     memcpy(after->applicant_id, event->applicant_id, sizeof after->applicant_id);

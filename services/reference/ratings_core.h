@@ -109,7 +109,7 @@ struct ratings_event {
     char applicant_id[WF_ID_MAX + 1];
     char association[RATINGS_ASSOCIATION_MAX + 1];
     int32_t category, age_line, role;
-    char form[WF_FORM_ID_MAX + 1]; /* as journaled; "" if an earlier release kept the message */
+    char form[WF_FORM_ID_MAX + 1]; /* "" if none fits */
     int32_t form_version;
     bool may_change;
     wf_time not_before;                  /* of the first letter */
@@ -159,10 +159,6 @@ struct wf_verdict ratings_step(const void *policy, const void *before, const voi
 wf_time ratings_next_deadline(const void *policy, const void *state);
 bool ratings_hold(const void *state, const char **broken);
 
-/* The form that a new request gets, or NULL. */
-const struct wf_form *ratings_choose_form(const struct ratings_policy *policy,
-                                          const char *association_id, int32_t category,
-                                          int32_t age_line, wf_time now);
 /* The request's form with only its items, in `copy`.  NULL if the form is gone. */
 const struct wf_form *ratings_asked_form(const struct ratings_policy *policy,
                                          const struct ratings_request *request,

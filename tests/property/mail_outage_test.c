@@ -84,6 +84,8 @@ static void live_ratings(const struct wf_association *association, int outage, i
 {
     const struct ratings_policy policy = {.book = book, .forms = forms};
     struct ratings_event event = {.kind = RATINGS_EVENT_ASKED,
+                                  .form = "rating",
+                                  .form_version = 1,
                                   .request = 1,
                                   .rater_id = "r",
                                   .applicant_id = "a",
@@ -494,6 +496,8 @@ END_TEST
 START_TEST(a_link_keeps_the_named_day)
 {
     struct ratings_event event = {.kind = RATINGS_EVENT_ASKED,
+                                  .form = "rating",
+                                  .form_version = 1,
                                   .request = 1,
                                   .rater_id = "r",
                                   .applicant_id = "a",

@@ -81,6 +81,8 @@ static struct ratings_event event_of(enum ratings_event_kind kind)
                                   .category = 5,
                                   .age_line = 1,
                                   .role = 1,
+                                  .form = "small",
+                                  .form_version = 3,
                                   .waived = true,
                                   .answers = ratings_answers(0)};
     bool writes = kind == RATINGS_EVENT_DRAFT || kind == RATINGS_EVENT_SUBMITTED ||

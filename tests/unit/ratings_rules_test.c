@@ -45,6 +45,8 @@ static struct wf_verdict ask(uint32_t request, const char *rater, wf_time now)
     strcpy(event.association, "PA");
     event.category = 5;
     event.age_line = 1;
+    strcpy(event.form, "small");
+    event.form_version = 3;
     return step(now);
 }
 
@@ -367,7 +369,7 @@ START_TEST(new_requests_are_checked)
     ck_assert_uint_eq(step(ratings_day(0)).reason, RATINGS_ASSOCIATION_UNKNOWN);
     memset(&state, 0, sizeof state);
     strcpy(event.association, "PA");
-    event.category = 99;
+    event.form[0] = '\0';
     ck_assert_uint_eq(step(ratings_day(0)).reason, RATINGS_FORM_UNKNOWN);
 }
 END_TEST

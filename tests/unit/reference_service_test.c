@@ -39,6 +39,8 @@ START_TEST(a_request_under_the_shipped_rules_ends_at_a_local_midnight)
     char text[WF_TIME_TEXT];
     struct wf_buffer waiting = {0};
     event = (struct ratings_event){.kind = RATINGS_EVENT_ASKED,
+                                   .form = "rating",
+                                   .form_version = 1,
                                    .request = 1,
                                    .rater_id = "R-1",
                                    .applicant_id = "P-1",
@@ -61,6 +63,20 @@ START_TEST(a_request_under_the_shipped_rules_ends_at_a_local_midnight)
     ck_assert_ptr_nonnull(
         strstr(wf_buffer_string(&waiting), "by April 30, 2026, the request closes"));
     wf_buffer_fini(&waiting);
+}
+END_TEST
+
+START_TEST(a_parked_request_without_a_form_gets_that_of_its_day)
+{
+    static struct ratings_event event = {.meta.message = WF_MESSAGE_RATING_REQUESTED};
+    struct wf_error error = {0};
+    Endorse__V1__RatingRequested request = ENDORSE__V1__RATING_REQUESTED__INIT;
+    request.rater_id = (char *)"R-1";
+    request.applicant_id = (char *)"P-1";
+    request.association = (char *)"MassAIMH";
+    event.meta.happened = instant("2027-01-01T12:00:00Z");
+    ck_assert_int_eq(ratings_decode(&service, &request.base, &event, &error), 0);
+    ck_assert_int_eq(event.form_version, 2);
 }
 END_TEST
 
