@@ -116,6 +116,9 @@ def check_the_day(office):
     office.registrar.sign_in()
     office.chief.sign_in()
     assert [row["name"] for row in office.answers(office.registrar, "sitting") if SECRET in str(row)] == [office.first]
+    page = office.registrar.get(f"{office.sitting}/do/move")
+    says(page.submit("Move them", sittingOn=office.day, sittingTime="Noon", examinee=[office.imported.id, office.sent.id]), "Moved: 2")
+    says(office.workspace.add("coordinator", ASSOCIATION).get(f"{BASE}/record"), "its questions are open to registrars")
 
 
 def check_portal(office):
