@@ -112,7 +112,7 @@ def check_scheduling(office):
 def check_the_day(office):
     says(office.trial(office.registrar), "secret until the day", "Nothing new is ready")
     assert SECRET not in str(office.answers(office.registrar, "sitting"))
-    office.exams.advance("2d")
+    office.exams.advance("3d")
     office.registrar.sign_in()
     office.chief.sign_in()
     assert [row["name"] for row in office.answers(office.registrar, "sitting") if SECRET in str(row)] == [office.first]

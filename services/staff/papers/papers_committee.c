@@ -103,7 +103,8 @@ void committee_show(struct page *page)
                                : NULL;
     if (!form || (page->web.is_post && vote(page, json_object_get(form, "criteria"))))
         return;
-    if (wf_flag_in(paper, "is_mine") && wf_flag_in(form, "isSecret")) {
+    if (wf_flag_in(form, "isSecret") && !wf_flag_in(paper, "isScored") &&
+        !wf_flag_in(paper, "isReleased")) {
         page_show(page, "committee_secret.html", wf_text_in(paper, "paper"), json_incref(paper));
         return;
     }

@@ -62,6 +62,7 @@ const char *sittings_chosen_form(const struct staff_form *form, const json_t *ex
     if (!is_valid && !wf_text_in(menu, "problem")[0]) {
         page_problem(form->page, key, TEXT_CHOOSE_FORM);
         wf_put_text(menu, "problem", page_error_of(form->page, key));
+        wf_put_text(menu, "marks", page_invalid_of(form->page, key));
     }
     json_t *choice = wf_list_find(json_object_get(menu, "choices"), "value", name);
     if (choice)

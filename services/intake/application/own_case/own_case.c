@@ -486,27 +486,21 @@ static int find_need(const struct own *own, const struct person_state *applicant
     return result;
 }
 
-int own_person_could_need(struct intake *intake, const char *person, const struct wf_material *exam,
-                          bool *could, struct wf_error *error)
-{
-    const struct own own = {.intake = intake};
-    *could = false;
-    if (exam->origin == WF_MATERIAL_SAMPLE)
-        return 0;
-    g_autofree struct person_state *applicant = g_new0(struct person_state, 1);
-    return own_load_person(&own, person, applicant, error)
-               ? -1
-               : find_need(&own, applicant, exam, could, error);
-}
-
 int own_could_need(struct own *own, const struct wf_material *exam, bool *could,
                    struct wf_error *error)
 {
+    *could = false;
+    if (exam->origin == WF_MATERIAL_SAMPLE)
+        return 0;
     g_autoptr(GPtrArray) closed = own_closed_records(own);
     int result = 0;
-    *could = false;
-    for (guint i = 0; result == 0 && !*could && i < closed->len; i++)
-        result = own_person_could_need(own->intake, closed->pdata[i], exam, could, error);
+    for (guint i = 0; result == 0 && i < closed->len; i++) {
+        struct person_state *applicant = g_new0(struct person_state, 1);
+        result = own_load_person(own, closed->pdata[i], applicant, error);
+        if (result == 0)
+            result = find_need(own, applicant, exam, could, error);
+        g_free(applicant);
+    }
     return result;
 }
 

@@ -65,9 +65,6 @@ int own_is_helped_by(struct own *own, const char *subject, bool *is,
 /* Whether an open application of the member's own, or of a namesake, could get this exam.  A sample is no secret. */
 int own_could_need(struct own *own, const struct wf_material *exam, bool *could,
                    struct wf_error *error) WF_MUST_CHECK;
-/* The same for one person's record, such as that of a redactor without an account. */
-int own_person_could_need(struct intake *intake, const char *person, const struct wf_material *exam,
-                          bool *could, struct wf_error *error) WF_MUST_CHECK;
 /* Sets `part` to OWN_TIED if, by a record or an address, the member is a rater, a provider, or a
  * present or former advisor.  OWN_NAMESAKE: one of these, or a work supervisor, has the member's
  * name. */
