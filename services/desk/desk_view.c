@@ -100,7 +100,7 @@ static json_t *answers_model(const struct desk_view *view)
         const char *text = answer_of(view->text, prompt->id);
         if (!text)
             continue;
-        json_t *row = wf_exam_prompt_model(prompt);
+        json_t *row = wf_exam_prompt_model(view->form, i);
         wf_put_text(row, "words", wf_counted(count_words(text), TEXT_WORD, TEXT_WORDS));
         wf_put(row, "paragraphs", numbered_paragraphs(view, text, &paragraphs));
         wf_append(answers, row);

@@ -116,6 +116,7 @@ def check_third_reader_and_appeal(exams, readers):
     desk.press(code, "accept")
     for page in (desk.press(code, "open"), desk.get(f"{desk.base}/seat/{code}/print")):
         assert_only_answered(page)
+        assert "Vignette 3: About Linnea" in page
         assert "<p>a) Who?</p><p>b) Why?</p>" in page and not re.search("Nowhereville|Feedback|invented sample", page)
     readers.score(14, 15, 14)
     assert result(exams, case) == ("not-passed", 14, 20, 75)

@@ -4,6 +4,7 @@
 #include "check_main.h"
 #include "desk_assets.h"
 #include "desk_view.h"
+#include "page.h"
 #include "page_site.h"
 #include "wf_materials.h"
 #include "wf_template.h"
@@ -130,9 +131,8 @@ START_TEST(text_is_paragraphs_and_an_empty_answer_is_one)
     struct wf_buffer html = {0};
     struct wf_error error = {0};
     json_t *model = model_of(SEAT_OPENED);
-    ck_assert_msg(
-        !wf_template_render(wf_asset_bytes(desk_assets, "text.html"), model, &html, &error), "%s",
-        error.text);
+    ck_assert_msg(!page_template(desk_assets, "text.html", "en", model, &html, &error), "%s",
+                  error.text);
     wf_buffer_append(&html, "", 1);
     const char *page = (const char *)html.data;
     ck_assert_ptr_nonnull(strstr(page, "<p>First &lt;b&gt;[NAME]&lt;/b&gt;.</p>"));

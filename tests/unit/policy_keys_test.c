@@ -166,6 +166,7 @@ START_TEST(values_without_an_effect_are_told_and_still_load)
         {"exam_reviewers = 3", "exam_reviewers"},
         {"exam_reconciliation = average", "exam_reconciliation"},
         {"exam_part2_pass_percent = 70", "exam_part2_pass_percent"},
+        {"exam_part2_pass_percent = 80", "exam_part2_pass_percent"},
         {"cohorts = true", "cohorts"},
         {"cycle_base_year = 2024", "cycle_base_year"},
         {"renewal_late_fee = 25", "renewal_late_fee"},

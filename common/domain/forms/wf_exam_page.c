@@ -43,11 +43,17 @@ json_t *wf_exam_questions(const char *text)
     return wf_exam_paragraphs(spaced);
 }
 
-json_t *wf_exam_prompt_model(const struct wf_exam_prompt *prompt)
+json_t *wf_exam_prompt_model(const struct wf_exam_form *form, int32_t index)
 {
+    const struct wf_exam_prompt *prompt = &form->prompts[index];
     json_t *model = json_object();
     wf_put_text(model, "id", prompt->id);
-    wf_put_text(model, "title", prompt->title);
+    /* Where examinees choose, the instructions call vignettes by their numbers. */
+    if (form->answer_count < form->prompt_count && !g_str_has_prefix(prompt->title, "Vignette"))
+        wf_put_said(model, "title", TEXT_EXAM_NUMBERED, {"number", wf_number(index + 1)},
+                    {"title", prompt->title});
+    else
+        wf_put_text(model, "title", prompt->title);
     wf_put(model, "vignette", wf_exam_paragraphs(prompt->vignette));
     wf_put(model, "question", wf_exam_questions(prompt->question));
     return model;
@@ -165,7 +171,7 @@ json_t *wf_exam_preview(const struct wf_exam_form *form, const char *rules_dir)
     json_t *model = json_object(), *prompts = json_array(), *criteria = json_array();
     bool has_choice = form->answer_count < form->prompt_count;
     for (int32_t i = 0; i < form->prompt_count; i++) {
-        json_t *prompt = wf_exam_prompt_model(&form->prompts[i]);
+        json_t *prompt = wf_exam_prompt_model(form, i);
         wf_put_flag(prompt, "is_required", has_choice && form->prompts[i].is_required);
         wf_append(prompts, prompt);
     }

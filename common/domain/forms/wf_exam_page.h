@@ -11,7 +11,7 @@ json_t *wf_exam_paragraphs(const char *text);
 /* The same, but each line that begins like "a)" or "1." is a paragraph too. */
 json_t *wf_exam_questions(const char *text);
 /* The model of exam_vignette.html. */
-json_t *wf_exam_prompt_model(const struct wf_exam_prompt *prompt);
+json_t *wf_exam_prompt_model(const struct wf_exam_form *form, int32_t index);
 /* The model of exam_criterion.html, with the level of `points` checked, if there is one. */
 json_t *wf_exam_criterion_model(const struct wf_exam_form *form, int32_t index, int32_t points);
 /* The model of exam_preview.html.  It has the text `problem` if papers of this form could not be scored. */

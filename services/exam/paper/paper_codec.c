@@ -4,6 +4,7 @@
 #include "rubric_core.h"
 #include "rule_pack_file.h"
 
+#include <glib.h>
 #include <string.h>
 
 static void take_rubric(struct wf_payload_reader *reader, const Endorse__V1__PaperSealed *from,
@@ -16,7 +17,7 @@ static void take_rubric(struct wf_payload_reader *reader, const Endorse__V1__Pap
         EXAM_NEED(reader, criterion->name, from->criteria[i], criterion);
         criterion->min = from->criteria[i]->min;
         criterion->max = from->criteria[i]->max;
-        if (criterion->min < 0 || criterion->max <= criterion->min ||
+        if (criterion->min < 0 || criterion->max < MAX(criterion->min, 1) ||
             criterion->max > ADJUDICATE_POINTS_MAX)
             exam_complain(reader, "a criterion has an invalid range");
     }
