@@ -90,6 +90,9 @@ static const char *const wrong[][2] = {
     {HEAD "item \"own\" { area = \"lore\" text = \"A\" }", "no area \"lore\""},
     {HEAD "item \"own\" { area = \"law\" }", "needs a text"},
     {HEAD "item \"own\" { area = \"law\" text = \"A\" categories = {IFA} }", "no \"IFA\""},
+    {HEAD "area \"play\" { title = \"Play\" }\n" ITEM, "no area \"law\""},
+    {HEAD "area \"law\" {}\n" ITEM, "needs a title"},
+    {HEAD "area \"The law\" { title = \"Law\" }\n", "a code is"},
     {HEAD ITEM ITEM, "own"}};
 
 START_LOOP_TEST(a_mistake_is_named, 0, G_N_ELEMENTS(wrong))
@@ -125,6 +128,95 @@ START_TEST(a_category_has_a_limit)
     const struct wf_materials *lists = read_with(text->str, &error);
     ck_assert_msg(lists, "%s", error.text);
     ck_assert_ptr_null(read_with(g_string_append(text, ITEM)->str, &error));
+}
+END_TEST
+
+START_TEST(areas_have_a_limit)
+{
+    struct wf_error error = {0};
+    g_autoptr(GString) text = g_string_new(HEAD);
+    for (int i = 0; i <= WF_COMPETENCY_AREAS_MAX; i++) {
+        ck_assert_msg(read_with(text->str, &error), "%s", error.text);
+        g_string_append_printf(text, "area \"a%d\" { title = \"A\" }\n", i);
+    }
+    ck_assert_ptr_null(read_with(text->str, &error));
+}
+END_TEST
+
+static const char own_list[] =
+    HEAD "title = Ours area z { title = Play } area a { title = Rest }\n"
+         "item 'TF-3' { area = a text = Naps categories = {FA} age_lines = {IMH} }\n"
+         "item '1.1' { area = z text = Blocks categories = {FA} age_lines = {IMH} }\n"
+         "item '1.2' { area = z text = Sand categories = {MHS} age_lines = {ECMH} }\n";
+#define SPANISH_ITEMS                                                                              \
+    "item 'TF-3' { text = Siestas } item '1.1' { text = Bloques } item '1.2' { text = Arena }\n"
+
+START_TEST(own_areas_keep_their_order_in_both_languages)
+{
+    struct wf_error error = {0};
+    ck_assert_ptr_null(wf_material_parse("competencies-1", own_list, SPANISH_ITEMS, &error));
+    struct wf_material *list = wf_material_parse(
+        "competencies-1", own_list,
+        "area a { title = Descanso } area z { title = Juego }\n" SPANISH_ITEMS, &error);
+    ck_assert_msg(list, "%s", error.text);
+    json_auto_t *page = wf_competencies_page(list, "es", FA, IMH);
+    const json_t *areas = json_object_get(page, "areas");
+    ck_assert_str_eq(list->title, "Ours");
+    ck_assert_str_eq(wf_text_in(json_array_get(areas, 0), "area_title"), "Juego");
+    ck_assert_str_eq(wf_text_in(json_array_get(areas, 1), "first"), "TF-3");
+    wf_material_free(list);
+}
+END_TEST
+
+static struct wf_material *publish(struct wf_materials *book, const char *id, const char *text,
+                                   wf_time since)
+{
+    struct wf_material *list = wf_material_parse(id, text, "", NULL);
+    ck_assert_ptr_nonnull(list);
+    list->since = since;
+    wf_materials_add(book, list);
+    return list;
+}
+
+START_TEST(a_published_list_is_only_for_those_with_items)
+{
+    static const int needs[][3] = {
+        {FA, IMH, true}, {MHS, ECMH, true}, {FA, ECMH, false}, {MENTOR, IMH, false}};
+    struct wf_materials *book = wf_materials_new();
+    (void)publish(book, "competencies-1", own_list, 0);
+    for (size_t i = 0; i < G_N_ELEMENTS(needs); i++) {
+        struct wf_material_need need = {"VAIMH", needs[i][0], needs[i][1], 0, 0};
+        ck_assert_int_eq(wf_material_choose(book, WF_MATERIAL_COMPETENCIES, &need) != NULL,
+                         needs[i][2]);
+    }
+    ck_assert_ptr_null(wf_competencies_by_date(book, "VAIMH", IN_2027));
+    ck_assert_ptr_null(wf_material_parse("competencies-2", HEAD, "", NULL));
+    wf_materials_free(book);
+}
+END_TEST
+
+static const struct {
+    bool has_list;
+    wf_time now;
+    const char *words;
+} sayings[] = {{true, 30, "Blocks; Naps; own"},
+               {false, 30, "Towers; Naps; own"},
+               {false, 15, "Blocks; Naps; own"},
+               {false, 5, "Towers; Naps; own"}};
+
+START_LOOP_TEST(a_code_has_the_words_of_its_own_list, 0, G_N_ELEMENTS(sayings))
+{
+    struct wf_materials *book = wf_materials_new();
+    struct wf_buffer text = {0};
+    json_auto_t *codes = json_pack("[sss]", "1.1", "TF-3", "own");
+    const struct wf_material *first = publish(book, "competencies-1", own_list, 10);
+    (void)publish(book, "competencies-2", HEAD "item '1.1' { area = law text = Towers }", 20);
+    strcpy(publish(book, "competencies-3", HEAD ITEM, 0)->association, "MassAIMH");
+    struct wf_material_need need = {.association = "VAIMH", .now = sayings[_i].now};
+    wf_competencies_say(book, sayings[_i].has_list ? first : NULL, &need, codes, &text);
+    ck_assert_str_eq(wf_buffer_string(&text), sayings[_i].words);
+    wf_buffer_fini(&text);
+    wf_materials_free(book);
 }
 END_TEST
 

@@ -150,6 +150,7 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
             if (wf_flag_in(row, "dropped") || strcmp(wf_text_in(row, "completedOn"), since) < 0 ||
                 hundredths > HOURS_MOST || names_the_erased(row) || is_there(row, there, source))
                 continue;
+            wf_put_text(row, "source", source);
             wf_put_text(row, "amount", apply_hours_words(visit, hundredths));
             wf_put_flag(row, "is_training", kind == TRAININGS);
             wf_put_flag(row, "goes_on",
@@ -327,6 +328,42 @@ bool apply_correct_copies(struct visit *visit, const json_t *was, const json_t *
     return has_followed;
 }
 
+static const json_t *list_of(struct page *page, const char *application)
+{
+    return json_object_get(page_ask(page, WF_MESSAGE_OWN_FILE_ASKED,
+                                    page_format(page, "intake/application/%s", application),
+                                    json_pack("{s:s}", "part", "competencies")),
+                           "items");
+}
+
+/* Another list may give "1.1" to another competency, so a copy goes by the words.  NULL: the code would mislead. */
+static const char *code_in(const json_t *to, const json_t *from, const char *code)
+{
+    const json_t *was = wf_list_find(from, "code", code), *is = wf_list_find(to, "code", code);
+    if (!was || are_same(was, is, "text"))
+        return code;
+    const json_t *moved = wf_list_find(to, "text", wf_text_in(was, "text"));
+    if (moved)
+        return wf_text_in(moved, "code");
+    return is && strpbrk(code, G_CSET_DIGITS) ? NULL : code;
+}
+
+static void convert_codes(struct visit *visit, json_t *entry)
+{
+    const json_t *had = json_object_get(entry, "competencies");
+    if (!had || !wf_text_in(entry, "source")[0])
+        return;
+    const json_t *from = list_of(visit->page, wf_text_in(entry, "source"));
+    const json_t *to = list_of(visit->page, wf_text_in(visit->model, "id"));
+    json_t *codes = json_array();
+    FOR_EACH_IN (old, had) {
+        const char *code = code_in(to, from, json_string_value(old));
+        if (code)
+            wf_append(codes, json_string(code));
+    }
+    wf_put(entry, "competencies", codes);
+}
+
 /* Returns the sentence for the next page. */
 static const char *copy(struct visit *visit, const json_t *chosen, bool is_for_renewal)
 {
@@ -348,6 +385,11 @@ void apply_known(struct page *page)
     if (!offers)
         return;
     const json_t *chosen = chosen_of(page, offers);
+    FOR_EACH_IN (entry, chosen) {
+        convert_codes(&visit, entry);
+    }
+    if (page_is_waiting(page))
+        return;
     const struct apply_kind *kind = apply_kind_named(page_field(page, "of"));
     const char *no_room = kind == TRAININGS ? TEXT_KNOWN_NO_ROOM : TEXT_COPIES_NO_ROOM;
     apply_done(&visit, page_format(page, "/entries?of=%s", kind->name),

@@ -88,12 +88,27 @@ static const char *without_list(struct page *page, const char *words)
     return page_format(page, "%s", g_strstrip(rest->str));
 }
 
+/* One short label can begin another, so a line means the longest that it begins with. */
+static bool names_met(const json_t *items, const char *marks, const char *line)
+{
+    size_t met = 0, unmet = 0;
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const char *text = wf_text_in(json_array_get(items, i), "text");
+        size_t *longest = is_marked(marks, i) ? &met : &unmet;
+        if (g_str_has_prefix(line, text))
+            *longest = MAX(*longest, strlen(text));
+    }
+    return met > unmet;
+}
+
 bool files_asks_for_met(const json_t *items, const char *marks, const char *words)
 {
-    bool asks = false;
-    for (size_t i = 0; strstr(words, TEXT_UNMET) && i < json_array_size(items); i++)
-        asks |= is_marked(marks, i) && strstr(words, wf_text_in(json_array_get(items, i), "text"));
-    return asks;
+    static const char bullet[] = "\n- ";
+    for (const char *at = strstr(words, TEXT_UNMET); at && (at = strstr(at + 1, bullet));) {
+        if (names_met(items, marks, at + strlen(bullet)))
+            return true;
+    }
+    return false;
 }
 
 const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
