@@ -79,7 +79,7 @@ def check_newer_key(system, rules):
 def check_first_own_files(system):
     """Every kind of file is read anew, though the installation started without any of its own."""
     own = pathlib.Path(system.state, "own")
-    for name, readers in (("forms/ours.conf", "reference gateway"), ("forms/ours.competencies", "intake"),
+    for name, readers in (("forms/ours.conf", "intake reference gateway"), ("forms/ours.competencies", "intake"),
                           ("ethics/MassAIMH.txt", "intake renewal gateway courier"), ("mail/rating-request.txt", "courier"),
                           ("exam/forms/ours.conf", "intake exam desk"), ("exam/rules/ours.conf", "intake exam")):
         (own / name).write_text("a mistake\n")
