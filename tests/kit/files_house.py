@@ -73,12 +73,12 @@ class House:
 
 
 @contextlib.contextmanager
-def files_house(others=(VIRGINIA,), settings="", editions=RULES):
-    """others: the associations that the portal serves besides MassAIMH."""
+def files_house(others=(VIRGINIA,), settings="", editions=RULES, options=()):
+    """others: the associations that the portal serves besides MassAIMH.  options: those of deploy/run."""
     with tempfile.TemporaryDirectory() as rules, contextlib.closing(Relay()) as relay:
         shutil.copytree(os.path.join(ROOT, "deploy", "policy"), rules, dirs_exist_ok=True)
         for association, lines in editions.items():
             with open(os.path.join(rules, f"{association}.conf"), "a", encoding="utf-8") as file:
                 file.write('edition "2026-02-02" {\n' + "".join(f"  {line} # assumed\n" for line in lines) + "}\n")
-        with System(settings=f'policy_dir = "{rules}"\n' + relay.settings() + settings) as system:
+        with System(*options, settings=f'policy_dir = "{rules}"\n' + relay.settings() + settings) as system:
             yield House(system, relay, rules, others)
