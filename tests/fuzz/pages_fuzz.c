@@ -24,7 +24,7 @@ static void rating(const uint8_t *data, size_t size)
                                         .scale_count = 1,
                                         .scale = {{.value = 1}},
                                         .item_count = 2,
-                                        .items = {{.id = "a"}, {.id = "b", .domain = 1}}};
+                                        .items = {{.id = "a"}, {.id = "b", .section = 1}}};
     (void)page_fields_read(post, (struct wf_bytes){data, size}, false);
     for (void *at = json_object_iter(post); at; at = json_object_iter_next(post, at)) {
         const char *value = json_string_value(json_array_get(json_object_iter_value(at), 0));

@@ -345,7 +345,7 @@ static void verb_essay(const struct words *words, struct application_event *even
     if (atoi(word_or(words, 2, "2")) != 2)
         essay->refusal = APPLICATION_REASON_ANSWERS_DIFFER;
     essay->form_known = strcmp(word_or(words, 3, "known"), "known") == 0;
-    (void)snprintf(essay->form, sizeof essay->form, "%s", word_or(words, 4, ""));
+    (void)snprintf(essay->form, sizeof essay->form, "%.40s", word_or(words, 4, ""));
     essay->form_categories = 1 << 7;
 }
 /* retake <part> <asked> <sitting> */
