@@ -231,6 +231,8 @@ END_TEST
 
 /* ---- typed and pasted ---- */
 
+#define VIGNETTES "# A\nAda cries.\nWhy?\n# B\nBo naps.\nWhy?\n# C\nCy eats.\nWhy?"
+
 static const struct {
     const char *name;
     enum wf_material_kind kind;
@@ -476,7 +478,7 @@ static const struct {
                              "Care |  | None | Fair: Some | Strong: Much"}},
     {"required only by the introduction", WF_MATERIAL_EXAM,
      "Vignette 2 is required.\n# A\nAda cries.\nWhy?\n# B\nBo naps.\nWhy?",
-     .published = {"required", "2"}},
+     .fields = {{"answer", "all"}}, .published = {"required", "2"}},
     {"points round down", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"
@@ -508,6 +510,14 @@ static const struct {
      "a) Why?\n",
      .fields = {{"answer", "3"}, {"required", "2, 7"}},
      .problems = "outline:1 outline:2 outline:3 required:0 outline:3"},
+    {"a number to answer in other words", WF_MATERIAL_EXAM, "Answer any two vignettes.\n" VIGNETTES,
+     .problems = "answer:0"},
+    {"a required vignette in other words", WF_MATERIAL_EXAM,
+     "Respond to 2 of the 3 vignettes. Vignette 1 is mandatory.\n" VIGNETTES,
+     .problems = "required:0"},
+    {"a free choice", WF_MATERIAL_EXAM, "Answer any two vignettes.\n" VIGNETTES,
+     .fields = {{"answer", "2"}, {"required", "None"}}, .published = {"required", "none"}},
+    {"no introduction", WF_MATERIAL_EXAM, VIGNETTES, .published = {"answer", "all"}},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

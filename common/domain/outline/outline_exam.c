@@ -203,11 +203,19 @@ static void write_choice(struct outline *job, const struct line *lines, struct v
     const char *typed = outline_replace(job, " of \\w+$", outline_field(job, "answer"), "");
     int required = read_required(job, vignettes, count);
     int answer = outline_matches("^(?:all)?$", typed) ? count : count_named(typed);
+    /* An introduction can say this in endless ways, and a default must not contradict it. */
+    if (!typed[0] && count > 1 && lines < vignettes->heading) {
+        problem_say(job, FIELD("answer"), TEXT_OUTLINE_NO_ANSWER, {"max", wf_number(count)});
+        return;
+    }
     if (answer < MAX(required, 1) || answer > count) {
         problem_say(job, FIELD("answer"), TEXT_OUTLINE_BAD_ANSWER,
                     {"min", wf_number(MAX(required, 1))}, {"max", wf_number(count)});
         return;
     }
+    /* With only one to answer, a required vignette would leave no choice. */
+    if (answer > 1 && answer < count && !outline_field(job, "required")[0])
+        problem_say(job, FIELD("required"), TEXT_OUTLINE_NO_REQUIRED);
     if (answer == required && answer < count)
         problem_say(job, FIELD("answer"), TEXT_OUTLINE_NO_CHOICE);
     for (const struct line *line = lines; line < vignettes->heading; line++) {

@@ -170,9 +170,9 @@ static void fill_exam(struct outline *job, json_t *typed, const struct wf_exam_f
     fill(job, typed, "rubric");
     wf_put_text(typed, "language", form->language);
     wf_put_text(typed, "names", names);
-    wf_put_text(typed, "required", required);
-    if (form->answer_count < form->prompt_count)
-        wf_put_text(typed, "answer", wf_number(form->answer_count));
+    bool has_choice = form->answer_count < form->prompt_count;
+    wf_put_text(typed, "required", has_choice && !required[0] ? "none" : required);
+    wf_put_text(typed, "answer", has_choice ? wf_number(form->answer_count) : "all");
     if (form->pass_percent)
         wf_put_text(typed, "pass", outline_format(job, "%d%%", form->pass_percent));
 }

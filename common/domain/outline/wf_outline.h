@@ -10,8 +10,8 @@
  *   language                 exams, like all below: "en" (if empty) or "es"
  *   rubric                   the row "Criterion | Look for | 1 | 2 | 3", then a row for each criterion
  *   pass                     "75%" or "15 of 20"
- *   answer                   how many vignettes an examinee answers (empty: all)
- *   required                 the numbers of the required vignettes: "1, 3"
+ *   answer                   how many vignettes an examinee answers: "2" or "all"
+ *   required                 the numbers of the required vignettes: "1, 3" or "none"
  *   names                    the vignettes' people and places, between commas or on lines
  *
  * A finding is {field, line, quote, message}.  `line` counts from 1, and is 0 for a whole field.  `quote` is the start of
