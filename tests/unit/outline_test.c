@@ -518,6 +518,12 @@ static const struct {
     {"a free choice", WF_MATERIAL_EXAM, "Answer any two vignettes.\n" VIGNETTES,
      .fields = {{"answer", "2"}, {"required", "None"}}, .published = {"required", "none"}},
     {"no introduction", WF_MATERIAL_EXAM, VIGNETTES, .published = {"answer", "all"}},
+    {"an answer without a number at the end of a scale", WF_MATERIAL_RATING,
+     "Scale: 1 = Minimal, 2 = Good, if asked, 3 = Exceptional, N/A = not observed\n# Play\n- Waits",
+     .fields = {{"scale", ""}}, .unused = "scale:4",
+     .published = {"scale", "1 = Minimal\n2 = Good, if asked\n3 = Exceptional"}},
+    {"two answers in a line of the scale", WF_MATERIAL_RATING, "# Play\n- Waits",
+     .fields = {{"scale", "1 = Never\n2 = Often 3 = Always"}}, .problems = "scale:2"},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"
@@ -541,6 +547,18 @@ START_LOOP_TEST(a_text_is_read_or_its_lines_are_named, 0, G_N_ELEMENTS(cases))
     if (fields)
         assert_like(cases[_i].name, wf_text_in(fields, cases[_i].published.name),
                     cases[_i].published.value);
+}
+END_TEST
+
+START_TEST(a_scale_from_zero_is_told_how_to_change)
+{
+    json_auto_t *typed = fuzz_fields();
+    wf_put_text(typed, "outline", "# Play\n- Waits");
+    wf_put_text(typed, "scale", "0 = Never\n1 = Often");
+    json_auto_t *result = convert(WF_MATERIAL_RATING, typed);
+    assert_like("zero",
+                wf_text_in(json_array_get(json_object_get(result, "problems"), 0), "message"),
+                "*Add 1 to each number*");
 }
 END_TEST
 

@@ -246,7 +246,9 @@ static const char *write_scale(struct outline *job, const char *field, GString *
         int score =
             has_numbers ? outline_number(outline_capture(job, SCALE_LINE, line->whole, 1)) : count;
         if (score < 1 || score > SCORE_MAX || labels[score])
-            problem_say(job, line, TEXT_OUTLINE_BAD_SCORE);
+            problem_say(job, line, score ? TEXT_OUTLINE_BAD_SCORE : TEXT_OUTLINE_ZERO_SCORE);
+        else if (strchr(label, '='))
+            problem_say(job, line, TEXT_OUTLINE_SEVERAL_ANSWERS);
         else
             labels[score] = outline_check_length(job, line, TEXT_OUTLINE_THE_ANSWER, label,
                                                  ROOM(wf_form_choice, label));

@@ -234,6 +234,8 @@ static bool names_scale(const struct line *line)
 
 static void lift_scale(struct outline *job, json_t *typed, const char *field, struct line *lines)
 {
+    static const char next_answer[] =
+        "(?|(?:[,;]| \\|)? (\\d+|n/?[ao]|\\?)|(?:[,;]| \\|) ([^,;=|\\d]{1,30}?)) ?= ?";
     for (struct line *line = lines; line->type; line++) {
         struct line *first = line, *end = line;
         const char *scale = "";
@@ -253,8 +255,7 @@ static void lift_scale(struct outline *job, json_t *typed, const char *field, st
                 (!is_announced && !outline_matches("^(?:- )?\\d+ ?=", text)))
                 break;
             text = outline_replace(job, SCALE_LINE, text, "\\1 = \\2");
-            outline_extend(job, &scale, "\n",
-                           outline_replace(job, "(?:[,;]| \\|)? (\\d+) ?= ?", text, "\n\\1 = "));
+            outline_extend(job, &scale, "\n", outline_replace(job, next_answer, text, "\n\\1 = "));
         }
         if (strchr(scale, '\n')) {
             move_to_field(job, typed, field, scale, first, end);
