@@ -524,6 +524,13 @@ static const struct {
      .published = {"scale", "1 = Minimal\n2 = Good, if asked\n3 = Exceptional"}},
     {"two answers in a line of the scale", WF_MATERIAL_RATING, "# Play\n- Waits",
      .fields = {{"scale", "1 = Never\n2 = Often 3 = Always"}}, .problems = "scale:2"},
+    {"lead-ins and open questions", WF_MATERIAL_RATING,
+     "# Play\n- In supervision, the applicant:\n  - comes prepared\n- How long have you known the "
+     "applicant?\n- Please describe a strength.\n- Comments\n- Comments on play.\n- How well do "
+     "they wait?\n- Tact: 1 2 3\n- What is their skill? (scored)",
+     .unused = "outline:2 outline:4 outline:5 outline:6",
+     .published = {"outline", "*# Play\n- comes prepared\n- Comments on play.\n- How well do they "
+                              "wait?\n- Tact: (scored)\n- What is their skill? (scored)"}},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

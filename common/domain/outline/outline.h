@@ -151,6 +151,8 @@ struct item_list {
     size_t group_count, item_count;
 };
 struct item_list outline_items(struct outline *job, const char *field);
+/* The finding for a text that is an open question or a lead-in on a rating form, or NULL. */
+const char *outline_why_unscored(const char *text);
 
 /* ---- the kinds ---- */
 

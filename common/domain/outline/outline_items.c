@@ -64,6 +64,34 @@ static bool merge_item(struct reader *reader, const struct item *item)
     return false;
 }
 
+const char *outline_why_unscored(const char *text)
+{
+    static const char open[] =
+        "^(?:please (?!rate)|por favor|(?:briefly )?(?:describe|explain)\\b(?! "
+        "(?:el|la|los|las|su|sus) )|describa|explique|"
+        "how long\\b|how do you know|in what (?:capacity|role)|is there "
+        "anything|(?:what|why)\\b.*\\?|"
+        "¿(?:(?:desde |hace |por )?cuánto tiempo|qué (?!tan)|por qué)|"
+        "(?:(?:any|additional|other|general|further) )*(?:comments?|remarks|comentarios)(?: "
+        "\\(.*)?[\\W_]*$)";
+    if (outline_matches(open, text))
+        return TEXT_OUTLINE_OPEN_QUESTION;
+    return g_str_has_suffix(text, ":") ? TEXT_OUTLINE_LEAD_IN : NULL;
+}
+
+/* Reports an item that no answer of a scale fits, unless its line says to keep it. */
+static bool leaves_unscored(struct outline *job, struct item *item)
+{
+    const char *kept = outline_capture(job, "^(.+) \\(scored\\)$", item->text, 1),
+               *why = outline_why_unscored(item->text);
+    if (kept)
+        item->text = kept;
+    if (kept || !why || outline_matches(":[ |]+(?:" BOX "|1[ |]+2)", item->line->whole))
+        return false;
+    unused_say(job, item->line, why);
+    return true;
+}
+
 static void add_item(struct reader *reader, struct item item)
 {
     static const char coded[] =
@@ -78,7 +106,11 @@ static void add_item(struct reader *reader, struct item item)
     }
     if (is_rating)
         item.text = outline_replace(
-            job, "(?:(?: " BOX "(?: ?\\d)?){2,9}| 1 2 3(?: \\d){0,4})(?: n/a)?$", item.text, "");
+            job,
+            "(?:(?: " BOX "(?: ?\\d)?){2,9}| 1 2 3(?: \\d){0,4})(?: n/a)?(?=(?: \\(scored\\))?$)",
+            item.text, "");
+    if (is_rating && leaves_unscored(job, &item))
+        return;
     item.code = is_rating ? "" : outline_replace(job, "[.)]$", item.code, "");
     if (!reader->group && !reader->sheet)
         problem_say(job, item.line, TEXT_OUTLINE_NO_HEADING);

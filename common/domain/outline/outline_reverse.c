@@ -76,6 +76,13 @@ static void fill_prose(struct outline *job, json_t *typed, const struct wf_ethic
     wf_put_text(typed, box, unwrapped(job, text->text));
 }
 
+/* An item that raters score today stays one, however it is worded. */
+static const char *scored(struct outline *job, const char *text)
+{
+    return outline_join(job, outline_as_cell(job, text), " ",
+                        outline_why_unscored(text) ? "(scored)" : "");
+}
+
 static void fill_rating(struct outline *job, json_t *typed, const struct wf_form *form,
                         const char *box, const char *title, const char *scale)
 {
@@ -100,11 +107,11 @@ static void fill_rating(struct outline *job, json_t *typed, const struct wf_form
              item++) {
             if (item->section == i && is_table)
                 g_string_append_printf(
-                    job->text, "%s | %s\n", outline_as_cell(job, item->text),
+                    job->text, "%s | %s\n", scored(job, item->text),
                     names_cell(job, item->categories,
                                item->age_lines ? item->age_lines : form->material->age_lines));
             else if (item->section == i)
-                g_string_append_printf(job->text, "- %s\n", outline_as_cell(job, item->text));
+                g_string_append_printf(job->text, "- %s\n", scored(job, item->text));
         }
     }
     fill(job, typed, box);
