@@ -116,7 +116,7 @@ static const struct {
      {{"scale", "1 = Not yet: *\n5 = A model: *"}, {"ageLines", "IMH"}}},
     {"rating-form-ifs.docx",
      WF_MATERIAL_RATING,
-     "5 sections; 33 items; 33 for IFS; none *",
+     "5 sections; 33 items; 33 for IFS; none *; “A model” (5) counts as the best answer",
      "outline:??",
      {{"scale", "1 = Not yet: *\n5 = A model: *"},
       {"categories", "FS"},
@@ -531,6 +531,11 @@ static const struct {
      .unused = "outline:2 outline:4 outline:5 outline:6",
      .published = {"outline", "*# Play\n- comes prepared\n- Comments on play.\n- How well do they "
                               "wait?\n- Tact: (scored)\n- What is their skill? (scored)"}},
+    {"a scale in which 1 is best", WF_MATERIAL_RATING, "# Play\n- Waits",
+     .fields = {{"scale", "1 = Always\n2 = At times\n3 = Never"}}, .problems = "scale:0"},
+    {"a rubric in which 1 is best", WF_MATERIAL_EXAM, VIGNETTES,
+     .fields = {{"rubric", "Criterion | 1 Excellent | 2 Poor\nCare | a | b"}},
+     .problems = "rubric:1"},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

@@ -159,6 +159,8 @@ const char *outline_why_unscored(const char *text);
 void outline_prose(struct outline *job);
 void outline_competencies(struct outline *job);
 void outline_rating(struct outline *job);
+/* Whether the labels of the lowest and the highest score plainly put the best one lowest. */
+bool outline_is_reversed(const char *lowest, const char *highest);
 void outline_exam(struct outline *job);
 void outline_rubric(struct outline *job);
 bool outline_is_rubric_header(struct outline *job, const struct line *line);

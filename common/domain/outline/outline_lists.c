@@ -225,8 +225,41 @@ void outline_competencies(struct outline *job)
 
 /* ---- rating forms ---- */
 
-/* Returns its numbers: "1, 2, 3". */
-static const char *write_scale(struct outline *job, const char *field, GString *out)
+bool outline_is_reversed(const char *lowest, const char *highest)
+{
+    return outline_matches(
+               "^(?:(?:almost |nearly |casi )?(?:always|siempre)|consistently|excellent|excelente|"
+               "exceptional|outstanding|exemplary|superior|strongly agree)\\.?(?:$|:)",
+               lowest) ||
+           outline_matches(
+               "^(?:(?:almost |casi )?(?:never|nunca)|rarely|not yet|not at all|(?:very )?poor|"
+               "minimal|unsatisfactory|inadequate|strongly disagree)\\.?(?:$|:)",
+               highest);
+}
+
+/* Reviewers read a higher average as a better one.  Returns the phrase that names the best answer, or NULL. */
+static const char *check_direction(struct outline *job, const char *field,
+                                   const char *const *labels)
+{
+    int lowest = 1, highest = SCORE_MAX;
+    while (highest && !labels[highest])
+        highest--;
+    while (lowest < highest && !labels[lowest])
+        lowest++;
+    if (lowest >= highest)
+        return NULL;
+    if (outline_is_reversed(labels[lowest], labels[highest]))
+        problem_say(job, FIELD(field), TEXT_OUTLINE_REVERSED, {"words", labels[highest]});
+    return outline_format(job, "“%s” (%d) counts as the best answer",
+                          outline_replace(job, ": .*", labels[highest], ""), highest);
+}
+
+struct scale {
+    const char *numbers; /* "1, 2, 3" */
+    const char *best;    /* a phrase for the counts, or NULL */
+};
+
+static struct scale write_scale(struct outline *job, const char *field, GString *out)
 {
     const char *labels[SCORE_MAX + 1] = {0}, *numbers = "";
     const struct line *lines = outline_lines(job, field);
@@ -264,7 +297,7 @@ static const char *write_scale(struct outline *job, const char *field, GString *
         g_string_append(out, "}\n");
         numbers = outline_join(job, numbers, ", ", wf_number(score));
     }
-    return numbers;
+    return (struct scale){numbers, check_direction(job, field, labels)};
 }
 
 static void write_form_head(GString *out, const char *locale, const char *title,
@@ -318,15 +351,16 @@ void outline_rating(struct outline *job)
     const char *title = outline_title(job, "title", ROOM(wf_form, title));
     struct item_list list = read_list(job, &rating, "outline");
     write_form_head(job->text, NULL, title, list.introduction);
-    const char *numbers = write_scale(job, "scale", job->text);
+    struct scale scale = write_scale(job, "scale", job->text);
     if (outline_has_spanish(job)) {
         struct item_list spanish = read_list(job, &rating, "spanish");
         write_form_head(job->spanish, "es-US",
                         outline_title(job, "spanishTitle", ROOM(wf_form, title)),
                         spanish.introduction);
-        const char *spanish_numbers = write_scale(job, "spanishScale", job->spanish);
-        if (numbers[0] && spanish_numbers[0] && strcmp(numbers, spanish_numbers) != 0)
-            problem_say(job, FIELD("spanishScale"), TEXT_OUTLINE_OTHER_SCALE, {"numbers", numbers});
+        const char *spanish_numbers = write_scale(job, "spanishScale", job->spanish).numbers;
+        if (scale.numbers[0] && spanish_numbers[0] && strcmp(scale.numbers, spanish_numbers) != 0)
+            problem_say(job, FIELD("spanishScale"), TEXT_OUTLINE_OTHER_SCALE,
+                        {"numbers", scale.numbers});
         pair_lists(job, &rating, &list, &spanish);
     }
     unsigned served = choose_items(job, &list);
@@ -336,4 +370,6 @@ void outline_rating(struct outline *job)
         problem_say(job, FIELD("outline"), TEXT_OUTLINE_LONG_FORM, {"count", wf_number(count)},
                     {"max", wf_number(WF_FORM_ITEMS_MAX)});
     count_by_category(job, &list);
+    if (scale.best)
+        wf_append(job->counts, json_string(scale.best));
 }

@@ -48,6 +48,25 @@ const char *outline_stated_pass(struct outline *job, const struct line *line)
                            line->text, 1);
 }
 
+/* Of "3 - Proficient", it is "Proficient". */
+static const char *label_of(struct outline *job, const struct rubric *rubric, int score)
+{
+    return g_strstrip(outline_replace(
+        job, SCORE, outline_cell(rubric->header, rubric->scores[score]), "\\1 \\3"));
+}
+
+static void check_direction(struct outline *job, const struct rubric *rubric)
+{
+    int min = 0, max = SCORES - 1;
+    while (max > 0 && !rubric->scores[max])
+        max--;
+    while (min < max && !rubric->scores[min])
+        min++;
+    if (outline_is_reversed(label_of(job, rubric, min), label_of(job, rubric, max)))
+        problem_say(job, rubric->header, TEXT_OUTLINE_REVERSED,
+                    {"words", label_of(job, rubric, max)});
+}
+
 static void read_header(struct outline *job, struct rubric *rubric, const struct line *header)
 {
     int previous = -1;
@@ -70,6 +89,7 @@ static void read_header(struct outline *job, struct rubric *rubric, const struct
         else
             unused_say(job, header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
     }
+    check_direction(job, rubric);
 }
 
 /* A dash at either end of a row gives its criterion a shorter scale. */
@@ -94,9 +114,8 @@ static void write_levels(struct outline *job, struct rubric *rubric, const struc
         size_t column = rubric->scores[score];
         if (!column)
             continue;
-        const char *label = g_strstrip(
-            outline_replace(job, SCORE, outline_cell(rubric->header, column), "\\1 \\3"));
-        const char *level = outline_join(job, label, ": ", outline_cell(row, column));
+        const char *level =
+            outline_join(job, label_of(job, rubric, score), ": ", outline_cell(row, column));
         if (!outline_cell(row, column)[0])
             problem_say(job, row, TEXT_OUTLINE_NO_LEVEL, {"score", wf_number(score)});
         outline_write_more(
