@@ -536,6 +536,15 @@ static const struct {
     {"a rubric in which 1 is best", WF_MATERIAL_EXAM, VIGNETTES,
      .fields = {{"rubric", "Criterion | 1 Excellent | 2 Poor\nCare | a | b"}},
      .problems = "rubric:1"},
+    {"a scale in the header", WF_MATERIAL_RATING,
+     "The applicant… | 1 Rarely | 2 - Sometimes | Usually (3) | Not observed\n# Play\n1. Waits | ☐ "
+     "| ☐ | ☐ | ☐",
+     .fields = {{"scale", ""}}, .unused = "scale:4",
+     .published = {"scale", "1 = Rarely\n2 = Sometimes\n3 = Usually"}},
+    {"headers with different scales", WF_MATERIAL_RATING,
+     "Play | 1 Rarely | 2 Often\nWaits | ☐ | ☐\n\nRest | 1 Poor | 2 Good\nNaps | ☐ | ☐",
+     .fields = {{"scale", ""}}, .unused = "outline:4",
+     .published = {"outline", "*# Play\n- Waits\n\n# Rest\n- Naps"}},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

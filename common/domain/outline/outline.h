@@ -151,6 +151,8 @@ struct item_list {
     size_t group_count, item_count;
 };
 struct item_list outline_items(struct outline *job, const char *field);
+/* The lines of the scale that a row's cells name, or "". */
+const char *outline_header_scale(struct outline *job, const struct line *row);
 /* The finding for a text that is an open question or a lead-in on a rating form, or NULL. */
 const char *outline_why_unscored(const char *text);
 

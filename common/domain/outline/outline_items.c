@@ -126,7 +126,31 @@ static void add_item(struct reader *reader, struct item item)
 
 /* ---- tables ---- */
 
-static enum role role_named(const struct outline *job, const char *name)
+/* "1 = Rarely" for a column named "1 Rarely" or "Rarely (1)", and otherwise NULL. */
+static const char *answer_named(struct outline *job, const char *name)
+{
+    static const char first[] = "^\\(?(\\d{1,2})[ =:.)–—-]+(\\pL.*)$",
+                      last[] = "^(\\pL\\D*?) ?\\((\\d{1,2})\\)$";
+    if (outline_matches(first, name))
+        return outline_replace(job, first, name, "\\1 = \\2");
+    return outline_matches(last, name) ? outline_replace(job, last, name, "\\2 = \\1") : NULL;
+}
+
+const char *outline_header_scale(struct outline *job, const struct line *row)
+{
+    const char *scale = "";
+    size_t count = 0;
+    for (size_t i = 1; i < row->cell_count; i++) {
+        const char *answer = answer_named(job, row->cells[i]);
+        count += answer != NULL;
+        if (answer ||
+            outline_matches("^(?:not? |n/[ao]\\b|unable|cannot|do(?: not|n.t) )", row->cells[i]))
+            outline_extend(job, &scale, "\n", answer ? answer : row->cells[i]);
+    }
+    return count >= 2 ? scale : "";
+}
+
+static enum role role_named(struct outline *job, const char *name)
 {
     static const char *const patterns[] = {
         [COLUMN_GROUP] =
@@ -144,7 +168,8 @@ static enum role role_named(const struct outline *job, const char *name)
     }
     if (audience_named(name))
         return COLUMN_MARKS;
-    return job->kind == WF_MATERIAL_RATING && outline_matches("^(?:\\d|\\?|n/?[ao])$", name)
+    return job->kind == WF_MATERIAL_RATING &&
+                   (outline_matches("^(?:\\d|\\?|n/?[ao])$", name) || answer_named(job, name))
                ? COLUMN_ANSWER
                : COLUMN_OTHER;
 }
@@ -213,6 +238,16 @@ static void read_category_columns(struct reader *reader)
         problem_say(reader->job, header, TEXT_OUTLINE_SAME_COLUMN);
 }
 
+/* The field may have been corrected, or another table may have filled it. */
+static void check_header_scale(struct outline *job, const struct line *header)
+{
+    const char *scale = outline_one_line(job, outline_header_scale(job, header)),
+               *typed = outline_field(job, strcmp(header->field, "outline") == 0 ? "scale"
+                                                                                 : "spanishScale");
+    if (job->kind == WF_MATERIAL_RATING && scale[0] && strcmp(scale, typed) != 0)
+        unused_say(job, header, TEXT_OUTLINE_HEADER_SCALE);
+}
+
 static void read_header(struct reader *reader, const struct line *header)
 {
     const struct line *example = header + 1;
@@ -239,6 +274,7 @@ static void read_header(struct reader *reader, const struct line *header)
         }
     }
     read_category_columns(reader);
+    check_header_scale(reader->job, header);
     if (has_column(reader, COLUMN_TEXT) || !longest_length)
         return;
     columns[longest].role = COLUMN_TEXT;

@@ -262,6 +262,9 @@ static void lift_scale(struct outline *job, json_t *typed, const char *field, st
             line = end - 1;
         }
     }
+    /* A table's first row stays in the box, because it names the columns too. */
+    for (const struct line *line = lines; line->type; line++)
+        (void)propose(job, typed, field, outline_header_scale(job, line));
 }
 
 static void lift_rubric(struct outline *job, json_t *typed, struct line *lines)
