@@ -545,6 +545,17 @@ static const struct {
      "Play | 1 Rarely | 2 Often\nWaits | ☐ | ☐\n\nRest | 1 Poor | 2 Good\nNaps | ☐ | ☐",
      .fields = {{"scale", ""}}, .unused = "outline:4",
      .published = {"outline", "*# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"a column for all mentors", WF_MATERIAL_COMPETENCIES,
+     "Area | Code | Item | IFA | Mentors\nPlay | 1 | Waits | | x",
+     .published = {"outline", "*Waits | IMHM-C, IMHM-P, IMHM-R/F"}},
+    {"names of all mentors", WF_MATERIAL_COMPETENCIES,
+     "Area | Code | Item | Categories\nPlay | 1 | Waits | Infant Mental Health Mentor\n| 2 | Sings "
+     "| ECMHM\n| 3 | Naps | MHM",
+     .published = {"outline", "*Waits | IMHM-C, IMHM-P, IMHM-R/F\n2 | Sings | ECMHM-C, ECMHM-P, "
+                              "ECMHM-R/F\n3 | Naps | IMHM-C, *, ECMHM-R/F"}},
+    {"a title for one kind of mentor", WF_MATERIAL_EXAM,
+     "Title: Policy exam for Mentors\n" VIGNETTES, .fields = {{"title", ""}, {"categories", ""}},
+     .problems = "categories:0"},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

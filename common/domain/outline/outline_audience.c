@@ -50,6 +50,32 @@ static bool remove_name(GString *words, const char *name)
     return g_string_replace(words, wanted->str, " ", 0) > 0;
 }
 
+/* Without a specialty, "Mentor" names all three. */
+static unsigned remove_mentors(GString *words)
+{
+    static const struct {
+        const char *name;
+        unsigned age_lines;
+    } names[] = {{"Infant Mental Health Mentor", INFANT},
+                 {"IMHM", INFANT},
+                 {"Early Childhood Mental Health Mentor", EARLY_CHILDHOOD},
+                 {"ECMHM", EARLY_CHILDHOOD},
+                 {"Mental Health Mentor", 0},
+                 {"MHM", 0},
+                 {"Mentor", 0}};
+    unsigned mentors = 0, audience = 0;
+    if (outline_matches(" (?:clinical|policy|research|faculty) ", words->str))
+        return 0;
+    for (int category = 1; category < WF_CATEGORIES; category++)
+        mentors |= g_str_has_prefix(wf_category_code(category), "MHM") ? 1u << category : 0;
+    (void)g_string_replace(words, " mentors ", " mentor ", 0);
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        if (remove_name(words, names[i].name))
+            audience |= audience_of(mentors, names[i].age_lines);
+    }
+    return audience;
+}
+
 /* "IFA" and "Infant Family Associate" name one age line; "FA" and "Family Associate" name both. */
 static unsigned remove_categories(GString *words)
 {
@@ -70,7 +96,7 @@ static unsigned remove_categories(GString *words)
                 audience |= audience_of(1u << category, 0);
         }
     }
-    return audience;
+    return audience | remove_mentors(words);
 }
 
 unsigned audience_in_title(const char *title)

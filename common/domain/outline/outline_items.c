@@ -216,7 +216,7 @@ static bool is_header(const struct reader *reader, const struct line *row)
 /* Whether the column's name, such as ERS, is the same in both age lines. */
 static bool is_shared_name(const char *name)
 {
-    return outline_matches("^(?:ERS|endorsed|mentor)\\b", name);
+    return outline_matches("^(?:ERS|endorsed|mentors?|MHM$|mental health mentors?$)\\b", name);
 }
 
 static void read_category_columns(struct reader *reader)
@@ -298,7 +298,9 @@ static void report_column(struct reader *reader, size_t index, const char *cell)
     reader->columns[index].is_reported = true;
     bool is_mark = outline_matches(YES, cell) && !g_ascii_isdigit(cell[0]);
     if ((is_mark || audience_named(cell)) && !outline_matches("^notes?$", name))
-        problem_say(job, reader->header, TEXT_OUTLINE_UNKNOWN_COLUMN, {"column", name});
+        problem_say(job, reader->header, TEXT_OUTLINE_UNKNOWN_COLUMN, {"column", name},
+                    {"infant", audience_words(job, audience_named("IMH"))},
+                    {"early-childhood", audience_words(job, audience_named("ECMH"))});
     else
         unused_say(job, reader->header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
 }
