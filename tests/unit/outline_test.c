@@ -556,6 +556,20 @@ static const struct {
     {"a title for one kind of mentor", WF_MATERIAL_EXAM,
      "Title: Policy exam for Mentors\n" VIGNETTES, .fields = {{"title", ""}, {"categories", ""}},
      .problems = "categories:0"},
+    {"pages of a PDF", WF_MATERIAL_AGREEMENT,
+     "Prairie Lakes Association for Infant Mental Health\nENDORSEMENT AGREEMENT\n"
+     "I agree to these terms of the Prairie Lakes Association for\nInfant Mental Health:\n"
+     "1. All of this is true, and I understand that a false state-\nment ends it.\n"
+     "2. I will renew each year by December 31, and complete at least\n15 hours of training.\n"
+     "Page 1 of 2\n"
+     "3. I will look after myself, and make time each week for self-\nreflection.",
+     .fields = {{"title", ""}}, .unused = "outline:5",
+     .published = {"outline",
+                   "*Health\n\nI agree * for Infant Mental Health:\n\n1. * statement ends it.\n2. "
+                   "* at least 15 hours of training.\n3. * self-reflection.\n"}},
+    {"a heading below a long item", WF_MATERIAL_ETHICS,
+     "- We listen to each family for as long as it takes them\nFees\n- We pay.",
+     .published = {"outline", "* them\n\n# Fees\n\n- We pay.\n"}},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

@@ -97,7 +97,8 @@ bool outline_check_size(struct outline *job);
 const char *outline_check_length(struct outline *job, const struct line *line, const char *what,
                                  const char *text, size_t max);
 bool outline_is_paper_blank(const struct line *line); /* "Signature: ____" */
-/* Reports a second title or a blank to fill in on paper as unused, and returns whether it is one. */
+bool outline_is_page_number(const struct line *line);
+/* Reports a second title, a page number, or a blank to fill in on paper as unused, and returns whether it is one. */
 bool outline_skips(struct outline *job, const struct line *line);
 const char *outline_title(struct outline *job, const char *field, size_t max);
 bool outline_has_spanish(struct outline *job);

@@ -62,14 +62,49 @@ static const char *without_tabs(struct outline *job, const char *pasted)
     return outline_keep(job, g_string_free(out, FALSE));
 }
 
-/* Text from a PDF or an email breaks its lines in the middle of sentences. */
+static bool names_vignette(const struct line *line)
+{
+    return outline_matches("^" VIGNETTE " #?(?:\\d|[a-f]|one|two|three)(?: ?[:.(–—-].{0,120})?$",
+                           line->text);
+}
+
+/* Whether a line reads like a part of a sentence, and not like a heading, a letterhead, or a blank. */
+static bool is_running_text(const struct line *line)
+{
+    if (line->whole[0] == '#' || names_vignette(line) || outline_is_paper_blank(line) ||
+        outline_matches(QUESTIONS_LINE, line->text))
+        return false;
+    return outline_matches("[.?!:;,][)”\"’]*$", line->whole) ||
+           (strlen(line->whole) >= WRAPPED_LINE_MIN &&
+            outline_matches("(?-i) \\p{Ll}{4}", line->whole));
+}
+
+/* Text from a PDF or an email breaks its lines in the middle of sentences.  Items often end without a period, so among
+ * them only a small letter shows that. */
 static bool continues(const struct outline *job, const struct line *start, const struct line *line)
 {
     return line->type == LINE_TEXT && !line->follows_gap &&
            (start->type == LINE_ITEM || (start->type == LINE_TEXT && !has_items(job))) &&
            strlen(line[-1].whole) >= WRAPPED_LINE_MIN &&
            !outline_matches("[.?!:]$", line[-1].whole) &&
-           g_unichar_islower(g_utf8_get_char(line->whole));
+           (g_unichar_islower(g_utf8_get_char(line->whole)) ||
+            (!has_items(job) && !outline_matches("[.?!][)”\"’]+$|;$", line[-1].whole) &&
+             is_running_text(line - 1) && is_running_text(line)));
+}
+
+/* A hyphen at the end of a line splits a word, unless the parts make a common compound. */
+static void append_continued(GString *out, const struct line *line)
+{
+    static const char compound[] =
+        "^(?:based|informed|centered|focused|term|time|up|care|child|parent|making|old)\\b";
+    const char *before = line[-1].whole;
+    if (!outline_matches("\\w-$", before) || outline_matches("^(?:and|or) ", line->whole))
+        g_string_append_c(out, ' ');
+    else if (g_unichar_islower(g_utf8_get_char(line->whole)) &&
+             !outline_matches(compound, line->whole) &&
+             !outline_matches("(?:\\b(?:self|well|non)|\\d)-$", before))
+        g_string_truncate(out, out->len - 1);
+    g_string_append(out, line->whole);
 }
 
 static const char *written(struct outline *job, const struct line *lines)
@@ -80,7 +115,7 @@ static const char *written(struct outline *job, const struct line *lines)
         if (line->is_removed)
             continue;
         if (!line[-1].is_removed && continues(job, start, line)) {
-            g_string_append_printf(out, " %s", line->whole);
+            append_continued(out, line);
             continue;
         }
         if (out->len)
@@ -115,12 +150,9 @@ static bool looks_like_heading(const struct outline *job, const struct line *lin
 {
     const struct line *next = line + 1;
     if (job->kind == WF_MATERIAL_EXAM)
-        return line->type == LINE_TEXT &&
-               outline_matches("^" VIGNETTE
-                               " #?(?:\\d|[a-f]|one|two|three)(?: ?[:.(–—-].{0,120})?$",
-                               line->text);
-    if (!is_short_label(line) || outline_is_paper_blank(line) || !next->type ||
-        g_unichar_islower(g_utf8_get_char(line->text)))
+        return line->type == LINE_TEXT && names_vignette(line);
+    if (!is_short_label(line) || outline_is_paper_blank(line) || outline_is_page_number(line) ||
+        !next->type || g_unichar_islower(g_utf8_get_char(line->text)))
         return false;
     if (line->type == LINE_ITEM)
         return has_items(job) && !line->level &&

@@ -93,14 +93,23 @@ bool outline_is_paper_blank(const struct line *line)
            outline_matches("^(?:[^_,.]{1,40}+__[ /_]*+)+$", line->whole);
 }
 
+bool outline_is_page_number(const struct line *line)
+{
+    return outline_matches("^(?:(?:page|página) \\d+(?: ?(?:of|de|/) ?\\d+)?|- \\d+ -)$",
+                           line->whole);
+}
+
 bool outline_skips(struct outline *job, const struct line *line)
 {
-    bool is_blank = outline_is_paper_blank(line);
     if (line->type == LINE_TITLE)
         unused_say(job, line, TEXT_OUTLINE_OTHER_TITLE);
-    else if (is_blank)
+    else if (outline_is_paper_blank(line))
         unused_say(job, line, TEXT_OUTLINE_PAPER_ONLY);
-    return is_blank || line->type == LINE_TITLE;
+    else if (outline_is_page_number(line))
+        unused_say(job, line, TEXT_OUTLINE_PAGE_NUMBER);
+    else
+        return false;
+    return true;
 }
 
 const char *outline_title(struct outline *job, const char *field, size_t max)
