@@ -570,6 +570,8 @@ static const struct {
     {"a heading below a long item", WF_MATERIAL_ETHICS,
      "- We listen to each family for as long as it takes them\nFees\n- We pay.",
      .published = {"outline", "* them\n\n# Fees\n\n- We pay.\n"}},
+    {"a table in a Code of Ethics", WF_MATERIAL_ETHICS, "Step | Who | Within\nHearing | | 90 days",
+     .published = {"outline", "- Step – Who – Within\n- Hearing – 90 days\n"}},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

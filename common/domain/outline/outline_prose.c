@@ -7,6 +7,15 @@ struct shape {
     size_t headings, items, paragraphs;
 };
 
+/* The published format has no tables, so a row becomes a list item. */
+static const char *row_as_item(struct outline *job, const struct line *row)
+{
+    const char *cells = "";
+    for (size_t i = 0; i < row->cell_count; i++)
+        outline_extend(job, &cells, " – ", row->cells[i]);
+    return outline_format(job, "- %s", cells);
+}
+
 static struct shape write_prose(struct outline *job, const char *box, const char *title,
                                 GString *out)
 {
@@ -19,11 +28,12 @@ static struct shape write_prose(struct outline *job, const char *box, const char
         if (outline_skips(job, line))
             continue;
         bool is_heading = line->type == LINE_HEADING || line->type == LINE_SHEET,
-             is_item = line->type == LINE_ITEM;
-        if (before && !(is_item && before == LINE_ITEM))
+             is_item = line->type == LINE_ITEM || line->type == LINE_ROW;
+        if (before && !(is_item && before == line->type))
             g_string_append_c(out, '\n');
         g_string_append_printf(out, "%*s%s%s\n", 2 * line->level, "", is_heading ? "# " : "",
-                               outline_words(job, line));
+                               line->type == LINE_ROW ? row_as_item(job, line)
+                                                      : outline_words(job, line));
         shape.headings += is_heading;
         shape.items += is_item;
         shape.paragraphs += !is_heading && !is_item;
