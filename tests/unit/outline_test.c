@@ -572,6 +572,8 @@ static const struct {
      .published = {"outline", "* them\n\n# Fees\n\n- We pay.\n"}},
     {"a table in a Code of Ethics", WF_MATERIAL_ETHICS, "Step | Who | Within\nHearing | | 90 days",
      .published = {"outline", "- Step – Who – Within\n- Hearing – 90 days\n"}},
+    {"a percent with a fraction", WF_MATERIAL_EXAM, "You pass with 66.7%.\n# One\nAda cries.\nWhy?",
+     .fields = {{"pass", ""}}, .published = {"pass", "66%"}},
     {"a faulty rubric", WF_MATERIAL_EXAM,
      "# One\n"
      "Ada cries.\n"

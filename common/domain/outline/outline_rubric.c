@@ -4,7 +4,7 @@
 #include "wf_exam_form.h"
 
 #define POINTS "([0-9]{1,4})(?: points)? ?(?:of|out of|/|de) ?([0-9]{1,4})"
-#define PERCENT "([0-9]{1,3}) ?(?:%|percent)"
+#define PERCENT "([0-9]{1,3})(?:\\.[0-9]+)? ?(?:%|percent)"
 /* "3", "3 points", "3 - Proficient", or "Proficient (3)": the score, and the words before and after it. */
 #define SCORE                                                                                      \
     "^(?:level |score )?([^0-9]*?)[ (:=–—-]*+([0-9]{1,2})(?: ?(?:points?|pts?|puntos?)\\b)?[ " \
