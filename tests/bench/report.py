@@ -26,7 +26,8 @@ class Bench(NamedTuple):
 BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("build", 1, "{cpu_s} s of CPU, in {wall_s} s"),
     Bench("importing", 1, "{list_rows} rows: trial run {trial_s} s, import {list_s} s. Undo: check {undo_check_s} s, then {undo_s} s"),
-    Bench("start", 1, "ready after {ready_s} s, and Today after {today_s} s"),
+    Bench("start", 1, "ready after {ready_s} s, and Today after {today_s} s. With {versions} versions of materials: "
+          "{versions_today_s} s, {versions_share} times as long"),
     Bench("today", 1, "{steps[0][again_ms]} ms with {steps[0][applications]} applications, and {steps[1][again_ms]} ms with "
           "{steps[1][applications]}: {again_growth} of their growth. The first after a start: {steps[0][first_s]} and "
           "{steps[1][first_s]} s, {first_growth}"),

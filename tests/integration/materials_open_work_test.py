@@ -16,8 +16,7 @@ from renewal_office import sees
 from system import ROOT, wait_until
 
 WORKERS = "intake=2,reference=2,renewal=2,exam=2,courier=2"
-FIRST = {"ethics": {"file": "code-of-ethics.docx"}, "agreement": {"file": "agreement.docx"}, "competencies": {"file": "competencies.xlsx"},
-         "rating": {"file": "rating-forms.xlsx"}, "exam": {"file": "exam-mentor-clinical.docx", "rubric_file": "exam-rubric.xlsx"}}
+FIRST = materials.FILES
 LONG_STORY = "\n\n".join(["Ottoline opens the door and waits for the visitor to speak. " * 16] * 10)
 # The competencies have the first version's codes, in another order and with other meanings.
 SECOND = {"ethics": {"title": "Second Code", "outline": "We wipe our boots."},

@@ -7,6 +7,8 @@
 import pathlib
 
 DOCUMENTS = pathlib.Path(__file__).resolve().parent.parent / "materials"
+FILES = {"ethics": {"file": "code-of-ethics.docx"}, "agreement": {"file": "agreement.docx"}, "competencies": {"file": "competencies.xlsx"},
+         "rating": {"file": "rating-forms.xlsx"}, "exam": {"file": "exam-mentor-clinical.docx", "rubric_file": "exam-rubric.xlsx"}}
 EXAM = {"title": "Part Two, spring", "categories": ["MHM_C"], "pass": "75%",
         "outline": "# Vignette 1: A first visit\n\nOttoline opens the door.\n\na) What do you notice?\nb) What would you do?\n\n"
                    "# Vignette 2: A last visit\n\nOttoline waves goodbye.\n\na) What do you feel?",
