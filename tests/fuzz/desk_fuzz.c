@@ -11,7 +11,8 @@
 
 static const struct wf_exam_form *the_form(void)
 {
-    static struct wf_exam_form form;
+    static const struct wf_material material = {.kind = WF_MATERIAL_EXAM};
+    static struct wf_exam_form form = {.material = &material};
     form.prompt_count = 1;
     form.criterion_count = form.comment_count = 2;
     (void)strcpy(form.prompts[0].id, "one");

@@ -144,8 +144,9 @@ static int read_sections(cfg_t *cfg, struct wf_form *form, struct wf_error *erro
         return wf_conf_wrong(cfg, error, "a form has 1 to %d domains", WF_FORM_SECTIONS_MAX);
     bool is_fixed = has_fixed_order(cfg, count, form->material);
     for (unsigned i = 0; i < count; i++) {
-        cfg_t *section = is_fixed ? cfg_gettsec(cfg, "domain", fixed_sections[i])
-                                  : cfg_getnsec(cfg, "domain", i);
+        cfg_t *section = is_fixed && i < G_N_ELEMENTS(fixed_sections)
+                             ? cfg_gettsec(cfg, "domain", fixed_sections[i])
+                             : cfg_getnsec(cfg, "domain", i);
         if (read_section(section, &form->sections[i], error))
             return -1;
     }
