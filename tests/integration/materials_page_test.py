@@ -181,6 +181,14 @@ def exams_stay_secret(house):
     shows(copy, "Your draft is saved.", without=EXAM_WORDS)
     shows(ada.get(f"/staff/network/materials/{other}"), *EXAM_WORDS)
 
+    mine = draft(ada, "network", "exam", **EXAM | {"categories": ["MHM_C", "MHM_P"], "title": "Written for myself"})
+    asked = shows(mine.follow("Continue to publish"), "Examinees answer every vignette.")
+    shows(asked.submit("Publish"), "another chief reader must publish or retire it")
+    shows(ada.get(f"/staff/network/materials/{needed}"), without=["Retire"])
+    shows(ada.get(f"/staff/network/materials/{needed}/retire").submit("Retire this version"), "another chief reader must")
+    shows(mine.follow("Discard this draft").submit("Discard"), "Discarded draft")
+    materials.retire(ada, "network", other)
+
     stored = b"".join(bytes.fromhex(value) for _, values in json.loads(house.system.redis("EVAL", SCRIPT, "0")) for value in values)
     assert b"Listens to parents." in stored and not any(word.encode() in stored for word in EXAM_WORDS)
 

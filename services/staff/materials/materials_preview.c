@@ -95,7 +95,9 @@ void materials_preview(struct page *page)
         return;
     }
     json_t *model = materials_version_model(page, &version);
-    wf_put_flag(model, "may_retire", version.is_ours && !version.is_retired);
+    wf_put_flag(model, "may_retire",
+                version.is_ours && !version.is_retired &&
+                    (version.is_draft || !version.refusal[0]));
     if (version.head) {
         struct materials_usage usage = materials_usage(page, &version.catalog.book, version.kind);
         wf_put(model, "row",

@@ -27,6 +27,42 @@ static uint32_t publishers_of(enum wf_material_kind kind)
     return kind == WF_MATERIAL_EXAM ? STAFF_CHIEF_READER : STAFF_COORDINATOR | STAFF_OPERATIONS;
 }
 
+/* Sets `exam` to a stored exam as it is or would be published, or to NULL if it has no text.  The caller frees it. */
+static int load_exam(struct intake *intake, const char *id, struct wf_material **exam,
+                     bool *is_published, struct wf_error *error)
+{
+    g_autofree struct material_state *state = g_new0(struct material_state, 1);
+    struct wf_load load = {.kind = material_machine.kind, .id = id};
+    int result = wf_store_load(wf_worker_store(intake->worker), &load, 1, error);
+    if (result == 0 && load.fields.count)
+        result = material_read(&load.fields, state, error);
+    wf_fields_fini(&load.fields);
+    g_autofree char *text = material_open(intake, id, &state->content, MATERIAL_TEXT);
+    *exam = result == 0 && text && text[0] ? wf_material_parse(id, text, "", NULL) : NULL;
+    *is_published = state->since != 0;
+    if (*exam)
+        (void)g_strlcpy((*exam)->association, material_association(state->scope),
+                        sizeof(*exam)->association);
+    return result;
+}
+
+/* A chief reader who has applied must not choose their own exam, by publishing one or by retiring the others. */
+static int judge_exam_act(const struct own *own, const struct wf_staff_request *request,
+                          struct wf_error *error)
+{
+    struct wf_material *exam = NULL;
+    bool is_published = false, is_needed = false;
+    int result = load_exam(own->intake, request->to.id, &exam, &is_published, error);
+    if (exam && (is_published || request->message == WF_MESSAGE_MATERIAL_PUBLISHED)) {
+        struct own member;
+        own_open_beside(&member, own, own->member, own->place);
+        result = own_could_need(&member, exam, &is_needed, error);
+        own_close(&member);
+    }
+    wf_material_free(exam);
+    return is_needed ? wf_fail(error, WF_DENIED, "%s", TEXT_MATERIAL_OWN_EXAM) : result;
+}
+
 int material_admit(const struct own *own, const struct wf_staff_request *request,
                    struct wf_error *error)
 {
@@ -42,7 +78,10 @@ int material_admit(const struct own *own, const struct wf_staff_request *request
               strcmp(question->account, wf_staff_account(request->actor)) == 0 && question->role &&
               !(question->role & ~roles);
     } else if (strcmp(request->to.kind, material_machine.kind) == 0) {
-        may = roles & publishers_of(wf_material_kind_of(request->to.id));
+        enum wf_material_kind kind = wf_material_kind_of(request->to.id);
+        may = roles & publishers_of(kind);
+        if (may && kind == WF_MATERIAL_EXAM && request->message != WF_MESSAGE_MATERIAL_SAVED)
+            return judge_exam_act(own, request, error);
     }
     return may ? 0 : wf_fail(error, WF_DENIED, "%s", TEXT_MATERIAL_NOT_THEIR_ROLE);
 }
