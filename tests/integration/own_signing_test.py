@@ -56,10 +56,10 @@ def a_published_code_is_shown_whole(house, robin):
     house.pass_time("2m")
     day = "{0:%B} {0.day}, {0.year}".format(house.office.today())
     cy, dia = applicant(house, "cy"), applicant(house, "dia", "es")
-    for page in signing(cy), sees(cy.get(f"/ethics/{MASS}"), f"Version of {day}"):
+    for page in signing(cy), sees(cy.get(f"/ethics/{MASS}"), f"Version 1 ({day})"):
         assert version not in sees(page, "4. We knock. a) Softly.", "The end.").text and ">Visits</h" in page.html
-    sees(signing(dia), "Visitas", "I call back"), sees(dia.get(f"/ethics/{MASS}"), "Visitas", "Versión del")
-    assert f"version “{day}”" in house.letter(cy.email, "The end.")
+    sees(signing(dia), "Visitas", "I call back"), sees(dia.get(f"/ethics/{MASS}"), "Visitas", "Versión 1 (")
+    assert f"version 1 ({day})" in house.letter(cy.email, "The end.")
     assert "inglés" not in house.letter(dia.email, "El fin.")
     assert any(">Visits</h2>" in letter.get_body(("html",)).get_content() for letter in house.relay.messages())
     sees(robin.get(f"/staff/{MASS}/more/emails/application-ethics/en"), "The end.")
@@ -87,6 +87,14 @@ def a_renewal_shows_the_code(house):
     assert "We knock" not in sees(eve.get(page.path + "?lang=en").submit("Send", **boxes(page))).text, "it is signed"
 
 
+def a_correction_of_the_same_day_has_another_name(house, robin):
+    materials.publish(robin, MASS, "ethics", title="Our Promise", outline="We knock twice.")
+    house.pass_time("2m")
+    fay = applicant(house, "fay")
+    sees(fay.get(f"/ethics/{MASS}"), "Version 2 (")
+    assert "version 2 (" in house.letter(fay.email, "We knock twice.")
+
+
 def main():
     editions = {MASS: ["decided_by = coordinator", "agreement = true", "code_of_ethics = true", "renewal_ethics = true"]}
     with files_house(editions=editions) as house:
@@ -99,6 +107,7 @@ def main():
         a_paper_signature_has_the_version_in_force(house, robin, cy)
         house.submitted("Portal Specimen")  # Its portal sends old versions.
         a_renewal_shows_the_code(house)
+        a_correction_of_the_same_day_has_another_name(house, robin)
 
 
 main()

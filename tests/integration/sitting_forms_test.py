@@ -104,6 +104,7 @@ def check_scheduling(office):
     materials.retire(office.chief, ASSOCIATION, office.first)
     materials.take_effect(office.exams)
     wait_until("the retirement", lambda: len(office.offered()) == 1)
+    says(office.registrar.get(f"{BASE}/sittings/{office.day}"), "since retired")
     for day in (later, office.day):
         says(office.registrar.get(f"{BASE}/examinees/{office.sent.id}").follow("Move to").submit("Save the day", sittingOn=day), "is saved")
         assert office.form_of(office.sent) == office.first

@@ -100,6 +100,20 @@ const struct wf_material *wf_material_named(const struct wf_materials *book,
     return NULL;
 }
 
+int wf_material_number(const struct wf_materials *book, const struct wf_material *material)
+{
+    int number = 0;
+    FOR_EACH_MATERIAL (other, book, material->kind) {
+        bool is_later = other->since != material->since ? other->since > material->since
+                                                        : strcmp(other->name, material->name) < 0;
+        number +=
+            other->origin == WF_MATERIAL_PUBLISHED && !is_later &&
+            strcmp(other->association, material->association) == 0 &&
+            (material->kind != WF_MATERIAL_EXAM || strcmp(other->title, material->title) == 0);
+    }
+    return number;
+}
+
 const void *wf_material_in(const struct wf_material *material, const char *locale)
 {
     return material->spanish && strncmp(locale, "es", 2) == 0 ? material->spanish : material->body;

@@ -93,6 +93,9 @@ bool wf_material_is_offered(const struct wf_materials *book, const struct wf_mat
 const struct wf_material *wf_material_named(const struct wf_materials *book,
                                             enum wf_material_kind kind, const char *name,
                                             int32_t version);
+/* Counts from 1 among the versions of its kind that its owner has published; 0 for a file.  Several exams are in use at
+ * once, so each title of an exam counts by itself. */
+int wf_material_number(const struct wf_materials *book, const struct wf_material *material);
 /* Whether it is this association's, or everyone's. */
 bool wf_material_serves(const struct wf_material *material, const char *association);
 /* Its body in a language or locale ("es", "es-US"), or in English if it has no such translation. */

@@ -265,7 +265,8 @@ static void write_code(const struct courier *courier, const struct mail_letter *
         wf_buffer_format(&out[VALUE_CODE_TEXT], "%s\n\n", wf_in(locale, TEXT_ONLY_IN_ENGLISH));
     wf_ethics_plain(wf_material_in(code, locale), &out[VALUE_CODE_TEXT]);
     if (code->origin == WF_MATERIAL_PUBLISHED)
-        wf_buffer_format(&out[VALUE_CODE_VERSION], "“%s”",
+        wf_buffer_format(&out[VALUE_CODE_VERSION], "%d (%s)",
+                         wf_material_number(courier->materials, code),
                          wf_day(locale, local_day(courier, letter->look, code->since)));
     else
         wf_buffer_text(&out[VALUE_CODE_VERSION], code->name);

@@ -65,8 +65,11 @@ void serve_ethics(struct page *page)
     json_t *model = gateway_ethics(page, text, 2);
     wf_date published = gateway_published_on(page, text);
     if (published)
-        wf_put_text(model, "published",
-                    wf_day(page->web.locale ? page->web.locale : association->locale, published));
+        wf_put_text(model, "version",
+                    page_format(page, "%d (%s)",
+                                wf_material_number(gateway_materials(page->gateway), text),
+                                wf_day(page->web.locale ? page->web.locale : association->locale,
+                                       published)));
     wf_put_text(model, "id", association->id);
     page_show(page, "ethics.html", kind == WF_MATERIAL_ETHICS ? TEXT_ETHICS : TEXT_AGREEMENT,
               model);

@@ -24,18 +24,6 @@ static int newest_first(const void *left, const void *right)
     return strcmp(one->name, other->name);
 }
 
-/* Counts from 1 among the versions that its owner published under the same title. */
-static int version_of(const struct wf_materials *book, const struct wf_material *form)
-{
-    int version = 0;
-    FOR_EACH_MATERIAL (other, book, WF_MATERIAL_EXAM) {
-        version += other->origin == WF_MATERIAL_PUBLISHED && newest_first(&form, &other) <= 0 &&
-                   strcmp(other->title, form->title) == 0 &&
-                   strcmp(other->association, form->association) == 0;
-    }
-    return version;
-}
-
 json_t *report_form_label(const struct intake *intake, const char *name)
 {
     const struct wf_material *form =
@@ -46,7 +34,7 @@ json_t *report_form_label(const struct intake *intake, const char *name)
     const struct wf_association *owner = wf_policy_association(book, form->association);
     wf_date day =
         owner ? wf_policy_local_date(book, owner, form->since) : (wf_date)(form->since / WF_DAY);
-    int version = version_of(intake->materials, form);
+    int version = wf_material_number(intake->materials, form);
     const char *text = form->origin == WF_MATERIAL_SAMPLE ? TEXT_FORM_SAMPLE
                        : version == 0                     ? TEXT_FORM_FILE
                        : version == 1                     ? TEXT_FORM_PUBLISHED
@@ -55,6 +43,8 @@ json_t *report_form_label(const struct intake *intake, const char *name)
     wf_say(&words, text, {"title", form->title}, {"name", name}, {"number", wf_number(version)},
            {"owner", owner ? owner->id : TEXT_FORM_NETWORK},
            {"date", wf_day(owner ? owner->locale : "", day)});
+    if (form->until)
+        wf_buffer_text(&words, TEXT_FORM_RETIRED);
     json_t *label = json_string(wf_buffer_string(&words));
     wf_buffer_fini(&words);
     return label;
