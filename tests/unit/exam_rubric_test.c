@@ -98,6 +98,8 @@ START_TEST(the_preview_says_what_happens)
                 "more, or if the scores for a criterion differ by 3 points or more.");
     ck_assert_int_eq(result_of(&pack, 16, 18, 15).path, ADJUDICATE_PATH_THIRD);
     ck_assert_int_eq(result_of(&pack, 16, 18, 14).path, ADJUDICATE_PATH_COMMITTEE_WANTED);
+    make_form("endorsement", 3, 1, 4, 66);
+    assert_rule(SHIPPED, 0, "A paper passes with 8 of 12 points (66%).");
 }
 END_TEST
 
@@ -111,7 +113,7 @@ START_TEST(only_a_matching_pack_keeps_its_weights_and_floors)
     assert_rule(WEIGHTED, 1, "\"Skill 1\" counts 2 times.");
     make_form("prairie", 2, 1, 3, 0);
     ck_assert_int_eq(laid_over(weighted).criteria[1].floor, -1);
-    assert_rule(WEIGHTED, 0, "A paper passes with 4.8 of 6 points (80%).");
+    assert_rule(WEIGHTED, 0, "A paper passes with 5 of 6 points (80%).");
 }
 END_TEST
 

@@ -92,7 +92,10 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
                           struct wf_buffer *rules)
 {
     int64_t sheets = pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1, max = sheets * pack->total_most;
-    wf_say(rules, TEXT_EXAM_PASSES, {"points", wf_hundredths(pack->pass_percent * max, "", "")},
+    /* A mark of 8 of 12 is stored as 66%, or 7.92 points, so this names the lowest passing result that a paper can have. */
+    int64_t step = pack->combine == ADJUDICATE_COMBINE_MEAN3 ? 1 : 50;
+    int64_t points = (pack->pass_percent * max + step - 1) / step * step;
+    wf_say(rules, TEXT_EXAM_PASSES, {"points", wf_hundredths(points, "", "")},
            {"max", wf_number(max)}, {"percent", wf_number(pack->pass_percent)});
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
@@ -170,16 +173,25 @@ json_t *wf_exam_preview(const struct wf_exam_form *form, const char *rules_dir)
 {
     json_t *model = json_object(), *prompts = json_array(), *criteria = json_array();
     bool has_choice = form->answer_count < form->prompt_count;
+    const char *required[G_N_ELEMENTS(form->prompts)] = {0};
+    struct wf_buffer titles = {0};
     for (int32_t i = 0; i < form->prompt_count; i++) {
         json_t *prompt = wf_exam_prompt_model(form, i);
         wf_put_flag(prompt, "is_required", has_choice && form->prompts[i].is_required);
+        required[i] = form->prompts[i].is_required ? wf_text_in(prompt, "title") : "";
         wf_append(prompts, prompt);
     }
+    wf_say_list(&titles, required, (size_t)form->prompt_count);
     for (int32_t i = 0; i < form->criterion_count; i++)
         wf_append(criteria, wf_exam_criterion_model(form, i, -1));
     if (has_choice)
-        wf_put_said(model, "choice", TEXT_EXAM_CHOICE, {"count", wf_number(form->answer_count)},
-                    {"total", wf_number(form->prompt_count)});
+        wf_put_said(
+            model, "choice", TEXT_EXAM_CHOICE, {"count", wf_number(form->answer_count)},
+            {"total", wf_number(form->prompt_count)},
+            {"required", titles.length ? wf_buffer_string(&titles) : TEXT_EXAM_NONE_REQUIRED});
+    else if (form->prompt_count > 1)
+        wf_put_text(model, "choice", TEXT_EXAM_NO_CHOICE);
+    wf_buffer_fini(&titles);
     wf_put(model, "introduction", wf_exam_paragraphs(form->introduction));
     wf_put(model, "prompts", prompts);
     wf_put(model, "criteria", criteria);

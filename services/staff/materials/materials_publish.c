@@ -124,6 +124,7 @@ void materials_publish(struct page *page)
         json_t *model = materials_version_model(page, &version);
         put_changes(page, model, &version, material);
         wf_put(model, "scoring", json_incref(json_object_get(exam, "scoring")));
+        wf_put_text(model, "choice", wf_text_in(exam, "choice"));
         wf_put(model, "corrected", corrected ? materials_row(page, corrected, "") : NULL);
         page_show(page, "materials_publish.html", is_sample ? TEXT_ADOPT : TEXT_PUBLISH, model);
     }
