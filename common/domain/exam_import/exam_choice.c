@@ -133,6 +133,17 @@ static void drop(struct choice *choice, int number, const char *list)
                              {"text", exam_excerpt(choice->reading, text_for(choice, number))}));
 }
 
+/* The title of a required prompt without an answer, or "". */
+static const char *blank_required(const struct choice *choice)
+{
+    const json_t *form = choice->examinee->form;
+    for (int number = 1; number <= exam_prompt_count(form); number++) {
+        if (exam_is_required(form, number) && exam_is_placeholder(text_for(choice, number)))
+            return title_of(choice, number);
+    }
+    return "";
+}
+
 /* The number of the prompt that the registrar picks, or 0.  Takes `options`. */
 static int ask_number(const struct choice *choice, const char *text, json_t *options)
 {
@@ -140,7 +151,8 @@ static int ask_number(const struct choice *choice, const char *text, json_t *opt
     const char *question =
         exam_say(choice->reading, text, {"needed", wf_number(exam_answer_count(form))},
                  {"prompts", wf_number(exam_prompt_count(form))},
-                 {"found", wf_number(__builtin_popcount(choice->chosen))});
+                 {"found", wf_number(__builtin_popcount(choice->chosen))},
+                 {"blank", blank_required(choice)});
     const char *answer =
         exam_ask(choice->reading,
                  &(struct exam_question){choice->examinee->label, question, .options = options});
