@@ -1,6 +1,8 @@
 /* The chief reader's list, one paper, and what they do about its readers.  None of it goes into the Record. */
 #include "papers.h"
 
+#include "wf_labels.h"
+
 #define DIRECTION(name) ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_##name
 
 void papers_list(struct page *page)
@@ -14,12 +16,27 @@ void papers_list(struct page *page)
     page_show(page, "papers_list.html", TEXT_PAPERS, list);
 }
 
+/* A form whose file was removed has only its name. */
+static const char *form_title(struct page *page, const char *name)
+{
+    struct page_call call = {.message = WF_MESSAGE_PAPER_TEXT_READ,
+                             .to = "intake",
+                             .data = json_pack("{s:s s:s}", "view", "form", "form", name),
+                             .is_optional = true};
+    const char *title = wf_text_in(page_query(page, &call)->json, "title");
+    return title[0] ? title : name;
+}
+
 void papers_show(struct page *page)
 {
     json_t *paper = papers_ask_one(page, "one");
-    if (paper)
-        page_show(page, "papers_paper.html", page_format(page, "%s", wf_text_in(paper, "paper")),
-                  paper);
+    if (!paper)
+        return;
+    const char *language = wf_text_in(paper, "language");
+    wf_put_text(paper, "form_title", form_title(page, wf_text_in(paper, "examForm")));
+    wf_put_text(paper, "language_name", wf_label("language", language, language));
+    page_show(page, "papers_paper.html", page_format(page, "%s", wf_text_in(paper, "paper")),
+              paper);
 }
 
 static void act(struct page *page, const struct page_call *call, const char *done)

@@ -68,7 +68,7 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
     if (office_is_secret(&viewing->own, form->name, &is_secret, error))
         return NULL;
     if (is_secret)
-        return json_pack("{s:b}", "isSecret", true);
+        return json_pack("{s:s s:b}", "title", form->title, "isSecret", true);
     json_t *prompts = json_array(), *criteria = json_array();
     for (int32_t i = 0; i < form->prompt_count; i++) {
         const struct wf_exam_prompt *prompt = &form->prompts[i];
@@ -77,7 +77,8 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
     }
     for (int32_t i = 0; i < form->criterion_count; i++)
         wf_append(criteria, criterion_json(&form->criteria[i]));
-    return json_pack("{s:o s:o}", "prompts", prompts, "criteria", criteria);
+    return json_pack("{s:s s:o s:o}", "title", form->title, "prompts", prompts, "criteria",
+                     criteria);
 }
 
 /* Decrypts the redacted text.  Returns NULL unless the ticket holds this text's key. */
