@@ -23,7 +23,7 @@ SECOND = {"ethics": {"title": "Second Code", "outline": "We wipe our boots."},
           "agreement": {"title": "Second Terms", "outline": "1. I return each call."},
           "competencies": {"title": "Second List", "outline": "# Play\nCode | Competency\n1.2 | Stacking cups\n1.1 | Blowing bubbles"},
           "rating": {"title": "Second Form", "outline": "# Visits\n- Knocks first.\n- Leaves on time.", "scale": "1 = Never\n2 = Often\n3 = Always"},
-          "exam": materials.EXAM | {"answer": "2", "pass": "100%", "outline": "\n\n".join(
+          "exam": materials.EXAM | {"answer": "2", "required": "none", "pass": "100%", "outline": "\n\n".join(
               f"# Vignette {number}: Visit {number}\n\n{LONG_STORY}\n\na) What do you notice on day {number}?" for number in range(1, 6))}}
 SAMPLE_WORDS = dict(zip(FIRST, ("Families trust us", "What I enter in this", "Knows what most children", "Pauses to wonder", "Rosalind Quill")))
 FIRST_WORDS = dict(zip(FIRST, ("Plain Dealing", "No promise of work", "the months around a birth", "Wonders aloud", "mileage forms")))
