@@ -515,6 +515,28 @@ static const struct {
     {"a required vignette in other words", WF_MATERIAL_EXAM,
      "Respond to 2 of the 3 vignettes. Vignette 1 is mandatory.\n" VIGNETTES,
      .problems = "required:0"},
+    {"a choice among the others", WF_MATERIAL_EXAM,
+     "Everyone answers Case 1. Then choose ONE of Cases 2 and 3.\n"
+     "That is, choose one of the two vignettes at the end.\n" VIGNETTES,
+     .problems = "answer:0"},
+    {"the whole rule beside a choice among the others", WF_MATERIAL_EXAM,
+     "Everyone answers Case 1. Then choose ONE of Cases 2 and 3.\n" VIGNETTES,
+     .fields = {{"answer", "2"}, {"required", "1"}}, .published = {"answer", "2"}},
+    {"conditions beside the pass mark", WF_MATERIAL_EXAM,
+     "Take your time. To pass, a candidate needs 75% on each vignette.\n" VIGNETTES,
+     .fields =
+         {{"answer", "all"},
+          {"rubric",
+           "Criterion | 1 | 2 | 3 | 4\nCare | a | b | c | d\n"
+           "Passing score: 75%, with no criterion scored 1.\nPass: 75%. Safety must be 2 or more.\n"
+           "The minimum passing score is 75% of the possible points."}},
+     .problems = "outline:1 rubric:3 rubric:4"},
+    {"sections as rows of a table", WF_MATERIAL_RATING,
+     "The applicant… | 1 Rarely | 2 Often\nPlay | |\nWaits | ☐ | ☐\nRest | |\nNaps | ☐ | ☐",
+     .fields = {{"scale", ""}}, .published = {"outline", "*# Play\n- Waits\n\n# Rest\n- Naps"}},
+    {"a narrow column of a PDF", WF_MATERIAL_ETHICS,
+     "We serve families and we\nkeep faith with them.",
+     .published = {"outline", "We serve families and we keep faith with them.\n"}},
     {"a free choice", WF_MATERIAL_EXAM, "Answer any two vignettes.\n" VIGNETTES,
      .fields = {{"answer", "2"}, {"required", "None"}}, .published = {"required", "none"}},
     {"no introduction", WF_MATERIAL_EXAM, VIGNETTES, .published = {"answer", "all"}},

@@ -29,15 +29,20 @@ static int count_named(const char *word)
     return word && outline_matches("^[0-9]+$", word) ? outline_number(word) : 0;
 }
 
+/* "One of the two" in an exam of three is only a part of the rule, so a sentence counts only if it names them all. */
 int outline_stated_answers(struct outline *job, const struct line *line)
 {
+    static const char n_of_m[] =
+        "\\b(?:answer|choose|respond to) (?:any |only )?(\\w+) (?:out )?of "
+        "(?:the |these )?(?:following )?(\\w+) " VIGNETTE;
+    int count = 0;
     if (outline_matches("\\banswer " VIGNETTE " \\d,? and (?:either|one of)\\b", line->text))
         return 2;
-    return count_named(outline_capture(job,
-                                       "\\b(?:answer|choose|respond to) (?:any |only )?(\\w+) "
-                                       "(?:out )?of (?:the |these )?(?:following )?"
-                                       "(?:(?:\\d|two|three|four|five|six) )?" VIGNETTE,
-                                       line->text, 1));
+    for (const struct line *later = line; later->type; later++)
+        count += outline_begins_vignette(later);
+    if (count_named(outline_capture(job, n_of_m, line->text, 2)) != count)
+        return 0;
+    return count_named(outline_capture(job, n_of_m, line->text, 1));
 }
 
 static bool skips(struct outline *job, const struct line *line)

@@ -335,6 +335,15 @@ static unsigned audience_of_row(struct reader *reader, const struct line *row)
     return audience ? audience : EVERYONE;
 }
 
+/* On a paper form, a row across the table names a section, and only the items below it have boxes. */
+static bool names_section(const struct reader *reader, const struct line *row)
+{
+    static const char boxes[] = BOX ".*" BOX;
+    return reader->job->kind == WF_MATERIAL_RATING && row[1].type == LINE_ROW &&
+           outline_matches("^[^|]+[| ]*$", row->whole) && outline_matches(boxes, row[1].whole) &&
+           !outline_matches(BOX "|:[| ]*$", row->whole);
+}
+
 static void read_row(struct reader *reader, const struct line *row)
 {
     struct item item = {row, .code = "", .text = ""};
@@ -457,6 +466,8 @@ static void read_line(struct reader *reader, const struct line *line)
         read_text(reader, line);
     } else if (reader->header && strcmp(line->whole, reader->header->whole) == 0) {
         return; /* Each section or page may repeat it. */
+    } else if (names_section(reader, line)) {
+        begin_group(reader, line, line->cells[0]);
     } else if (is_header(reader, line)) {
         read_header(reader, line);
     } else if (reader->header) {

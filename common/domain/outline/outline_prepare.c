@@ -79,13 +79,18 @@ static bool is_running_text(const struct line *line)
             outline_matches("(?-i) \\p{Ll}{4}", line->whole));
 }
 
+static bool is_prose(const struct outline *job)
+{
+    return job->kind == WF_MATERIAL_ETHICS || job->kind == WF_MATERIAL_AGREEMENT;
+}
+
 /* Text from a PDF or an email breaks its lines in the middle of sentences.  Items often end without a period, so among
  * them only a small letter shows that. */
 static bool continues(const struct outline *job, const struct line *start, const struct line *line)
 {
     return line->type == LINE_TEXT && !line->follows_gap &&
            (start->type == LINE_ITEM || (start->type == LINE_TEXT && !has_items(job))) &&
-           strlen(line[-1].whole) >= WRAPPED_LINE_MIN &&
+           (strlen(line[-1].whole) >= WRAPPED_LINE_MIN || is_prose(job)) &&
            !outline_matches("[.?!:]$", line[-1].whole) &&
            (g_unichar_islower(g_utf8_get_char(line->whole)) ||
             (!has_items(job) && !outline_matches("[.?!][)”\"’]+$|;$", line[-1].whole) &&

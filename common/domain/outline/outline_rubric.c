@@ -173,6 +173,33 @@ static int percent_of(struct outline *job, const char *pass, int total)
     return 100 * number % total < 50 ? 100 * number / total : 0;
 }
 
+/* Conditions are worded in endless ways, so any word that a plain pass mark does not need is taken for one. */
+static bool says_only_the_mark(struct outline *job, const char *sentence)
+{
+    static const char plain[] =
+        "\\b(?:pass(?:es|ing|ed)?|a|an|the|this|is|are|to|of|out|with|at|least|or|more|higher|"
+        "better|above|"
+        "minimum|total|overall|possible|scores?|marks?|grade|points?|percent|needs?|needed|"
+        "requires?|required|"
+        "must|earn|have|you|your|paper|exam|candidates?|examinees?|applicants?|part two|"
+        "se|aprueba|con|de|el|un|o|más|puntos?|examen)\\b|\\PL";
+    return !outline_replace(job, plain, sentence, "")[0];
+}
+
+static void check_conditions(struct outline *job, const struct line *line, const char *stated)
+{
+    g_auto(GStrv) sentences = g_regex_split_simple("(?<=[.!]) ", line->text, 0, 0);
+    for (char **sentence = sentences; *sentence; sentence++) {
+        bool has_mark = strstr(*sentence, stated) != NULL;
+        /* Readers see an introduction's other sentences, but the rubric's are dropped with their line. */
+        if ((has_mark || strcmp(line->field, "rubric") == 0) &&
+            !says_only_the_mark(job, *sentence)) {
+            problem_say(job, line, TEXT_OUTLINE_PASS_CONDITION);
+            return;
+        }
+    }
+}
+
 static void check_stated_pass(struct outline *job, const char *field, int percent, int total)
 {
     for (const struct line *line = outline_lines(job, field); line->type; line++) {
@@ -182,6 +209,8 @@ static void check_stated_pass(struct outline *job, const char *field, int percen
         if (stated && percent_of(job, stated, total) != percent)
             problem_say(job, line, TEXT_OUTLINE_OTHER_PASS, {"stated", stated},
                         {"typed", outline_field(job, "pass")});
+        if (stated)
+            check_conditions(job, line, stated);
     }
 }
 
