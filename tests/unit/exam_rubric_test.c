@@ -100,6 +100,9 @@ START_TEST(the_preview_says_what_happens)
     ck_assert_int_eq(result_of(&pack, 16, 18, 14).path, ADJUDICATE_PATH_COMMITTEE_WANTED);
     make_form("endorsement", 3, 1, 4, 66);
     assert_rule(SHIPPED, 0, "A paper passes with 8 of 12 points (66%).");
+    pack = laid_over(read_pack(SHIPPED "/endorsement.conf"));
+    ck_assert_int_eq(result_of(&pack, 9, 10, 0).path, ADJUDICATE_PATH_PAIR);
+    ck_assert_int_eq(result_of(&pack, 9, 11, 0).path, ADJUDICATE_PATH_THIRD_WANTED);
 }
 END_TEST
 

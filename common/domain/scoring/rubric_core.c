@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+enum { ONE_POINT = 100 }; /* A tolerance is in hundredths. */
+
 static bool has_criterion(const struct adjudicate_pack *pack, const struct rubric_criterion *wanted)
 {
     for (int32_t i = 0; i < pack->criteria_count; i++) {
@@ -36,8 +38,11 @@ static void replace_scale(const struct rubric *rubric, struct adjudicate_pack *p
         pack->total_most += from->max;
     }
     int64_t range = pack->total_most - pack->total_least;
+    int32_t scaled = (int32_t)(pack->total_tolerance * range / old_range);
+    /* With less than one point, any two different totals would call a third reader. */
     if (pack->unit_total)
-        pack->total_tolerance = (int32_t)(pack->total_tolerance * range / old_range);
+        pack->total_tolerance =
+            scaled < ONE_POINT && pack->total_tolerance >= ONE_POINT ? ONE_POINT : scaled;
     if (pack->cusp == ADJUDICATE_CUSP_CORE)
         pack->cusp = ADJUDICATE_CUSP_SIDES;
 }
