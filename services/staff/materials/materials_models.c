@@ -123,7 +123,10 @@ json_t *materials_exam_model(struct page *page, const struct wf_material *exam)
 static void flag_if_named(json_t *model, const char *text, const char *name,
                           GRegexCompileFlags flags)
 {
-    g_autofree char *escaped = g_regex_escape_string(name, -1);
+    /* People write the code "PrairieAIMH" as "Prairie AIMH", and "CT-AIMH" as "CT AIMH". */
+    g_autoptr(GRegex) seams = g_regex_new("(?<=\\p{Ll})(?=\\p{Lu})|\\\\?-", 0, 0, NULL);
+    g_autofree char *literal = g_regex_escape_string(name, -1);
+    g_autofree char *escaped = g_regex_replace_literal(seams, literal, -1, 0, "[ -]?", 0, NULL);
     /* In the stored text, a line break before the name may be written as \n. */
     g_autofree char *pattern = g_strdup_printf("(^|\\W|\\\\n)%s(?!\\w)", escaped);
     if (name[0] && g_regex_match_simple(pattern, text, flags, 0))
