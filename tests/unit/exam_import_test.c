@@ -840,7 +840,7 @@ START_TEST(no_other_answer_replaces_a_required_one)
     exam_files_add(&files, "APP-1.txt", wf_bytes_of(SECOND THIRD));
     expect("?We did not find an answer to “The quiet baby”*");
     answer_all("blank");
-    expect("?*includes “The quiet baby”, which is blank but required. Which answer should*");
+    expect("?*includes “The quiet baby”, which is required even if it is blank. Which*");
     answer_all("3");
     expect("APP-1 en[(no answer)][" TWO "] -“Twins” counts as not chosen*");
 }
