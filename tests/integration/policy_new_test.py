@@ -53,14 +53,16 @@ class NewPolicy(unittest.TestCase):
         figures = json.loads(self.policy("show", association, "--json"))["figures"]
         return {(row["category"], row["key"]): row["value"] for row in figures}
 
-    def test_the_template_loads_and_shows_every_key_with_the_value_in_force(self):
+    def test_the_template_loads_and_shows_its_keys_with_the_values_in_force(self):
         self.policy("new", "New")
         self.policy("check", "--strict")
         inherited = self.values("New")
-        self.edit("New.conf", r"^( +)# (\w+ = )", r"\1\2")
+        # A line that would replace the different values of several categories says so.
+        self.edit("New.conf", r"^( +)# (\w+ = )(?!.*the network has)", r"\1\2")
         self.assertEqual(self.values("New"), inherited)
+        shown = self.policy("show", "New")
         for _, key in inherited:
-            self.assertIn(f" {key} = ", (self.folder / "New.conf").read_text())
+            self.assertIn(key, shown, "the short file sends operators there for the other keys")
 
     def test_the_template_replaces_no_file(self):
         for name in ("Alliance", "network", "two words", "a/b"):
