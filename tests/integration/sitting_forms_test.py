@@ -89,6 +89,18 @@ def check_offers(office):
     assert form["prompts"] == [{"id": f"vignette-{number}", "required": number == 1} for number in (1, 2, 3)], form
 
 
+def check_languages(office):
+    proposed = lambda: office.registrar.get(f"{BASE}/sittings-schedule").fields("Schedule them")[MENU]
+    assert proposed() == [office.second]
+    spanish = office.publish(office.chief, ASSOCIATION, title="Primavera", language="es")
+    wait_until("the translation", lambda: len(office.offered()) == 3)
+    says(office.registrar.get(f"{BASE}/sittings-schedule"), "), in Spanish")
+    assert proposed() == [""]
+    materials.retire(office.chief, ASSOCIATION, spanish)
+    materials.take_effect(office.exams)
+    wait_until("the retirement", lambda: len(office.offered()) == 2)
+
+
 def check_scheduling(office):
     page = says(office.registrar.get(f"{BASE}/sittings-schedule"), "Spring (published", "Spring, version 2 (published")
     assert "Marzipan" not in page.text and "Sample: " not in page.text
@@ -183,7 +195,7 @@ def check_applicants_on_staff(office):
 def main():
     with ExamInstallation(mentors=3, readers=0, check="staffed") as exams:
         office = Office(exams)
-        for check in (check_offers, check_scheduling, check_the_day, check_portal, check_import, check_applicants_on_staff):
+        for check in (check_offers, check_languages, check_scheduling, check_the_day, check_portal, check_import, check_applicants_on_staff):
             check(office)
 
 

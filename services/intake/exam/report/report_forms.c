@@ -24,6 +24,11 @@ static int newest_first(const void *left, const void *right)
     return strcmp(one->name, other->name);
 }
 
+static bool is_spanish(const struct wf_material *form)
+{
+    return g_str_has_prefix(((const struct wf_exam_form *)form->body)->language, "es");
+}
+
 json_t *report_form_label(const struct intake *intake, const char *name)
 {
     const struct wf_material *form =
@@ -43,6 +48,8 @@ json_t *report_form_label(const struct intake *intake, const char *name)
     wf_say(&words, text, {"title", form->title}, {"name", name}, {"number", wf_number(version)},
            {"owner", owner ? owner->id : TEXT_FORM_NETWORK},
            {"date", wf_day(owner ? owner->locale : "", day)});
+    if (is_spanish(form))
+        wf_buffer_text(&words, TEXT_FORM_SPANISH);
     if (form->until)
         wf_buffer_text(&words, TEXT_FORM_RETIRED);
     json_t *label = json_string(wf_buffer_string(&words));
@@ -202,6 +209,11 @@ static const struct wf_material *propose(const struct sitting *sitting, const st
     struct wf_material_need need = need_of(group, sitting->now);
     if (group->forms->len == 1 && g_ptr_array_find(offers, group->forms->pdata[0], NULL))
         return group->forms->pdata[0];
+    /* A translation is newer than its original, but does not replace it. */
+    for (guint i = 1; i < offers->len; i++) {
+        if (is_spanish(offers->pdata[i]) != is_spanish(offers->pdata[0]))
+            return NULL;
+    }
     return wf_material_choose(sitting->intake->materials, WF_MATERIAL_EXAM, &need);
 }
 
