@@ -8,6 +8,7 @@ enum { LEVELS = 9, CHAIN_MAX = 10, BOLD_HEADING_MAX = 120, NUMBER_MAX = 9999, ID
 struct format {
     char style[ID_MAX], list[ID_MAX];
     int list_level, outline_level;
+    int style_level; /* Word makes "List Bullet 2" the first level of a list of its own. */
     bool is_title, is_bold;
 };
 
@@ -97,6 +98,9 @@ static void read_format(struct format *format, const char *name, const char **at
     format->is_title = g_ascii_strcasecmp(value, "title") == 0;
     if (g_ascii_strncasecmp(value, "heading", strlen("heading")) == 0)
         format->outline_level = 1;
+    if (g_regex_match_simple("^list ?(bullet|number) ?[2-5]$", value,
+                             G_REGEX_CASELESS | G_REGEX_RAW, 0))
+        format->style_level = value[strlen(value) - 1] - '0';
 }
 
 void docx_layout_style(struct docx_layout *layout, const char *name, const char **attributes)
@@ -139,6 +143,7 @@ static struct format inherited(const struct docx_layout *layout, struct format f
             memcpy(format.list, style->list, sizeof format.list);
         format.list_level = format.list_level ? format.list_level : style->list_level;
         format.outline_level = format.outline_level ? format.outline_level : style->outline_level;
+        format.style_level = format.style_level ? format.style_level : style->style_level;
         format.is_title |= i == 0 && style->is_title;
         format.is_bold |= style->is_bold;
         style = g_hash_table_lookup(layout->styles, style->style);
@@ -251,12 +256,13 @@ static void add_line(struct docx_layout *layout, const struct format *format, co
     bool is_bold_heading = !layout->has_plain_run && marker[0] != '-' &&
                            strlen(text) <= BOLD_HEADING_MAX &&
                            !strchr(".?!,;", text[strlen(text) - 1]);
+    int level = MAX(format->list_level, format->style_level);
     if (format->is_title)
         g_string_append_printf(out, "Title: %s\n\n", g_strdelimit(text, "\n", ' '));
     else if (is_bold_heading || (format->outline_level && format->outline_level <= LEVELS))
         g_string_append_printf(out, "\n# %s%s\n", marker, g_strdelimit(text, "\n", ' '));
     else if (marker[0])
-        g_string_append_printf(out, "%*s%s%s\n", 2 * MAX(format->list_level - 1, 0), "", marker,
+        g_string_append_printf(out, "%*s%s%s\n", 2 * MAX(level - 1, 0), "", marker,
                                g_strdelimit(text, "\n", ' '));
     else
         g_string_append_printf(out, "\n%s\n\n", text);

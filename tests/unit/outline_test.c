@@ -158,7 +158,7 @@ START_TEST(word_keeps_its_numbers_and_tables)
     wf_outline_prepare(WF_MATERIAL_ETHICS, typed);
     ck_assert_str_eq(wf_text_in(typed, "outline"),
                      "# Styled\nIV. Four\n  (a) Inner\nV. Five\n  (a) Again\nI. Restarted\n- "
-                     "Bullet\n\n# Bold\n\nA bold sentence.\n\n"
+                     "Bullet\n  - Below\n\n# Bold\n\nA bold sentence.\n\n"
                      "# Merged\nWide \\| cell | | ✓\n| Two lines | Last");
     assert_list("deleted text", result, "unused", "outline:0");
 }
@@ -178,9 +178,9 @@ END_TEST
 static void check_essay(void *context, const struct wf_unpacked *file)
 {
     (void)context;
-    assert_like(
-        "essay", file->text,
-        "Styled\n\nIV. Four\n\n(a) Inner\n\n*\n\n• Bullet\n\nBold\n\n*\n\nWide | cell\n\n*");
+    assert_like("essay", file->text,
+                "Styled\n\nIV. Four\n\n(a) Inner\n\n*\n\n• Bullet\n\n• Below\n\nBold\n\n*\n\nWide "
+                "| cell\n\n*");
 }
 
 START_TEST(an_essay_gets_only_the_numbers)
@@ -531,6 +531,12 @@ static const struct {
            "Passing score: 75%, with no criterion scored 1.\nPass: 75%. Safety must be 2 or more.\n"
            "The minimum passing score is 75% of the possible points."}},
      .problems = "outline:1 rubric:3 rubric:4"},
+    {"a pass mark in percent and in points of another total", WF_MATERIAL_EXAM, VIGNETTES,
+     .fields =
+         {{"rubric",
+           "Criterion | 1 | 2 | 3 | 4\nCare | a | b | c | d\n"
+           "A passing score is 75% (6 of 8 points).\nA passing score is 75% (3 of 4 points)."}},
+     .problems = "rubric:3"},
     {"sections as rows of a table", WF_MATERIAL_RATING,
      "The applicant… | 1 Rarely | 2 Often\nPlay | |\nWaits | ☐ | ☐\nRest | |\nNaps | ☐ | ☐",
      .fields = {{"scale", ""}}, .published = {"outline", "*# Play\n- Waits\n\n# Rest\n- Naps"}},

@@ -49,7 +49,8 @@ json_t *wf_exam_prompt_model(const struct wf_exam_form *form, int32_t index)
     json_t *model = json_object();
     wf_put_text(model, "id", prompt->id);
     /* Where examinees choose, the instructions call vignettes by their numbers. */
-    if (form->answer_count < form->prompt_count && !g_str_has_prefix(prompt->title, "Vignette"))
+    if (form->answer_count < form->prompt_count &&
+        !g_regex_match_simple("^Vignette|^(Case|Scenario|Viñeta|Caso) \\w\\b", prompt->title, 0, 0))
         wf_put_said(model, "title", TEXT_EXAM_NUMBERED, {"number", wf_number(index + 1)},
                     {"title", prompt->title});
     else

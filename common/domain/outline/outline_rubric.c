@@ -206,6 +206,12 @@ static void check_stated_pass(struct outline *job, const char *field, int percen
         const char *stated = outline_stated_pass(job, line);
         if (strcmp(field, "outline") == 0 && outline_begins_vignette(line))
             return;
+        /* "75% (18 of 24)" beside a rubric of 12 points shows that each vignette was meant to be scored. */
+        const char *points =
+            stated ? outline_capture(job, "% ?\\(?(" POINTS ")", line->text, 1) : NULL;
+        if (points && !percent_of(job, points, total))
+            problem_say(job, line, TEXT_OUTLINE_OTHER_TOTAL, {"stated", points},
+                        {"total", wf_number(total)});
         if (stated && percent_of(job, stated, total) != percent)
             problem_say(job, line, TEXT_OUTLINE_OTHER_PASS, {"stated", stated},
                         {"typed", outline_field(job, "pass")});
