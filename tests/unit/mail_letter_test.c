@@ -215,7 +215,7 @@ static const char *const unlinked[] = {
     /* It asks for nothing, and the request is over. */
     "rating-withdrawn",
     /* A renewal that needs the money has a letter of its own, and no page takes a payment. */
-    "payment-receipt", "payment-returned",
+    "payment-returned",
     /* Records go to the coordinator by email, and no page shows an audit. */
     "audit-started", "renewal-audit", "audit-failed", "audit-withdrawn", "audit-cleared",
     /* No page shows a sanction, and only the coordinator can change one. */

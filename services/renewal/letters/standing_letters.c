@@ -8,6 +8,7 @@
 #include "wf_category_names.h"
 #include "wf_json.h"
 #include "wf_locale.h"
+#include "wf_renewal_hours.h"
 #include "wf_say.h"
 
 #include "standing_letter_texts.def"
@@ -193,6 +194,29 @@ static bool was_confirmed(const struct letter *letter)
            ANY(one, designations, standing, one->reopened.due == due);
 }
 
+/* Supervision cannot be made up once the renewal opens, so people hear of its hours a whole cycle ahead.  An entry counts for
+ * all designations, so the largest need of each kind is what they must have. */
+static void put_next_hours(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    struct wf_renewal_hours max = {0};
+    int32_t months = 0;
+    FOR_EACH_OF (one, at->standing, letter->mail->designations) {
+        if (one->term.due != letter->mail->due)
+            continue;
+        struct standing_hours hours =
+            standing_hours_of(at->policy, at->standing, PLACE_OF(one, designations, at->standing),
+                              standing_gives_rsc(at->standing, NULL));
+        max.training = MAX(max.training, hours.needed.training);
+        max.dei = MAX(max.dei, hours.needed.dei);
+        max.rsc_training = MAX(max.rsc_training, hours.needed.rsc_training);
+        max.rsc = MAX(max.rsc, hours.needed.rsc);
+        months = MAX(months, hours.rsc_months_needed);
+    }
+    wf_renewal_hours_list(&max, months, NULL, argument(letter, "hours-needed"));
+    wf_renewal_hours_list(&max, months, "es", argument(letter, "hours-needed-es"));
+}
+
 static void fill_accepted(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -201,6 +225,7 @@ static void fill_accepted(struct letter *letter)
     put_credit(letter, account.credit);
     put_designation(letter);
     put_date(letter, "next_due_on", letter->mail->due);
+    put_next_hours(letter);
     if (letter->mail->until != 0)
         put_date(letter, "lapsed_on", letter->mail->until);
     if (line == NULL)
@@ -228,6 +253,21 @@ static void fill_payment(struct letter *letter)
         put_money(letter, "undecided", edition, account.credit);
     if (payment->returned_on != 0 && account.owed == 0 && due >= at->today)
         put_date(letter, "next_due_on", due);
+}
+
+/* Someone who has paid may take the receipt for their renewal, so it says what else is missing. */
+static void fill_receipt(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    wf_date due = standing_owed_due(VIEW_OF(at));
+    fill_payment(letter);
+    if (due == 0)
+        return;
+    struct standing_mail needs = standing_needs_by(at->policy, at->standing, due, at->today);
+    if (needs.missing == 0)
+        return;
+    put_date(letter, "unfinished-on", at->today);
+    put_items(letter, &needs);
 }
 
 /* Names the first day of the audited hours. Older audits did not store it, so it is computed. */

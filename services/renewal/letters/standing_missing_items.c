@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "renewal_hours_texts.def"
 #include "standing_letter_texts.def"
 #include "standing_texts.def"
 

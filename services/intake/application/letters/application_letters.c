@@ -14,7 +14,10 @@
 #include "wf_fees.h"
 #include "wf_language.h"
 #include "wf_locale.h"
+#include "wf_renewal_hours.h"
 #include "wf_say.h"
+
+#include "endorse/v1/events.pb-c.h"
 
 #include <glib.h>
 #include <string.h>
@@ -346,6 +349,29 @@ static bool is_renewed_at_once(const struct draft *draft, wf_date due)
            (!edition->membership_required || draft->state->member_until >= due);
 }
 
+/* Names the hours of the renewal due on `due`, and returns false if it needs none. */
+static bool put_renewal_hours(struct draft *draft, wf_date due)
+{
+    const struct wf_edition *edition = edition_on(draft, due);
+    int32_t category = draft->state->registration.category;
+    unsigned exempt = free_at(draft, due);
+    struct wf_renewal_hours hours = wf_policy_renewal_hours(
+        edition, category, category == ENDORSE__V1__CATEGORY__ERS, draft->state->decided_on, due);
+    if (exempt & (WF_NEED_TRAINING | WF_NEED_SUBMISSION))
+        hours.training = hours.dei = hours.rsc_training = 0;
+    if (exempt & (WF_NEED_RSC | WF_NEED_SUBMISSION))
+        hours.rsc = 0;
+    int32_t months = edition->categories[category].renewal_rsc_months_min;
+    wf_renewal_hours_list(&hours, months, NULL, &draft->text);
+    if (draft->text.length == 0)
+        return false;
+    put_text(draft, "hours-needed");
+    wf_renewal_hours_list(&hours, months, SPANISH, &draft->text);
+    put_text(draft, "hours-needed-es");
+    put_day(draft, "hours-by", due);
+    return true;
+}
+
 /* `renew-by` is the first due date, which the registry shows.  If that renewal needs no form, as
  * where only membership is checked, `full-renewal-by` names the first one that does. */
 static void put_first_renewal(struct draft *draft)
@@ -359,6 +385,8 @@ static void put_first_renewal(struct draft *draft)
     put_day(draft, "renew-by", due);
     if (free_at(draft, due) & WF_NEED_SUBMISSION)
         put_day(draft, "full-renewal-by", due_after(draft, due));
+    if (!put_renewal_hours(draft, due))
+        (void)put_renewal_hours(draft, due_after(draft, due));
 }
 
 /* The association that a transfer comes from.  It may have left the policy folder. */
