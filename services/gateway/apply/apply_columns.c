@@ -2,6 +2,7 @@
  * See SPEC-applicants.md, "Trainings from a spreadsheet". */
 #include "apply_trainings.h"
 
+#include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
 
@@ -59,7 +60,8 @@ static enum meaning by_heading(const char *heading, bool *is_sure)
 
 static enum meaning by_content(const char *cell)
 {
-    enum import_day day = import_day_read(cell, IMPORT_DATES_UNKNOWN, &(wf_date){0}, &(wf_date){0});
+    struct import_range days, other;
+    enum import_day day = import_range_read(cell, IMPORT_DATES_UNKNOWN, &days, &other);
     if (day == IMPORT_DAY_GOOD || day == IMPORT_DAY_EITHER ||
         (import_month_read(cell, &(wf_date){0}) && !import_hundredths(cell)))
         return DAY;

@@ -4,6 +4,7 @@
  * Nothing is stored in between: each row's cells are fields of the form, which is judged anew whenever it is sent. */
 #include "apply_trainings.h"
 
+#include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
 #include "wf_hours.h"
@@ -77,28 +78,22 @@ static void survey_dates(struct paste *paste, const json_t *numbers)
         paste->dates = seen[IMPORT_DAY_FIRST] ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
 }
 
-/* "June 5-6, 2025" and "5-6 June 2025" lose their first day. */
-static const char *last_day_of(struct page *page, const char *cell)
-{
-    g_autoptr(GRegex) first = g_regex_new("(?<=[\\pL.] )\\d\\d? ?[-–] ?(?=\\d\\d?,? "
-                                          "\\d{4}$)|^\\d\\d? ?[-–] ?(?=\\d\\d? \\pL.* \\d{4}$)",
-                                          0, 0, NULL);
-    char *rest = g_regex_replace_literal(first, cell, -1, 0, "", 0, NULL);
-    return rest ? page_own(page, rest) : cell;
-}
-
+/* A training of several days was completed on the last. */
 static void read_day(struct paste *paste)
 {
     struct visit *visit = paste->visit;
-    const char *cell = last_day_of(visit->page, cell_of(paste, "day")),
-               *locale = visit->page->web.locale;
-    wf_date day = 0, other = 0;
-    if (import_day_read(cell, IMPORT_DATES_UNKNOWN, &day, &other) == IMPORT_DAY_EITHER &&
-        (!paste->dates || page_field(visit->page, "dates")[0]))
+    const char *cell = cell_of(paste, "day"), *locale = visit->page->web.locale;
+    struct import_range days, other;
+    if (import_range_read(cell, IMPORT_DATES_UNKNOWN, &days, &other) == IMPORT_DAY_EITHER &&
+        (!paste->dates || page_field(visit->page, "dates")[0])) {
+        bool shows_last = days.last != other.last;
         wf_put(visit->model, "order",
-               json_pack("{s:s s:s s:s}", "cell", cell, "month_first", wf_day(locale, day),
-                         "day_first", wf_day(locale, other)));
-    enum import_day read = import_day_read(cell, paste->dates, &day, &other);
+               json_pack("{s:s s:s s:s}", "cell", cell, "month_first",
+                         wf_day(locale, shows_last ? days.last : days.first), "day_first",
+                         wf_day(locale, shows_last ? other.last : other.first)));
+    }
+    enum import_day read = import_range_read(cell, paste->dates, &days, &other);
+    wf_date day = days.last;
     if (read == IMPORT_DAY_WRONG && import_month_read(cell, &day)) {
         read = IMPORT_DAY_GOOD;
         wf_put_flag(paste->data, "monthOnly", true);

@@ -1,4 +1,5 @@
 /* Days and times as people and programs write them. */
+#include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
 
@@ -226,13 +227,25 @@ static enum import_day read_numbers(const struct parts *parts, int dates, wf_dat
     return month_first || day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
 }
 
+/* The 11 in "March 8-11", "8-11 March", and "3/8-11" is a day, and not the year 2011. */
+static bool is_range_without_year(const char *text)
+{
+    static GRegex *pattern;
+    if (g_once_init_enter(&pattern))
+        g_once_init_leave(&pattern,
+                          g_regex_new("^(?:(?:\\pL+\\.? |\\d\\d?/)\\d\\d? ?[-–—] ?\\d\\d?|"
+                                      "\\d\\d? ?[-–—] ?\\d\\d? \\pL+\\.?)$",
+                                      0, 0, NULL));
+    return g_utf8_validate(text, -1, NULL) && g_regex_match(pattern, text, 0, NULL);
+}
+
 enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_date *other)
 {
     struct parts parts;
     *day = *other = 0;
     if (!*text || strcmp(text, "-") == 0)
         return IMPORT_DAY_NONE;
-    if (!split(text, &parts))
+    if (!split(text, &parts) || is_range_without_year(text))
         return IMPORT_DAY_WRONG;
     if (parts.month && parts.count == 2) { /* "May 3, 2014", "3 May 2014", "2014 May 3" */
         bool is_first = parts.digits[0] == 4;
@@ -250,12 +263,94 @@ enum import_day import_day_read(const char *text, int dates, wf_date *day, wf_da
                                             : IMPORT_DAY_WRONG;
 }
 
+/* ---- ranges ---- */
+
+static int pieces_of(const struct parts *parts)
+{
+    return parts->count + (parts->month > 0);
+}
+
+/* The day and month of "March 8", "3/8", or "8.3.".  A day alone has month 0. */
+static bool read_start(const struct parts *start, int dates, long *month, long *day)
+{
+    bool is_day_first = start->between == '.' || dates == IMPORT_DAY_FIRST;
+    if (start->count == 0 || start->digits[0] > 2 || (start->count == 2 && start->digits[1] > 2))
+        return false;
+    *month = start->count == 2 ? start->numbers[is_day_first] : start->month;
+    *day = start->numbers[start->count == 2 && !is_day_first];
+    return start->count == 1 || *month > 0;
+}
+
+/* Each end takes what it lacks from the other.  `dates` is one of the two orders. */
+static bool read_ends(const char *from, const char *until, int dates, struct import_range *range)
+{
+    struct parts start, end;
+    long month = 0, day = 0;
+    if (!split(from, &start) || !split(until, &end))
+        return false;
+    bool is_whole = pieces_of(&end) == 3 &&
+                    import_day_read(until, dates, &range->last, &(wf_date){0}) == IMPORT_DAY_GOOD;
+    if (pieces_of(&start) >= 3)
+        return is_whole &&
+               import_day_read(from, dates, &range->first, &(wf_date){0}) == IMPORT_DAY_GOOD;
+    if (!read_start(&start, dates, &month, &day))
+        return false;
+    if (!is_whole) /* "March 8-11, 2021", "3/8-11/2021" */
+        return (start.month || (start.between == '/' && dates == IMPORT_MONTH_FIRST)) &&
+               !end.month && end.count == 2 && end.digits[1] == 4 &&
+               make_day(end.numbers[1], month, day, &range->first) &&
+               make_day(end.numbers[1], month, end.numbers[0], &range->last);
+    struct wf_civil last = wf_date_to_civil(range->last);
+    if (!month) /* "8-11 March 2021", "8-11/3/2021" */
+        return (end.month || end.between == '.' ||
+                (end.between == '/' && end.digits[0] <= 2 && dates == IMPORT_DAY_FIRST)) &&
+               make_day(last.year, last.month, day, &range->first);
+    /* "12/30-1/2/2022" begins in the year before. */
+    return make_day(last.year - (month > last.month), month, day, &range->first);
+}
+
+/* A hyphen can also be part of either day, so each place is tried. */
+static bool read_range(const char *text, int dates, struct import_range *range)
+{
+    static const char *const signs[] = {"-",         "–",      "—",    " to ",
+                                        " through ", " thru ", " al ", " a "};
+    if (strlen(text) > DAY_TEXT_MAX || strchr(text, ':'))
+        return false;
+    for (const char *at = text; *at; at++) {
+        for (size_t i = 0; i < G_N_ELEMENTS(signs); i++) {
+            if (g_ascii_strncasecmp(at, signs[i], strlen(signs[i])) != 0)
+                continue;
+            g_autofree char *from = g_strndup(text, (size_t)(at - text));
+            if (read_ends(from, at + strlen(signs[i]), dates, range) && range->first <= range->last)
+                return true;
+        }
+    }
+    return false;
+}
+
+enum import_day import_range_read(const char *text, int dates, struct import_range *range,
+                                  struct import_range *other)
+{
+    enum import_day read = import_day_read(text, dates, &range->first, &other->first);
+    range->last = range->first;
+    other->last = other->first;
+    if (read != IMPORT_DAY_WRONG)
+        return read;
+    bool month_first = dates != IMPORT_DAY_FIRST && read_range(text, IMPORT_MONTH_FIRST, range);
+    bool day_first = dates != IMPORT_MONTH_FIRST && read_range(text, IMPORT_DAY_FIRST, other);
+    if (month_first && day_first && (range->first != other->first || range->last != other->last))
+        return IMPORT_DAY_EITHER;
+    if (!month_first)
+        *range = day_first ? *other : (struct import_range){0};
+    return month_first || day_first ? IMPORT_DAY_GOOD : IMPORT_DAY_WRONG;
+}
+
 int import_day_order(const char *text)
 {
-    wf_date day = 0, other = 0;
+    struct import_range days, other;
     bool is_month_first =
-        import_day_read(text, IMPORT_MONTH_FIRST, &day, &other) == IMPORT_DAY_GOOD;
-    bool is_day_first = import_day_read(text, IMPORT_DAY_FIRST, &day, &other) == IMPORT_DAY_GOOD;
+        import_range_read(text, IMPORT_MONTH_FIRST, &days, &other) == IMPORT_DAY_GOOD;
+    bool is_day_first = import_range_read(text, IMPORT_DAY_FIRST, &days, &other) == IMPORT_DAY_GOOD;
     if (is_month_first == is_day_first || strspn(text, "0123456789") == 4)
         return IMPORT_DATES_UNKNOWN;
     return is_month_first ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST;
@@ -372,6 +467,14 @@ static bool read_part_of_day(const struct import_reading *reading, struct import
     return true;
 }
 
+/* Hours can have both of their days in one cell, which then also sets the row's `until`. */
+static bool may_be_range(const struct import_reading *reading, const struct import_row *row,
+                         enum import_column column)
+{
+    return reading->answers->kind == IMPORT_HOURS && column == IMPORT_DATE &&
+           !*import_cell(reading, row->place, IMPORT_UNTIL);
+}
+
 /* Reads the date in a cell, or asks. A word in place of an end date, such as "Lifetime", is asked
  * about once for all rows; a start date is asked about row by row. Returns the key of such a shared
  * question, or NULL. */
@@ -392,6 +495,14 @@ static const char *read_cell(const struct import_reading *reading, struct import
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     enum import_day read = import_day_read(meant ? meant : text, reading->dates, day, &other);
+    if (read == IMPORT_DAY_WRONG && may_be_range(reading, row, column)) {
+        struct import_range days, others;
+        read = import_range_read(meant ? meant : text, reading->dates, &days, &others);
+        bool shows_last = read == IMPORT_DAY_EITHER && days.first == others.first;
+        *day = shows_last ? days.last : days.first;
+        other = shows_last ? others.last : others.first;
+        row->until = days.last;
+    }
     switch (is_for_all && read == IMPORT_DAY_NONE ? IMPORT_DAY_WRONG : read) {
     case IMPORT_DAY_GOOD:
         take_epoch(reading, row, what, meant ? meant : text, day);

@@ -1,5 +1,6 @@
 #include "import_typed.h"
 
+#include "import_ranges.h"
 #include "import_reading.h"
 #include "wf_locale.h"
 
@@ -13,16 +14,24 @@ int32_t import_typed_hours(const char *text)
     return g_regex_match_simple(",[0-9]{3}", text, 0, 0) ? 0 : import_duration(text, false);
 }
 
-wf_date import_typed_day(const char *text, const char *locale, bool *is_month)
+wf_date import_typed_days(const char *text, const char *locale, bool *is_month, wf_date *last)
 {
     int order = g_strcmp0(locale, "en-US") == 0 ? IMPORT_MONTH_FIRST : IMPORT_DATES_UNKNOWN;
-    wf_date day = 0;
-    *is_month = import_month_read(text, &day);
+    struct import_range days = {0}, other;
+    *is_month = import_month_read(text, &days.first);
+    days.last = days.first;
     /* A bare number is a day only in a spreadsheet. */
-    return *is_month || (text[strspn(text, "0123456789")] &&
-                         import_day_read(text, order, &day, &(wf_date){0}) == IMPORT_DAY_GOOD)
-               ? day
-               : WF_NO_DATE;
+    bool is_read = *is_month || (text[strspn(text, "0123456789")] &&
+                                 import_range_read(text, order, &days, &other) == IMPORT_DAY_GOOD);
+    *last = is_read ? days.last : WF_NO_DATE;
+    return is_read ? days.first : WF_NO_DATE;
+}
+
+wf_date import_typed_day(const char *text, const char *locale, bool *is_month)
+{
+    wf_date last = WF_NO_DATE;
+    (void)import_typed_days(text, locale, is_month, &last);
+    return last;
 }
 
 bool import_put_week(json_t *data, const char *text)

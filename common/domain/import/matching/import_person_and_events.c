@@ -355,8 +355,14 @@ void import_hours_read(struct import_hours *typed, struct import_row *row)
     wf_date until = WF_NO_DATE;
     typed->faults[IMPORT_NO_KIND] = row->topic == IMPORT_NO_TOPIC;
     typed->faults[IMPORT_NO_AMOUNT] = row->hundredths == 0;
-    row->on = row->until = judge_day(import_typed_day(typed->from, typed->locale, &is_month),
-                                     typed->earliest, typed->today, typed->faults + IMPORT_NO_FROM);
+    wf_date last = WF_NO_DATE,
+            first = import_typed_days(typed->from, typed->locale, &is_month, &last);
+    row->on = row->until =
+        judge_day(first, typed->earliest, typed->today, typed->faults + IMPORT_NO_FROM);
+    if (last != first && !typed->until[0]) {
+        row->until = last;
+        typed->faults[IMPORT_FROM_FUTURE] |= last > typed->today;
+    }
     if (is_month && row->on <= typed->today)
         row->until = MIN(wf_date_add_months(row->on, 1) - 1, typed->today);
     (void)wf_date_parse(typed->until, &until);

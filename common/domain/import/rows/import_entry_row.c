@@ -10,8 +10,9 @@
 static void read_period(const struct import_reading *reading, struct import_row *row)
 {
     unsigned before = row->questions;
+    row->until = 0;
     import_day_cell(reading, row, IMPORT_DATE, &row->on);
-    row->until = row->on;
+    row->until = row->until ? row->until : row->on; /* A range has set its last day. */
     if (*import_cell(reading, row->place, IMPORT_UNTIL))
         import_day_cell(reading, row, IMPORT_UNTIL, &row->until);
     if (row->questions == before && row->until < row->on)
