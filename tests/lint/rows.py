@@ -196,7 +196,7 @@ def members_read():
     own = code(r"services/staff/files/.*|.*/(ratings_answers|read_files?)\.c")
     made |= set(re.findall(r'\b(?:wf_put\w*|staff_put_list)\([^;"]*?"(\w+)"', own))
     made |= {name for call in re.finditer(r"\bjson_pack\(", own) for name in re.findall(r'"(\w+)"', arguments(own, call.end()))}
-    made |= {f"is_{name}" for name in re.findall(r'\bFORM\("(\w+)"', own)}  # staff_form_open
+    made |= {"is_" + name.replace("-", "_") for name in re.findall(r'\bFORM\("([\w-]+)"', own)}  # staff_form_open
     for path in sorted(pathlib.Path("services/staff/files").rglob("*.[ch]*")):
         who = "TO_REVIEWER" if re.fullmatch(r"files_reviews?", path.stem) else "TO_(REVIEWER|COORDINATOR)"
         who = "TO_ADVISOR" if re.fullmatch(r"files_advis?\w+\.html", path.name) else who

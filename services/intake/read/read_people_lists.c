@@ -122,11 +122,34 @@ static void add_linked(const struct viewing *viewing, json_t *rows)
     }
 }
 
+/* "rows" {ids, waitingFor}: for each of these people who waits for the association's answer about that provider, a list
+ * of the entries as [from, until, hundredths].  They are those whose "uncheckedProvider" is that one. */
+static json_t *waiting_rows(const struct viewing *viewing, char **ids, const char *provider)
+{
+    json_auto_t *rows = json_object();
+    for (char **id = ids; *id; id++) {
+        /* A damaged record must not keep the coordinator from answering for the others. */
+        if (!viewing_entry(viewing, *id) || viewing_load(viewing, *id, &(struct wf_error){0}))
+            continue;
+        json_auto_t *hours = json_array();
+        FOR_EACH (one, activities, viewing->state) {
+            if (!one->peer && strcmp(one->provider, provider) == 0 &&
+                strcmp(one->unchecked_at, viewing->association) == 0)
+                wf_append(hours, json_pack("[iii]", one->from, one->until, one->rsc));
+        }
+        if (json_array_size(hours) > 0)
+            wf_put(rows, *id, json_incref(hours));
+    }
+    return json_incref(rows);
+}
+
 /* "rows" {ids} */
 json_t *viewing_rows(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
     g_auto(GStrv) ids = g_strsplit(wf_text_in(asked, "ids"), " ", 0);
+    if (viewing->is_staff && wf_text_in(asked, "waitingFor")[0])
+        return waiting_rows(viewing, ids, wf_text_in(asked, "waitingFor"));
     json_auto_t *rows = json_object();
     for (char **id = ids; *id; id++) {
         const struct person_entry *entry = viewing_entry(viewing, *id);

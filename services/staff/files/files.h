@@ -78,6 +78,22 @@ bool files_is_about_named(const char *form);
 bool files_add_named(struct page *page, json_t *facts, const char *person, const char *forms);
 extern const struct staff_field endorsed_field;
 
+/* files_waiting.c.  Adds `hours_waiting` if renewers wait for the answer about this provider.  False: not yet. */
+bool files_add_waiting(struct page *page, json_t *facts, const char *provider);
+/* A new {waiting_amount, waiting_days, waiting_since} of some entries {from, until, rsc}. */
+json_t *files_sum_waiting(struct page *page, const json_t *entries);
+/* The last row of a form that confirms or vets a provider.  It asks before hours that wait are left out. */
+extern const struct staff_field waiting_field;
+
+/* people/provider/provider_rule.c.  What the coordinator says of the provider.  Category 0 is a vetting. */
+struct provider_answer {
+    int category;
+    wf_date from, until;
+};
+/* Why an entry {from, until} would not count for one of the endorsements in the renewer's row, or NULL. */
+const char *provider_why_not(struct page *page, const json_t *renewer, const json_t *entry,
+                             const struct provider_answer *answer);
+
 /* files_competencies.c.  The items of the file's list; NULL until they have come. */
 json_t *files_competencies(struct page *page);
 /* A new list of the items by area. */

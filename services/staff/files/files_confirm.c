@@ -225,7 +225,8 @@ void files_confirm(struct page *page)
         wf_put_flag(choice->form.facts, "shares_reason", true);
         staff_form_add_fields(&choice->form);
         wf_put_text(choice->shown, "fields_part",
-                    page_render(page, "fields.html", choice->form.facts));
+                    page_format(page, "%s%s", page_render(page, "fields.html", choice->form.facts),
+                                page_render(page, "files_waiting.html", choice->form.facts)));
     }
     wf_put_flag(sheet.file, "narrow", true);
     files_show(page, "files_confirm.html", TEXT_CONFIRM_TITLE, sheet.file);

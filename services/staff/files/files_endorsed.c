@@ -74,7 +74,8 @@ static json_t *namesakes_of(const json_t *file, const json_t *named)
     return names;
 }
 
-/* The form starts with what the application says, from the first day of their hours, or else the day of their rating. */
+/* The form starts with what the application says, from the first day of their hours, or else the day of their rating.
+ * If renewers wait with earlier hours, it starts with those. */
 static json_t *claim_of(struct page *page, const json_t *file, const char *person)
 {
     const json_t *entries = json_object_get(file, "entries");
@@ -90,8 +91,14 @@ static json_t *claim_of(struct page *page, const json_t *file, const char *perso
     }
     const json_t *rater =
         staff_find(json_object_get(file, "raters"), "rater_id", json_object_get(file, "named_id"));
-    return json_pack("{s:s s:s}", "category", category, "fromOn",
-                     since[0] ? since : wf_text_in(rater, "rated_on"));
+    const char *waiting = wf_text_in(json_object_get(file, "hours_waiting"), "waiting_since");
+    since = since[0] ? since : wf_text_in(rater, "rated_on");
+    /* Hours that came in while the form was open must not move a day that the coordinator has checked. */
+    if (waiting[0] && page->web.is_post && page_field(page, "fromOn")[0])
+        since = page_field(page, "fromOn");
+    else if (waiting[0] && (!since[0] || strcmp(waiting, since) < 0))
+        since = waiting;
+    return json_pack("{s:s s:s}", "category", category, "fromOn", since);
 }
 
 /* A form that is sent with only a reason confirms what the application says. */
@@ -111,7 +118,11 @@ bool files_add_named(struct page *page, json_t *facts, const char *person, const
     json_t *named =
         files_ask_list(page, json_pack("{s:s s:s s:O*}", "view", "endorsed", "named", person,
                                        "involved", json_object_get(facts, "involved")));
-    if (!named)
+    /* Hours wait only until the first answer. */
+    bool is_open = json_array_size(json_object_get(named, "periods")) == 0 &&
+                   !json_is_object(json_object_get(named, "linked")) &&
+                   !wf_flag_in(named, "is_denied");
+    if (!named || (is_open && !files_add_waiting(page, facts, person)))
         return false;
     const json_t *suggested = json_object_get(named, "suggested");
     const json_t *item = page_keep(page, json_string(page_field(page, "item")));

@@ -87,6 +87,7 @@ static const char *say_changes(struct page *page, const json_t *entries)
 static json_t *group_of(struct page *page, const struct kind *kind, const json_t *oldest_first)
 {
     json_t *shown = json_array(), *folded = page_keep(page, json_array());
+    json_t *asked = page_keep(page, json_object());
     int64_t count = 0, hundredths = 0, room = ROWS_IN_SIGHT, plain = 0;
     FOR_EACH_IN (entry, oldest_first) {
         room -= is_marked(entry);
@@ -98,6 +99,12 @@ static json_t *group_of(struct page *page, const struct kind *kind, const json_t
     for (size_t i = json_array_size(oldest_first); i-- > 0;) {
         json_t *entry = json_array_get(oldest_first, i);
         add_words(page, entry);
+        /* One answer covers all the hours with a provider, so only their newest entry asks. */
+        if (json_object_get(entry, "claim")) {
+            wf_put_flag(entry, "asks_provider",
+                        !wf_flag_in(asked, wf_text_in(entry, "provider_id")));
+            wf_put_flag(asked, wf_text_in(entry, "provider_id"), true);
+        }
         (void)json_array_append(is_marked(entry) || room-- > 0 ? shown : folded, entry);
     }
     json_t *group =

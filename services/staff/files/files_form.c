@@ -625,7 +625,7 @@ static const char *result_of(const struct staff_form *form)
                         {"date", staff_day(form->page, arrived)});
     }
     if (form->has_changed)
-        return done;
+        return page_join(form->page, done, " ", wf_text_in(facts, "waiting_done"));
     const char *said = form->done ? form->done : TEXT_NOTHING_CHANGED;
     staff_record_result(form->page, said);
     return said;

@@ -144,8 +144,6 @@ json_t *people_hours_model(struct page *page, const json_t *person, const json_t
         wf_text_in(json_object_get(json_object_get(person, "wouldCount"), wf_text_in(doubt, "why")),
                    "en"));
     wf_put_flag(model, "can_edit", typed != NULL);
-    wf_put_text(model, "unchecked", wf_text_in(entry, "uncheckedProvider"));
-    wf_put_text(model, "from_iso", staff_iso(page, people_int(entry, "from")));
     wf_put_text(model, "hours_title", wf_text_in(entry, "title"));
     wf_put_text(model, "presenter", wf_text_in(entry, "presenter"));
     wf_put_text(model, "format", wf_label("format", wf_text_in(entry, "format"), ""));
@@ -285,6 +283,23 @@ static void add_debts(struct page *page, json_t *model)
     }
 }
 
+/* One question for each provider whom the coordinator has yet to check. */
+static void add_providers(struct page *page, json_t *model, const json_t *person)
+{
+    const json_t *hours = json_object_get(person, "hours");
+    json_t *providers = staff_put_list(model, "providers");
+    FOR_EACH_IN (entry, hours) {
+        const char *id = wf_text_in(entry, "uncheckedProvider");
+        if (!id[0] || wf_list_find(providers, "unchecked", id))
+            continue;
+        json_auto_t *theirs = THOSE_IN(one, hours, staff_is(one, "uncheckedProvider", id));
+        json_t *question = files_sum_waiting(page, theirs);
+        wf_put_text(question, "unchecked", id);
+        wf_put_text(question, "supervisor", wf_text_in(entry, "provider"));
+        wf_append(providers, question);
+    }
+}
+
 /* The card at the top of the page, and what stays in sight below it because it is not settled. */
 static void add_card(struct page *page, json_t *model, const json_t *person)
 {
@@ -332,6 +347,7 @@ void person_page(struct page *page)
     wf_put(model, "files", json_copy(files));
     add_ended(page, model, person);
     add_debts(page, model);
+    add_providers(page, model, person);
     if (json_object_get(person, "erasesAt"))
         wf_put_text(model, "erases_at", staff_clock(page, wf_number_in(person, "erasesAt")));
     wf_put_text(model, "email_language", wf_label("language", wf_text_in(person, "language"), ""));
