@@ -118,6 +118,12 @@ static enum standing_status imported_as(Endorse__V1__ImportedStatus status)
                                                                        : STANDING_IS_NOTHING;
 }
 
+static uint16_t needs_of_notice(const Endorse__V1__RenewalNotice *notice)
+{
+    return (uint16_t)((notice->about_fee ? WF_NEED_FEE : 0) |
+                      (notice->about_membership ? WF_NEED_MEMBERSHIP : 0));
+}
+
 #define FACT(message, its_kind, type, ...)                                                         \
     static void read_##message(struct wf_payload_reader *reader, const void *payload,              \
                                struct standing_event *event)                                       \
@@ -282,6 +288,10 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
         PAYLOAD_TEXT(&reader, standing->former, from, sealed_address);
     } else if (standing->meta.message == WF_MESSAGE_RENEWAL_LINK_WANTED) {
         standing->kind = STANDING_ON_LINK_WANTED;
+    } else if (standing->meta.message == WF_MESSAGE_RENEWAL_NOTICE_GIVEN) {
+        standing->kind = STANDING_ON_NOTICE;
+        standing->noticed = needs_of_notice((const Endorse__V1__RenewalNotice *)payload);
+        check_association(&reader, payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_STANDING_INDEXED) {
         standing->kind = STANDING_ON_INDEXED;
     } else if (standing->meta.message == WF_MESSAGE_SANCTION_ASKED) {

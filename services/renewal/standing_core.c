@@ -212,6 +212,7 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
     if (work->association != NULL)
         standing_price_stored(work);
     bool is_moved = work->association != NULL && standing_realign_due_dates(work);
+    standing_spend_notice(work);
     struct wf_verdict verdict = cells[event->kind][work->after->phase](work);
     if (verdict.step == WF_IGNORED && is_moved && event->kind == STANDING_ON_TICK)
         return wf_applied();

@@ -329,6 +329,23 @@ struct standing_doubted {
     char version[STANDING_VERSION_MAX + 1];
 };
 
+/* The person's word that they have paid, or are a member. It meets no requirement. */
+enum standing_notice_topic {
+    STANDING_NOTICE_FEE,
+    STANDING_NOTICE_MEMBERSHIP,
+    STANDING_NOTICE_COUNT
+};
+enum standing_notice_state { /* stored */
+                             STANDING_NOTICE_NONE,
+                             STANDING_NOTICE_GIVEN, /* it waits while its requirement is not met */
+                             STANDING_NOTICE_REFUSED
+};
+struct standing_notice {
+    enum standing_notice_state state;
+    wf_date on;
+    bool holds; /* the deadline can wait for it */
+};
+
 /* The facts of one cycle: the current one or the previous one. */
 struct standing_cycle {
     wf_date due;                   /* 0: no cycle, and the signatures below are for a return */
@@ -350,7 +367,9 @@ struct standing_cycle {
         wf_time watched_at;    /* the last check for an outage; 0: none is made */
     } undo;
     struct standing_doubted doubted;
-    bool had_check_time; /* a provider check has already extended this cycle */
+    bool had_check_time;  /* a provider check has already extended this cycle */
+    bool had_notice_time; /* the deadline has already waited for a notice in this cycle */
+    struct standing_notice notices[STANDING_NOTICE_COUNT];
 };
 
 /* The audit and cycle facts that were dropped when the last active designation ended. They are kept
@@ -517,8 +536,9 @@ struct standing_event {
     bool is_by_staff;                   /* a coordinator or an operator, and no portal */
     bool is_imported;                   /* it is a row of a list */
     bool is_gift;                       /* CREDIT_DECIDED */
-    bool gives_rsc;                     /* SUBMITTED, GRANTED */
-    bool satisfied;                     /* AUDIT, SIGNATURE_DECIDED */
+    uint16_t noticed; /* NOTICE, NOTICE_REFUSED: WF_NEED_FEE, WF_NEED_MEMBERSHIP, or both */
+    bool gives_rsc;   /* SUBMITTED, GRANTED */
+    bool satisfied;   /* AUDIT, SIGNATURE_DECIDED */
     bool is_checked; /* staff entered it.  ETHICS: any version counts; ARCHIVED: it can be undone */
     bool is_return;  /* GRANTED: a reinstatement, even if no earlier endorsement is on record */
     bool needs_statement;       /* GRANTED: if one is owed, it stops an asked grant */
@@ -550,7 +570,7 @@ struct standing_event {
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
     struct standing_granted right;        /* CORRECTED; what is 0 stays */
-    bool is_undone; /* CORRECTED, MISTAKEN, the events of money, and both ends of a transfer */
+    bool is_undone; /* CORRECTED, MISTAKEN, NOTICE_REFUSED, money, and both ends of a transfer */
     struct standing_activity activity;
     struct standing_exception exception;
     char sent_to[WF_ID_MAX + 1];    /* the ended record whose IDs of entries it uses, or "" */
@@ -718,7 +738,7 @@ uint16_t standing_missing(const struct standing_policy *policy, const struct sta
 /* Whether a signature of an unknown version waits in the cycle that ends on a day; 0: for a return. */
 bool standing_signature_waits(const struct standing *standing, wf_date due);
 /* Whether the next deadline is paused, because the renewal lacks only the coordinator's decision on
- * an unknown version of the Code of Ethics or on an unknown provider. */
+ * an unknown version of the Code of Ethics, on an unknown provider, or on a notice. */
 bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing);
 /* Whether the designation's renewal was complete, and is open again. */
 bool standing_is_reopened(const struct standing_designation *one);

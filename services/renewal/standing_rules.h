@@ -452,6 +452,19 @@ struct standing_cycle *standing_doubted_cycle(const struct standing_work *work);
 /* Gives time back if the step ended a pause during which the deadline passed. */
 void standing_end_pause(struct standing_work *work);
 
+/* ---- requirements/standing_notice_core.c.  A topic is an enum standing_notice_topic. ---- */
+standing_rule_f standing_keep_notice, standing_answer_notice;
+/* WF_NEED_... bits for which the deadline waits, if they are not met. */
+unsigned standing_notices_hold(const struct standing_cycle *cycle);
+/* The cycle that lacks the topic's requirement, and has a notice in that state; NULL: none. */
+struct standing_cycle *standing_noticed_cycle(const struct standing_work *work, int topic,
+                                              enum standing_notice_state state);
+/* The day of the oldest notice that waits; 0: none does. */
+wf_date standing_noticed_since(const struct standing_work *work);
+bool standing_takes_notice(const struct standing_work *work, int topic);
+/* Call before the rule of each event. */
+void standing_spend_notice(struct standing_work *work);
+
 /* ---- requirements/standing_provider_check_core.c ---- */
 bool standing_is_unchecked(const struct standing_activity *activity);
 bool standing_has_unchecked(const struct standing *standing);

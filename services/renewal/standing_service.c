@@ -78,6 +78,7 @@ const struct wf_handler standing_handlers[] = {
     {WF_MESSAGE_STANDING_HANDED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_SANCTION_ASKED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_RENEWAL_LINK_WANTED, &standing_machine, NULL, standing_decode, NULL},
+    {WF_MESSAGE_RENEWAL_NOTICE_GIVEN, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_ADDRESS_REPLACED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_STANDING_INDEXED, &standing_machine, NULL, standing_decode, NULL},
     {WF_MESSAGE_PERSON_ERASED, &standing_machine, NULL, standing_decode, NULL},

@@ -110,6 +110,9 @@ static struct standing_event event_draw(const struct wf_association *association
     event.is_undone |=
         (event.kind == STANDING_ON_FEE_RETURNED || event.kind == STANDING_ON_CREDIT_DECIDED) &&
         event.fee_kind == STANDING_FEE_LATE;
+    event.is_undone |=
+        event.kind == STANDING_ON_NOTICE_REFUSED && event.fee_kind == STANDING_FEE_LATE;
+    event.noticed = event.gives_rsc ? WF_NEED_FEE : WF_NEED_FEE | WF_NEED_MEMBERSHIP;
     event.is_checked = event.kind == STANDING_ON_ARCHIVED && event.satisfied;
     event.exception.id[0] = (char)('a' + draw(26));
     strcpy(event.exception.requirement, requirements[draw(4)]);
@@ -666,7 +669,10 @@ START_LOOP_TEST(walks_hold_at_the_association, 0, ASSOCIATIONS / WF_FEWER)
     ck_assert_int_eq(book->count, ASSOCIATIONS);
     const struct wf_association *association = &book->associations[_i];
     memset(&met, 0, sizeof met);
-    for (unsigned n = 0; n < WALKS; n++) {
+    /* A request to return is rare where there is no leave, so it may take more walks to meet. */
+    bool can_return = is_reachable(association, STANDING_RETURNING);
+    for (unsigned n = 0;
+         n < WALKS || (can_return && !met.phases[STANDING_RETURNING] && n < 3 * WALKS); n++) {
         seed = n * 1000003u + (unsigned)_i;
         walk(association);
     }

@@ -52,6 +52,7 @@ static void take_detail(void *context, struct wf_bytes member, struct wf_bytes v
 #undef BRANDING_FIELD
         {"pay-text", branding->paying.text, sizeof branding->paying.text},
         {"pay-link", branding->paying.link, sizeof branding->paying.link},
+        {"join-link", branding->paying.join_link, sizeof branding->paying.join_link},
         {"logo", branding->logo, sizeof branding->logo}};
     for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
         if (is(member, places[i].name))

@@ -14,9 +14,10 @@ enum wf_inactive_list {
     WF_INACTIVE_LIST_HIDDEN
 };
 
-/* How to pay, in the association's own words.  Both may be "". */
+/* How to pay, in the association's own words.  Each may be "". */
 struct wf_paying {
     char text[501], link[301];
+    char join_link[301]; /* where people become members */
 };
 
 struct wf_branding {

@@ -99,7 +99,10 @@ static void put_sum(const struct renewal *renewal, json_t *model, const char *na
 json_t *renew_card_fees(const struct renewal *renewal)
 {
     const json_t *need = need_of(renewal, "renewal-fee");
-    int64_t fee = is_open(renewal)
+    /* While a notice waits past the last day, the account would refuse a card payment dated today. */
+    bool is_too_late = wf_flag_in(json_object_get(renewal->standing, "feeNotice"), "holds") &&
+                       wf_number_in(renewal->standing, "lastDay") < renewal->today;
+    int64_t fee = is_open(renewal) && !is_too_late
                       ? MAX(wf_number_in(need, "needed") - wf_number_in(need, "have"), 0)
                       : 0,
             debt = wf_number_in(json_object_get(renewal->standing, "account"), "debtMinor");
@@ -135,6 +138,38 @@ static void put_paying(const struct renewal *renewal, json_t *model)
     for (char **text = texts; *text; text++)
         wf_append(lines, json_string(*text));
     wf_put(model, "paying", json_pack("{s:o s:s}", "lines", lines, "pay_link", paying->link));
+}
+
+/* Adds to the model of a need what the person has said about it.  True if that waits for an answer. */
+static bool put_notice(const struct renewal *renewal, json_t *model, const char *name,
+                       const json_t *notice, bool is_taken)
+{
+    json_t *need = json_object_get(model, name);
+    bool waits = wf_flag_in(notice, "waits");
+    if (!need)
+        return waits;
+    (void)json_object_update_new(need, json_pack("{s:b s:b s:b}", "waits", waits, "is_refused",
+                                                 notice && !waits, "takes_notice", is_taken));
+    put_day(renewal, need, "said_on", wf_number_in(notice, "on"));
+    return waits;
+}
+
+static void put_notices(const struct renewal *renewal, json_t *model)
+{
+    const json_t *standing = renewal->standing, *fee = json_object_get(standing, "feeNotice"),
+                 *member = json_object_get(standing, "memberNotice");
+    bool takes_fee = wf_flag_in(standing, "takesFeeNotice"),
+         takes_member = wf_flag_in(standing, "takesMemberNotice");
+    bool fee_waits = put_notice(renewal, model, "fee", fee, takes_fee),
+         member_waits = put_notice(renewal, model, "membership", member, takes_member);
+    wf_put_flag(model, "notice_waits", fee_waits || member_waits);
+    wf_put_flag(model, "takes_notices", takes_fee || takes_member);
+    wf_put_flag(model, "had_notice_time", wf_flag_in(standing, "hadNoticeTime"));
+    wf_put_flag(model, "deadline_runs",
+                (fee_waits && !wf_flag_in(fee, "holds")) ||
+                    (member_waits && !wf_flag_in(member, "holds")));
+    wf_put_text(model, "join_link",
+                gateway_branding(renewal->page->gateway, renewal->association)->paying.join_link);
 }
 
 static void put_hours_needed(const struct renewal *renewal, json_t *model)
@@ -316,6 +351,7 @@ void renew_show_overview(struct renewal *renewal)
     put_sum(renewal, model, "debt", "debtMinor");
     put_need(renewal, model, "membership", "membership");
     put_need(renewal, model, "audit", "audit");
+    put_notices(renewal, model);
     wf_put_flag(model, "has_confirmations",
                 need_of(renewal, "renewal-fee") || need_of(renewal, "membership") ||
                     need_of(renewal, "audit"));

@@ -560,6 +560,20 @@ static void pay_by_card(struct renewal *renewal)
         lead_back(renewal, ""); /* it was paid in another tab */
 }
 
+/* A refusal means that the page was out of date, and the new page says how things stand. */
+static void give_notice(struct renewal *renewal, const char *topic)
+{
+    Endorse__V1__RenewalNotice notice = ENDORSE__V1__RENEWAL_NOTICE__INIT;
+    notice.association = (char *)renewal->association->id;
+    notice.about_fee = strcmp(topic, "paid") == 0;
+    notice.about_membership = strcmp(topic, "member") == 0;
+    const struct page_answer *answer = act(
+        renewal, renewal->link.id,
+        (struct page_call){.message = WF_MESSAGE_RENEWAL_NOTICE_GIVEN, .payload = &notice.base});
+    if (answer)
+        lead_back(renewal, answer->is_ok ? "notice" : "");
+}
+
 void serve_renew(struct page *page)
 {
     struct renewal renewal;
@@ -568,6 +582,8 @@ void serve_renew(struct page *page)
         remove_hours(&renewal, page_field(page, "remove"));
     else if (is_sent && page_field(page, "pay")[0])
         pay_by_card(&renewal);
+    else if (is_sent && page_field(page, "notice")[0])
+        give_notice(&renewal, page_field(page, "notice"));
     else if (is_sent && renew_can_send(&renewal))
         send_renewal(&renewal);
     else if (is_sent)

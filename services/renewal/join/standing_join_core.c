@@ -333,6 +333,14 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     if (one->ethics_on != 0 ? sum->ethics_on == 0 : sum->ethics_on == 0 && sum->doubted.on == 0)
         sum->doubted = one->doubted;
     sum->had_check_time |= one->had_check_time;
+    sum->had_notice_time |= one->had_notice_time;
+    for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
+        struct standing_notice *kept = &sum->notices[topic];
+        const struct standing_notice *other = &one->notices[topic];
+        if (kept->state == STANDING_NOTICE_NONE || (other->state == STANDING_NOTICE_GIVEN &&
+                                                    (kept->state != other->state || !kept->holds)))
+            memcpy(kept, other, sizeof *kept);
+    }
     sum->ethics_on = keep(sum->ethics_on, one->ethics_on);
     sum->no_sanction_on = keep(sum->no_sanction_on, one->no_sanction_on);
     if (one->extended_until > sum->extended_until) {

@@ -306,6 +306,16 @@ static void list_membership(struct standing_items *items, const struct standing_
         list_day(items, at, TEXT_MEMBERSHIP_FOR_FORM, is_missing ? due : member_until);
 }
 
+/* Someone who has said that they paid or joined is told why we still ask. */
+static void remark_on_notice(struct standing_items *items, size_t row,
+                             const struct standing_notice *notice)
+{
+    if (row < items->count && notice->state != STANDING_NOTICE_NONE)
+        wf_buffer_format(&items->rows[row], " (%s)",
+                         in(items, notice->state == STANDING_NOTICE_REFUSED ? TEXT_NOT_FOUND
+                                                                            : TEXT_NOT_YET_FOUND));
+}
+
 /* A judgement shows the form and the hours even where they are not required, so the core's `missing` says
  * whether to ask for them. */
 struct standing_items standing_renewal_items(const struct standing_case *at,
@@ -325,9 +335,17 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     list_ethics(&items, at, judgement, about->cycle_due);
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
-    list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
-             costs_more ? TEXT_FEE_LATE : TEXT_FEE);
-    list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
+    const struct standing_cycle *cycle = standing_cycle_of(at->standing, about->cycle_due);
+    unsigned held = standing_notices_hold(cycle);
+    size_t first = items.count;
+    if ((held & WF_NEED_FEE) == 0)
+        list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),
+                 costs_more ? TEXT_FEE_LATE : TEXT_FEE);
+    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_FEE]);
+    first = items.count;
+    if ((held & WF_NEED_MEMBERSHIP) == 0)
+        list_membership(&items, at, about, gap_of(judgement, STANDING_NEED_MEMBERSHIP) != NULL);
+    remark_on_notice(&items, first, &cycle->notices[STANDING_NOTICE_MEMBERSHIP]);
     wf_judgement_free(judgement);
     return items;
 }

@@ -53,6 +53,8 @@ enum standing_reason standing_remind_refusal(const struct standing_work *work)
     if (standing_is_paused(work->policy, work->after) &&
         standing_signature_waits(work->after, work->after->cycle.due))
         return STANDING_BECAUSE_SIGNATURE_WAITS;
+    if (standing_is_paused(work->policy, work->after) && standing_noticed_since(work) != 0)
+        return STANDING_BECAUSE_NOTICE_WAITS;
     if (due == 0 || standing_needs_by(work->policy, work->after, due, work->today).missing == 0)
         return STANDING_BECAUSE_NOTHING_OWED;
     if (standing_is_unreleased(work->after))

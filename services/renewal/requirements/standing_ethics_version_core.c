@@ -1,5 +1,6 @@
-/* A signature on a version of the Code of Ethics that we do not know. The coordinator decides on
- * it, and the person loses nothing while it waits. See docs/renewing.md. */
+/* A renewal that waits only for the office does not lapse, whether it waits for a provider, a
+ * notice, or a signature on a version of the Code of Ethics that we do not know. The decision on
+ * such a signature is here too. See docs/renewing.md, "Waiting for the office". */
 #include "standing_rules.h"
 
 #include "wf_ethics.h"
@@ -27,7 +28,7 @@ unsigned standing_owes(const struct standing_work *work, const struct standing_d
         lacks &= ~(unsigned)WF_NEED_ETHICS;
     if ((lacks & WF_NEED_RSC) != 0 && standing_supervision_waits(work, one))
         lacks &= ~(unsigned)WF_NEED_RSC;
-    return lacks;
+    return lacks & ~standing_notices_hold(standing_cycle_of(work->after, one->term.due));
 }
 
 /* Ignores today's date, so that a step and the computation of its next deadline agree. */
@@ -47,7 +48,8 @@ bool standing_lacks_only_decision(const struct standing_work *work,
 bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing)
 {
     if (standing->cycle.doubted.state != STANDING_DOUBTED_WAITS &&
-        (standing->cycle.due == 0 || !standing_has_unchecked(standing)))
+        (standing->cycle.due == 0 ||
+         (!standing_has_unchecked(standing) && standing_notices_hold(&standing->cycle) == 0)))
         return false;
     struct standing_work view = standing_view(policy, standing, 0);
     if (view.association == NULL)
@@ -141,6 +143,26 @@ static void give_time(struct standing_work *work, bool is_only_today)
     standing_report_open(work, cycle->due);
 }
 
+/* Whether the pause that this step ended was for a notice. */
+static bool was_for_notice(const struct standing_work *work)
+{
+    const struct standing *before = work->before;
+    unsigned held = standing_notices_hold(&before->cycle);
+    return held != 0 && before->cycle.due == work->after->cycle.due &&
+           ((held & ~standing_notices_hold(&work->after->cycle)) != 0 ||
+            (!standing_signature_waits(before, before->cycle.due) &&
+             !standing_has_unchecked(before)));
+}
+
+/* Anyone can say that they have paid, so the time after a notice forgives no late fee. */
+static void give_time_after_notice(struct standing_work *work)
+{
+    work->after->cycle.had_notice_time = true;
+    standing_give_late_time(work, work->today);
+    standing_report_open(work, work->after->cycle.due);
+    standing_try(work); /* A payment that was dated too late may count now. */
+}
+
 /* Anyone can pause a deadline by typing a provider's name, so only the first such pause in a cycle
  * earns an extension. */
 void standing_end_pause(struct standing_work *work)
@@ -152,8 +174,12 @@ void standing_end_pause(struct standing_work *work)
     if (ends == 0 || ends >= work->today)
         return;
     bool is_check = !standing_signature_waits(work->before, work->before->cycle.due);
-    give_time(work, is_check && after->cycle.had_check_time);
-    after->cycle.had_check_time |= is_check;
+    if (was_for_notice(work)) {
+        give_time_after_notice(work);
+    } else {
+        give_time(work, is_check && after->cycle.had_check_time);
+        after->cycle.had_check_time |= is_check;
+    }
     standing_schedule_missing_letter(work);
 }
 

@@ -243,6 +243,29 @@ static bool supervision_waits(const SHOWING *at)
                     !standing_supervision_waits(&at->work, one));
 }
 
+/* What the renewal due on `due` lacks if it is paid on `day`, which decides the late fee. */
+static int64_t owed_on(const SHOWING *at, wf_date due, wf_date day)
+{
+    struct standing_work then = standing_view(at->of->policy, at->standing, day);
+    int64_t most = 0;
+    FOR_EACH (one, designations, at->standing) {
+        int64_t owed = 0;
+        if (standing_is_open(one, due))
+            (void)standing_lacks(&then, one, &owed);
+        most = MAX(most, owed);
+    }
+    return most;
+}
+
+/* The last day of a membership bought on the day of the notice, or else the least that will do. */
+static wf_date proposed_membership(const SHOWING *at, const struct standing_cycle *cycle)
+{
+    wf_date on = cycle->notices[STANDING_NOTICE_MEMBERSHIP].on;
+    return standing_later(
+        wf_policy_membership_end(wf_policy_edition(at->of->association, on), on),
+        standing_needs_by(at->of->policy, at->standing, cycle->due, on).member_through);
+}
+
 static bool is_urgent(struct standing_work work, wf_time now)
 {
     work.now = now;

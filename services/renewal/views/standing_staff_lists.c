@@ -56,7 +56,7 @@ struct tally {
     int counts[LIST_COUNT], completed;
     wf_date reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
     GHashTable *seasons; /* by due date */
-    wf_date arrived_on, unsettled_on, left_on, fee_noted_on;
+    wf_date arrived_on, unsettled_on, left_on, fee_noted_on, noticed_since;
     wf_time held_until;
     json_t *imports;
     wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
@@ -114,6 +114,7 @@ static void tally_entry(void *person, void *item, void *context)
     tally_season(tally->seasons, summary);
     tally->audit_until = (wf_date)wf_earlier(tally->audit_until, summary->audit_until);
     tally->doubted_since = (wf_date)wf_earlier(tally->doubted_since, summary->doubted_since);
+    tally->noticed_since = (wf_date)wf_earlier(tally->noticed_since, summary->noticed_since);
     tally->paid_return_on = (wf_date)wf_earlier(tally->paid_return_on, summary->paid_return_on);
     tally->reopened_on = MAX(tally->reopened_on, summary->reopened_on);
     tally->arrived_on = MAX(tally->arrived_on, summary->arrived_on);
@@ -186,15 +187,15 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
     g_hash_table_foreach(roster->entries, tally_entry, &tally);
     for (int list = 0; list < LIST_COUNT; list++)
         wf_put_number(counts, list_names[list], tally.counts[list]);
-    return json_pack("{s:o s:i s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}", "counts",
-                     counts, "feeNotedOn", tally.fee_noted_on, "moneyLeftOn", tally.left_on,
-                     "unsettledOn", tally.unsettled_on, "arrivedOn", tally.arrived_on,
-                     "returnPaidSince", tally.paid_return_on, "reopenedOn", tally.reopened_on,
-                     "undoEnded", tally.undo_ended, "imports", tally.imports, "auditUntil",
-                     tally.audit_until, "completed", tally.completed, "remindedOn",
-                     tally.reminded_on, "toConfirmSince", tally.waits_since, "toDecideSince",
-                     tally.doubted_since, "heldUntil", (json_int_t)tally.held_until, "dates",
-                     dates_json(&tally));
+    return json_pack("{s:o s:i s:i s:i s:i s:i s:i s:i s:i s:o s:i s:i s:i s:i s:i s:I s:o*}",
+                     "counts", counts, "noticedSince", tally.noticed_since, "feeNotedOn",
+                     tally.fee_noted_on, "moneyLeftOn", tally.left_on, "unsettledOn",
+                     tally.unsettled_on, "arrivedOn", tally.arrived_on, "returnPaidSince",
+                     tally.paid_return_on, "reopenedOn", tally.reopened_on, "undoEnded",
+                     tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
+                     "completed", tally.completed, "remindedOn", tally.reminded_on,
+                     "toConfirmSince", tally.waits_since, "toDecideSince", tally.doubted_since,
+                     "heldUntil", (json_int_t)tally.held_until, "dates", dates_json(&tally));
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for

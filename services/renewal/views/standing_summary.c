@@ -101,7 +101,8 @@ static bool awaits_decision(const struct standing_case *at, const struct standin
 {
     bool awaits = false;
     FOR_EACH_OF (one, at->standing, needs->designations)
-        awaits |= standing_lacks(VIEW_OF(at), one, NULL) != standing_owes(VIEW_OF(at), one);
+        awaits |= (standing_lacks(VIEW_OF(at), one, NULL) & ~standing_owes(VIEW_OF(at), one) &
+                   ~(unsigned)(WF_NEED_FEE | WF_NEED_MEMBERSHIP)) != 0;
     return awaits;
 }
 
@@ -225,6 +226,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .reminds_at = standing->reminds_at,
         .bounced_at = standing->bounced_at};
     summary.is_to_confirm |= summary.is_missed_paid;
+    summary.noticed_since = standing_noticed_since(VIEW_OF(at));
+    summary.is_to_confirm &= summary.noticed_since == 0; /* Today counts them once */
     summary.can_undo_audit = summary.is_audited && standing_audit_can_withdraw(VIEW_OF(at));
     if (!summary.is_to_confirm && doubted == NULL) /* those two have lists of their own */
         summary.paid_return_on = paid_and_waiting_since(at);

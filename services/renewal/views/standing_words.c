@@ -46,6 +46,7 @@ void standing_say_event_in(const struct wf_edition *edition, const struct standi
         [STANDING_ON_MISTAKEN] = TEXT_PUT_BACK,
         [STANDING_ON_FEE_REFUNDED] = TEXT_REFUND_WITHDRAWN,
         [STANDING_ON_FEE_RETURNED] = TEXT_BOUNCE_WITHDRAWN,
+        [STANDING_ON_NOTICE_REFUSED] = TEXT_NOTICE_REFUSAL_UNDONE,
         [STANDING_ON_CREDIT_DECIDED] = TEXT_DECISION_WITHDRAWN};
     bool is_change = what->change <= STANDING_CHANGE_AUDIT_RESULT && changes[what->change] != NULL;
     wf_say(out,
@@ -59,6 +60,9 @@ void standing_say_event_in(const struct wf_edition *edition, const struct standi
            {"category", wf_category_title(edition, what->category, what->age_line)},
            {"amount", wf_money(locale, what->currency, what->amount_minor)},
            {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},
+           {"claim", what->noticed == WF_NEED_FEE          ? TEXT_CLAIM_FEE
+                     : what->noticed == WF_NEED_MEMBERSHIP ? TEXT_CLAIM_MEMBERSHIP
+                                                           : TEXT_CLAIM_BOTH},
            {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
 }
 
@@ -189,6 +193,8 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
         wf_say(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
     if (standing_has_unchecked(standing))
         wf_buffer_text(then(out), TEXT_PROVIDER_WAITS);
+    if (standing_noticed_since(VIEW_OF(at)) != 0)
+        wf_buffer_text(then(out), TEXT_NOTICE_WAITS);
     if (is_unsent)
         wf_buffer_text(then(out), TEXT_LETTER_UNSENT);
 }

@@ -150,6 +150,7 @@ void fees_show(struct page *page)
     json_t *model = json_pack("{so ss ss so*}", "changes", changes, "pay_text",
                               wf_text_in(kept, "text"), "pay_link", wf_text_in(kept, "link"),
                               "paying_set", deed_model(page, json_object_get(kept, "payingSet")));
+    wf_put_text(model, "join_link", wf_text_in(kept, "joinLink"));
     put_amounts(page, fees, 1, model);
     page_show(page, "association_fees.html", TEXT_FEES, model);
 }
@@ -232,6 +233,7 @@ static json_t *facts_of(struct page *page, const json_t *kept, const struct wf_f
         if (strcmp(wf_number(fees->changes[i].number), page_field(page, "number")) == 0)
             wf_put(facts, "change", change_model(page, kept, &fees->changes[i]));
     }
+    wf_put_text(facts, "joinLink", wf_text_in(kept, "joinLink"));
     put_amounts(page, fees, 0, facts);
     return facts;
 }

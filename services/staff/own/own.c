@@ -250,7 +250,8 @@ static void ask(struct page *page)
 
 static bool waits_for_coordinator(struct page *page, const char *person)
 {
-    static const char *const lists[] = {"to-confirm", "to-decide", "to-check", "audited"};
+    static const char *const lists[] = {"noticed", "to-confirm", "to-decide", "to-check",
+                                        "audited"};
     bool waits = false;
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         g_autoptr(GPtrArray) ids =

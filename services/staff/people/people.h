@@ -99,6 +99,11 @@ void person_add_account(struct page *page, json_t *model, const json_t *person);
 /* person_story.c: adds the history.  It comes last, since the model says what can be undone. */
 void person_add_story(struct page *page, json_t *model, const json_t *person);
 
+/* notices/renewal_notices.c: a new array with what the person said about their payment and membership. */
+json_t *people_notice_models(struct page *page, const json_t *person);
+/* Makes the form for a payment start with the date of a notice that waits, and what was owed then. */
+void people_propose_from_notices(struct page *page, const json_t *person, json_t *facts);
+
 /* ---- imports ---- */
 /* import_page.c: the kind of list with this name, or else that of endorsed people. */
 enum import_kind people_list_kind(const char *name);
@@ -113,7 +118,7 @@ const char *people_undo_until(struct page *page, const char *id);
 void people_imports_today(struct page *page, json_t *held);
 
 /* ---- the pages ---- */
-page_f renewals_page, people_bulk_page;
+page_f renewals_page, renewal_notices_page, people_bulk_page;
 page_f people_page, person_page, person_act_page, person_join_page, people_today;
 page_f inactive_page;
 void inactive_today(struct page *page, const json_t *summary);

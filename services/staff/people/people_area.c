@@ -11,6 +11,7 @@ static const struct staff_route routes[] = {
     STAFF_GET_AND_POST("/A/renewals/extend", STAFF_COORDINATOR, people_bulk_page),
     STAFF_GET_AND_POST("/A/renewals/bring-back", STAFF_COORDINATOR, people_bulk_page),
     STAFF_GET_AND_POST("/A/renewals/waive", STAFF_COORDINATOR, people_bulk_page),
+    STAFF_GET_AND_POST("/A/renewals/notices", STAFF_COORDINATOR, renewal_notices_page),
     {STAFF_POST, "/A/renewals/unremind", STAFF_COORDINATOR, people_bulk_page},
     {STAFF_GET, "/A/people", READERS, people_page},
     {STAFF_SEARCH, "/A/people", READERS, people_page},

@@ -130,6 +130,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"inactive", TEXT_INACTIVE},
                                             {"held", TEXT_HELD},
                                             {"to-confirm", TEXT_TO_CONFIRM},
+                                            {"noticed", TEXT_NOTICED},
                                             {"audited", TEXT_AUDITED},
                                             {"to-decide", TEXT_TO_DECIDE},
                                             {"to-check", TEXT_TO_CHECK},
@@ -220,6 +221,7 @@ json_t *people_row_model(struct page *page, const json_t *person)
             : "");
     wf_put_flag(row, "signature_waits", people_int(person, "doubtedSince") != 0);
     wf_put_flag(row, "provider_waits", wf_flag_in(person, "hasUnchecked"));
+    wf_put(row, "notices", people_notice_models(page, person));
     wf_put_flag(row, "lacks_much", strlen(wf_text_in(person, "missing")) > SHORT_LIST);
     wf_put_text(row, "reminded",
                 wf_text_in(person, "email")[0] ? people_day(page, person, "remindedOn") : "");

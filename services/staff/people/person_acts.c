@@ -341,6 +341,7 @@ static json_t *facts_of(struct page *page, json_t *person)
     wf_put_text(facts, "own_name", wf_text_in(person, "name"));
     wf_put_text(facts, "language_words", wf_label("language", wf_text_in(person, "language"), ""));
     payment_add_facts(page, person, facts);
+    people_propose_from_notices(page, person, facts);
     wf_put_text(facts, "currency", staff_edition(page)->currency);
     people_ends_facts(page, facts, person);
     wf_put_flag(facts, "has_no_undo",

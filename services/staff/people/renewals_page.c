@@ -355,6 +355,12 @@ static void todo_renewals(struct page *page, const json_t *summary, const json_t
                       .button = TEXT_REMIND_THEM,
                       .button_url = staff_url(page, "/renewals/remind?list=owing"),
                       .due = due});
+    todo_list(page, "noticed", people_count(summary, "noticed"),
+              (struct staff_todo){.title = TEXT_TODO_NOTICED,
+                                  .detail = TEXT_TODO_NOTICED_DETAIL,
+                                  .button = TEXT_TODO_ANSWER,
+                                  .button_url = staff_url(page, "/renewals/notices"),
+                                  .since = since_day(page, people_int(summary, "noticedSince"))});
     todo_lines(page, summary, decisions);
     int64_t short_ones = people_count(summary, "short"),
             failed = people_count(summary, "audit-failed");

@@ -15,7 +15,7 @@ ASKS_TO_RENEW = {"renewal-opened", "renewal-reminder", "renewal-overdue", "renew
                  "standing-unended", "standing-restored"}
 TELLS_OF_RENEWAL = {"open": ASKS_TO_RENEW, "grace": ASKS_TO_RENEW, "leave": {"leave-started"}, "lifted": {"sanction-lifted"},
                     "returning": {"reinstatement-received"}}
-STAFF_LISTS = ("to-confirm", "to-decide", "to-check", "audited", "return-paid")
+STAFF_LISTS = ("noticed", "to-confirm", "to-decide", "to-check", "audited", "return-paid")
 
 
 def was_told(world, person, templates):
@@ -74,6 +74,8 @@ def of_renewals(world, association, told):
             if "release import" in renewal["text"]:
                 if "/release" not in told:
                     yield f"the import of {person} waits for its release, and Today does not say so"
+            elif "Nothing is missing but a decision" in renewal["text"]:
+                continue  # It is the office's turn, and its lists were checked above.
             elif renewal["state"] in TELLS_OF_RENEWAL and not was_told(world, person, TELLS_OF_RENEWAL[renewal["state"]]):
                 yield f"no letter has told {person} of the state {renewal['state']}: {renewal['text']}"
             elif renewal["state"] == "current" and person not in world.kin(world.touched) and any(

@@ -316,6 +316,11 @@ static void read_own(struct reading *reading, char *word)
             event->right.endorsed_on = day(word);
         event->right.age_line = event->age_line;
         break;
+    case STANDING_ON_NOTICE:
+    case STANDING_ON_NOTICE_REFUSED:
+        ck_assert(strcmp(word, "paid") == 0 || strcmp(word, "member") == 0);
+        event->noticed |= strcmp(word, "paid") == 0 ? WF_NEED_FEE : WF_NEED_MEMBERSHIP;
+        break;
     case STANDING_ON_CREDIT_DECIDED:
         ck_assert_str_eq(word, "gift");
         event->is_gift = true;
@@ -372,6 +377,8 @@ static const struct {
              {"refund", STANDING_ON_FEE_REFUNDED},
              {"bounce", STANDING_ON_FEE_RETURNED},
              {"keep", STANDING_ON_CREDIT_DECIDED},
+             {"say", STANDING_ON_NOTICE},
+             {"deny", STANDING_ON_NOTICE_REFUSED},
              {"no-form", STANDING_ON_FORM_WITHDRAWN},
              {"join", STANDING_ON_JOINED},
              {"no-grant", STANDING_ON_GRANT_WITHDRAWN},
@@ -431,6 +438,7 @@ static struct standing_event read_event(const char *text, const char *today)
                  (event.kind == STANDING_ON_FEE_REFUNDED || event.kind == STANDING_ON_MISTAKEN ||
                   event.kind == STANDING_ON_TRANSFERRED || event.kind == STANDING_ON_GRANTED ||
                   event.kind == STANDING_ON_FEE_RETURNED ||
+                  event.kind == STANDING_ON_NOTICE_REFUSED ||
                   event.kind == STANDING_ON_CREDIT_DECIDED))
             event.is_undone = true;
         else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)

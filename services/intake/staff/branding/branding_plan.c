@@ -80,6 +80,7 @@ static int fees_plan(void *service, const void *before, const void *event,
     }
     put(plan, WF_BRANDING_DETAILS, id, "pay-text", wf_bytes_of(fees->paying.text));
     put(plan, WF_BRANDING_DETAILS, id, "pay-link", wf_bytes_of(fees->paying.link));
+    put(plan, WF_BRANDING_DETAILS, id, "join-link", wf_bytes_of(fees->paying.join_link));
     return 0;
 }
 

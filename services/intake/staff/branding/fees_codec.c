@@ -20,6 +20,7 @@ static const struct record_member head[] = {
     RECORD(1, INT, fees_state, version),           RECORD(2, TEXT, fees_state, paying.text),
     RECORD(3, TEXT, fees_state, paying.link),      RECORD(4, INT, fees_state, paying_set.on),
     RECORD(5, TEXT, fees_state, paying_set.actor), RECORD(6, TEXT, fees_state, paying_set.reason),
+    RECORD(7, TEXT, fees_state, paying.join_link),
 };
 static const struct record_member change[] = {
     RECORD(1, INT, fees_change, from),
@@ -92,6 +93,7 @@ static void decode_paying(struct wf_payload_reader *reader, const Endorse__V1__P
     event->version = from->version;
     PAYLOAD_FIELD(reader, event->paying.text, paying_set, from, text);
     PAYLOAD_FIELD(reader, event->paying.link, paying_set, from, link);
+    PAYLOAD_FIELD(reader, event->paying.join_link, paying_set, from, join_link);
     PAYLOAD_FIELD(reader, event->reason, paying_set, from, reason);
 }
 
@@ -129,9 +131,9 @@ static json_t *fees_json(const struct fees_state *fees)
                   json_pack("{ss so so*}", "line", line, "set", deed_json(&fees->changes[i].set),
                             "withdrawn", deed_json(&fees->changes[i].withdrawn)));
     }
-    return json_pack("{sI ss ss so* so}", "version", (json_int_t)fees->version, "text",
-                     fees->paying.text, "link", fees->paying.link, "payingSet",
-                     deed_json(&fees->paying_set), "changes", rows);
+    return json_pack("{sI ss ss ss so* so}", "version", (json_int_t)fees->version, "joinLink",
+                     fees->paying.join_link, "text", fees->paying.text, "link", fees->paying.link,
+                     "payingSet", deed_json(&fees->paying_set), "changes", rows);
 }
 
 int fees_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,

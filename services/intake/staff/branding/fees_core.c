@@ -61,7 +61,8 @@ static struct wf_verdict rule_paying(const struct work *work)
     const struct wf_paying *wanted = &work->event->paying;
     struct fees_state *after = work->after;
     if (strcmp(wanted->text, after->paying.text) == 0 &&
-        strcmp(wanted->link, after->paying.link) == 0)
+        strcmp(wanted->link, after->paying.link) == 0 &&
+        strcmp(wanted->join_link, after->paying.join_link) == 0)
         return wf_ignored();
     if (work->event->version != after->version)
         return wf_refused(BRANDING_REASON_CHANGED);

@@ -1,0 +1,123 @@
+/* "I have paid" and "I am a member", and the coordinator's "no". A "yes" is the payment or the
+ * membership itself. See docs/renewing.md, "Waiting for the office". */
+#include "standing_rules.h"
+
+static const unsigned needs[STANDING_NOTICE_COUNT] = {
+    [STANDING_NOTICE_FEE] = WF_NEED_FEE, [STANDING_NOTICE_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
+
+unsigned standing_notices_hold(const struct standing_cycle *cycle)
+{
+    unsigned held = 0;
+    for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
+        if (cycle->notices[topic].state == STANDING_NOTICE_GIVEN && cycle->notices[topic].holds)
+            held |= needs[topic];
+    }
+    return held;
+}
+
+/* Whether the renewal due on `due` lacks this, and can still be completed. */
+static bool is_needed(const struct standing_work *work, wf_date due, int topic)
+{
+    return due != 0 && ANY(one, designations, work->after,
+                           standing_is_open(one, due) &&
+                               (!one->overdue || work->today <= standing_next_due(work, due)) &&
+                               (standing_lacks(work, one, NULL) & needs[topic]) != 0);
+}
+
+struct standing_cycle *standing_noticed_cycle(const struct standing_work *work, int topic,
+                                              enum standing_notice_state state)
+{
+    struct standing_cycle *cycles[] = {&work->after->last, &work->after->cycle};
+    if (work->after->phase == STANDING_SANCTIONED || work->after->phase == STANDING_RETURNING)
+        return NULL;
+    for (size_t i = 0; i < sizeof cycles / sizeof cycles[0]; i++) {
+        if (cycles[i]->notices[topic].state == state && is_needed(work, cycles[i]->due, topic))
+            return cycles[i];
+    }
+    return NULL;
+}
+
+wf_date standing_noticed_since(const struct standing_work *work)
+{
+    wf_date since = 0;
+    for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
+        const struct standing_cycle *cycle =
+            standing_noticed_cycle(work, topic, STANDING_NOTICE_GIVEN);
+        if (cycle != NULL)
+            since = (wf_date)wf_earlier(since, cycle->notices[topic].on);
+    }
+    return since;
+}
+
+bool standing_takes_notice(const struct standing_work *work, int topic)
+{
+    wf_date due = standing_owed_due(work);
+    return is_needed(work, due, topic) && standing_cycle_of(work->after, due)->due == due &&
+           standing_cycle_of(work->after, due)->notices[topic].state != STANDING_NOTICE_GIVEN;
+}
+
+struct wf_verdict standing_keep_notice(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    wf_date due = standing_owed_due(work);
+    struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
+    bool is_new = false, is_known = false;
+    for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
+        if ((work->event->noticed & needs[topic]) == 0)
+            continue;
+        is_known |= standing_noticed_cycle(work, topic, STANDING_NOTICE_GIVEN) != NULL;
+        if (!standing_takes_notice(work, topic))
+            continue;
+        cycle->notices[topic] = (struct standing_notice){
+            .state = STANDING_NOTICE_GIVEN,
+            .on = work->today,
+            .holds = !cycle->had_notice_time && work->today <= standing_last_day(work, due)};
+        is_new = true;
+    }
+    if (!is_new)
+        return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NOTICE_NEEDLESS);
+    standing_try(work);
+    return wf_applied();
+}
+
+/* The letter waits a little, so a "no" that is undone at once emails no one. An Undo leaves the
+ * time that the "no" gave, since a letter may have named it. */
+struct wf_verdict standing_answer_notice(struct standing_work *work)
+{
+    bool is_undone = work->event->is_undone, is_new = false, is_known = false;
+    enum standing_notice_state from = is_undone ? STANDING_NOTICE_REFUSED : STANDING_NOTICE_GIVEN,
+                               to = is_undone ? STANDING_NOTICE_GIVEN : STANDING_NOTICE_REFUSED;
+    for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
+        if ((work->event->noticed & needs[topic]) == 0)
+            continue;
+        struct standing_cycle *cycle = standing_noticed_cycle(work, topic, from);
+        is_known |= standing_noticed_cycle(work, topic, to) != NULL;
+        if (cycle != NULL)
+            cycle->notices[topic].state = to;
+        is_new |= cycle != NULL;
+    }
+    if (!is_new)
+        return is_known ? wf_ignored() : standing_refuse(STANDING_BECAUSE_NOTICE_UNKNOWN);
+    if (is_undone)
+        standing_try(work);
+    else
+        standing_schedule_missing_letter(work);
+    return wf_applied();
+}
+
+/* A check that bounced or was refunded has had its answer, so the notice about it must not wait
+ * again. After a payment is removed as a mistake, the notice does wait again. */
+void standing_spend_notice(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    const struct standing_payment *payment = WITH_ID(payments, work->after, event->reference);
+    struct standing_cycle *cycles[] = {&work->after->last, &work->after->cycle};
+    if ((event->kind != STANDING_ON_FEE_RETURNED && event->kind != STANDING_ON_FEE_REFUNDED) ||
+        event->is_undone || payment == NULL)
+        return;
+    for (size_t i = 0; i < sizeof cycles / sizeof cycles[0]; i++) {
+        struct standing_notice *notice = &cycles[i]->notices[STANDING_NOTICE_FEE];
+        if (notice->state == STANDING_NOTICE_GIVEN && notice->on <= payment->heard_on)
+            notice->state = STANDING_NOTICE_REFUSED;
+    }
+}

@@ -1,0 +1,180 @@
+/* Renewers who say that they have paid or are members: the coordinator answers many on one page. */
+#include "people/people.h"
+
+#include "notices_texts.def"
+#include "people/people_texts.def"
+
+enum { PEOPLE_MOST = 50 };
+
+static const struct topic {
+    const char *name, *member, *about;
+    bool is_fee;
+} topics[] = {{"paid", "feeNotice", "aboutFee", true},
+              {"member", "memberNotice", "aboutMembership", false}};
+
+json_t *people_notice_models(struct page *page, const json_t *person)
+{
+    json_t *models = json_array();
+    for (const struct topic *topic = topics; topic < topics + G_N_ELEMENTS(topics); topic++) {
+        const json_t *notice = json_object_get(person, topic->member);
+        if (notice)
+            wf_append(models, json_pack("{s:s s:s s:b s:b}", "topic", topic->name, "said_on",
+                                        people_day(page, notice, "on"), "is_fee", topic->is_fee,
+                                        "is_unanswered", wf_flag_in(notice, "waits")));
+    }
+    return models;
+}
+
+void people_propose_from_notices(struct page *page, const json_t *person, json_t *facts)
+{
+    const json_t *notice = json_object_get(person, "feeNotice");
+    bool waits = wf_flag_in(notice, "waits");
+    wf_put_text(facts, "paid_on", staff_iso(page, waits ? people_int(notice, "on") : page->today));
+    if (waits && wf_number_in(notice, "owedThen") > 0)
+        wf_put_text(facts, "owed", wf_hundredths(wf_number_in(notice, "owedThen"), "", ""));
+}
+
+static const char *field_of(struct page *page, const json_t *line, const char *name)
+{
+    return page_format(page, "%s-%s", name, wf_text_in(line, "key"));
+}
+
+static void put_field(struct page *page, json_t *line, const char *name, const char *proposed)
+{
+    const char *field = field_of(page, line, name);
+    wf_put_text(line, name,
+                json_object_get(page->web.fields, field) ? page_field(page, field) : proposed);
+}
+
+static json_t *line_of(struct page *page, const json_t *person, const struct topic *topic)
+{
+    const json_t *notice = json_object_get(person, topic->member);
+    const char *id = wf_text_in(person, "id");
+    int64_t owed = wf_number_in(notice, "owedThen");
+    json_t *line = json_pack(
+        "{s:s s:s s:s s:s s:s s:b s:I}", "id", id, "name", people_name(page, person), "key",
+        page_format(page, "%s-%s", topic->name, id), "about", topic->about, "said_on",
+        people_day(page, notice, "on"), "is_fee", topic->is_fee, "owed", (json_int_t)owed);
+    wf_put_text(line, "also_missing", wf_text_in(person, "missing"));
+    int64_t paid = wf_number_in(notice, "paidSince");
+    wf_put_text(line, "paid_since", paid > 0 ? staff_money(page, paid) : "");
+    put_field(page, line, "answer", "");
+    put_field(page, line, "amount", owed > 0 ? wf_hundredths(owed, "", "") : "");
+    put_field(page, line, "date",
+              staff_iso(page, people_int(notice, topic->is_fee ? "on" : "memberThrough")));
+    wf_put_flag(line, "is_yes", staff_is(line, "answer", "yes"));
+    wf_put_flag(line, "is_no", staff_is(line, "answer", "no"));
+    return line;
+}
+
+/* A notice that was settled since the page was drawn has no line, so its answer is not sent. */
+static json_t *lines_of(struct page *page, const json_t *people)
+{
+    json_t *lines = page_keep(page, json_array());
+    FOR_EACH_IN (person, people) {
+        for (const struct topic *topic = topics; topic < topics + G_N_ELEMENTS(topics); topic++) {
+            if (wf_flag_in(json_object_get(person, topic->member), "waits"))
+                wf_append(lines, line_of(page, person, topic));
+        }
+    }
+    return lines;
+}
+
+static void add_problem(struct page *page, const json_t *line, const char *name, const char *text)
+{
+    page_problem(page, field_of(page, line, name),
+                 page_format(page, "%s: %s", wf_text_in(line, "name"), text));
+}
+
+static json_t *read_payment(struct page *page, const json_t *line, const char *day)
+{
+    int32_t amount = import_hundredths(wf_text_in(line, "amount"));
+    const char *seen = page_field(page, field_of(page, line, "owed"));
+    if (amount <= 0)
+        add_problem(page, line, "amount", TEXT_ENTER_AMOUNT);
+    if (strcmp(seen, wf_number(wf_number_in(line, "owed"))) != 0)
+        add_problem(page, line, "amount", TEXT_NOTICE_OWED_CHANGED);
+    return json_pack("{s:s s:s s:i s:s s:s}", "paymentId", page->web.form_id, "kind", "FEE_RENEWAL",
+                     "amountMinor", amount, "currency", staff_edition(page)->currency, "paidOn",
+                     day);
+}
+
+/* Gives the line the "data" and the "message" of its act. */
+static void read_answer(struct page *page, json_t *line)
+{
+    bool is_fee = wf_flag_in(line, "is_fee");
+    if (wf_flag_in(line, "is_no")) {
+        wf_put_number(line, "message", WF_MESSAGE_RENEWAL_NOTICE_REFUSED);
+        wf_put(line, "data", json_pack("{s:b}", wf_text_in(line, "about"), true));
+        return;
+    }
+    wf_date date = page_date_field(page, field_of(page, line, "date"));
+    const char *day = date != WF_NO_DATE ? staff_iso(page, date) : "";
+    wf_put_number(line, "message",
+                  is_fee ? WF_MESSAGE_STANDING_FEE_PAID : WF_MESSAGE_MEMBERSHIP_VERIFIED);
+    wf_put(line, "data",
+           is_fee ? read_payment(page, line, day) : json_pack("{s:s}", "untilOn", day));
+}
+
+/* Returns how many answers are saved, which is 0 until all have had their reply. */
+static size_t save(struct page *page, json_t *lines)
+{
+    json_t *answered = page_keep(
+        page, THOSE_IN(line, lines, wf_flag_in(line, "is_yes") || wf_flag_in(line, "is_no")));
+    size_t saved = 0;
+    if (json_array_size(answered) == 0)
+        page_problem(page, NULL, TEXT_NOTICE_CHOOSE);
+    FOR_EACH_IN (line, answered)
+        read_answer(page, line);
+    if (page_has_problems(page))
+        return 0;
+    staff_record(page,
+                 &(struct staff_record_entry){.what = TEXT_RECORD_NOTICES, .people = answered});
+    json_t *refused = page_keep(page, json_array());
+    FOR_EACH_IN (line, answered) {
+        const struct page_answer *answer =
+            people_act(page, wf_text_in(line, "id"),
+                       (struct page_call){.message = (enum wf_message)wf_number_in(line, "message"),
+                                          .data = json_copy(json_object_get(line, "data")),
+                                          .number = wf_flag_in(line, "is_fee"),
+                                          .is_optional = true});
+        wf_put_flag(line, "is_saved", answer->is_ok);
+        wf_put_text(line, "refusal",
+                    answer->has_come && answer->text[0] ? answer->text : TEXT_NOTICE_UNSAVED);
+        saved += answer->is_ok;
+        if (!answer->is_ok)
+            (void)json_array_append(refused, line);
+    }
+    if (page_is_waiting(page))
+        return 0;
+    FOR_EACH_IN (line, refused)
+        add_problem(page, line, "answer", wf_text_in(line, "refusal"));
+    return saved;
+}
+
+void renewal_notices_page(struct page *page)
+{
+    const char *chosen = page_field(page, "person");
+    g_autoptr(GPtrArray) ids = chosen[0] ? g_ptr_array_new() : people_list(page, "noticed");
+    if (chosen[0])
+        people_split(page, chosen, ids);
+    const json_t *people = people_rows(page, ids, 0, PEOPLE_MOST);
+    if (!people)
+        return;
+    json_t *lines = lines_of(page, people);
+    size_t saved = page->web.is_post ? save(page, lines) : 0;
+    const char *said = page_say(
+        page, TEXT_NOTICES_SAVED,
+        {"answers", wf_counted((int64_t)saved, TEXT_NOTICE_ANSWER_IS, TEXT_NOTICE_ANSWERS_ARE)});
+    if (page_is_waiting(page))
+        return;
+    if (saved > 0 && !page_has_problems(page)) {
+        page_done(page, page->web.path, said);
+        return;
+    }
+    json_t *model =
+        json_pack("{s:o s:s s:b}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")),
+                  "saved", saved > 0 ? said : "", "has_more", ids->len > PEOPLE_MOST);
+    wf_put(model, "people", people_row_models(page, people));
+    page_show(page, "people_notices.html", TEXT_NOTICES, model);
+}
