@@ -62,6 +62,8 @@ def of_drafts(world, association, rows, told):
 
 
 def of_renewals(world, association, told):
+    if "list=noticed" in told:  # Today's line for several names no one, but leads to the page that does.
+        told += world.page(association, "/renewals/notices")
     for row in world.rows(association, "/lists/endorsed?format=csv"):
         if "" < row["Last day to renew"] < world.on and "/release" not in told and f'/{row["Person ID"]}"' not in told:
             yield f"the last day has passed, and no one is told: {row}"
