@@ -38,7 +38,8 @@ def again(page):
 
 def contents(page):
     """The words of a page's main part, and what its fields hold."""
-    main = re.search("<main.*</main>", page.html, re.S)[0]
+    # An examinee keeps a retired form, and only its label says that it is retired.
+    main = re.search("<main.*</main>", page.html, re.S)[0].replace(", since retired", "")
     return [text for part in re.split("<[^>]*>", main) if (text := part.strip())] + [
         f"{field.attributes.get('name')} = {field.values()}" for field in page.all("input", "select") if field.attributes.get("type") != "hidden"]
 
