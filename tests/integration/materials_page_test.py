@@ -61,6 +61,8 @@ def every_document_is_previewed(house):
         if name.endswith(".xlsx"):
             assert len(page.submit("Show", **{"for": "MHM_C-IMH"}).text) > len(page.text), page
     shows(draft(house.chris, MASS, "exam", file="exam-mentor-clinical.docx", rubric_file="exam-rubric.xlsx"), "15 of 20", "Continue to publish")
+    spanish = EXAM | {"outline": EXAM["outline"].replace("Vignette", "Viñeta"), "answer": "1", "language": "es"}
+    shows(draft(house.chris, MASS, "exam", **spanish), "Viñeta 1: A first visit", without=["Vignette 1"])
     page = draft(house.robin, MASS, "ethics", title="Ours", outline="We <b>listen</b>.", spanishTitle="Nuestro", spanish="Escuchamos.")
     shows(shows(page, "We <b>listen</b>.").submit("Show", lang="es"), "Escuchamos.", without=["listen"])
 
