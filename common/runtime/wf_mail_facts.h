@@ -19,6 +19,7 @@
     "day %s %d" /* a deadline and its cycle: "<first day> <day now> <day of the last move>" */
 #define WF_FACT_CLOSED "closed"     /* since when an application is withdrawn or expired, in ms */
 #define WF_FACT_RETURNED "returned" /* when a transferred endorsement last came back, in ms */
+#define WF_FACT_CANCELED "canceled" /* the IDs of the letters that the last Undo canceled */
 #define WF_FACT_ADVISOR "advisor"   /* when its last advisor left, in ms */
 
 /* An empty value removes the fact. */

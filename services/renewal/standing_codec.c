@@ -154,6 +154,7 @@ static void read_sender(struct wf_payload_reader *reader, const Endorse__V1__Sta
     PAYLOAD_TEXT(reader, event->fact_portal, from, portal);
     PAYLOAD_TEXT(reader, event->fact_event, from, event_id);
     event->is_by_staff = wf_awaits_result(event->fact_portal, event->fact_event);
+    event->is_by_coordinator = wf_is_staff(event->fact_portal);
     event->is_imported = wf_bulk_import(event->fact_portal, event->fact_event)[0] != '\0';
 }
 
@@ -210,7 +211,8 @@ static void read_granted(struct wf_payload_reader *reader,
     DAY(since, active_since_on);
     DAY(due_before, due_before_on);
     event->is_undone = from->undoes_transfer;
-    event->is_by_staff = event->is_undone && wf_is_staff(event->mover);
+    event->is_by_coordinator = wf_is_staff(event->mover);
+    event->is_by_staff = event->is_undone && event->is_by_coordinator;
     event->began_earlier = from->began_earlier;
     event->gives_rsc = from->gives_rsc;
     event->is_audited = from->is_audited;

@@ -282,7 +282,10 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
      * to the person in any case. */
     if (standing_is_unreleased(&next) && what->kind != STANDING_ON_TRANSFERRED)
         done.mail_count = 0;
+    next.paper.parts |= (int32_t)standing_paper_part(&next, what);
+    standing_delay_or_cancel_letters(&work);
     standing_schedule_receipts(&work);
+    standing_delay_missing_letter(&work);
     standing_note_letters(&work);
     standing_withdraw_outdated_letters(&work);
     edition_note(&work, was);
@@ -315,6 +318,8 @@ static const char *broken_rule(const struct standing *standing)
         return "at most 128 activities";
     if ((unsigned)standing->sanction_count > STANDING_SANCTIONS_MAX)
         return "at most 16 sanctions";
+    if ((unsigned)standing->recent_act_count > STANDING_RECENT_ACTS_MAX)
+        return "at most 16 recent acts";
     if ((unsigned)standing->exception_count > STANDING_EXCEPTIONS_MAX)
         return "at most 16 exceptions";
     if ((unsigned)standing->cycle.reminders > WF_REMINDERS_MAX)

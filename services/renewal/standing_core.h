@@ -20,10 +20,11 @@ enum {
     STANDING_EXCEPTIONS_MAX = 16,
     STANDING_SANCTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
+    STANDING_RECENT_ACTS_MAX = 16,         /* a paper renewal is up to 14 acts */
     STANDING_WHY_MAX = WF_SEALED_MAX(200), /* bytes of an exception's reason */
     STANDING_FAIR_DAYS = 30,               /* minimum days left when a deadline is reset */
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
-    STANDING_HOLD_MINUTES = 30, /* time to undo a reminder */
+    STANDING_HOLD_MINUTES = 30, /* time to undo an act before its letter leaves */
     STANDING_OUTAGE_HOURS = 1,  /* a final deadline this overdue means an outage */
     STANDING_OUTAGE_DAYS = 7,   /* minimum days left after an outage of Endorse */
     STANDING_REMIND_DAYS = 7,   /* between two reminders */
@@ -240,6 +241,7 @@ struct standing_payment {
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
     bool is_untold;         /* the receipt or returned-check notice is still unsent */
+    wf_time confirmed_at;   /* the `at` of the recent act whose letter is its receipt; 0: none */
     struct wf_former former;
 };
 
@@ -418,6 +420,44 @@ struct standing_late {
     wf_date given_on; /* when lost days were last given back; 0: never */
 };
 
+/* Digests of what letters tell: the statuses and their dates, the audit, and the facts of a renewal. */
+enum {
+    STANDING_DIGEST_STATUS,
+    STANDING_DIGEST_AUDIT,
+    STANDING_DIGEST_FACTS,
+    STANDING_DIGEST_COUNT
+};
+struct standing_digests {
+    uint32_t of[STANDING_DIGEST_COUNT];
+};
+
+/* A coordinator's act whose letters still wait for an Undo. */
+struct standing_recent_act {
+    wf_time at, letters_at;
+    int32_t topics; /* bits by STANDING_DIGEST_...: what an Undo must restore */
+    bool is_undo;
+    uint8_t letter_seed[15]; /* with its ordinal, the ID of a letter */
+    int32_t letter_count;
+    /* The rest is the standing before the act. */
+    struct standing_digests digests;
+    wf_time asks_at, bounced_at;
+    wf_date asked_on, reminded_on, withdrawn_until;
+    int32_t return_told;
+    int32_t untold_reopened; /* bits by index of designations */
+};
+
+/* The last renewal that a coordinator entered from paper. */
+struct standing_paper {
+    char id[WF_ID_MAX + 1]; /* the ID of its check, and the prefix of its hours' IDs; "": none */
+    wf_date on, due;        /* the date on the form, and the cycle of that date */
+    wf_date member_until;   /* 0: it names no membership */
+    int32_t parts;          /* WF_NEED_... of the parts that were saved; TRAINING: any hours */
+    struct {
+        wf_date ethics_on, no_sanction_on, member_until;
+        int32_t forms; /* bits by index of the designations that had one */
+    } former;
+};
+
 struct standing {
     enum standing_phase phase;
     wf_date phase_since; /* a local date; 0: unknown */
@@ -472,6 +512,7 @@ struct standing {
         wf_date revival; /* an extension or a correction ended a lapse */
     } entered;
     struct standing_fee_note fee_note;
+    struct standing_paper paper;
     struct standing_aside aside;
     struct standing_before_grant before_grant;
     struct standing_before_return before_return;
@@ -483,6 +524,8 @@ struct standing {
     int32_t activity_count;
     int32_t exception_count;
     int32_t sanction_count;
+    int32_t recent_act_count;
+    struct standing_recent_act recent_acts[STANDING_RECENT_ACTS_MAX]; /* oldest first */
     struct standing_sanction sanctions[STANDING_SANCTIONS_MAX]; /* in the order of their reports */
     struct standing_payment payments[STANDING_PAYMENTS_MAX];    /* by day */
     struct standing_charge charges[STANDING_CHARGES_MAX];       /* oldest first */
@@ -503,6 +546,7 @@ struct standing {
 #define COUNT_OF_activities activity_count
 #define COUNT_OF_exceptions exception_count
 #define COUNT_OF_sanctions sanction_count
+#define COUNT_OF_recent_acts recent_act_count
 
 /* A set of designations has one bit for each place in their list.  THOSE is the set of those that pass a test. */
 #define standing_bit(standing, one) (1u << PLACE_OF(one, designations, standing))
@@ -523,7 +567,7 @@ struct standing_event {
     char person[WF_ID_MAX + 1];
     int32_t category, age_line; /* GRANTED, SUBMITTED, IMPORTED, the archive's */
     wf_date on;     /* endorsed, submitted, paid, signed, member until, expired, since; 0: today */
-    wf_date until;  /* LEAVE, EXTENDED, IMPORTED: its last day */
+    wf_date until;  /* LEAVE, EXTENDED, IMPORTED: its last day; PAPER: of the membership */
     wf_date bought; /* MEMBER without `on`: the policy gives the end date */
     wf_date applied_on;            /* GRANTED */
     char reference[WF_ID_MAX + 1]; /* application, payment, activity, import or exception */
@@ -534,8 +578,9 @@ struct standing_event {
     char currency[4];
     char check[STANDING_CHECK_MAX + 1]; /* FEE */
     bool is_by_staff;                   /* a coordinator or an operator, and no portal */
-    bool is_imported;                   /* it is a row of a list */
-    bool is_gift;                       /* CREDIT_DECIDED */
+    bool is_by_coordinator;
+    bool is_imported; /* it is a row of a list */
+    bool is_gift;     /* CREDIT_DECIDED */
     uint16_t noticed; /* NOTICE, NOTICE_REFUSED: WF_NEED_FEE, WF_NEED_MEMBERSHIP, or both */
     bool gives_rsc;   /* SUBMITTED, GRANTED */
     bool satisfied;   /* AUDIT, SIGNATURE_DECIDED */
@@ -545,6 +590,7 @@ struct standing_event {
     wf_date extended_until;     /* GRANTED: the other standing's extension */
     wf_date moved_on;           /* GRANTED: the date of the transfer */
     wf_date since;              /* GRANTED: a transfer's first day without a break */
+    wf_date former_until;       /* PAPER: the membership on record before it */
     wf_date due_before;         /* GRANTED: what was due before the transfer that it undoes */
     bool began_earlier;         /* GRANTED: copied from the transferred designation */
     bool is_transfer;           /* GRANTED: by the standing at another association */
@@ -627,6 +673,8 @@ struct standing_effects {
     uint16_t reports; /* bits by index of designations: status, due or application changed */
     int32_t mail_count;
     struct standing_mail mails[STANDING_MAILS_MAX + 1]; /* the last one is never sent */
+    wf_time not_before;   /* the letters belong to the last recent act; 0: they leave at once */
+    uint32_t canceled;    /* bits by index of the recent acts before the step */
     wf_date outage_until; /* the new last day that an outage gave; 0: none */
     uint16_t told;        /* why a stored fact has no effect yet; reported to the portal */
     bool told_unchanged;  /* report that reason as "unchanged", not as a refusal */
@@ -654,6 +702,14 @@ bool standing_holds(const void *state, const char **broken);
 const char *standing_phase_name(int phase);
 /* The name of a letter's template in deploy/mail. */
 const char *standing_template_name(enum standing_template letter);
+/* The ID under which a letter of a recent act is requested and withdrawn. */
+void standing_letter_id(const struct standing_recent_act *act, int32_t ordinal, char id[static 33]);
+/* When the letters about the last recent act leave; 0: no Undo can cancel any. */
+wf_time standing_letters_wait_until(const struct standing *standing, wf_time now);
+/* The WF_NEED_... bits of the last paper renewal; 0: there is none to undo. */
+unsigned standing_paper_parts(const struct standing *standing);
+/* The WF_NEED_... bit of the event, if it is a part of the last paper renewal; else 0. */
+unsigned standing_paper_part(const struct standing *standing, const struct standing_event *event);
 /* The due date that follows another, by the rules in force on the day after it. */
 wf_date standing_due_after(const struct wf_association *association, wf_date due);
 /* Whether a due date is recent enough, at its import, to count for the renewal rate: it is in the

@@ -103,6 +103,15 @@ static const struct record_member head[] = {
     RECORD(229, INT, standing, entered.revival),
     RECORD(230, INT, standing, before_return.asked_on),
     RECORD(231, INT, standing, before_return.given),
+    RECORD(280, TEXT, standing, paper.id),
+    RECORD(281, INT, standing, paper.on),
+    RECORD(282, INT, standing, paper.due),
+    RECORD(283, INT, standing, paper.member_until),
+    RECORD(284, INT, standing, paper.parts),
+    RECORD(285, INT, standing, paper.former.ethics_on),
+    RECORD(286, INT, standing, paper.former.no_sanction_on),
+    RECORD(287, INT, standing, paper.former.member_until),
+    RECORD(288, INT, standing, paper.former.forms),
     CYCLE(INT, due, 4, 20, 71),
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),
@@ -229,6 +238,7 @@ static const struct record_member payment[] = {
     RECORD(18, BOOL, standing_payment, is_freed),
     RECORD(19, BOOL, standing_payment, is_refund_undated),
     RECORD(20, BOOL, standing_payment, is_untold),
+    RECORD(21, LONG, standing_payment, confirmed_at),
 };
 static const struct record_member charge[] = {
     RECORD(1, INT, standing_charge, kind),
@@ -282,6 +292,22 @@ static const struct record_member sanction[] = {
     RECORD(8, BOOL, standing_sanction, dates_arrivals),
     RECORD(9, INT, standing_sanction, heard_on),
 };
+static const struct record_member recent_act[] = {
+    RECORD(1, LONG, standing_recent_act, at),
+    RECORD(2, LONG, standing_recent_act, letters_at),
+    RECORD(3, INT, standing_recent_act, topics),
+    RECORD(4, BOOL, standing_recent_act, is_undo),
+    RECORD(5, BYTES, standing_recent_act, letter_seed),
+    RECORD(6, INT, standing_recent_act, letter_count),
+    RECORD(7, BYTES, standing_recent_act, digests),
+    RECORD(8, LONG, standing_recent_act, asks_at),
+    RECORD(9, LONG, standing_recent_act, bounced_at),
+    RECORD(10, INT, standing_recent_act, asked_on),
+    RECORD(11, INT, standing_recent_act, reminded_on),
+    RECORD(12, INT, standing_recent_act, withdrawn_until),
+    RECORD(13, INT, standing_recent_act, return_told),
+    RECORD(14, INT, standing_recent_act, untold_reopened),
+};
 static const struct record_member removed[] = {WF_REMOVED_RECORD};
 
 static const struct record_collection collections[] = {
@@ -305,6 +331,8 @@ static const struct record_collection collections[] = {
                       WF_REMOVED_MAX, removed, NULL),
     RECORD_COLLECTION("charge", standing, charge_count, charges, STANDING_CHARGES_MAX, charge,
                       NULL),
+    RECORD_COLLECTION("recent", standing, recent_act_count, recent_acts, STANDING_RECENT_ACTS_MAX,
+                      recent_act, NULL),
 };
 enum { COLLECTIONS = sizeof collections / sizeof collections[0] };
 

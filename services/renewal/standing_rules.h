@@ -381,6 +381,15 @@ standing_rule_f standing_ask;
 /* Records what later letters need to know about the letters of this step. */
 void standing_note_letters(struct standing_work *work);
 
+/* ---- letters/standing_undo_window_core.c ---- */
+/* Delays the letters of a coordinator's act. An Undo cancels the delayed ones, and drops its own. */
+void standing_delay_or_cancel_letters(struct standing_work *work);
+/* Receipts and the letter about missing items are not written while an Undo may still come. */
+void standing_delay_missing_letter(struct standing_work *work);
+
+/* ---- requirements/standing_paper_core.c ---- */
+standing_rule_f standing_keep_paper;
+
 /* ---- letters/standing_reminder_core.c ---- */
 standing_rule_f standing_remind, standing_send_reminder, standing_withdraw_reminder,
     standing_remind_on_schedule;
@@ -512,6 +521,8 @@ wf_date standing_member_through(const struct standing_work *work,
                                 const struct standing_designation *one);
 
 /* ---- requirements/standing_signature_core.c ---- */
+/* The previous or the current cycle, whichever is the first that this date can belong to. */
+struct standing_cycle *standing_cycle_on(const struct standing_work *work, wf_date day);
 standing_rule_f standing_sign, standing_attest;
 
 /* ---- status/standing_ending_core.c ---- */

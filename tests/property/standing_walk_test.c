@@ -106,6 +106,8 @@ static struct standing_event event_draw(const struct wf_association *association
     event.is_undone = (event.kind == STANDING_ON_CORRECTED || event.kind == STANDING_ON_MISTAKEN) &&
                       event.satisfied;
     event.is_by_staff = event.age_line == 1;
+    event.is_by_coordinator = event.is_by_staff && event.kind != STANDING_ON_TICK;
+    event.is_undone |= event.kind == STANDING_ON_PAPER && event.satisfied;
     event.is_gift = event.gives_rsc;
     event.is_undone |=
         (event.kind == STANDING_ON_FEE_RETURNED || event.kind == STANDING_ON_CREDIT_DECIDED) &&
@@ -341,6 +343,9 @@ static void mistake_goes_back(const struct wf_association *association,
                                           *is = &back.designations[i];
         if (was->overdue && is->reopened.on == today)
             continue; /* whoever was told of a renewal gets time to finish it */
+        if (was->overdue && back.cycle.due != state->cycle.due && state->cycle.due != 0 &&
+            standing_cycle_of(&back, was->term.due)->due == 0)
+            continue; /* only two cycles are kept, and it came back with a third due date */
         ck_assert_msg(is->status == was->status && is->since == was->since &&
                           is->term.due == was->term.due && is->endorsed_on == was->endorsed_on,
                       "mistake %zu in %s", which, standing_phase_name(state->phase));

@@ -200,6 +200,8 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     *verdict = news_judge(&search.letter, (const void *)others->data, others->len);
     verdict->is_old = is_old;
     verdict->is_changed = is_renamed;
+    const char *canceled = g_hash_table_lookup(noted, WF_FACT_CANCELED);
+    verdict->is_dropped |= canceled != NULL && strstr(canceled, id) != NULL;
     news_facts_apply(&search.facts, search.letter.written, &effect->mail, verdict);
     verdict->missed_on = news_date_missed(&effect->mail, written_on, today);
     return 0;

@@ -205,6 +205,15 @@ static void decode_fact(struct wf_payload_reader *reader, const ProtobufCMessage
     keep_data(reader, payload, event);
 }
 
+DECODING(paper_renewal, PaperRenewal)
+{
+    PAYLOAD_FIELD(reader, event->is.fact.association, paper_renewal, from, association);
+    wf_payload_date(reader, &event->is.fact.until, from->former_member_until_on,
+                    "former_member_until_on");
+    event->is.fact.restores_membership = from->is_undone && from->member_until_on[0] != '\0';
+    keep_data(reader, &from->base, event);
+}
+
 DECODING(import_withdrawn, ImportWithdrawn)
 {
     PAYLOAD_FIELD(reader, event->is.fact.association, import_withdrawn, from, association);
@@ -492,6 +501,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_STANDING_FEE_REFUNDED] = {decode_fact, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_STANDING_PAYMENT_RETURNED] = {decode_fact, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_STANDING_CREDIT_DECIDED] = {decode_fact, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_RENEWAL_PAPER_ENTERED] = {decode_paper_renewal, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_RENEWAL_NOTICE_REFUSED] = {decode_fact, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_STANDING_REFUND_WITHDRAWN] = {decode_fact, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_RENEWAL_WITHDRAWN] = {decode_fact, PERSON_EVENT_STANDING_FACT},

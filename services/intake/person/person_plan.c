@@ -466,9 +466,11 @@ static void person_pass_member(struct person_planning *person, const struct pers
     Endorse__V1__MembershipVerified verified = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
     Endorse__V1__MembershipExpired expired = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
     bool ended = effect->index != 0;
-    bool is_its_event = (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED ||
-                         event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED) &&
-                        strcmp(event->is.fact.association, effect->association) == 0;
+    bool is_its_event =
+        (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED ||
+         event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED ||
+         (event->kind == PERSON_EVENT_STANDING_FACT && event->is.fact.restores_membership)) &&
+        strcmp(event->is.fact.association, effect->association) == 0;
     char day[WF_DATE_TEXT], bought[WF_DATE_TEXT] = "";
     if (is_its_event && !ended && event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED &&
         event->is.fact.bought != WF_NO_DATE)

@@ -185,8 +185,12 @@ struct wf_verdict standing_pay(struct standing_work *work)
 static void note_told(struct standing_work *work)
 {
     bool confirms = ANY(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
-    FOR_EACH (one, payments, work->after)
-        one->is_untold &= one->returned_on != 0 || !confirms;
+    FOR_EACH (one, payments, work->after) {
+        if (!confirms || !one->is_untold || one->returned_on != 0)
+            continue;
+        one->is_untold = false;
+        one->confirmed_at = work->effects->not_before != 0 ? work->now : 0;
+    }
 }
 
 /* Schedules unsent receipts again, since an ending or the limit on letters can cancel the timer. */

@@ -513,7 +513,12 @@ void standing_letter(const struct standing_case *at, const struct standing_event
         .at = at, .event = event, .effects = effects, .mail = &effects->mails[ordinal]};
     Endorse__V1__MailRequested message = request_of(&letter);
     char effect[33];
-    wf_plan_effect_id(plan, (unsigned)ordinal, effect);
+    message.not_before_ms = effects->not_before;
+    if (effects->not_before != 0)
+        standing_letter_id(&at->standing->recent_acts[at->standing->recent_act_count - 1], ordinal,
+                           effect);
+    else
+        wf_plan_effect_id(plan, (unsigned)ordinal, effect);
     wf_plan_send(plan, WF_MESSAGE_MAIL_REQUESTED, effect, &message.base);
     letter_fini(&letter);
 }

@@ -92,6 +92,26 @@ static void note_days(const struct standing_case *was, const struct standing_cas
     }
 }
 
+/* Withdraws the letters that an Undo canceled. A courier that was paused finds each request before
+ * its withdrawal, so the IDs are also noted as a fact, which it reads before it sends. */
+static void withdraw_canceled(const struct standing *before, unsigned canceled, const char *id,
+                              struct wf_plan *plan)
+{
+    static const Endorse__V1__MailWithdrawn withdrawn = ENDORSE__V1__MAIL_WITHDRAWN__INIT;
+    g_autoptr(GString) letters = g_string_new(NULL);
+    for (; canceled != 0; canceled &= canceled - 1) {
+        const struct standing_recent_act *act = &before->recent_acts[__builtin_ctz(canceled)];
+        for (int32_t i = 0; i < act->letter_count; i++) {
+            char letter[33];
+            standing_letter_id(act, i, letter);
+            wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, letter, &withdrawn.base);
+            g_string_append_printf(letters, "%s ", letter);
+        }
+    }
+    if (letters->len > 0)
+        wf_plan_mail_fact(plan, id, WF_FACT_CANCELED, letters->str);
+}
+
 void standing_mail_facts(const struct standing_case *at, const struct standing *before,
                          const struct standing_effects *effects, const char *id,
                          struct wf_plan *plan)
@@ -101,8 +121,10 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
     if (at->association == NULL || before->association[0] == '\0')
         return;
     note_days(&was, at, id, plan);
+    withdraw_canceled(before, effects->canceled, id, plan);
     if (at->standing->phase == STANDING_ERASED) {
         note_titles(&was, (1u << before->designation_count) - 1, "", id, plan);
+        wf_plan_mail_fact(plan, id, WF_FACT_CANCELED, "");
         return;
     }
     unsigned gone = only_in(before, at->standing), come = only_in(at->standing, before);

@@ -4,8 +4,7 @@
 
 #include <string.h>
 
-/* The previous or the current cycle, whichever is the first that this date can belong to. */
-static struct standing_cycle *cycle_on(const struct standing_work *work, wf_date day)
+struct standing_cycle *standing_cycle_on(const struct standing_work *work, wf_date day)
 {
     struct standing_cycle *first = &work->after->last;
     struct standing_cycle *second = &work->after->cycle;
@@ -60,7 +59,7 @@ static bool is_for_return(const struct standing_work *work, const struct standin
 
 struct wf_verdict standing_sign(struct standing_work *work)
 {
-    struct standing_cycle *cycle = cycle_on(work, work->event->on);
+    struct standing_cycle *cycle = standing_cycle_on(work, work->event->on);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     bool is_return = is_for_return(work, cycle);
@@ -82,7 +81,7 @@ struct wf_verdict standing_sign(struct standing_work *work)
 struct wf_verdict standing_attest(struct standing_work *work)
 {
     struct standing *after = work->after;
-    struct standing_cycle *cycle = cycle_on(work, work->event->on);
+    struct standing_cycle *cycle = standing_cycle_on(work, work->event->on);
     bool is_wanted = standing_is_after_sanction(after);
     if (standing_is_out(after->phase) && after->phase != STANDING_LAPSED && !is_wanted)
         return standing_refuse(STANDING_BECAUSE_INACTIVE);

@@ -59,6 +59,10 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
     case STANDING_ON_SANCTION_ASKED:
     case STANDING_ON_ADDRESS_REPLACED:
         break;
+    case STANDING_ON_PAPER:
+        if (event->is_undone)
+            standing_say_event_in(edition_of(at), event, locale, out);
+        break;
     case STANDING_ON_GRANTED:
         if (event->is_transfer)
             wf_say(
@@ -139,7 +143,7 @@ static void name_act(const struct standing_event *event, json_t *entry)
         [STANDING_ON_AUDIT_ORDERED] = "audit",   [STANDING_ON_AUDIT] = "audit-result",
         [STANDING_ON_FORM_WITHDRAWN] = "undo",   [STANDING_ON_CHANGE_WITHDRAWN] = "undo",
         [STANDING_ON_END_WITHDRAWN] = "undo",    [STANDING_ON_EXTENSION_WITHDRAWN] = "undo",
-        [STANDING_ON_AUDIT_WITHDRAWN] = "undo"};
+        [STANDING_ON_AUDIT_WITHDRAWN] = "undo",  [STANDING_ON_PAPER] = "undo"};
     const char *did = event->is_gift ? "gift" : acts[event->kind];
     g_autofree char *form = NULL;
     if (did == NULL || event->replaces || event->sent_to[0] != '\0')
@@ -194,6 +198,10 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
                     event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
     if (!is_refused)
         name_act(event, entry);
+    if (standing_paper_part(at->standing, event) != 0)
+        wf_put_text(entry, "paper", at->standing->paper.id);
+    if (effects->not_before != 0 && effects->mail_count > 0)
+        wf_put_number(entry, "lettersAt", effects->not_before);
     if (is_return(at, before))
         wf_put_flag(entry, "isReturn", true);
     if (event->is_bounced) {

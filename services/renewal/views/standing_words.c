@@ -44,6 +44,7 @@ void standing_say_event_in(const struct wf_edition *edition, const struct standi
     static const char *const undone[STANDING_EVENT_COUNT] = {
         [STANDING_ON_TRANSFERRED] = TEXT_SENT_BACK,
         [STANDING_ON_MISTAKEN] = TEXT_PUT_BACK,
+        [STANDING_ON_PAPER] = TEXT_PAPER_UNDONE,
         [STANDING_ON_FEE_REFUNDED] = TEXT_REFUND_WITHDRAWN,
         [STANDING_ON_FEE_RETURNED] = TEXT_BOUNCE_WITHDRAWN,
         [STANDING_ON_NOTICE_REFUSED] = TEXT_NOTICE_REFUSAL_UNDONE,

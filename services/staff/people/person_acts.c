@@ -301,6 +301,9 @@ static void add_removed(struct page *page, json_t *facts, const json_t *person)
         entry = chosen_of(page, person, "payments");
         wf_put(facts, "removed_payment", entry ? payment_model(page, person, entry) : NULL);
         wf_put_flag(facts, "keeps_entry", strcmp(page->second_id, "undo-payment") != 0);
+        wf_put_flag(facts, "came_with_paper",
+                    entry && !wf_flag_in(facts, "keeps_entry") &&
+                        staff_is(json_object_get(person, "paper"), "id", wf_text_in(entry, "id")));
     } else if (strcmp(page->second_id, "undo-waiver") == 0) {
         entry = chosen_of(page, person, "exceptions");
         wf_put(facts, "removed_waiver", entry ? people_waiver_model(page, person, entry) : NULL);
@@ -404,6 +407,15 @@ static bool carry_out(struct staff_form *form)
     return !page_has_problems(form->page);
 }
 
+/* Notes and endorsements held elsewhere are no acts on a standing. */
+static bool may_cancel_email(const struct staff_form *form)
+{
+    const char *name = form->row->name;
+    return wf_number_in(person_of(form), "lettersAt") != 0 &&
+           (g_str_has_prefix(name, "undo-") || strcmp(name, "put-back") == 0) &&
+           strcmp(name, "undo-note") != 0 && strcmp(name, "undo-elsewhere") != 0;
+}
+
 void person_act_page(struct page *page)
 {
     json_t *person = people_one(page, page->id);
@@ -431,6 +443,9 @@ void person_act_page(struct page *page)
             payment_add_open_files(page, person, form.facts);
         if (strcmp(form.row->name, "renewal") == 0)
             paper_add_facts(&form);
+        if (strcmp(form.row->name, "undo-renewal") == 0)
+            paper_add_undo_facts(&form);
+        wf_put_flag(form.facts, "may_cancel_email", may_cancel_email(&form));
         staff_form_show(&form, "people_act.html");
     }
 }

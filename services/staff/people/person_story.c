@@ -35,8 +35,9 @@ struct story {
     struct page *page;
     const json_t *model;
     json_t *lines;
-    json_t *seen;  /* the acts that a newer step has done again or undone */
-    bool is_ended; /* of a record that ended in theirs, whose IDs a join may have changed */
+    json_t *seen;      /* the acts that a newer step has done again or undone */
+    const char *paper; /* the ID of the paper renewal that can be undone, or "" */
+    bool is_ended;     /* of a record that ended in theirs, whose IDs a join may have changed */
 };
 
 /* The step `did` can be undone at `form` while the model has the member `needs`.  With a `list`, that member is one of
@@ -76,6 +77,18 @@ static void put_undo(struct page *page, json_t *line, const char *form, const ch
 {
     wf_put_text(line, "undo_form", page_format(page, "%s%s%s", form, id[0] ? "?entry=" : "", id));
     wf_put_text(line, "undo_what", what);
+}
+
+/* The newest part of a paper renewal offers to remove all of it. */
+static bool offer_paper_undo(const struct story *story, const json_t *step, json_t *line)
+{
+    const char *paper = wf_text_in(step, "paper");
+    if (story->is_ended || !paper[0] || strcmp(paper, story->paper) != 0)
+        return false;
+    if (!wf_flag_in(story->seen, "paper"))
+        put_undo(story->page, line, "undo-renewal", "", TEXT_THE_PAPER);
+    wf_put_flag(story->seen, "paper", true);
+    return json_object_get(line, "undo_form") != NULL;
 }
 
 /* Steps come newest first.  A form that names no entry undoes the latest act of its kind, and after an Undo we cannot
@@ -146,7 +159,10 @@ static void add_step(const struct story *story, const json_t *step)
         text = page_format(page, "%s%s%s", text, text[0] ? " " : "", json_string_value(sentence));
     FOR_EACH_IN (one, letters) {
         const char *letter = json_string_value(one);
-        wf_put_text(add_email(story, at, letter), "letter", letter);
+        json_t *email = add_email(story, at, letter);
+        wf_put_text(email, "letter", letter);
+        if (wf_number_in(step, "lettersAt") > page->web.now)
+            wf_put_text(email, "leaves_at", staff_clock(page, wf_number_in(step, "lettersAt")));
     }
     if (json_object_get(step, "failed"))
         files_mark_failed(add_email(story, at, wf_text_in(step, "failed")), step);
@@ -157,7 +173,7 @@ static void add_step(const struct story *story, const json_t *step)
     wf_put_flag(line, "is_written", note[0]);
     if (note[0])
         put_undo(page, line, "undo-note", wf_text_in(step, "id"), TEXT_THE_NOTE);
-    else
+    else if (!offer_paper_undo(story, step, line))
         offer_undo(story, step, line);
 }
 
@@ -199,7 +215,8 @@ void person_add_story(struct page *page, json_t *model, const json_t *person)
 {
     const json_t *ended = json_object_get(person, "endedRecords");
     struct story story = {page, model, page_keep(page, json_array()),
-                          .seen = page_keep(page, json_object())};
+                          .seen = page_keep(page, json_object()),
+                          .paper = wf_text_in(json_object_get(person, "paper"), "id")};
     for (size_t i = 0; i <= json_array_size(ended); i++) {
         const char *standing =
             page_format(page, "%s~%s", page->association,

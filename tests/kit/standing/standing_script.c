@@ -345,6 +345,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_LINK_WANTED:
     case STANDING_ON_ADDRESS_REPLACED:
     case STANDING_ON_SANCTION_ASKED:
+    case STANDING_ON_PAPER:
     case STANDING_EVENT_COUNT:
         ck_abort_msg("unknown word '%s'", word);
     }
@@ -379,6 +380,7 @@ static const struct {
              {"keep", STANDING_ON_CREDIT_DECIDED},
              {"say", STANDING_ON_NOTICE},
              {"deny", STANDING_ON_NOTICE_REFUSED},
+             {"paper", STANDING_ON_PAPER},
              {"no-form", STANDING_ON_FORM_WITHDRAWN},
              {"join", STANDING_ON_JOINED},
              {"no-grant", STANDING_ON_GRANT_WITHDRAWN},
@@ -438,7 +440,7 @@ static struct standing_event read_event(const char *text, const char *today)
                  (event.kind == STANDING_ON_FEE_REFUNDED || event.kind == STANDING_ON_MISTAKEN ||
                   event.kind == STANDING_ON_TRANSFERRED || event.kind == STANDING_ON_GRANTED ||
                   event.kind == STANDING_ON_FEE_RETURNED ||
-                  event.kind == STANDING_ON_NOTICE_REFUSED ||
+                  event.kind == STANDING_ON_NOTICE_REFUSED || event.kind == STANDING_ON_PAPER ||
                   event.kind == STANDING_ON_CREDIT_DECIDED))
             event.is_undone = true;
         else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)

@@ -33,6 +33,16 @@ bool person_has_standing_at(const struct person_state *state, const char *associ
     return false;
 }
 
+static void restore_membership(struct person_work *work)
+{
+    const char *association = work->event->is.fact.association;
+    struct person_membership former = {.until = work->event->is.fact.until,
+                                       .verified_at = work->now};
+    if (former.until != WF_NO_DATE)
+        memcpy(former.association, association, sizeof former.association);
+    person_restore_membership(work, association, &former);
+}
+
 struct wf_verdict person_rule_standing_fact(struct person_work *work)
 {
     enum person_reason_id reason = person_may_pass_on(work, work->event->is.fact.association);
@@ -43,6 +53,8 @@ struct wf_verdict person_rule_standing_fact(struct person_work *work)
         person_remember_portal(work->after, work->event->is.fact.association,
                                work->event->meta.actor);
     person_set_known_and_keeper(work);
+    if (work->event->is.fact.restores_membership)
+        restore_membership(work);
     person_push(work, PERSON_PASS_ON, 0);
     return wf_applied();
 }

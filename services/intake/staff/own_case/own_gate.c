@@ -204,6 +204,7 @@ static bool is_bookkeeping(const struct wf_staff_request *request)
                                           WF_MESSAGE_MEMBERSHIP_EXPIRED,
                                           WF_MESSAGE_RENEWAL_SUBMITTED,
                                           WF_MESSAGE_RENEWAL_WITHDRAWN,
+                                          WF_MESSAGE_RENEWAL_PAPER_ENTERED,
                                           WF_MESSAGE_RENEWAL_ETHICS_SIGNED,
                                           WF_MESSAGE_NO_SANCTION_ATTESTED,
                                           WF_MESSAGE_RENEWAL_REMINDED,

@@ -1,0 +1,121 @@
+/* A renewal that a coordinator entered from paper, and its Undo in one step. See docs/undo.md, "A
+ * paper renewal". Its parts arrive as ordinary facts, after an event that announces the paper. */
+#include "standing_rules.h"
+
+#include <string.h>
+
+static bool is_kept(const struct standing *standing)
+{
+    return standing->paper.id[0] != '\0' &&
+           standing_cycle_of(standing, standing->paper.due)->due == standing->paper.due;
+}
+
+unsigned standing_paper_parts(const struct standing *standing)
+{
+    return is_kept(standing) ? (unsigned)standing->paper.parts : 0;
+}
+
+unsigned standing_paper_part(const struct standing *standing, const struct standing_event *event)
+{
+    const struct standing_paper *paper = &standing->paper;
+    if (!event->is_by_coordinator || paper->id[0] == '\0')
+        return 0;
+    switch ((int)event->kind) {
+    case STANDING_ON_ACTIVITY:
+        return strncmp(event->activity.id, paper->id, strlen(paper->id)) == 0 ? WF_NEED_TRAINING
+                                                                              : 0;
+    case STANDING_ON_FEE:
+        return strcmp(event->reference, paper->id) == 0 ? WF_NEED_FEE : 0;
+    case STANDING_ON_MEMBER:
+        return event->on == paper->member_until ? WF_NEED_MEMBERSHIP : 0;
+    case STANDING_ON_ETHICS:
+        return event->on == paper->on ? WF_NEED_ETHICS : 0;
+    case STANDING_ON_NO_SANCTION:
+        return event->on == paper->on ? WF_NEED_NO_SANCTION : 0;
+    case STANDING_ON_SUBMITTED:
+        return event->on == paper->on ? WF_NEED_SUBMISSION : 0;
+    default:
+        return 0;
+    }
+}
+
+/* A second try of the same paper keeps what the first found, since it may have saved some parts. */
+static struct wf_verdict begin(struct standing_work *work)
+{
+    const struct standing_event *event = work->event;
+    struct standing_paper *paper = &work->after->paper;
+    if (strcmp(paper->id, event->reference) != 0) {
+        const struct standing_cycle *cycle = standing_cycle_on(work, event->on);
+        memset(paper, 0, sizeof *paper);
+        memcpy(paper->id, event->reference, sizeof paper->id);
+        paper->due = cycle->due;
+        paper->former.ethics_on = cycle->ethics_on;
+        paper->former.no_sanction_on = cycle->no_sanction_on;
+        paper->former.member_until = event->former_until;
+        paper->former.forms = (int32_t)THOSE(one, work->after, one->term.renewal_on != 0);
+    }
+    if ((paper->parts & (WF_NEED_ETHICS | WF_NEED_NO_SANCTION | WF_NEED_SUBMISSION)) == 0 ||
+        event->on < paper->on)
+        paper->on = event->on;
+    paper->member_until = event->until;
+    return wf_applied();
+}
+
+static void remove_signatures(struct standing_cycle *cycle, const struct standing_paper *paper)
+{
+    bool is_its_cycle = cycle->due == paper->due;
+    if ((paper->parts & WF_NEED_ETHICS) != 0 && cycle->ethics_on == paper->on)
+        cycle->ethics_on = is_its_cycle ? paper->former.ethics_on : 0;
+    if ((paper->parts & WF_NEED_NO_SANCTION) != 0 && cycle->no_sanction_on == paper->on)
+        cycle->no_sanction_on = is_its_cycle ? paper->former.no_sanction_on : 0;
+}
+
+/* If the person had sent a form of their own, it gets its date back. */
+static void remove_form(struct standing_term *term, wf_date on, bool had_form)
+{
+    if (!had_form)
+        term->renewal_on = 0;
+    else if (term->renewal_on == on && term->first_on != 0)
+        term->renewal_on = term->first_on;
+    term->first_on = 0;
+}
+
+/* Returns the designations whose complete renewal has lost its form. */
+static unsigned remove_forms(struct standing *after, const struct standing_paper *paper)
+{
+    unsigned lost = 0;
+    FOR_EACH_OF (one, after, (paper->parts & WF_NEED_SUBMISSION) != 0 ? ~0u : 0u) {
+        bool had_form = ((unsigned)paper->former.forms & standing_bit(after, one)) != 0;
+        struct standing_term *term = one->term.renewal_on != 0 ? &one->term : &one->last;
+        if (term->due < paper->due ||
+            (term->renewal_on != paper->on && term->first_on != paper->on))
+            continue;
+        remove_form(term, paper->on, had_form);
+        if (term == &one->last && !had_form && one->status == STANDING_IS_ACTIVE)
+            lost |= standing_bit(after, one);
+    }
+    return lost;
+}
+
+/* The hours, the membership, and the check are removed by their own events, before this one. */
+static struct wf_verdict undo(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    const struct standing_paper paper = after->paper;
+    if (!is_kept(after) || strcmp(paper.id, work->event->reference) != 0)
+        return wf_ignored();
+    memset(&after->paper, 0, sizeof after->paper);
+    remove_signatures(&after->cycle, &paper);
+    remove_signatures(&after->last, &paper);
+    unsigned lost = remove_forms(after, &paper);
+    if (lost != 0)
+        standing_reopen(work, lost, STANDING_LOST_FORM);
+    else
+        standing_recheck_last_renewal(work, STANDING_LOST_SIGNATURE);
+    return wf_applied();
+}
+
+struct wf_verdict standing_keep_paper(struct standing_work *work)
+{
+    return work->event->is_undone ? undo(work) : begin(work);
+}
