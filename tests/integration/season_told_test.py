@@ -102,8 +102,8 @@ def check_others_see_nothing(office):
 def check_reminders(office):
     wait_until("the bounce", lambda: f"{BOUNCES} has no working" in office.get("/today").text)
     assert "send them again" not in office.get("/today").text, "the email that came back is told of once"
-    check = sees(office.get("/today").follow("Remind them"), "Send 6 reminders", REMINDER,
-                 f"{NO_EMAIL}: We have no email", f"{BOUNCES}: An email came back")
+    sees(office.get("/renewals/remind?list=owing"), "Send 6 reminders", f"{NO_EMAIL}: We have no email", f"{BOUNCES}: An email came back")
+    check = sees(sees(office.get("/today"), "6 people have not renewed").follow("Remind them"), "Send 6 reminders", REMINDER)
     sees(check.submit("Send 6"), "6 reminders leave at")
     sees(sees(check.submit("Send 6"), "6 reminders leave at").submit("Undo"), "no reminder goes to 6 people")
     office.advance("31m")
@@ -463,8 +463,10 @@ def lapses_are_told_and_counted(office):
     office.go_to(office.year + 1, 2, 3)
     office.robin.sign_in()
     today = office.get("/today")
-    assert today.text.count("7 people have lapsed") == 2 and "about to lapse" not in today.text, today.text
-    sees(today.follow("See who"), "7 people", CASEY, "Bring back")
+    sees(today, "6 people have lapsed", "no renewal uses", "The same person has lapsed")  # The seventh is counted under their money.
+    assert "about to lapse" not in today.text, today.text
+    sees(today.follow("See who"), "6 people", CASEY, "Bring back")
+    sees(today.follow("7 people have lapsed"), "7 people", CASEY, "Bring back")
     missed, now = (figures_of(office.robin, f"{BASE}/figures?year={year}") for year in (office.year, office.year + 1))
     assert (missed["Lapsed"], missed["Renewed"], now["Lapsed"]) == (8, 2, 0), (missed, now)
     assert missed["Going into the next year"] == now["Start of the year"]
@@ -484,7 +486,7 @@ def lapses_are_told_and_counted(office):
     mia.get("/staff/MI-AIMH/import").submit("Start", file=("list.csv", file)).submit("Import").follow("Release").submit("Release")
     sees(mia.get("/staff/MI-AIMH/people").follow("Lea Longgone").follow("Record a leave").submit("Save", until=f"{office.year + 1}-02-20"))
     office.advance("35d")
-    sees(office.workspace.add("coordinator", ASSOCIATION).get(BASE + "/today"), "7 people have lapsed")
+    sees(office.workspace.add("coordinator", ASSOCIATION).get(BASE + "/today"), "6 people have lapsed", "The same person has lapsed")
     sees(office.workspace.add("coordinator", "MI-AIMH").get(f"/staff/MI-AIMH/figures/lapsed?year={office.year + 1}"),
          "Lea Longgone", "February 3", "lapsed when the leave ran out")
 

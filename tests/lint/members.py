@@ -34,6 +34,8 @@ DECLARED = [
     Declared("assignment_problem.c", "demand eligible excluded tokens"),  # the operator's file for `endorsectl exam assign`
     # Stored JSON that nothing writes any more
     Declared("command_import_list.c", "imported_ms undone_ms"),  # imports/ID.json in the state folder
+    # Lists of intake, in one table with those that renewal counts
+    Declared("people_lines.c", "died unreachable"),
     # Names that a writer takes from a table while it runs
     Declared("files_*", r'SHOW_(?:DAY|TIME|PERSON)\("\w+", "(\w+)"', "application_members.def"),  # files_dress
     Declared("files_* people_* sittings_*", r'FORM\("(\w+)"', "*_forms.def", "is_%s"),  # staff_form_open

@@ -14,13 +14,14 @@ static const char *address_of(struct page *page, enum wf_message owner)
 }
 
 /* Takes the arguments.  A stand-in's lists and counts are of the records that they handle, so that Today finds for
- * them whatever it finds for a coordinator.  NULL: these are not known yet. */
+ * them whatever it finds for a coordinator.  A question that has "only" names some of them already.
+ * NULL: these are not known yet. */
 static json_t *question_of(struct page *page, const char *view, json_t *arguments)
 {
     static const char *const lists[] = {"ids", "summary", "deadlines", "doubles", "erasures", NULL};
     json_auto_t *asked = arguments ? arguments : json_object();
     wf_put_text(asked, "view", view);
-    if (!page->is_stand_in || !g_strv_contains(lists, view))
+    if (!page->is_stand_in || !g_strv_contains(lists, view) || json_object_get(asked, "only"))
         return json_incref(asked);
     const json_t *cases =
         json_object_get(staff_own_view(page, page->account, "records", NULL), "cases");

@@ -1,5 +1,5 @@
 /* The forms of people_bulk_forms.def: who is in, and what their check pages show. */
-#include "people.h"
+#include "lines/people_lines.h"
 
 #include "people_form.h"
 #include "wf_json.h"
@@ -59,7 +59,7 @@ static GPtrArray *chosen_ids(struct page *page, const json_t *facts)
     if (wf_flag_in(facts, "is_unremind") && !page_field(page, "person")[0])
         return people_list(page, "held");
     if (!page->web.is_post && people_list_title(page, page_field(page, "list")))
-        return people_list(page, page_field(page, "list"));
+        return people_list_on_line(page, page_field(page, "list"));
     GPtrArray *ids = g_ptr_array_new();
     FOR_EACH_IN (value, ticked)
         people_split(page, json_string_value(value), ids);

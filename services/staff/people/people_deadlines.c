@@ -1,10 +1,10 @@
-/* Today's lines about the deadlines of endorsements, their lists, and the first steps of a new association. */
-#include "people.h"
+/* The deadlines of endorsements that Today reports, their lists, and the first steps of a new association. */
+#include "lines/people_lines.h"
 
 #include "deadlines_texts.def"
 
 /* A list is called "ends-<kind>" or "ended-<kind>", by the kinds of renewal's standing_summary.h. */
-static const struct staff_deadline deadlines[] = {
+const struct staff_deadline people_deadlines[] = {
     {"ended-listing", true, TEXT_LAPSED_ONE, TEXT_LAPSED_MANY, TEXT_LAPSED_MORE},
     {"ended-leave", true, TEXT_LEAVE_OVER_ONE, TEXT_LEAVE_OVER_MANY, TEXT_LEAVE_OVER_MORE},
     {"ended-audit", true, TEXT_AUDIT_OVER_ONE, TEXT_AUDIT_OVER_MANY, TEXT_AUDIT_OVER_MORE},
@@ -17,13 +17,13 @@ static const struct staff_deadline deadlines[] = {
     {"ends-more-time", false, TEXT_TIME_ONE, TEXT_TIME_MANY, TEXT_TIME_MORE},
     {"ends-late", false, TEXT_LATE_ONE, TEXT_LATE_MANY, TEXT_LATE_MORE},
     {"ends-archive", false, TEXT_ARCHIVE_ONE, TEXT_ARCHIVE_MANY, NULL},
-};
+    {0}};
 
 static const struct staff_deadline *deadline_of(const char *list)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(deadlines); i++) {
-        if (strcmp(deadlines[i].name, list) == 0)
-            return &deadlines[i];
+    for (const struct staff_deadline *one = people_deadlines; one->name; one++) {
+        if (strcmp(one->name, list) == 0)
+            return one;
     }
     return NULL;
 }
@@ -45,6 +45,14 @@ void people_deadline_ask(struct page *page, const char *list, json_t *asked)
     wf_put_flag(asked, "isPast", deadline->is_past);
     wf_put_number(asked, "firstDay", g_ascii_strtoll(page_field(page, "from"), NULL, 10));
     wf_put_number(asked, "lastDay", staff_deadline_span(page).until);
+}
+
+GPtrArray *people_deadline_ids(struct page *page, const char *list)
+{
+    json_t *asked = json_pack("{s:s}", "list", list);
+    people_deadline_ask(page, list, asked);
+    wf_put_number(asked, "firstDay", staff_deadline_span(page).from);
+    return people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
 }
 
 static void add_imports(struct page *page, const json_t *summary)
@@ -92,32 +100,8 @@ static void add_first_steps(struct page *page, const json_t *summary)
                                                   .figure = steps[i][2]});
 }
 
-/* Adds the `person` and their `name` to a deadline that is only one person's. */
-static void add_the_one(struct page *page, const char *list, json_t *found)
-{
-    json_t *asked = json_pack("{s:s}", "list", list);
-    people_deadline_ask(page, list, asked);
-    wf_put_number(asked, "firstDay", staff_deadline_span(page).from);
-    g_autoptr(GPtrArray) ids = people_ids(page, WF_MESSAGE_RENEWALS_READ, asked);
-    const json_t *person = json_array_get(people_rows(page, ids, 0, 1), 0);
-    wf_put_text(found, "person", wf_text_in(person, "id"));
-    wf_put_text(found, "name", person ? people_name(page, person) : "");
-}
-
 void people_deadlines_today(struct page *page, const json_t *summary)
 {
-    struct staff_span span = staff_deadline_span(page);
-    const json_t *found = people_view(page, WF_MESSAGE_RENEWALS_READ, "deadlines",
-                                      json_pack("{s:i s:i s:i}", "firstDay", span.from, "visit",
-                                                span.visit, "lastDay", span.until));
-    for (size_t i = 0; found && i < G_N_ELEMENTS(deadlines); i++) {
-        const struct staff_deadline *deadline = &deadlines[i];
-        const json_t *kinds = json_object_get(found, deadline->is_past ? "ended" : "ends");
-        json_t *one = json_object_get(kinds, strchr(deadline->name, '-') + 1);
-        if (deadline->detail && wf_number_in(one, "count") == 1)
-            add_the_one(page, deadline->name, one);
-        staff_deadline(page, deadline, staff_url(page, "/renewals?list=%s", deadline->name), one);
-    }
     if (page->is_stand_in)
         return;
     add_imports(page, summary);

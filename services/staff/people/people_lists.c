@@ -1,5 +1,5 @@
 /* Lists to download. */
-#include "people.h"
+#include "lines/people_lines.h"
 
 #include "people_texts.def"
 
@@ -59,7 +59,7 @@ void lists_download(struct page *page)
         page_not_found(page);
         return;
     }
-    g_autoptr(GPtrArray) ids = people_list(page, list);
+    g_autoptr(GPtrArray) ids = people_list_on_line(page, list);
     const json_t *rows = people_rows(page, ids, 0, ids ? ids->len : 0);
     if (!rows)
         return;

@@ -1,13 +1,11 @@
-/* Renewals: who still owes one?  Also their lines on Today. */
-#include "people.h"
+/* Renewals: who still owes one?  Also what stands beside their lines on Today. */
+#include "lines/people_lines.h"
 
 #include "files/files.h"
 #include "today/today.h"
 
 #include "deadlines_texts.def"
 #include "people_texts.def"
-
-enum { NAMED_LINES_MAX = 3 };
 
 /* ---- what happens by itself ---- */
 
@@ -93,7 +91,7 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
 /* What narrows a list, for the links that lead on from it. */
 static const char *filter_of(struct page *page)
 {
-    static const char *const names[] = {"year", "endorsement", "import", "from"};
+    static const char *const names[] = {"year", "endorsement", "import", "from", "line"};
     const char *filter = "";
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
         if (wf_id_is_valid(page_field(page, names[i])))
@@ -134,7 +132,7 @@ void renewals_page(struct page *page)
         return;
     if (!list[0])
         list = people_count(summary, "owing") > 0 ? "owing" : "endorsed";
-    g_autoptr(GPtrArray) ids = people_list(page, list);
+    g_autoptr(GPtrArray) ids = people_list_on_line(page, list);
     const json_t *rows = people_rows(page, ids, staff_offset(page), staff_page_rows(page));
     if (!rows || !summary)
         return;
@@ -143,6 +141,7 @@ void renewals_page(struct page *page)
                               filter_of(page), "pages", staff_pages(page, ids->len));
     add_summary(page, model, summary);
     add_own_dates(page, json_object_get(model, "rows"), rows, summary);
+    wf_put_flag(model, "is_of_line", page_field(page, "line")[0]);
     wf_put_text(model, "list_title", people_list_title(page, list));
     wf_put_text(model, "list_kind",
                 page_field(page, "endorsement")[0]
@@ -165,216 +164,6 @@ void renewals_page(struct page *page)
 }
 
 /* ---- Today ---- */
-
-static const char *list_url(struct page *page, const char *list)
-{
-    return staff_url(page, "/renewals?list=%s", list);
-}
-
-static wf_time since_day(const struct page *page, wf_date date)
-{
-    return date != 0 ? wf_policy_midnight(page->book, page->policy, date) : 0;
-}
-
-static bool has_paid_after_lapsing(const json_t *person)
-{
-    const json_t *payments = json_object_get(person, "payments");
-    wf_date last_day = people_int(person, "missedUntil");
-    return last_day && ANY_IN(one, payments, people_int(one, "on") > last_day);
-}
-
-/* A line about one person names them, and its button says the act. */
-static void name_the_one(struct page *page, const char *list, const json_t *person,
-                         struct staff_todo *todo)
-{
-    const char *id = todo->person = wf_text_in(person, "id");
-    todo->name = people_name(page, person);
-    if (strcmp(list, "to-confirm") == 0) {
-        bool owes = wf_number_in(person, "feeOwed") > 0;
-        todo->button = owes ? TEXT_ENTER_PAYMENT : TEXT_ENTER_MEMBERSHIP;
-        todo->button_url = staff_url(page, "/people/%s/%s", id, owes ? "payment" : "membership");
-    } else if (strcmp(list, "money-left") == 0 && people_is_overdue(person) &&
-               has_paid_after_lapsing(people_one(page, id))) {
-        todo->title = TEXT_TODO_PAID_LAPSED;
-        todo->detail = TEXT_TODO_PAID_LAPSED_DETAIL;
-        todo->button = TEXT_TODO_BRING_BACK;
-        todo->button_url = staff_url(page, "/renewals/bring-back?person=%s", id);
-    } else if (!todo->button_url) {
-        todo->button_url = staff_url(page, "/people/%s", id);
-    }
-}
-
-static void todo_list(struct page *page, const char *list, int64_t count, struct staff_todo todo)
-{
-    if (count == 0)
-        return;
-    todo.key = page_format(page, "%s/%d%s", list, todo.due ? (int)todo.due : (int)count,
-                           todo.key ? todo.key : "");
-    todo.url = list_url(page, list);
-    bool is_money = strcmp(list, "money-left") == 0;
-    g_autoptr(GPtrArray) ids = count == 1 || is_money ? people_list(page, list) : NULL;
-    const json_t *rows = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
-    if (is_money && ANY_IN(row, rows, people_is_overdue(row)))
-        todo.detail = page_format(page, "%s %s", TEXT_TODO_SOME_LAPSED, todo.detail);
-    if (count == 1 && json_array_size(rows) == 1)
-        name_the_one(page, list, json_array_get(rows, 0), &todo);
-    todo.title =
-        page_say(page, todo.title,
-                 {"people", todo.name ? page_say(page, TEXT_NAME_HAS, {"name", todo.name})
-                                      : wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
-    /* The acts are on a person's page, and a list of several only leads there. */
-    if (!todo.button_url)
-        todo.button = TEXT_SEE_PEOPLE;
-    staff_todo(page, &todo);
-}
-
-/* How many of these people are due a reminder, whether or not an email can reach them. */
-static int64_t count_remindable(const json_t *rows)
-{
-    int64_t remindable = 0;
-    FOR_EACH_IN (row, rows) {
-        const json_t *why = json_object_get(row, "whyNoReminder");
-        remindable += why && json_string_length(why) == 0;
-    }
-    return remindable;
-}
-
-/* 0: they owe no renewal, or their last day has passed. */
-static wf_date own_deadline(const struct page *page, const json_t *person)
-{
-    wf_date due = people_int(person, people_int(person, "due") < page->today ? "lastDay" : "due");
-    return wf_flag_in(person, "isOwing") && due >= page->today ? due : 0;
-}
-
-static void todo_unreachable(struct page *page, const json_t *rows)
-{
-    size_t count = json_array_size(rows);
-    wf_date due = 0;
-    for (size_t i = 0; i < count; i++) {
-        wf_date own = own_deadline(page, json_array_get(rows, i));
-        if (own && (!due || own < due))
-            due = own;
-    }
-    if (count > NAMED_LINES_MAX)
-        todo_list(page, "unreachable", (int64_t)count,
-                  (struct staff_todo){.title = TEXT_TODO_UNREACHABLE,
-                                      .detail = TEXT_TODO_UNREACHABLE_DETAIL,
-                                      .button = TEXT_CORRECT,
-                                      .due = due});
-    for (size_t i = 0; count <= NAMED_LINES_MAX && i < count; i++) {
-        const json_t *person = json_array_get(rows, i);
-        const char *id = wf_text_in(person, "id");
-        staff_todo(page, &(struct staff_todo){
-                             .key = page_format(page, "address/%s", id),
-                             .title = page_say(page, TEXT_TODO_NO_ADDRESS,
-                                               {"name", people_name(page, person)}),
-                             .detail = page_format(page, "%s %s", people_unreachable(person),
-                                                   TEXT_TODO_UNREACHABLE_DETAIL),
-                             .url = staff_url(page, "/people/%s", id),
-                             .button = TEXT_CORRECT,
-                             .button_url = staff_url(page, "/people/%s/contact", id),
-                             .person = id,
-                             .name = people_name(page, person),
-                             .due = own_deadline(page, person)});
-    }
-}
-
-static void todo_deaths(struct page *page, const json_t *rows)
-{
-    size_t count = json_array_size(rows);
-    struct staff_todo todo = {
-        .title = TEXT_TODO_DEATHS, .detail = TEXT_TODO_DEATH_DETAIL, .button = TEXT_OPEN};
-    if (count > NAMED_LINES_MAX)
-        todo_list(page, "died", (int64_t)count, todo);
-    for (size_t i = 0; count <= NAMED_LINES_MAX && i < count; i++) {
-        const json_t *person = json_array_get(rows, i);
-        todo.key = page_format(page, "died/%s", wf_text_in(person, "id"));
-        todo.title = page_say(page, TEXT_TODO_DEATH, {"name", people_name(page, person)});
-        todo.url = staff_url(page, "/people/%s", wf_text_in(person, "id"));
-        todo.person = wf_text_in(person, "id");
-        todo.name = people_name(page, person);
-        staff_todo(page, &todo);
-    }
-}
-
-/* A line for one of renewal's lists.  `since` is a day of the summary. */
-struct line {
-    const char *list, *title, *detail, *button, *since;
-    bool is_each_news; /* a line that was put aside comes back with a later day */
-};
-static const struct line news[] = {
-    {"arrived", TEXT_TODO_ARRIVED, TEXT_TODO_ARRIVED_DETAIL, TEXT_OPEN, "arrivedOn", true},
-    {"unsettled", TEXT_TODO_UNSETTLED, TEXT_TODO_UNSETTLED_DETAIL, TEXT_OPEN, "unsettledOn", true},
-    {"money-left", TEXT_TODO_MONEY_LEFT, TEXT_TODO_MONEY_LEFT_DETAIL, TEXT_OPEN, "moneyLeftOn",
-     true},
-    {"reopened", TEXT_TODO_REOPENED, TEXT_TODO_REOPENED_DETAIL, TEXT_OPEN, "reopenedOn", false},
-    {"debt", TEXT_TODO_DEBT, TEXT_TODO_DEBT_DETAIL, TEXT_OPEN, NULL, false},
-    {"fee-noted", TEXT_TODO_FEE_NOTED, TEXT_TODO_FEE_NOTED_DETAIL, TEXT_OPEN, "feeNotedOn", true},
-    {"return-paid", TEXT_TODO_RETURN_PAID, TEXT_TODO_RETURN_PAID_DETAIL, TEXT_OPEN,
-     "returnPaidSince", false},
-    {0}};
-static const struct line decisions[] = {
-    {"to-confirm", TEXT_TODO_CONFIRM, TEXT_TODO_CONFIRM_DETAIL, TEXT_OPEN, "toConfirmSince", false},
-    {"to-decide", TEXT_TODO_SIGNATURE, TEXT_TODO_SIGNATURE_DETAIL, TEXT_DECIDE, "toDecideSince",
-     false},
-    {"to-check", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_DETAIL, TEXT_DECIDE, NULL, false},
-    {0}};
-
-static void todo_lines(struct page *page, const json_t *summary, const struct line *lines)
-{
-    for (const struct line *line = lines; line->list; line++) {
-        wf_date day = line->since ? people_int(summary, line->since) : 0;
-        todo_list(
-            page, line->list, people_count(summary, line->list),
-            (struct staff_todo){.key = line->is_each_news ? page_format(page, "/%d", (int)day) : "",
-                                .title = line->title,
-                                .detail = line->detail,
-                                .button = line->button,
-                                .since = since_day(page, day)});
-    }
-}
-
-static void todo_renewals(struct page *page, const json_t *summary, const json_t *unreachable,
-                          const json_t *died)
-{
-    const json_t *cycle = json_object_get(summary, "dates");
-    wf_date due = people_int(cycle, people_int(cycle, "due") < page->today ? "lastDay" : "due");
-    if (due < page->today)
-        due = 0; /* only people with more time are left, each with their own date */
-    todo_deaths(page, died);
-    todo_lines(page, summary, news);
-    todo_unreachable(page, unreachable);
-    if (people_count(summary, "remindable") >
-        count_remindable(unreachable) + count_remindable(died))
-        todo_list(page, "owing", people_count(summary, "owing"),
-                  (struct staff_todo){
-                      .title = TEXT_TODO_OWING,
-                      .detail = page_say(page, TEXT_TODO_OWING_DETAIL,
-                                         {"date", due ? staff_day(page, due) : ""},
-                                         {"reminded", people_day(page, summary, "remindedOn")}),
-                      .button = TEXT_REMIND_THEM,
-                      .button_url = staff_url(page, "/renewals/remind?list=owing"),
-                      .due = due});
-    todo_list(page, "noticed", people_count(summary, "noticed"),
-              (struct staff_todo){.title = TEXT_TODO_NOTICED,
-                                  .detail = TEXT_TODO_NOTICED_DETAIL,
-                                  .button = TEXT_TODO_ANSWER,
-                                  .button_url = staff_url(page, "/renewals/notices"),
-                                  .since = since_day(page, people_int(summary, "noticedSince"))});
-    todo_lines(page, summary, decisions);
-    int64_t short_ones = people_count(summary, "short"),
-            failed = people_count(summary, "audit-failed");
-    todo_list(
-        page, "audited", people_count(summary, "audited"),
-        (struct staff_todo){
-            .key = failed ? page_format(page, "/%d", (int)failed) : "", /* a failure is news */
-            .title = TEXT_TODO_AUDIT,
-            .detail = page_say(page, TEXT_TODO_AUDIT_DETAIL,
-                               {"people", short_ones ? people_counted(page, short_ones) : ""},
-                               {"failed", failed ? people_counted(page, failed) : ""}),
-            .button = TEXT_OPEN,
-            .due = people_int(summary, "auditUntil")});
-}
 
 static void todo_doubles(struct page *page, const json_t *pairs)
 {
@@ -421,7 +210,7 @@ static void add_beside(struct page *page, const json_t *summary)
                                                              TEXT_RENEWALS_COMPLETED)});
     if (owing > 0)
         staff_beside(page, &(struct staff_beside){.side = STAFF_OTHERS,
-                                                  .url = list_url(page, "owing"),
+                                                  .url = staff_url(page, "/renewals?list=owing"),
                                                   .label = TEXT_RENEWALS,
                                                   .figure = people_counted(page, owing)});
     FOR_EACH_IN (one, dates) {
@@ -436,13 +225,9 @@ void people_today(struct page *page)
     person_erasures_today(page);
     const json_t *summary = people_summary(page);
     const json_t *doubles = people_view(page, WF_MESSAGE_PEOPLE_READ, "doubles", NULL);
-    g_autoptr(GPtrArray) ids = people_list(page, "unreachable");
-    const json_t *unreachable = people_rows(page, ids, 0, PEOPLE_BULK_MAX);
-    g_autoptr(GPtrArray) died_ids = people_list(page, "died");
-    const json_t *died = people_rows(page, died_ids, 0, PEOPLE_BULK_MAX);
-    if (!summary || !doubles || !unreachable || !died)
+    people_lines_today(page);
+    if (!summary || !doubles)
         return;
-    todo_renewals(page, summary, unreachable, died);
     if (!page->is_stand_in)
         people_imports_today(page, json_object_get(summary, "imports"));
     todo_doubles(page, json_object_get(doubles, "pairs"));

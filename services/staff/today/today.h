@@ -11,6 +11,8 @@ struct today_lines {
 };
 
 struct today_lines today_gather(struct page *page);
+/* Adds a link below the newest line.  With a new `key`, a line that was set aside is back; NULL leaves it aside. */
+void today_add_link(struct page *page, const char *key, const char *label, const char *url);
 /* 0: this is the first visit. */
 wf_time today_visit_before(const struct page *page);
 

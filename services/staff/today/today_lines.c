@@ -57,6 +57,17 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     wf_append(visit_of(page)->run.todos, line);
 }
 
+void today_add_link(struct page *page, const char *key, const char *label, const char *url)
+{
+    json_t *lines = visit_of(page)->run.todos,
+           *line = json_array_get(lines, json_array_size(lines) - 1);
+    json_t *links = json_object_get(line, "links");
+    wf_append(links ? links : staff_put_list(line, "links"),
+              json_pack("{s:s s:s}", "label", label, "link_url", url));
+    if (key)
+        wf_put_number(line, "line", (wf_number_in(line, "line") ^ g_str_hash(key)) & INT32_MAX);
+}
+
 void staff_beside(struct page *page, const struct staff_beside *line)
 {
     json_t *row = json_pack("{s:i, s:i}", "side", (int)line->side, "date", line->date);

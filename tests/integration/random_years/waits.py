@@ -15,7 +15,9 @@ ASKS_TO_RENEW = {"renewal-opened", "renewal-reminder", "renewal-overdue", "renew
                  "standing-unended", "standing-restored"}
 TELLS_OF_RENEWAL = {"open": ASKS_TO_RENEW, "grace": ASKS_TO_RENEW, "leave": {"leave-started"}, "lifted": {"sanction-lifted"},
                     "returning": {"reinstatement-received"}}
-STAFF_LISTS = ("noticed", "to-confirm", "to-decide", "to-check", "audited", "return-paid")
+# The lists that wait for staff, with Today's words for each.  They stand on a line, or below the line that counts those people.
+STAFF_LISTS = {"noticed": "told you of a payment", "to-confirm": "sent everything but", "to-decide": "signed a Code of Ethics that",
+               "to-check": "with a provider whom we do not know", "audited": "an open audit", "return-paid": "paid for a reinstatement"}
 
 
 def was_told(world, person, templates):
@@ -62,13 +64,13 @@ def of_drafts(world, association, rows, told):
 
 
 def of_renewals(world, association, told):
-    if "list=noticed" in told:  # Today's line for several names no one, but leads to the page that does.
-        told += world.page(association, "/renewals/notices")
+    # Today's line for several names no one, but leads to the list that does.
+    told += "".join(world.page(association, f"/renewals?list={name}") for name in ("noticed", "to-decide", "to-check") if STAFF_LISTS[name] in told)
     for row in world.rows(association, "/lists/endorsed?format=csv"):
         if "" < row["Last day to renew"] < world.on and "/release" not in told and f'/{row["Person ID"]}"' not in told:
             yield f"the last day has passed, and no one is told: {row}"
-    for name in STAFF_LISTS:
-        if f"list={name}" not in told and re.search(r'/people/[MV]\d+"', world.page(association, f"/renewals?list={name}")):
+    for name, words in STAFF_LISTS.items():
+        if words not in told and re.search(r'/people/[MV]\d+"', world.page(association, f"/renewals?list={name}")):
             yield f"people wait on the list {name} of {association}, and Today does not say so"
     portal = world.portals[association]
     for person in (row["id"] for row in world.listed(association, "people") if row["state"] == "known" and row["standings"]):
