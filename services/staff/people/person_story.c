@@ -207,8 +207,8 @@ static void divide(struct page *page, json_t *model, const json_t *lines)
     }
     wf_put_text(model, "story_count",
                 json_array_size(older) ? wf_number((int64_t)json_array_size(lines)) : "");
-    (void)json_object_update_new(model,
-                                 json_pack("{s:o s:o}", "story", recent, "older_story", older));
+    (void)json_object_update_new(model, json_pack("{s:o s:o s:b}", "story", recent, "older_story",
+                                                  older, "is_stand_in", page->is_stand_in));
 }
 
 void person_add_story(struct page *page, json_t *model, const json_t *person)
