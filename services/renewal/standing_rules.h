@@ -450,14 +450,18 @@ bool standing_knows_version(const struct standing_work *work);
 struct wf_verdict standing_doubt_signature(struct standing_work *work,
                                            struct standing_cycle *cycle);
 standing_rule_f standing_decide_signature;
-/* WF_NEED_... bits that the designation lacks, without those that wait for the coordinator. */
-unsigned standing_owes(const struct standing_work *work, const struct standing_designation *one);
-bool standing_lacks_only_decision(const struct standing_work *work,
-                                  const struct standing_designation *one);
 /* The cycle whose signature needs a decision; NULL: none does. */
 struct standing_cycle *standing_to_decide(const struct standing_work *work);
 /* Like standing_to_decide(), or else the latest cycle with such a signature; NULL: none. */
 struct standing_cycle *standing_doubted_cycle(const struct standing_work *work);
+
+/* ---- requirements/standing_office_core.c ---- */
+/* WF_NEED_... bits that the designation lacks, without those that wait for the coordinator. */
+unsigned standing_owes(const struct standing_work *work, const struct standing_designation *one);
+bool standing_lacks_only_decision(const struct standing_work *work,
+                                  const struct standing_designation *one);
+/* Gives back the days that a signature or a provider has waited, or only keeps today open. */
+void standing_give_time_after_wait(struct standing_work *work, bool is_only_today);
 /* Gives time back if the step ended a pause during which the deadline passed. */
 void standing_end_pause(struct standing_work *work);
 
