@@ -30,7 +30,9 @@ def main():
         play(plan(options.seed), f"seed-{options.seed}", options.verbose)
     else:
         opening = ("examined", "applies-alone", "raters-from-elsewhere", "same-id", "sanctioned", "joined-while-applying", "erased-after-undo")
-        play(plan(SHORT_SEED, SHORT_MONTHS, opening), "short", options.verbose)
+        used = play(plan(SHORT_SEED, SHORT_MONTHS, opening), "short", options.verbose)
+        # Only one association's deadline passes by the end of January, and that one charges no fee.
+        assert all(used[f"a deadline that waits: {topic}"] for topic in ("member", "signature", "provider")), used
 
 
 if __name__ == "__main__":

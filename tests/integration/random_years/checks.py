@@ -11,7 +11,7 @@ import urllib.parse
 from portals import fetch
 from system import PATIENCE, wait_until
 
-from . import waits, words
+from . import office, waits, words
 from .acts import welcome_newcomers
 from .plan import ASSOCIATIONS, home_of, owner_of, people_in
 
@@ -178,19 +178,6 @@ def disagreements(world, association):
         yield f"the figures of {association} are {figures}, and the registry has {len(entries)}"
 
 
-def lapses_while_waiting(world, association):
-    """No one is lapsed who lacks only what they told the office, until the office has said no."""
-    claims = collections.defaultdict(set)
-    for topic, person in re.findall(r'name="answer-(paid|member)-([^"]+)"', world.page(association, "/renewals/notices")):
-        claims[person].add("renewal-fee" if topic == "paid" else "membership")
-    for person, claimed in claims.items():
-        for renewal in world.portals[association].get(f"/v1/people/{person}").json.get("renewals", []):
-            missing = {code for category in renewal.get("categories", []) for code in category.get("missing", [])}
-            if (renewal["association"], renewal["state"]) == (association, "lapsed") and missing and missing <= claimed \
-                    and "could not confirm that they" not in world.page(association, f"/people/{person}"):
-                yield f"{person} has lapsed, and lacks only the first answer about {sorted(missing)}"
-
-
 def claims_of(world, url):
     answer = fetch(world.system.http + urllib.parse.urlsplit(url).path, timeout=PATIENCE)
     assert answer.status == 200, f"{url}: {answer}"
@@ -254,7 +241,7 @@ def step_month_ends(world, _):
         world.staff("coordinator", association).get("/staff/account")  # The browser still holds the last form's message.
         hold("agreement", disagreements, world, association)
         hold("waits", waits.untold, world, association)
-        hold("office", lapses_while_waiting, world, association)
+        hold("office", office.lapses, world, association)
         hold("once", lost_or_doubled, world, association)
         hold("words", words.on_pages, world, association)
     hold("words", words.stored, world)

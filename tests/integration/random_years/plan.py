@@ -162,6 +162,9 @@ def plan(seed, months=17, opening=()):
     whole = [name for name, scene in planner.scenes.items() if scene.weight and not name.startswith(("row-", "mistake-"))]
     for name in "imported", "imported", "imported", "listed", "draft", *(opening or whole[seed % TURNS::TURNS]):
         planner.add_scene(name, 0)
+    # Other scenes often end a wait for the office before its deadline, so one who waits takes part in none.
+    planner.add_scene("waits-for-everything", 0)
+    planner.cast["holder"].pop()
     for at in range(len(planner.days)):
         planner.add_day(at)
     return planner.in_order()

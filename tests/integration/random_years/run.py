@@ -9,13 +9,13 @@ import re
 from owners import MESSAGES
 from system import BUILD
 
-from . import acts, checks, exams, mishaps, tables
+from . import acts, checks, exams, mishaps, office, tables
 from .plan import Act
 from .world import open_world
 
 # Waiting for quiet costs more than an act, and these only add to an application.
 EVIDENCE = re.compile("/do/(edit|work|training|degree|ethics|agreement|payment|transcript)|/documents|(EDUCATION|WORK|TRAINING|RSC)_ADDED")
-STEPS = {"+ " + name[5:].replace("_", "-"): step for module in (acts, exams, mishaps, checks) for name, step in vars(module).items()
+STEPS = {"+ " + name[5:].replace("_", "-"): step for module in (acts, exams, mishaps, office, checks) for name, step in vars(module).items()
          if name.startswith("step_")}
 
 
@@ -101,6 +101,7 @@ class Player:
         if result.is_done and ("toAssociation" in act.fields or act.fields.get("association", acts.association_of(act)) != acts.association_of(act)):
             world.moved.add(act.person)
         world.touched.add(act.person)
+        office.forget(world, act)
         if result.is_done:  # No act takes back an entry whose ID is UNIQUE.
             world.entries += [(act.places[0], kind, act.fields[kind]) for kind in ("entryId", "activityId") if act.fields.get(kind, "")[:1] == "U"]
         if world.moved and result.is_done and re.search("transfer|join", act.what, re.IGNORECASE):

@@ -18,7 +18,10 @@ FORM_ROUTES = {"association": "/A/more/fees/%s", "files": "/A/applications/{}/do
 OWN_ROUTES = {("files", "paper"): "/A/paper", ("files", "paper-known"): "/A/paper known", ("files", "paper-supervisor"): "/A/supervisor",
               ("sittings_bulk", "schedule"): "/A/sittings-schedule"}
 TAKES_BACK = {"reopen": "withdraw", "put-back": "give-up", "undo-audit": "start-audit", "undo-result": "audit"}
-OTHER_USES = ("gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed intake", "a killed redis",
+# What a renewal can wait for at the office, with the requirement that a yes meets.
+OFFICE_TOPICS = {"paid": "renewal-fee", "member": "membership", "signature": "code-of-ethics", "provider": "rsc"}
+OFFICE_USES = [f"{what}: {topic}" for what in ("a deadline that waits", "a yes after the deadline") for topic in OFFICE_TOPICS]
+OTHER_USES = (*OFFICE_USES, "gateway POST /rate/{}", "gateway POST /renew/{}", "a reader's scores", "a killed intake", "a killed redis",
               "a portal's newcomer", "committee: propose", "committee: confirm",
               *(f"chief reader: {answer}" for answer in ("remind", "take-back", "allow", "decline", "rescore")))
 PLAYED = {"portal", "coordinator", "reviewer", "advisor", "registrar"}

@@ -53,6 +53,7 @@ class World:
         self.ids = {}  # those that the product chose, by the names that the plan has for them
         self.receipts, self.desk_pages, self.credentials = [], [], {}
         self.touched, self.entries = set(), []  # of this month
+        self.excused = collections.defaultdict(set)  # by association and person, what they left to the office
         self.answers = None  # of a month's end, while it is checked
         self.used = collections.Counter()
 
