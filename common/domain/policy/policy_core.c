@@ -1,6 +1,7 @@
 /* The look-ups over a policy book.  Pure: plain arithmetic on what was read, so that a core may ask
  * them and a replay gives the same answer. */
 #include "wf_policy.h"
+#include "wf_renewal_rules.h"
 
 #include <string.h>
 
@@ -44,6 +45,24 @@ struct wf_rsc_rule wf_policy_rsc_rule(const struct wf_association *association, 
         .edition = wf_policy_edition(association, given),
         .anybody = edition->rsc_endorsed_from == WF_NO_DATE || judged < edition->rsc_endorsed_from,
         .vetted = edition->rsc_vetted_until == WF_NO_DATE || judged <= edition->rsc_vetted_until};
+}
+
+bool wf_policy_provider_counts(const struct wf_association *association, int category,
+                               wf_date started, wf_date given, unsigned held)
+{
+    const unsigned vetted = 1;
+    struct wf_rsc_rule rule = wf_policy_rsc_rule(association, started, given);
+    unsigned allowed = rule.edition->categories[category].rsc_provider_categories;
+    return rule.anybody || (held & ~vetted & (allowed != 0 ? allowed : ~0u)) != 0 ||
+           (rule.vetted && (held & vetted) != 0);
+}
+
+void wf_policy_exempt_hours(struct wf_renewal_hours *hours, unsigned exempt)
+{
+    if ((exempt & (WF_NEED_TRAINING | WF_NEED_SUBMISSION)) != 0)
+        hours->training = hours->dei = hours->rsc_training = 0;
+    if ((exempt & (WF_NEED_RSC | WF_NEED_SUBMISSION)) != 0)
+        hours->rsc = 0;
 }
 
 /* ---- local time ---- */

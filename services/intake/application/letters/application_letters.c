@@ -15,6 +15,7 @@
 #include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_renewal_hours.h"
+#include "wf_renewal_rules.h"
 #include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -354,13 +355,9 @@ static bool put_renewal_hours(struct draft *draft, wf_date due)
 {
     const struct wf_edition *edition = edition_on(draft, due);
     int32_t category = draft->state->registration.category;
-    unsigned exempt = free_at(draft, due);
     struct wf_renewal_hours hours = wf_policy_renewal_hours(
         edition, category, category == ENDORSE__V1__CATEGORY__ERS, draft->state->decided_on, due);
-    if (exempt & (WF_NEED_TRAINING | WF_NEED_SUBMISSION))
-        hours.training = hours.dei = hours.rsc_training = 0;
-    if (exempt & (WF_NEED_RSC | WF_NEED_SUBMISSION))
-        hours.rsc = 0;
+    wf_policy_exempt_hours(&hours, free_at(draft, due));
     int32_t months = edition->categories[category].renewal_rsc_months_min;
     wf_renewal_hours_list(&hours, months, NULL, &draft->text);
     if (draft->text.length == 0)

@@ -2,19 +2,18 @@
 #include "files/files.h"
 #include "people/people.h"
 
+#include "wf_renewal_rules.h"
+
 #include "provider_texts.def"
 
-/* The rule of renewal's standing_hours_core.c.  Staff are not shown the day of an endorsement's application, so the day
+/* Staff are not shown the day of an endorsement's application, so the day
  * of the endorsement stands for it.  That is never earlier, so the error is a warning too many. */
 static bool qualifies(const struct page *page, const json_t *endorsement, const json_t *entry,
                       int category, bool is_covered)
 {
-    struct wf_rsc_rule rule = wf_policy_rsc_rule(
-        page->policy, people_int(endorsement, "endorsedOn"), people_int(entry, "from"));
-    unsigned allowed =
-        rule.edition->categories[people_int(endorsement, "category")].rsc_provider_categories;
-    return rule.anybody ||
-           (is_covered && (category ? !allowed || (allowed >> category & 1) : rule.vetted));
+    return wf_policy_provider_counts(page->policy, people_int(endorsement, "category"),
+                                     people_int(endorsement, "endorsedOn"),
+                                     people_int(entry, "from"), is_covered ? 1u << category : 0);
 }
 
 static bool is_renewed(const json_t *endorsement)
