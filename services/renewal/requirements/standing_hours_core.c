@@ -2,14 +2,13 @@
 #include "standing_rules.h"
 
 #include "wf_hours.h"
+#include "wf_renewal_rules.h"
 
 #include <string.h>
 
 enum { YEAR = 12 };
 /* Endorsed Reflective Supervisor, by the number of the protocol's Category. */
 enum { ERS = 4 };
-/* Of the bits by Category: the association vetted the provider. */
-enum { VETTED = 1 << 0 };
 
 /* ---- keeping ---- */
 
@@ -223,14 +222,9 @@ static bool rsc_counts(const struct counting *counting, const struct standing_ac
 {
     if (activity->peer)
         return counting->hours->needed.peer_counts;
-    struct wf_rsc_rule rule = wf_policy_rsc_rule(counting->association,
-                                                 counting->designation->applied_on, activity->from);
-    unsigned allowed =
-        rule.edition->categories[counting->designation->category].rsc_provider_categories;
-    unsigned held = activity->provider_categories & ~(unsigned)(VETTED | WF_PROVIDER_UNCHECKED);
-    bool is_endorsed = allowed != 0 ? (held & allowed) != 0 : held != 0;
-    return rule.anybody || is_endorsed ||
-           (rule.vetted && (activity->provider_categories & VETTED) != 0);
+    return wf_policy_provider_counts(
+        counting->association, counting->designation->category, counting->designation->applied_on,
+        activity->from, activity->provider_categories & ~(unsigned)WF_PROVIDER_UNCHECKED);
 }
 
 static void count_rsc(struct counting *counting, const struct standing_activity *activity,
@@ -284,12 +278,8 @@ static void owe(struct counting *counting, bool gives_rsc)
 {
     const struct standing_designation *one = counting->designation;
     struct standing_hours *hours = counting->hours;
-    unsigned free = standing_first_exemptions(one, counting->edition);
     hours->needed = required(counting, gives_rsc);
-    if ((free & (WF_NEED_TRAINING | WF_NEED_SUBMISSION)) != 0)
-        hours->needed.training = hours->needed.dei = hours->needed.rsc_training = 0;
-    if ((free & (WF_NEED_RSC | WF_NEED_SUBMISSION)) != 0)
-        hours->needed.rsc = 0;
+    wf_policy_exempt_hours(&hours->needed, standing_first_exemptions(one, counting->edition));
     if (hours->needed.rsc > 0)
         hours->rsc_months_needed =
             counting->edition->categories[one->category].renewal_rsc_months_min;
