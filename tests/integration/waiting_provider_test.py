@@ -16,7 +16,7 @@ CONFIRM = "Confirm the endorsement"
 def renewers_wait_together():
     with open_office() as office:
         year, own = office.year, stranger(office)
-        office.endorse(office.row(MIA, "IMHS"), office.row(BEN, "IFS"))
+        office.endorse(office.row(MIA, "IMHS"), office.row(BEN, "IFS"), office.row("Otto Other", "IFS"), office.row("Olga Mentor", "IMHM-C"))
         office.advance("1d")
 
         def add(name, days, amount="2", provider=NORA):
@@ -58,6 +58,15 @@ def renewers_wait_together():
         counted(MIA, 6)
         counted(BEN, 3)
         assert questions(MIA) == ["Check Otto Other"] and not questions(BEN)
+
+        link = office.person(MIA).follow("Check Otto Other").follow("This is Otto Other")
+        sees(link, "With this link, 0 of the 2 hours will count")
+        sees(link.submit("Yes"), "0 of the 2 hours will count", "held no qualifying endorsement", status=422)
+        assert questions(MIA) == ["Check Otto Other"], "nothing is saved before the question is answered"
+        typed = office.person(MIA).follow("Check Otto Other").follow("Find them under another name")
+        sees(typed.submit("Yes", registered="Otto Other"), "0 of the 2 hours will count", status=422)
+        sees(typed.submit("Yes", registered="Olga Mentor"), "2 of the 2 hours that waited")
+        counted(MIA, 8)
 
 
 def an_application_asks_once_and_takes_a_range():

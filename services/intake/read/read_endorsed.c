@@ -31,7 +31,8 @@ static json_t *person_json(const struct read_asked *asked, const char *id, struc
     return json_pack("{s:s s:o}", "id", id, "periods", periods);
 }
 
-/* Beside the record's own {id, periods}: the one to which it is {linked}, or {is_denied}, and {suggested} ones. */
+/* Beside the record's own {id, periods}: the one to which it is {linked}, or {is_denied}, and {suggested} ones.
+ * The argument `candidate` names one more, for whom a link is being considered. */
 json_t *read_endorsed(const struct read_asked *asked, const char *person, struct wf_error *error)
 {
     const char *here = asked->association->id;
@@ -52,6 +53,10 @@ json_t *read_endorsed(const struct read_asked *asked, const char *person, struct
         if (json_array_append_new(suggested, person_json(asked, entry->id, error)))
             return NULL;
     }
+    const char *candidate = wf_text_in(asked->arguments, "candidate");
+    if (candidate[0] &&
+        json_object_set_new(answer, "candidate", person_json(asked, candidate, error)))
+        return NULL;
     wf_put(answer, "linked", json_incref(other));
     wf_put(answer, "suggested", json_incref(suggested));
     wf_put_flag(answer, "is_denied", linked && !is_linked);

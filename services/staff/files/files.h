@@ -80,9 +80,11 @@ extern const struct staff_field endorsed_field;
 
 /* files_waiting.c.  Adds `hours_waiting` if renewers wait for the answer about this provider.  False: not yet. */
 bool files_add_waiting(struct page *page, json_t *facts, const char *provider);
+/* Adds what those hours come to by a link to someone with these periods, which may be NULL. */
+void files_add_link_outlook(struct page *page, json_t *facts, const json_t *periods);
 /* A new {waiting_amount, waiting_days, waiting_since} of some entries {from, until, rsc}. */
 json_t *files_sum_waiting(struct page *page, const json_t *entries);
-/* The last row of a form that confirms or vets a provider.  It asks before hours that wait are left out. */
+/* The last row of a form that confirms, vets, or links a provider.  It asks before hours that wait are left out. */
 extern const struct staff_field waiting_field;
 
 /* people/provider/provider_rule.c.  What the coordinator says of the provider.  Category 0 is a vetting. */

@@ -128,6 +128,7 @@ bool files_add_named(struct page *page, json_t *facts, const char *person, const
     const json_t *item = page_keep(page, json_string(page_field(page, "item")));
     json_t *chosen = staff_find(suggested, "id", item);
     wf_put_text(facts, "named_id", person);
+    files_add_link_outlook(page, facts, json_object_get(chosen, "periods"));
     add_words(page, named);
     add_words(page, json_object_get(named, "linked"));
     FOR_EACH_IN (suggestion, suggested)

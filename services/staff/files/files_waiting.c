@@ -83,16 +83,32 @@ json_t *files_sum_waiting(struct page *page, const json_t *entries)
 
 /* ---- what an answer makes of them ---- */
 
-/* {counted, all, left_out: [{renewer, lost_amount, lost_days, why_lost}]}, which the page keeps. */
-static json_t *try_answer(struct page *page, const json_t *renewers,
-                          const struct provider_answer *answer)
+/* A link gives the provider the `periods` of someone on a registry. */
+static const char *why_not_linked(struct page *page, const json_t *renewer, const json_t *entry,
+                                  const json_t *periods)
+{
+    FOR_EACH_IN (one, periods) {
+        wf_date until = people_int(one, "until");
+        struct provider_answer answer = {people_int(one, "category"), people_int(one, "from"),
+                                         until ? until : INT32_MAX};
+        if (!provider_why_not(page, renewer, entry, &answer))
+            return NULL;
+    }
+    return TEXT_WAITING_LINKED;
+}
+
+/* {counted, all, left_out: [{renewer, lost_amount, lost_days, why_lost}]}, which the page keeps.  Without an answer, it is
+ * the result of a link to these `periods`. */
+static json_t *try_provider(struct page *page, const json_t *renewers,
+                            const struct provider_answer *answer, const json_t *periods)
 {
     struct wf_hours all = {0}, counted = {0};
     json_t *left_out = json_array();
     FOR_EACH_IN (renewer, renewers) {
         FOR_EACH_IN (entry, json_object_get(renewer, "waiting_entries")) {
             struct wf_hours hours = wf_hours_of(wf_number_in(entry, "rsc"));
-            const char *why = provider_why_not(page, renewer, entry, answer);
+            const char *why = answer ? provider_why_not(page, renewer, entry, answer)
+                                     : why_not_linked(page, renewer, entry, periods);
             wf_hours_add(&all, hours);
             if (!why) {
                 wf_hours_add(&counted, hours);
@@ -122,9 +138,10 @@ static void add_outlook(struct page *page, json_t *waiting, const json_t *renewe
     struct provider_answer answer = {.until = INT32_MAX};
     unsigned enough = 0, every = (1u << WF_CATEGORIES) - 2;
     struct wf_buffer names = {0};
-    const json_t *vetted = try_answer(page, renewers, &answer);
+    const json_t *vetted = try_provider(page, renewers, &answer, NULL);
     for (answer.category = 1; answer.category < WF_CATEGORIES; answer.category++)
-        enough |= (unsigned)!leaves_out(try_answer(page, renewers, &answer)) << answer.category;
+        enough |= (unsigned)!leaves_out(try_provider(page, renewers, &answer, NULL))
+                  << answer.category;
     wf_category_say_any(staff_edition(page), enough, TEXT_WAITING_OR, &names);
     const char *all = wf_text_in(vetted, "all");
     wf_put_text(waiting, "if_endorsed",
@@ -160,32 +177,75 @@ bool files_add_waiting(struct page *page, json_t *facts, const char *provider)
     return true;
 }
 
-/* A yes stands for one endorsement, one pair of dates, and one result. */
-static void read_result(struct staff_form *form, const struct staff_row *row)
+void files_add_link_outlook(struct page *page, json_t *facts, const json_t *periods)
+{
+    json_t *waiting = json_object_get(facts, "hours_waiting");
+    if (!waiting || !periods)
+        return;
+    const json_t *result = try_provider(page, json_object_get(waiting, "renewers"), NULL, periods);
+    wf_put_text(waiting, "if_linked",
+                page_say(page, TEXT_OUTLOOK_LINKED, {"counted", wf_text_in(result, "counted")},
+                         {"all", wf_text_in(result, "all")}));
+}
+
+/* A yes stands for one answer, as `said`, and its result. */
+static void ask_about(struct staff_form *form, const struct staff_row *row, const char *said,
+                      json_t *result)
 {
     struct page *page = form->page;
-    const json_t *data = form->data, *waiting = json_object_get(form->facts, "hours_waiting");
-    const char *category = wf_text_in(data, "category"), *until = wf_text_in(data, "untilOn");
-    struct provider_answer answer = {category[0] ? wf_category_find(category) : 0,
-                                     .until = INT32_MAX};
-    if (!waiting || (!answer.category && !strcmp(row->source, "endorsed")) ||
-        !wf_date_parse(wf_text_in(data, "fromOn"), &answer.from) ||
-        (until[0] && !wf_date_parse(until, &answer.until)) || answer.until < answer.from)
-        return;
-    json_t *result = try_answer(page, json_object_get(waiting, "renewers"), &answer);
     const char *counted = wf_text_in(result, "counted"), *all = wf_text_in(result, "all");
     wf_put_text(form->facts, "waiting_done",
                 page_say(page, TEXT_WAITING_DONE, {"counted", counted}, {"all", all}));
     if (!leaves_out(result))
         return;
     people_ask_sure(form, "asks_result", row->field,
-                    page_format(page, "%s/%d/%s/%s/%zu", category, (int)answer.from, until, counted,
+                    page_format(page, "%s/%s/%zu", said, counted,
                                 json_array_size(json_object_get(result, "left_out"))),
                     page_say(page, TEXT_WAITING_ASK, {"counted", counted}, {"all", all}));
     json_t *question = json_object_get(form->facts, "asks_result");
     (void)json_object_update(question, result);
     wf_put_text(question, "key", row->field);
     wf_put_text(question, "problem", page_error_of(page, row->field));
+}
+
+static void read_link(struct staff_form *form, const struct staff_row *row, const json_t *renewers)
+{
+    const char *id = wf_text_in(form->data, "endorsedId");
+    if (!id[0])
+        return;
+    const json_t *named =
+        files_ask_list(form->page, json_pack("{s:s s:s s:s s:O*}", "view", "endorsed", "named",
+                                             wf_text_in(form->facts, "named_id"), "candidate", id,
+                                             "involved", json_object_get(form->facts, "involved")));
+    if (named)
+        ask_about(form, row, id,
+                  try_provider(form->page, renewers, NULL,
+                               json_object_get(json_object_get(named, "candidate"), "periods")));
+}
+
+static void read_period(struct staff_form *form, const struct staff_row *row,
+                        const json_t *renewers)
+{
+    const char *category = wf_text_in(form->data, "category"),
+               *until = wf_text_in(form->data, "untilOn");
+    struct provider_answer answer = {category[0] ? wf_category_find(category) : 0,
+                                     .until = INT32_MAX};
+    if ((!answer.category && !strcmp(row->source, "endorsed")) ||
+        !wf_date_parse(wf_text_in(form->data, "fromOn"), &answer.from) ||
+        (until[0] && !wf_date_parse(until, &answer.until)) || answer.until < answer.from)
+        return;
+    ask_about(form, row, page_format(form->page, "%s/%d/%s", category, (int)answer.from, until),
+              try_provider(form->page, renewers, &answer, NULL));
+}
+
+static void read_result(struct staff_form *form, const struct staff_row *row)
+{
+    const json_t *renewers =
+        json_object_get(json_object_get(form->facts, "hours_waiting"), "renewers");
+    if (renewers && strcmp(row->source, "linked") == 0)
+        read_link(form, row, renewers);
+    else if (renewers)
+        read_period(form, row, renewers);
 }
 
 const struct staff_field waiting_field = {.read = read_result};
