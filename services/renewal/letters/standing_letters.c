@@ -261,6 +261,10 @@ static void fill_receipt(struct letter *letter)
     const struct standing_case *at = letter->at;
     wf_date due = standing_owed_due(VIEW_OF(at));
     fill_payment(letter);
+    const struct standing_cycle *noticed =
+        standing_noticed_cycle(VIEW_OF(at), STANDING_NOTICE_FEE, STANDING_NOTICE_GIVEN);
+    if (noticed != NULL)
+        put_date(letter, "noticed-on", noticed->notices[STANDING_NOTICE_FEE].on);
     if (due == 0)
         return;
     struct standing_mail needs = standing_needs_by(at->policy, at->standing, due, at->today);
