@@ -34,10 +34,12 @@ def main():
         avery, blake, casey = map(office.id_of, people)
         sees(office.get("/more/fees/paying").submit("Save", joinLink=JOIN, reason="New site"), JOIN)
         office.go_to(year, 12, 27)
+        assert f"How to join: {JOIN}" in " ".join(office.letters(AVERY, "")[-1].text.split()), office.letters(AVERY, "")[-1].text
         for name in people:
             page = send_form(office, name)
             assert page.named("a", "Join or renew your membership").attributes["href"] == JOIN
             page = sees(page.submit("I have paid"), "The coordinator will check", f"You told us on December 27, {year}")
+            assert '<b class="waits">With the coordinator' in page.html and "<b>Not yet" in page.html, "only what is missing is red"
             assert "to pay" not in page.text and "with the coordinator. Your" not in page.text, page
             sees(page.submit("I am a member"), "Your renewal is with the coordinator")
         before = {name: len(office.letters(name, "")) for name in people}
@@ -64,6 +66,8 @@ def main():
         office.robin = office.workspace.add("coordinator", "SCIMHA")
         assert len(office.letters(CASEY, "")) == before[CASEY], "a no that was undone sent a letter"
         sees(stranger(office).get("/registry/SCIMHA"), *people)
+        receipt = " ".join(office.letters(BLAKE, "Your receipt for $10")[0].text.split())
+        assert f"You told us on December 27, {year} that" in receipt and "stays open" in receipt and JOIN not in receipt, receipt
 
         sees(answer(office, **{f"answer-paid-{casey}": "no"}), "1 answer is saved")
         office.advance("20m")

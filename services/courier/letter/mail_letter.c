@@ -400,6 +400,17 @@ static void add_how_to_pay(const struct courier *courier, const struct mail_look
         wf_buffer_format(list, "\n%s", paying->link);
 }
 
+/* The link for joining follows a list that asks for a fee or a membership.  The argument holds the list in English. */
+static void add_how_to_join(const struct mail_look *look, struct mail_filled *filled,
+                            const struct effect_argument *argument)
+{
+    const char *link = look->branding.paying.join_link;
+    if (link[0] && g_str_has_prefix(argument->name, "missing") &&
+        (effect_value(&filled->mail, "owes-fee") || strstr(argument->value, "membership")))
+        wf_buffer_format(&filled->texts[filled->count], "\n\n%s\n%s",
+                         wf_in(look->locale, TEXT_HOW_TO_JOIN), link);
+}
+
 /* The fixed start of a list item, to find it by.  `words` is from standing_letter_texts.def. */
 static char *start_of_item(const char *locale, const char *words)
 {
@@ -442,6 +453,7 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
         if (letter->news.has_moved && g_str_has_prefix(filled->mail.template_name, "renewal-"))
             extend_membership(locale, &filled->texts[filled->count]);
         add_how_to_pay(courier, letter->look, filled, argument->name);
+        add_how_to_join(letter->look, filled, argument);
         filled->values[filled->count++].name = is_opened ? "words" : argument->name;
     }
 }
@@ -513,7 +525,8 @@ static void write_html(const struct mail_look *look, struct mail_filled *filled,
 {
     bool is_form = filled->mail.link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_PURPOSE_UNSPECIFIED;
     struct wf_buffer trusted = {0};
-    wf_buffer_format(&trusted, "%s %s", template_of(look)->body, look->branding.paying.link);
+    wf_buffer_format(&trusted, "%s %s %s", template_of(look)->body, look->branding.paying.link,
+                     look->branding.paying.join_link);
     for (size_t i = 0; i < filled->count; i++) {
         if (i == VALUE_WEBSITE || g_str_has_suffix(filled->values[i].name, "link"))
             wf_buffer_format(&trusted, " %s", filled->values[i].value);
