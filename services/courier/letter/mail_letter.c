@@ -400,13 +400,13 @@ static void add_how_to_pay(const struct courier *courier, const struct mail_look
         wf_buffer_format(list, "\n%s", paying->link);
 }
 
-/* The link for joining follows a list that asks for a fee or a membership.  The argument holds the list in English. */
+/* The link for joining follows a list that asks for a membership.  The argument holds the list in English. */
 static void add_how_to_join(const struct mail_look *look, struct mail_filled *filled,
                             const struct effect_argument *argument)
 {
     const char *link = look->branding.paying.join_link;
     if (link[0] && g_str_has_prefix(argument->name, "missing") &&
-        (effect_value(&filled->mail, "owes-fee") || strstr(argument->value, "membership")))
+        strstr(argument->value, "membership"))
         wf_buffer_format(&filled->texts[filled->count], "\n\n%s\n%s",
                          wf_in(look->locale, TEXT_HOW_TO_JOIN), link);
 }
