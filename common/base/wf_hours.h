@@ -7,6 +7,10 @@
 
 #include <stdint.h>
 
+/* The entries of hours that a person's record holds.  Each of their standings holds as many, so it never has to refuse one
+ * that intake took. */
+enum { WF_HOURS_ENTRIES_MAX = 512 };
+
 /* A sum of hours. It is counted in ticks of 12 seconds: 5 to a minute, and 3 to a hundredth of an
  * hour. */
 struct wf_hours {

@@ -255,7 +255,7 @@ groups:
   Renewals:
     renewal.activity.added:
       sender: hours
-      does: Adds hours of training or reflective supervision. Send them once; they count for every category the person holds. We do not ask the coordinator about a provider whom we do not know, so send `person.endorsement.verified` for them, before or after the hours.
+      does: Adds hours of training or reflective supervision. Send them once; they count for every category the person holds. We do not ask the coordinator about a provider whom we do not know, so send `person.endorsement.verified` for them, before or after the hours. A person has room for 512 entries. When those are used, entries that are too old to count are archived, and you can no longer read, resend, or change them.
       brings: &renewing [renewal.judged, standing.changed, renewal.audit.changed]
       example: {activityId: activity-1, topic: TRAINING_DEI, trainingHundredths: 1500, fromOn: 2026-03-02, untilOn: 2026-03-06}
     renewal.fee.paid:

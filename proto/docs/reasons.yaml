@@ -103,7 +103,6 @@ People:
   where: Why an event about a person's record was refused.
   table: services/intake/person/person_reasons.def
   advice:
-    activities-full: Withdraw small entries and send them as one.
     enrolments-full: &mixed Check that this ID is used for only one person.
     erased: &anew If they come back, use a new ID.
     joined-with-self: *nothing

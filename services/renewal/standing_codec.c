@@ -176,6 +176,7 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     if (message == WF_MESSAGE_TRANSFERRED)
         PAYLOAD_TEXT(reader, event->mover, from, portal);
     event->activity.provider_categories = from->provider_categories;
+    DAY(closed_before, closed_before_on);
     PAYLOAD_TEXT(reader, event->sent_to, from, sent_to);
     if (from->former_ids.len > sizeof event->activity.former)
         refuse(reader, "formerIds is too long");

@@ -315,7 +315,7 @@ static const char *broken_rule(const struct standing *standing)
     if ((unsigned)standing->charge_count > STANDING_CHARGES_MAX)
         return "at most 24 charges";
     if ((unsigned)standing->activity_count > STANDING_ACTIVITIES_MAX)
-        return "at most 128 activities";
+        return "at most 512 activities";
     if ((unsigned)standing->sanction_count > STANDING_SANCTIONS_MAX)
         return "at most 16 sanctions";
     if ((unsigned)standing->recent_act_count > STANDING_RECENT_ACTS_MAX)

@@ -5,6 +5,7 @@
 
 #include "wf_days.h"
 #include "wf_former.h"
+#include "wf_hours.h"
 #include "wf_lists.h"
 #include "wf_policy.h"
 #include "wf_removed.h"
@@ -16,7 +17,7 @@ enum {
     STANDING_PAYMENTS_MAX = 32,     /* older ones are summed into the opening line */
     STANDING_CHARGES_MAX = 24,
     STANDING_CHECK_MAX = WF_SEALED_MAX(24), /* bytes of a check's number */
-    STANDING_ACTIVITIES_MAX = 128,
+    STANDING_ACTIVITIES_MAX = WF_HOURS_ENTRIES_MAX,
     STANDING_EXCEPTIONS_MAX = 16,
     STANDING_SANCTIONS_MAX = 16,
     STANDING_MAILS_MAX = 4,
@@ -618,6 +619,7 @@ struct standing_event {
     struct standing_granted right;        /* CORRECTED; what is 0 stays */
     bool is_undone; /* CORRECTED, MISTAKEN, NOTICE_REFUSED, money, and both ends of a transfer */
     struct standing_activity activity;
+    wf_date closed_before; /* ACTIVITY: intake has archived the hours that ended before this day */
     struct standing_exception exception;
     char sent_to[WF_ID_MAX + 1];    /* the ended record whose IDs of entries it uses, or "" */
     struct wf_former paid_as;       /* FEE: the core sets this for a forwarded payment */

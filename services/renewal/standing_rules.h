@@ -503,6 +503,8 @@ void standing_date_form(struct standing_term *term, const struct standing_event 
 
 /* ---- requirements/standing_hours_core.c ---- */
 standing_rule_f standing_activity_keep, standing_activity_drop;
+/* The entry that ended first, which a full standing drops.  Intake archives in the same order when a join brings too many. */
+struct standing_activity *standing_oldest_hours(struct standing *standing);
 struct standing_hours standing_hours_for(const struct standing_policy *policy,
                                          const struct standing *standing,
                                          const struct standing_designation *one, bool gives_rsc);

@@ -135,11 +135,11 @@ START_TEST(spec_4_a_refusal_lists_what_was_judged_and_fits)
     json_t *rows = json_loads(refused->requirements_json, 0, NULL);
     const json_t *training = json_array_get(rows, 0);
     ck_assert_int_eq(json_integer_value(json_object_get(training, "needed")), 1500);
-    ck_assert_int_eq(json_integer_value(json_object_get(training, "have")), 128);
-    ck_assert_int_eq(json_integer_value(json_object_get(training, "short")), 1372);
-    ck_assert_int_eq(json_integer_value(json_object_get(training, "byLeftOut")), 116);
+    ck_assert_int_eq(json_integer_value(json_object_get(training, "have")), 512);
+    ck_assert_int_eq(json_integer_value(json_object_get(training, "short")), 988);
+    ck_assert_int_eq(json_integer_value(json_object_get(training, "byLeftOut")), 500);
     ck_assert_str_eq(json_string_value(json_object_get(training, "text")),
-                     "Still missing: 13.72 more hours of training (1.28 of 15 so far).");
+                     "Still missing: 9.88 more hours of training (5.12 of 15 so far).");
     ck_assert_str_eq(json_string_value(json_object_get(training, "rule")),
                      "renewal_training_hours");
     json_decref(rows);

@@ -98,7 +98,7 @@ static const struct {
               {AT(replaced_count), 16},
               {AT(returned_count), 16},
               {AT(payment_count), 32},
-              {AT(activity_count), 128},
+              {AT(activity_count), 512},
               {AT(sanction_count), 16},
               {AT(exception_count), 16},
               {AT(cycle.reminders), WF_REMINDERS_MAX},

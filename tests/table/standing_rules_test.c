@@ -110,23 +110,42 @@ START_TEST(no_hundredth_is_lost_or_doubled)
 }
 END_TEST
 
-/* This renewal counts hours from 2025 on, so an entry of that year is needed long after it is a year old. */
-START_TEST(only_hours_that_count_no_more_make_room)
+/* This renewal counts hours from 2025 on.  Intake checks the limit, so a full standing refuses nothing. */
+START_TEST(the_oldest_hours_make_room)
 {
     char words[100];
     script_play("at First3Years; 2025-03-01 grant FS endorsed 2020-03-01; 2027-10-05 comes");
-    for (int i = 0; i <= STANDING_ACTIVITIES_MAX + 1; i++) {
-        const char *year = i == 0 ? "2023" : "2025";
-        (void)snprintf(words, sizeof words, "hours h%d training 0.1 imh %s-06-01..%s-06-01", i,
-                       year, year);
-        script_act(words, "2027-10-05");
-        ck_assert_int_eq(state.activity_count,
-                         i < STANDING_ACTIVITIES_MAX ? i + 1 : STANDING_ACTIVITIES_MAX);
+    for (int i = 0; i < STANDING_ACTIVITIES_MAX; i++) {
+        struct standing_activity *one = &state.activities[state.activity_count++];
+        (void)snprintf(one->id, sizeof one->id, "h%03d", i);
+        one->topic = STANDING_TOPIC_IMH;
+        one->training_hundredths = 10;
+        one->from = one->until = day(i == 0 ? "2023-06-01" : "2025-06-01");
     }
-    script_tell(words, sizeof words);
-    ck_assert_str_eq(words, "refused activities-full");
-    ck_assert_int_eq(standing_hours_of(&policy, &state, 0, false).training,
-                     10 * STANDING_ACTIVITIES_MAX);
+    for (int i = 0; i < 2; i++) {
+        (void)snprintf(words, sizeof words, "hours new%d training 0.1 imh 2025-07-01..2025-07-01",
+                       i);
+        script_act(words, "2027-10-05");
+        ck_assert_str_eq(state.activities[0].id, i == 0 ? "h001" : "h002");
+        ck_assert_int_eq(standing_hours_of(&policy, &state, 0, false).training,
+                         10 * STANDING_ACTIVITIES_MAX);
+    }
+}
+END_TEST
+
+START_TEST(archived_hours_go_unless_an_exception_counts_them)
+{
+    script_play("2026-03-01 grant FS endorsed 2020-03-01; "
+                "2026-03-02 hours old training 1 imh 2020-06-01..2020-06-01; "
+                "2026-03-02 hours kept training 1 imh 2020-07-01..2020-07-01; "
+                "2026-03-02 except e1 count kept");
+    struct standing_event hours = event_of(STANDING_ON_ACTIVITY, NULL);
+    hours.activity = state.activities[0];
+    strcpy(hours.activity.id, "new");
+    hours.activity.from = hours.activity.until = hours.closed_before = day("2022-03-02");
+    ck_assert_int_eq(step(&hours, noon("2026-03-02")).step, WF_APPLIED);
+    ck_assert_int_eq(state.activity_count, 2);
+    ck_assert_str_eq(state.activities[0].id, "kept");
 }
 END_TEST
 

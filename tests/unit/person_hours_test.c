@@ -233,6 +233,62 @@ START_TEST(spec_3_5_old_hours_make_room)
     begin_hours("too-many");
     step();
     refused("activities-full");
+    ck_assert_int_eq(state->archived_count, 2);
+    withdraw_hours("most");
+    begin_hours("h0");
+    event->is.activity.from = event->is.activity.until = today - 365 * 5;
+    step();
+    refused("activity-too-old"); /* It would be on record twice. */
+}
+END_TEST
+
+/* Each entry is a training of one day, and they are `days_apart`, the last one `days_ago`. */
+static void fill(struct person_state *record, char letter, int days_ago, int days_apart)
+{
+    record->state = PERSON_KNOWN;
+    for (int i = 0; i < PERSON_ACTIVITIES; i++) {
+        struct person_activity *one = &record->activities[record->activity_count++];
+        (void)snprintf(one->id, sizeof one->id, "%c%d", letter, i);
+        one->topic = 1;
+        one->training = 100;
+        one->from = one->until = today - days_ago - i * days_apart;
+    }
+}
+
+START_TEST(spec_3_5_a_history_is_entered_from_its_start)
+{
+    fill(state, 'h', 3000, 1);
+    begin_hours("oldest");
+    event->is.activity.from = event->is.activity.until = today - 4000;
+    step();
+    refused("activity-too-old");
+    for (int i = 0; i < 2; i++) {
+        begin_hours(i ? "same-day" : "next");
+        event->is.activity.from = event->is.activity.until = today - 3000;
+        step();
+        ck_assert_int_eq(state->activity_count, 2 + i);
+    }
+    ck_assert_int_eq(state->archived_count, PERSON_ACTIVITIES - 1);
+}
+END_TEST
+
+/* In the second round, all entries are of one day. */
+START_LOOP_TEST(spec_3_8_a_join_of_full_records_archives_the_oldest, 0, 2)
+{
+    int days_apart = _i == 0 ? 2 : 0, own = _i == 0 ? PERSON_ACTIVITIES / 2 : 0;
+    say_standing("One", 1, today);
+    fill(state, 'a', 10, days_apart);
+    begin(PERSON_EVENT_SAID, "");
+    event->meta.from = wf_address_make(WF_INTAKE, "person", "p2");
+    fill(&event->said, 'b', 10 + days_apart / 2, days_apart);
+    strcpy(event->said.joined, "p1");
+    step();
+    ck_assert_int_eq(state->activity_count, PERSON_ACTIVITIES);
+    ck_assert_int_eq(state->archived_count, PERSON_ACTIVITIES);
+    ck_assert_int_eq(count(PERSON_ARCHIVE_OWN), own);
+    ck_assert_int_eq(count(PERSON_ARCHIVE_THEIRS), PERSON_ACTIVITIES - own);
+    ck_assert_int_eq(count(PERSON_PASS_ACTIVITY), own);
+    ck_assert(!ANY(one, activities, state, one->until <= today - 10 - PERSON_ACTIVITIES));
 }
 END_TEST
 

@@ -122,6 +122,23 @@ static json_t *ask_notes(struct gathering *gathering)
     return notes;
 }
 
+/* The archived hours, and then those on the record in the order of their entry.  The record is read first, so that an entry
+ * which is archived meanwhile is not missed. */
+static json_t *ask_hours(struct gathering *gathering)
+{
+    const char *person = gathering->source->person;
+    json_auto_t *newest_first =
+        ask_rows(gathering, WF_MESSAGE_PEOPLE_READ, "intake",
+                 json_pack("{s:s s:s}", "view", "held-hours", "person", person));
+    if (!newest_first)
+        return NULL;
+    json_t *hours = ask_rows(gathering, WF_MESSAGE_PEOPLE_READ, "intake",
+                             json_pack("{s:s s:s}", "view", "held-archive", "person", person));
+    for (size_t i = json_array_size(newest_first); hours && i-- > 0;)
+        (void)json_array_append(hours, json_array_get(newest_first, i));
+    return hours;
+}
+
 static void add_acts(struct gathering *gathering, const char *person)
 {
     g_autofree char *to = g_strconcat("intake/deeds/", gathering->source->association->id, NULL);
@@ -179,18 +196,12 @@ json_t *wf_held_gather(const struct wf_held_source *source)
         add_acts(&gathering, id);
     }
     json_auto_t *notes = head ? ask_notes(&gathering) : NULL;
-    json_auto_t *hours =
-        json_array_size(json_object_get(json_object_get(head, "person"), "hours")) > 0
-            ? ask_rows(&gathering, WF_MESSAGE_PEOPLE_READ, "intake",
-                       json_pack("{s:s s:s}", "view", "held-hours", "person", source->person))
-            : NULL;
+    json_auto_t *hours = wf_flag_in(head, "showsHours") ? ask_hours(&gathering) : json_array();
     if (!gathering.is_whole)
         return NULL;
     json_t *held = json_deep_copy(head);
-    for (size_t i = 0, count = json_array_size(hours); i < count;
-         i++) /* the copy has the oldest first */
-        (void)json_array_set(json_object_get(json_object_get(held, "person"), "hours"), i,
-                             json_array_get(hours, count - 1 - i));
+    (void)json_object_set(json_object_get(held, "person"), "hours", hours);
+    (void)json_object_del(held, "showsHours");
     (void)json_object_del(held, "records");
     if (json_array_size(notes) > 0)
         (void)json_object_set(json_object_get(held, "person"), "notes", notes);

@@ -210,7 +210,8 @@ static json_t *entry_model(const struct renewal *renewal, const json_t *entry)
                         wf_flag_in(entry, "reviewing"));
     const json_t *not_counted =
         json_object_get(json_object_get(renewal->standing, "notCounted"), id);
-    const char *doubt = wf_text_in(not_counted, "text");
+    const char *doubt = wf_text_in(json_object_get(renewal->standing, "doubtTexts"),
+                                   wf_text_in(not_counted, "why"));
     int64_t counted = wf_number_in(not_counted, "counted");
     int64_t from = wf_number_in(entry, "from"), until = wf_number_in(entry, "until");
     json_t *model =

@@ -34,6 +34,8 @@ static const struct record_member head[] = {
     RECORD(17, LONG, person_state, known.said_at.profile),
     RECORD(33, TEXT, person_state, joined_last),
     RECORD(40, TEXT, person_state, language),
+    RECORD(41, INT, person_state, archived_count),
+    RECORD(42, INT, person_state, closed_before),
 };
 static const struct record_member membership_rows[] = {
     RECORD(1, TEXT, person_membership, association), RECORD(2, DATE, person_membership, until),
@@ -219,10 +221,9 @@ static void write_erased_and_held(const struct person_state *person, struct wf_f
         wf_fields_add(fields, wf_bytes_of("died"), wf_bytes_of("1"));
 }
 
-void person_write(const void *state, struct wf_fields *fields)
+static void write_all_but_lists(const struct person_state *person, struct wf_fields *fields)
 {
-    const struct person_state *person = state;
-    record_write_field(RECORD_TABLE(head), "head", state, fields);
+    record_write_field(RECORD_TABLE(head), "head", person, fields);
     write_sealed("name", &person->name, fields);
     write_sealed("email", &person->email, fields);
     write_erased_and_held(person, fields);
@@ -234,8 +235,31 @@ void person_write(const void *state, struct wf_fields *fields)
         wf_fields_add(
             fields, wf_bytes_of("profile"),
             (struct wf_bytes){.data = person->profile.bytes, .length = person->profile.length});
+}
+
+void person_write(const void *state, struct wf_fields *fields)
+{
+    write_all_but_lists(state, fields);
     record_write_collections(collections, COLLECTIONS, state, fields);
     wf_fields_sort(fields);
+}
+
+void person_write_folded(const struct person_state *state, struct wf_fields *fields)
+{
+    write_all_but_lists(state, fields);
+    record_fold_collections(collections, COLLECTIONS, state, fields);
+    wf_fields_sort(fields);
+}
+
+void person_write_activity(const struct person_activity *activity, struct wf_buffer *bytes)
+{
+    record_write(RECORD_TABLE(activity_rows), activity, bytes);
+}
+
+int person_read_activity(struct wf_bytes bytes, struct person_activity *activity,
+                         struct wf_error *error)
+{
+    return record_read(RECORD_TABLE(activity_rows), bytes, activity, error);
 }
 
 static int read_bytes(const struct wf_fields *fields, const char *name, uint8_t *bytes, size_t room,

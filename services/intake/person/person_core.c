@@ -168,7 +168,8 @@ static void finish(struct person_work *work, const struct person_state *before)
     person_track_import_changes(work, before);
     if (is_same && what & SAID && before->state != PERSON_JOINED &&
         person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
-        memset(work->effects, 0, sizeof *work->effects);
+        memset(work->effects->list, 0, (size_t)work->effects->count * sizeof *work->effects->list);
+        work->effects->count = 0;
         person_push(work, PERSON_TELL_UNCHANGED, 0);
     }
     if (((!is_same && what & SHARED) || after->known.hold_count != before->known.hold_count) &&

@@ -7,6 +7,7 @@
 #include "intake_policy.h"
 #include "sanction.h"
 #include "wf_former.h"
+#include "wf_hours.h"
 #include "wf_lists.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
@@ -37,7 +38,7 @@ enum {
     PERSON_RECOGNITIONS = 8,
     PERSON_CHANGES = 16, /* values that imports replaced, kept for an Undo */
     PERSON_STANDINGS = 64,
-    PERSON_ACTIVITIES = 256,
+    PERSON_ACTIVITIES = WF_HOURS_ENTRIES_MAX,
     PERSON_SPANS = 24, /* as many as PersonFacts can carry */
     PERSON_NOTE = 12 * 1024,
     PERSON_DATA = 2048,
@@ -45,8 +46,8 @@ enum {
     PERSON_TYPE = 65,       /* texts of a refusal, with the NUL */
     PERSON_CODE = 33,
     PERSON_TEXT = 201,
-    /* The worst case is an erasure, or a new standing that gets all hours. */
-    PERSON_EFFECTS = PERSON_LINKS + 2 * PERSON_ACTIVITIES + PERSON_STANDINGS + PERSON_MEMBERSHIPS +
+    /* The worst case is an erasure, or a join of two records that are full of hours. */
+    PERSON_EFFECTS = PERSON_LINKS + 3 * PERSON_ACTIVITIES + PERSON_STANDINGS + PERSON_MEMBERSHIPS +
                      PERSON_PORTALS + 4 * PERSON_ERASURES + 8
 };
 
@@ -260,6 +261,8 @@ struct person_state {
     char erasure[WF_ID_MAX + 1]; /* the event that asked for it, until the key is destroyed */
     int32_t membership_count, enrolment_count, link_count, portal_count, standing_count;
     int32_t activity_count, span_count;
+    int32_t archived_count; /* entries of hours that have left for the archive */
+    wf_date closed_before;  /* no hours that end before this day are taken; 0: all are */
     int32_t sanction_count, opposed_count;
     char joined[WF_ID_MAX + 1];      /* JOINED: the record that continues */
     char joined_last[WF_ID_MAX + 1]; /* the last record in the chain of joins, or "" */
@@ -487,6 +490,8 @@ enum person_effect_id {
     PERSON_PASS_ACTIVITY,   /* index of the activity, association; "": all with a
                              standing */
     PERSON_PASS_WITHDRAWN,  /* index of the activity before the step; to all with a standing */
+    PERSON_ARCHIVE_OWN,     /* index of the activity before the step */
+    PERSON_ARCHIVE_THEIRS,  /* index of the activity on the joined record */
     PERSON_ASK_PROVIDER,    /* index of the activity */
     PERSON_LEAVE_PROVIDER,  /* portal: the person whose hours are gone */
     PERSON_JOIN_OTHER,      /* asks the other record to end in this one */
@@ -510,6 +515,7 @@ struct person_effect {
     char association[32];       /* PASS_ACTIVITY, ERASE_STANDING */
     uint32_t categories;        /* TELL_PAGES, TOUCHED */
     wf_date until;              /* PASS_MEMBERSHIP; WF_NO_DATE: no member anymore */
+    int64_t details;            /* ARCHIVE_OWN: a join may just have given the entry these */
 };
 struct person_effects {
     int32_t count;
@@ -529,6 +535,8 @@ int32_t person_find_activity(const struct person_state *state, const char *id);
 /* The same for an ID in an event.  With `sent_to`, it is the ID that the entry had on that ended record. */
 int32_t person_find_activity_by_sent_id(const struct person_state *state, const char *sent_to,
                                         const char *id);
+/* True if two entries have the same figures, dates, and provider. */
+bool person_hours_are_same(const struct person_activity *a, const struct person_activity *b);
 /* True if the event would change an entry of hours that is on record. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event);
 /* True if an operator imported the person for any association. */

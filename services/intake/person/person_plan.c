@@ -9,6 +9,7 @@
 #include "person_death_plan.h"
 #include "person_directory.h"
 #include "person_email_change_plan.h"
+#include "person_hours_archive.h"
 #include "person_hours_details.h"
 #include "person_log.h"
 #include "wf_arena.h"
@@ -25,6 +26,10 @@
 #include <string.h>
 
 #include "person_texts.def"
+
+enum {
+    UNFOLDED_HOURS_MAX = 128
+}; /* more entries may not fit a PersonSaid unless they are compressed */
 
 struct person_planning {
     struct outcome_plan outcomes;
@@ -420,6 +425,10 @@ static void send(struct person_planning *person, const char *association, enum w
     if (hours && wf_former_is_set(hours->former.ids[0]))
         message.former_ids =
             (ProtobufCBinaryData){.data = (uint8_t *)&hours->former, .len = sizeof hours->former};
+    char closed_before[WF_DATE_TEXT] = "";
+    if (hours && person->after->closed_before != 0)
+        wf_date_format(person->after->closed_before, closed_before);
+    message.closed_before_on = closed_before;
     /* Only renewal can resolve the former IDs of payments and exceptions, so it needs `sent_to`. */
     if (person->event->kind == PERSON_EVENT_STANDING_FACT && is_its_event)
         message.sent_to = (char *)person->event->sent_to;
@@ -621,17 +630,8 @@ static void person_send_joining(struct person_planning *person)
                  &message.base);
 }
 
-static bool is_told(struct wf_bytes name)
-{
-    static const char *const own[] = {"link:", "standing:", "other:", "change:"};
-    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++) {
-        if (name.length > strlen(own[i]) && memcmp(name.data, own[i], strlen(own[i])) == 0)
-            return false;
-    }
-    return true;
-}
-
-/* Sends the record without its standings, and of its links only the open applications. */
+/* Sends the record without its standings, and of its links only the open applications.  Only a record that ends sends
+ * its hours, since the ended ones keep none. */
 static void person_send_said(struct person_planning *person, const struct person_state *state,
                              const char *to)
 {
@@ -641,15 +641,19 @@ static void person_send_said(struct person_planning *person, const struct person
     WF_ASSERT(said);
     *said = *state;
     person_take_applications(said, state);
-    person_write(said, &fields);
+    said->link_count = said->standing_count = said->other_count = said->change_count = 0;
+    if (strcmp(to, said->joined) != 0)
+        said->activity_count = 0;
+    if (said->activity_count > UNFOLDED_HOURS_MAX)
+        person_write_folded(said, &fields);
+    else
+        person_write(said, &fields);
     free(said);
     Endorse__V1__StoredField *rows = calloc(fields.count, sizeof *rows);
     Endorse__V1__StoredField **list = calloc(fields.count, sizeof *list);
     WF_ASSERT(rows && list);
     for (size_t i = 0; i < fields.count; i++) {
         const struct wf_field *field = &fields.rows[i];
-        if (!is_told(field->name))
-            continue;
         endorse__v1__stored_field__init(&rows[i]);
         rows[i].name =
             (ProtobufCBinaryData){.data = (uint8_t *)field->name.data, .len = field->name.length};
@@ -1041,6 +1045,8 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_TELL_ERASED:
         tell_erased(person, effect);
         break;
+    case PERSON_ARCHIVE_OWN: /* person_archive_plan() numbers these */
+    case PERSON_ARCHIVE_THEIRS:
     case PERSON_EFFECT_NONE:
         break;
     }
@@ -1108,7 +1114,8 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
         return 0;
     person_registry_plan(before, after, told->meta.self.id, plan);
     person_directory_plan(plan, told->meta.self.id, before, after);
-    person_details_plan(plan, told, before, after);
+    person_details_plan(plan, told, before, after, list);
+    person_archive_plan(plan, told, before, after, list);
     person_log_plan(plan, told, before, after, list);
     index_portals(plan, told->meta.self.id, before, after);
     return 0;

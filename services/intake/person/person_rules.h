@@ -22,6 +22,8 @@ struct wf_verdict person_refuse(enum person_reason_id reason);
 /* Why these hours would be refused, whatever the person has on record. */
 enum person_reason_id person_hours_fault(const struct person_activity *activity, const char *person,
                                          wf_time now);
+/* True if hours that end on this day are refused, because they might repeat an archived entry. */
+bool person_hours_are_closed(const struct person_state *state, wf_date until);
 person_rule person_rule_nothing_new;
 person_rule person_rule_refuse_erased;
 person_rule person_rule_refuse_joined;
@@ -158,13 +160,12 @@ void person_forget_activities(struct person_work *work);
 /* Starts following the providers of hours stored by an earlier release, which asked only once. */
 void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;
-/* In a join, gives each entry that both records have its ID on the ending record as a former ID.
- * Call it before person_take_activity(). */
-void person_pair_duplicate_hours(struct person_work *work);
-/* Adds hours from a joined record, skipping duplicates.  `activity` points into the event.
- * Returns the new entry, or NULL if none was added. */
-struct person_activity *person_take_activity(struct person_work *work,
-                                             const struct person_activity *activity);
+/* Adds the hours of a joined record, without duplicates, and archives the oldest of both if they do not all fit.  Returns
+ * the index of the first entry that it added. */
+int32_t person_take_activities(struct person_work *work);
+/* In a join, true if this entry of the ending record is not taken, since it is a duplicate or was given by this record. */
+bool person_join_skips(const struct person_state *state, const struct person_event *event,
+                       const struct person_activity *theirs);
 person_rule person_rule_activity_withdrawn;
 /* The categories held on every day from `from` to `until`, as bits by Category; bit 0: vetted. */
 uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,

@@ -5,6 +5,7 @@
 #include "application_details.h"
 #include "person_belonging_core.h"
 #include "person_directory.h"
+#include "person_hours_archive.h"
 #include "person_hours_details.h"
 #include "person_plan.h"
 #include "person_sender.h"
@@ -13,6 +14,7 @@
 #include "wf_competencies.h"
 #include "wf_json.h"
 #include "wf_labels.h"
+#include "wf_slice.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -22,6 +24,8 @@
 #include "read_texts.def"
 
 #define SHOWING struct person_showing
+
+enum { ARCHIVE_SLICE_MAX = 256 }; /* entries whose details are opened for one answer */
 
 static const char *const topics[] = {"", "infant-mental-health", "diversity-and-inclusion",
                                      "providing-reflective-supervision"};
@@ -73,12 +77,24 @@ static bool is_member_elsewhere(const SHOWING *at)
     return member_until(at) > (own ? own->until : WF_NO_DATE);
 }
 
-static json_t *newest_first(SHOWING *at, wf_show_f *view)
+static size_t size_of(const json_t *row)
 {
-    json_t *hours = json_array();
-    for (int32_t i = at->state->activity_count; i-- > 0;)
-        wf_append(hours, view(at, i));
-    return hours;
+    return row ? json_dumpb(row, NULL, 0, JSON_COMPACT) : 0;
+}
+
+/* As many of the hours as leave room for the rest of the person in one answer. */
+static json_t *newest_first(const SHOWING *person, wf_show_f *view)
+{
+    SHOWING at = *person;
+    json_t *rows = json_array();
+    size_t bytes = 0;
+    for (int32_t i = at.state->activity_count; i-- > 0 && bytes < READ_PAGE_BYTES;) {
+        at.hours = &at.state->activities[i];
+        json_t *row = view(&at, 0);
+        bytes += size_of(row);
+        wf_append(rows, row);
+    }
+    return rows;
 }
 
 static json_t *other_records(const struct person_state *person)
@@ -136,6 +152,20 @@ json_t *person_view(struct person_showing at)
     return head_view(&at, 0);
 }
 
+/* Appends the row of `at->hours`, and adds its size to `bytes`. */
+static int add_hours(SHOWING *at, wf_show_f *view, json_t *rows, size_t *bytes,
+                     struct wf_error *error)
+{
+    if (view == hours_view && json_object_size(at->details) > 0 &&
+        application_details_hide_erased(at->intake, at->hours->provider, at->association,
+                                        at->details, error))
+        return -1;
+    json_t *row = view(at, 0);
+    *bytes += size_of(row);
+    wf_append(rows, row);
+    return 0;
+}
+
 /* Whoever may mean someone else by the ID gets no details. */
 json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
                           size_t limit, struct wf_error *error)
@@ -145,29 +175,53 @@ json_t *person_hours_view(struct person_showing at, bool only_trainings, const c
         (void)wf_fail(error, WF_INVALID, "%s", TEXT_NOT_HOURS);
         return NULL;
     }
-    json_auto_t *details = at.details =
-        at.is_open ? person_details_open(at.intake, at.id, at.state, error) : json_object();
+    json_auto_t *none = json_object();
+    json_auto_t *details = at.is_open ? person_details_open(at.intake, at.id, at.state,
+                                                            at.state->activities, (size_t)i, error)
+                                      : json_array();
     if (!details)
         return NULL;
-    json_t *rows = json_array(), *slice = at.portal ? json_pack("{s:o s:n}", "hours", rows, "next")
-                                                    : json_pack("{s:o}", "rows", rows);
+    json_t *rows = json_array();
+    json_auto_t *slice = at.portal ? json_pack("{s:o s:n}", "hours", rows, "next")
+                                   : json_pack("{s:o}", "rows", rows);
     for (size_t bytes = 0; i-- > 0;) {
         if (bytes >= READ_PAGE_BYTES || (limit && json_array_size(rows) == limit)) {
             wf_put_text(slice, "next", at.state->activities[i + 1].id);
             break;
         }
-        const struct person_activity *hours = &at.state->activities[i];
-        if (!only_trainings &&
-            application_details_hide_erased(at.intake, hours->provider, at.association,
-                                            json_object_get(details, hours->id), error)) {
-            json_decref(slice);
+        at.hours = &at.state->activities[i];
+        at.details = at.is_open ? json_array_get(details, (size_t)i) : none;
+        if (add_hours(&at, only_trainings ? training_view : hours_view, rows, &bytes, error))
             return NULL;
-        }
-        json_t *row = only_trainings ? training_view(&at, i) : hours_view(&at, i);
-        bytes += row ? json_dumpb(row, NULL, 0, JSON_COMPACT) : 0;
-        wf_append(rows, row);
     }
-    return slice;
+    return json_incref(slice);
+}
+
+json_t *person_archive_view(struct person_showing at, const json_t *asked, struct wf_error *error)
+{
+    g_autoptr(GArray) all = person_archive_read(at.intake, at.id, at.state, error);
+    if (!all)
+        return NULL;
+    const struct person_activity *entries = (const void *)all->data;
+    struct wf_slice slice = wf_slice_of(asked, all->len, ARCHIVE_SLICE_MAX, all->len);
+    json_auto_t *answer = slice.answer;
+    if (slice.from == slice.to)
+        return json_incref(answer);
+    json_auto_t *details = person_details_open(at.intake, at.id, at.state, entries + slice.from,
+                                               slice.to - slice.from, error);
+    size_t i = slice.from;
+    for (size_t bytes = 0; details && i < slice.to && bytes < READ_PAGE_BYTES; i++) {
+        at.hours = &entries[i];
+        at.details = json_array_get(details, i - slice.from);
+        if (add_hours(&at, hours_view, slice.rows, &bytes, error))
+            return NULL;
+    }
+    if (details &&
+        i < slice.to) { /* The frame is full, so the cursor is that of a shorter slice. */
+        json_auto_t *shorter = wf_slice_of(asked, all->len, i - slice.from, all->len).answer;
+        wf_put(answer, "next", json_incref(json_object_get(shorter, "next")));
+    }
+    return details ? json_incref(answer) : NULL;
 }
 
 void person_show(const void *state, struct wf_buffer *json)

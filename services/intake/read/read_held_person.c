@@ -167,7 +167,8 @@ json_t *read_held_person(struct intake *intake, const char *association, const c
         add_joined_ids(&at, json_object_get(opened, "ids"), error) ||
         add_choices(&at, opened, error) || add_records(&at, records, error))
         return NULL;
-    return json_pack("{s:s s:s s:o s:s s:s s:o s:O}", "association", association, "associationName",
-                     here->name, "madeOn", json_date(today), "locale", here->locale, "currency",
-                     at.edition->currency, "person", person_view(at), "records", records);
+    return json_pack("{s:s s:s s:o s:s s:s s:o s:O s:b}", "association", association,
+                     "associationName", here->name, "madeOn", json_date(today), "locale",
+                     here->locale, "currency", at.edition->currency, "person", person_view(at),
+                     "records", records, "showsHours", at.is_open);
 }

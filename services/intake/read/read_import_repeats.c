@@ -48,6 +48,8 @@ static void put_refusal(const struct looking *at, json_t *answer)
     (void)g_strlcpy(activity.provider, wf_text_in(at->row, "provider"), sizeof activity.provider);
     enum person_reason_id fault = person_hours_fault(&activity, wf_text_in(at->row, "person"),
                                                      wf_worker_now(at->intake->worker));
+    if (fault == PERSON_REASON_NONE && person_hours_are_closed(&at->person, activity.until))
+        fault = PERSON_REASON_ACTIVITY_TOO_OLD;
     if (fault != PERSON_REASON_NONE)
         wf_put_text(answer, "refusal", person_reasons[fault].text);
 }

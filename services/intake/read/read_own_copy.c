@@ -84,7 +84,8 @@ static bool is_theirs(const struct copying *at, enum wf_message message, const c
         keep_only(at->arguments, " view person after ");
         *kept = strcmp(wf_text_in(at->arguments, "view"), "log") == 0 ? " at note " : NULL;
         return is_asker(at, person) &&
-               has_one_of(at, "view", (const char *const[]){"held", "held-hours", "log", NULL});
+               has_one_of(at, "view",
+                          (const char *const[]){"held", "held-hours", "held-archive", "log", NULL});
     case WF_MESSAGE_FILES_ASKED:
         keep_only(at->arguments, " person stage after ");
         *kept = " id ";

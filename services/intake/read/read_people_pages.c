@@ -5,6 +5,7 @@
 #include "person_codec.h"
 #include "person_contact_view.h"
 #include "person_log.h"
+#include "person_rules.h"
 #include "read_import_repeats.h"
 
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
@@ -205,18 +206,12 @@ static json_t *view_log(void *context, const json_t *asked, struct wf_error *err
     return no_such_person(error);
 }
 
-/* The IDs of the ended record's hours that the join did not take, each with a space behind it. */
-static json_t *list_doubles(const struct person_state *said, const struct person_state *after,
-                            int32_t taken)
+/* The IDs of the ending record's hours that the join skips, each with a space behind it. */
+static json_t *list_doubles(const struct person_state *state, const struct person_event *event)
 {
     g_autoptr(GString) ids = g_string_new(NULL);
-    FOR_EACH (activity, activities, said) {
-        const struct person_activity *one = activity, *next = &after->activities[taken];
-        if (taken < after->activity_count && next->from == one->from && next->until == one->until &&
-            next->training == one->training && next->rsc == one->rsc && next->topic == one->topic &&
-            strcmp(next->provider, one->provider) == 0)
-            taken++;
-        else
+    FOR_EACH (one, activities, &event->said) {
+        if (person_join_skips(state, event, one))
             g_string_append_printf(ids, "%s ", one->id);
     }
     return json_string(ids->str);
@@ -234,28 +229,51 @@ static json_t *try_join(const struct viewing *viewing, const char *id, const cha
     (void)g_strlcpy(event->said.joined, id, sizeof event->said.joined);
     if (viewing_load(viewing, id, error))
         return NULL;
-    int32_t own = viewing->state->activity_count;
+    json_t *doubles = list_doubles(viewing->state, event);
     struct person_effects *effects = g_new0(struct person_effects, 1);
     person_try_join(&viewing->intake->policy, event, wf_worker_now(viewing->intake->worker),
                     viewing->state, effects);
     g_free(effects);
-    return list_doubles(&event->said, viewing->state, own);
+    return doubles;
 }
 
-/* "joined" {person, other, sameHours}: {person, doubles}, as if the other record had ended in theirs */
-static json_t *view_joined(void *context, const json_t *asked, struct wf_error *error)
+/* try_join() for the two people of a question. */
+static json_t *try_asked_join(const struct viewing *viewing, const json_t *asked,
+                              struct wf_error *error)
 {
-    const struct viewing *viewing = context;
     const struct person_entry *entry = viewing_entry(viewing, wf_text_in(asked, "person")),
                               *other = viewing_entry(viewing, wf_text_in(asked, "other"));
     if (!entry || !other)
         return no_such_person(error);
     struct person_event *event = g_new0(struct person_event, 1);
     event->same_hours = wf_flag_in(asked, "sameHours");
-    json_auto_t *doubles = try_join(viewing, entry->id, other->id, event, error);
+    json_t *doubles = try_join(viewing, entry->id, other->id, event, error);
     g_free(event);
-    json_t *person = doubles ? viewing_show(viewing, entry, TO_COORDINATOR, error) : NULL;
+    return doubles;
+}
+
+/* "joined" {person, other, sameHours}: {person, doubles}, as if the other record had ended in theirs */
+static json_t *view_joined(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    json_auto_t *doubles = try_asked_join(viewing, asked, error);
+    json_t *person =
+        doubles ? viewing_show(viewing, viewing_entry(viewing, wf_text_in(asked, "person")),
+                               TO_COORDINATOR, error)
+                : NULL;
     return person ? json_pack("{s:o s:O}", "person", person, "doubles", doubles) : NULL;
+}
+
+/* "joined-hours" {person, other, sameHours}: a list of all hours of that person, without details */
+static json_t *view_joined_hours(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    json_auto_t *doubles = try_asked_join(viewing, asked, error);
+    struct person_showing at = {.audience = TO_COORDINATOR,
+                                .state = viewing->state,
+                                .intake = viewing->intake,
+                                .association = viewing->association};
+    return doubles ? person_hours_view(at, false, wf_text_in(asked, "after"), 0, error) : NULL;
 }
 
 /* "held" {person}: the head of their copy */
@@ -295,7 +313,7 @@ static json_t *hours_of(const struct viewing *viewing, const json_t *asked,
     return slice;
 }
 
-/* "hours" {person}: a list of the hours that "one" has, with their details */
+/* "hours" {person}: a list of all their hours, with details.  "one" has only the newest if it says `hasMoreHours`. */
 static json_t *view_hours(void *viewing, const json_t *asked, struct wf_error *error)
 {
     return hours_of(viewing, asked, TO_COORDINATOR, false, error);
@@ -305,6 +323,23 @@ static json_t *view_hours(void *viewing, const json_t *asked, struct wf_error *e
 static json_t *view_held_hours(void *viewing, const json_t *asked, struct wf_error *error)
 {
     return hours_of(viewing, asked, TO_APPLICANT, false, error);
+}
+
+/* "held-archive" {person}: a list of the hours that have left the record, for their copy */
+static json_t *view_held_archive(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const struct person_entry *entry = viewing_entry(viewing, wf_text_in(asked, "person"));
+    if (!viewing->is_staff || !entry || !person_entry_is_open_to(entry, viewing->association))
+        return no_such_person(error);
+    if (viewing_load(viewing, entry->id, error))
+        return NULL;
+    return person_archive_view((struct person_showing){.audience = TO_APPLICANT,
+                                                       .id = entry->id,
+                                                       .state = viewing->state,
+                                                       .intake = viewing->intake,
+                                                       .association = viewing->association},
+                               asked, error);
 }
 
 /* "trainings" {person}: a list of their trainings, each as the data of a TrainingAdded */
@@ -339,6 +374,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                                            {"held", view_held},
                                            {"hours", view_hours},
                                            {"held-hours", view_held_hours},
+                                           {"held-archive", view_held_archive},
                                            {"trainings", view_trainings},
                                            {"erasures", viewing_erasures},
                                            {"provider", viewing_provider},
@@ -347,6 +383,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                                            {"entries", view_entries},
                                            {"log", view_log},
                                            {"joined", view_joined},
+                                           {"joined-hours", view_joined_hours},
                                            {"ended", viewing_ended},
                                            {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;

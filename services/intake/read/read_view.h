@@ -87,7 +87,8 @@ struct person_showing {
     const struct wf_edition *edition; /* for the copy */
     json_t *
         opened; /* of person_contact_view.h; for the copy, also {ids, registryChoices} and the profile */
-    json_t *details; /* the view's own: of each entry of hours */
+    const struct person_activity *hours; /* the view's own: the entry that is shown */
+    json_t *details;                     /* and its details, or NULL if they are not opened */
 };
 void person_show(const void *state, struct wf_buffer *json);
 json_t *person_view(struct person_showing at);
@@ -95,6 +96,8 @@ json_t *person_view(struct person_showing at);
  * ID `after`, and `limit` 0 is as many as fit.  NULL: see the error, which is WF_INVALID if there is no such entry. */
 json_t *person_hours_view(struct person_showing at, bool only_trainings, const char *after,
                           size_t limit, struct wf_error *error);
+/* A slice of the archived hours with their details, oldest first, by wf_slice.h.  NULL: see the error. */
+json_t *person_archive_view(struct person_showing at, const json_t *asked, struct wf_error *error);
 /* read_held_person.c: the head of a person's copy (wf_held.h).  It needs a fresh directory.  NULL: see the error. */
 json_t *read_held_person(struct intake *intake, const char *association, const char *id,
                          const struct person_state *state, struct wf_error *error);

@@ -12,8 +12,7 @@
 static void add_hours(struct standing *sum, const struct standing *theirs, const char *doubles)
 {
     g_auto(GStrv) ids = g_strsplit(doubles, " ", 0);
-    for (int32_t i = 0; i < theirs->activity_count && sum->activity_count < STANDING_ACTIVITIES_MAX;
-         i++) {
+    for (int32_t i = 0; i < theirs->activity_count; i++) {
         const struct standing_activity *one = &theirs->activities[i];
         int32_t place = 0;
         if (g_strv_contains((const char *const *)ids, one->id)) {
@@ -21,9 +20,14 @@ static void add_hours(struct standing *sum, const struct standing *theirs, const
                    !standing_has_same_figures(&sum->activities[place], one))
                 place++;
         } else {
-            place = sum->activity_count++;
+            bool is_full = sum->activity_count == STANDING_ACTIVITIES_MAX;
+            const struct standing_activity *oldest = standing_oldest_hours(sum);
+            if (is_full && one->until <= oldest->until)
+                continue;
+            place = is_full ? (int32_t)(oldest - sum->activities) : sum->activity_count++;
             sum->activities[place] = *one;
-            if (WITH_ID(activities, sum, one->id) != &sum->activities[place])
+            if (ANY(own, activities, sum,
+                    own != &sum->activities[place] && strcmp(own->id, one->id) == 0))
                 wf_id_numbered(one->id, 2, sum->activities[place].id);
         }
         if (place < sum->activity_count)

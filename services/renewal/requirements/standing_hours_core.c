@@ -6,20 +6,36 @@
 
 #include <string.h>
 
-enum { YEAR = 12 };
 /* Endorsed Reflective Supervisor, by the number of the protocol's Category. */
 enum { ERS = 4 };
 
 /* ---- keeping ---- */
 
-/* An entry is no longer needed if it ended over a year ago and before every cycle that can still
- * be judged. */
-static bool is_needless(const struct standing_work *work, const struct standing_activity *activity)
+struct standing_activity *standing_oldest_hours(struct standing *standing)
 {
-    return activity->until < wf_date_add_months(work->today, -YEAR) &&
-           !ANY(one, designations, work->after,
-                standing_is_open(one, one->term.due) &&
-                    (one->last.due != 0 ? one->last : one->term).hours_from <= activity->until);
+    struct standing_activity *first = standing->activities;
+    FOR_EACH (one, activities, standing) {
+        if (one->until < first->until ||
+            (one->until == first->until && strcmp(one->id, first->id) < 0))
+            first = one;
+    }
+    return first;
+}
+
+/* Drops what intake has archived, except an entry that an exception makes count.  The person's record has the same limit,
+ * so a standing that is still full has an entry that the record has let go of. */
+static void make_room(struct standing *standing, wf_date closed_before)
+{
+    for (int32_t i = standing->activity_count; i-- > 0;) {
+        struct standing_activity *hours = &standing->activities[i];
+        if (hours->until < closed_before &&
+            !ANY(one, exceptions, standing, strcmp(standing_excepted_entry(one), hours->id) == 0))
+            DROP(hours, activities, standing);
+    }
+    if (standing->activity_count == STANDING_ACTIVITIES_MAX) {
+        struct standing_activity *first = standing_oldest_hours(standing);
+        DROP(first, activities, standing);
+    }
 }
 
 static void insert(struct standing *standing, const struct standing_activity *activity)
@@ -88,13 +104,7 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
         standing_try(work);
         return wf_applied();
     }
-    for (int32_t i = after->activity_count;
-         work->before->activity_count == STANDING_ACTIVITIES_MAX && i-- > 0;) {
-        if (is_needless(work, &after->activities[i]))
-            DROP(&after->activities[i], activities, after);
-    }
-    if (after->activity_count == STANDING_ACTIVITIES_MAX)
-        return standing_refuse(STANDING_BECAUSE_ACTIVITIES_FULL);
+    make_room(after, work->event->closed_before);
     insert(after, activity);
     standing_audit_schedule_recount(work, activity);
     standing_try(work);

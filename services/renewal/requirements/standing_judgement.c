@@ -78,6 +78,10 @@ int32_t standing_place_of_form(const struct standing *standing, const struct sta
 
 /* ---- the requirements of one designation ---- */
 
+/* The entries of hours that one line of the journal names, for all designations together.  More might not fit the audit
+ * copy or an operator's answer.  The totals are always whole. */
+enum { JOURNALED_ENTRIES_MAX = 768 };
+
 struct judging {
     Endorse__V1__Judgement *judgement;
     const struct standing_case *at;
@@ -87,7 +91,13 @@ struct judging {
     int64_t last_payment;     /* minor units, if a payment completed the renewal */
     const char *submitted_by; /* the ID of the event that is the form, or NULL */
     const char *renewed_by;   /* the ID of the event that completed the renewal, or NULL */
+    int32_t *room;            /* how many more entries it may name; NULL: all */
 };
+
+static bool names_entry(const struct judging *judging)
+{
+    return judging->room == NULL || (*judging->room)-- > 0;
+}
 
 static const struct standing_designation *judged(const struct judging *judging)
 {
@@ -123,7 +133,7 @@ static void add_need(const struct judging *judging, enum standing_need need, int
     if (entries == NULL && waiver != NULL)
         wf_judgement_by(rule, waiver->id);
     for (int32_t i = 0; entries != NULL && i < standing->activity_count; i++) {
-        if ((entries[i / 32] >> (i % 32) & 1) != 0)
+        if ((entries[i / 32] >> (i % 32) & 1) != 0 && names_entry(judging))
             wf_judgement_by(rule, standing->activities[i].id);
     }
 }
@@ -154,7 +164,7 @@ static void add_hours(const struct judging *judging)
                  NULL);
     for (int32_t i = 0; i < at->standing->activity_count; i++) {
         uint8_t why = hours.doubts[i];
-        if (why != STANDING_DOUBT_NONE)
+        if (why != STANDING_DOUBT_NONE && names_entry(judging))
             wf_judgement_doubt(judging->judgement, at->standing->activities[i].id, doubts[why].code,
                                doubts[why].rule, edition);
     }
@@ -266,6 +276,7 @@ struct deciding {
     struct standing_case before;
     const struct standing_event *event;
     wf_time now;
+    int32_t room; /* for the IDs of entries */
 };
 
 static const char *result_of(const struct standing_designation *was,
@@ -304,7 +315,7 @@ static void add_result(struct deciding *deciding, const struct standing_designat
     wf_judgement_reason(deciding->judgement, reason);
 }
 
-static void add_grounds(const struct deciding *deciding, int32_t place, bool is_renewed)
+static void add_grounds(struct deciding *deciding, int32_t place, bool is_renewed)
 {
     const struct standing_event *event = deciding->event;
     struct standing_case at = deciding->before;
@@ -313,7 +324,8 @@ static void add_grounds(const struct deciding *deciding, int32_t place, bool is_
                               .at = &at,
                               .place = place,
                               .gives_rsc = standing_gives_rsc(&with_form, NULL),
-                              .renewed_by = is_renewed ? event->meta.message_id : NULL};
+                              .renewed_by = is_renewed ? event->meta.message_id : NULL,
+                              .room = &deciding->room};
     if (is_renewed && event->kind == STANDING_ON_FEE)
         judging.last_payment = event->amount_minor;
     if (event->kind == STANDING_ON_SUBMITTED) {
@@ -354,7 +366,8 @@ Endorse__V1__Judgement *standing_judge_event(const struct standing_policy *polic
     struct deciding deciding = {.before =
                                     standing_case_at(policy, after != NULL ? after : before, now),
                                 .event = event,
-                                .now = now};
+                                .now = now,
+                                .room = JOURNALED_ENTRIES_MAX};
     deciding.before.standing = before;
     if (deciding.before.association == NULL)
         return NULL;

@@ -76,10 +76,9 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
         wf_say(out, TEXT_LOG_MEMBER, {"until", wf_day(locale, until != 0 ? until : WF_NO_DATE)});
         break;
     case STANDING_ON_ACTIVITY:
-        if (at->standing->activity_count != before->activity_count || event->replaces)
+        if (!WITH_ID(activities, before, hours->id) || event->replaces)
             wf_say(out,
-                   at->standing->activity_count == before->activity_count ? TEXT_LOG_HOURS_EDITED
-                                                                          : TEXT_LOG_HOURS,
+                   WITH_ID(activities, before, hours->id) ? TEXT_LOG_HOURS_EDITED : TEXT_LOG_HOURS,
                    {"from", wf_day(locale, hours->from)},
                    {"hours",
                     wf_hundredths(hours->training_hundredths + hours->rsc_hundredths, "", "")});

@@ -201,6 +201,29 @@ static json_t *needs_by_code(SHOWING *at, wf_show_f *view)
     return needs;
 }
 
+static bool is_of_last_period(const SHOWING *at, const Endorse__V1__JudgedDoubt *doubt)
+{
+    return at->audience == TO_COORDINATOR && standing_is_of_last_period(at->of, at->first, doubt);
+}
+
+/* The code under which a doubt's sentences are shown.  Each is sent once, or a full standing would not fit an answer. */
+static const char *why_of(const SHOWING *at, const Endorse__V1__JudgedDoubt *doubt)
+{
+    return is_of_last_period(at, doubt) ? "last-period" : doubt->why;
+}
+
+static json_t *doubt_texts(const SHOWING *at)
+{
+    json_t *texts = json_object();
+    for (size_t i = 0; i < at->judgement->n_doubts; i++) {
+        const Endorse__V1__JudgedDoubt *doubt = at->judgement->doubts[i];
+        wf_put_text(texts, why_of(at, doubt),
+                    is_of_last_period(at, doubt) ? TEXT_OF_LAST_PERIOD
+                                                 : standing_doubt_text(doubt));
+    }
+    return texts;
+}
+
 static json_t *doubts_by_entry(SHOWING *at, wf_show_f *view)
 {
     json_t *doubts = json_object();
@@ -216,11 +239,12 @@ static json_t *would_count(const SHOWING *at)
     for (size_t i = at->judgement->n_doubts; i-- > 0;) {
         const Endorse__V1__JudgedDoubt *doubt = at->judgement->doubts[i];
         struct wf_buffer english = {0}, spanish = {0};
-        if (json_object_get(all, doubt->why))
+        const char *why = why_of(at, doubt);
+        if (json_object_get(all, why))
             continue;
         standing_say_would_count(at->of, &at->needs, doubt->id, "en", &english);
         standing_say_would_count(at->of, &at->needs, doubt->id, "es", &spanish);
-        wf_put(all, doubt->why, json_pack("{s:o s:o}", "en", said(&english), "es", said(&spanish)));
+        wf_put(all, why, json_pack("{s:o s:o}", "en", said(&english), "es", said(&spanish)));
     }
     return all;
 }

@@ -129,6 +129,16 @@ static bool open_texts(struct page *page, json_t *whole, const char *id)
            json_object_set(whole, "payments", json_object_get(opened, "payments")) == 0;
 }
 
+/* A copy of the person with all their hours, if one answer had no room for them.  Takes the question for the list.  NULL: it
+ * has not come. */
+static json_t *with_hours(struct page *page, json_t *person, json_t *asked)
+{
+    const json_t *list = staff_ask_list(page, WF_MESSAGE_PEOPLE_READ, "intake", asked);
+    json_t *whole = list ? page_keep(page, json_copy(person)) : NULL;
+    (void)json_object_set(whole, "hours", json_object_get(list, "rows"));
+    return whole;
+}
+
 json_t *people_one(struct page *page, const char *id)
 {
     json_t *person =
@@ -136,6 +146,8 @@ json_t *people_one(struct page *page, const char *id)
     const char *standing_id = page_format(page, "%s~%s", page->association, id);
     struct page_call call = {.message = WF_MESSAGE_RENEWAL_READ,
                              .to = page_format(page, "renewal/standing/%s", standing_id)};
+    if (wf_flag_in(person, "hasMoreHours"))
+        person = with_hours(page, person, json_pack("{s:s s:s}", "view", "hours", "person", id));
     if (!person || !wf_id_is_valid(standing_id))
         return person;
     json_t *standing = page_query(page, &call)->json;
@@ -175,6 +187,10 @@ json_t *people_joined(struct page *page, const char *id, const char *other, bool
         page, WF_MESSAGE_PEOPLE_READ, "joined",
         json_pack("{s:s s:s s:b}", "person", id, "other", other, "sameHours", same_hours));
     json_t *person = json_object_get(tried, "person");
+    if (wf_flag_in(person, "hasMoreHours"))
+        person = with_hours(page, person,
+                            json_pack("{s:s s:s s:s s:b}", "view", "joined-hours", "person", id,
+                                      "other", other, "sameHours", same_hours));
     json_t *standing = person ? people_view(page, WF_MESSAGE_RENEWALS_READ, "joined",
                                             json_pack("{s:s s:s s:b s:s}", "person", id, "other",
                                                       other, "samePayments", same_payments,

@@ -137,8 +137,9 @@ json_t *people_hours_model(struct page *page, const json_t *person, const json_t
         "from", people_day(page, entry, "from"), "until",
         people_int(entry, "until") > people_int(entry, "from") ? people_day(page, entry, "until")
                                                                : "",
-        "supervisor", wf_text_in(entry, "provider"), "doubt", wf_text_in(doubt, "text"),
-        "is_others", wf_flag_in(entry, "isOthers"));
+        "supervisor", wf_text_in(entry, "provider"), "doubt",
+        wf_text_in(json_object_get(person, "doubtTexts"), wf_text_in(doubt, "why")), "is_others",
+        wf_flag_in(entry, "isOthers"));
     wf_put_text(
         model, "would_count",
         wf_text_in(json_object_get(json_object_get(person, "wouldCount"), wf_text_in(doubt, "why")),

@@ -138,6 +138,7 @@ struct wf_verdict person_erase_all(struct person_work *work)
         one->due = one->key_due = 0;
     }
     person_forget_activities(work);
+    after->archived_count = after->closed_before = 0;
     memset(&after->name, 0, sizeof after->name);
     memset(&after->email, 0, sizeof after->email);
     memset(&after->profile, 0, sizeof after->profile);

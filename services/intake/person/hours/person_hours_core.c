@@ -8,7 +8,11 @@
 
 #include <string.h>
 
-enum { HUNDREDTHS_OF_A_DAY = 2400, KEPT_MONTHS = 48 };
+enum {
+    HUNDREDTHS_OF_A_DAY = 2400,
+    KEPT_MONTHS_MIN = 48, /* covers a cycle of three years at an association that they join later */
+    SPARE_MONTHS = 6      /* for a renewal that is late or extended */
+};
 
 /* ---- hours for renewals ---- */
 
@@ -36,7 +40,7 @@ int32_t person_find_activity(const struct person_state *state, const char *id)
     return -1;
 }
 
-static bool is_same(const struct person_activity *a, const struct person_activity *b)
+bool person_hours_are_same(const struct person_activity *a, const struct person_activity *b)
 {
     return a->topic == b->topic && a->training == b->training && a->rsc == b->rsc &&
            a->peer == b->peer && a->reviewing == b->reviewing && a->from == b->from &&
@@ -71,7 +75,7 @@ static int32_t find_activity_of_event(const struct person_state *state,
     int32_t renamed = person_find_activity(state, numbered);
     if (place < 0 && renamed >= 0 && wf_former_is_set(state->activities[renamed].former.ids[0]))
         place = renamed;
-    return place >= 0 && is_same(&state->activities[place], told) ? place : -1;
+    return place >= 0 && person_hours_are_same(&state->activities[place], told) ? place : -1;
 }
 
 /* Without `replaces`, only the details can change, and an event without any leaves them. */
@@ -84,8 +88,8 @@ bool person_edits_hours(const struct person_state *state, const struct person_ev
         return false;
     const struct person_activity *kept = &state->activities[place];
     if (event->is.hours.replaces)
-        return !is_same(kept, told) || kept->details != told->details;
-    return is_same(kept, told) && told->details && kept->details != told->details;
+        return !person_hours_are_same(kept, told) || kept->details != told->details;
+    return person_hours_are_same(kept, told) && told->details && kept->details != told->details;
 }
 
 static bool may_add(const struct person_work *work)
@@ -159,11 +163,18 @@ enum person_reason_id person_hours_fault(const struct person_activity *activity,
                                                    : PERSON_REASON_NONE;
 }
 
+bool person_hours_are_closed(const struct person_state *state, wf_date until)
+{
+    return state->closed_before != 0 && until < state->closed_before;
+}
+
 static enum person_reason_id implausible(const struct person_work *work,
                                          const struct person_activity *activity, int32_t replaced)
 {
     enum person_reason_id fault =
         person_hours_fault(activity, work->event->meta.self.id, work->now);
+    if (fault == PERSON_REASON_NONE && person_hours_are_closed(work->after, activity->until))
+        return PERSON_REASON_ACTIVITY_TOO_OLD;
     if (fault == PERSON_REASON_NONE && activity->rsc > 0 &&
         overlaps(work->after, activity, replaced))
         return PERSON_REASON_ACTIVITY_OVERLAPS;
@@ -200,15 +211,59 @@ void person_forget_activities(struct person_work *work)
     memset(&work->after->removed_hours, 0, sizeof work->after->removed_hours);
 }
 
-/* Drops hours that ended over 48 months ago: no renewal counts more than three years plus grace. */
-static void drop_old_activities(struct person_work *work)
+/* ---- the archive ---- */
+
+static int32_t longest_cycle_months(const struct wf_association *association)
 {
-    wf_date from = wf_date_add_months(wf_time_to_utc_date(work->now), -KEPT_MONTHS);
-    for (int32_t i = work->after->activity_count; i-- > 0;) {
-        if (work->after->activities[i].until < from)
-            cut_activity(work, i);
+    int32_t years = 1;
+    for (int32_t i = 0; association && i < association->edition_count; i++) {
+        if (association->editions[i].cycle_years > years)
+            years = association->editions[i].cycle_years;
     }
+    return 12 * years;
 }
+
+/* The first day whose hours a renewal may still need.  A standing needs those of two cycles, since its last renewal can be
+ * audited, corrected, or reopened. */
+static wf_date needed_from(const struct person_work *work)
+{
+    wf_date today = wf_time_to_utc_date(work->now);
+    wf_date first = wf_date_add_months(today, -KEPT_MONTHS_MIN);
+    FOR_EACH (one, standings, work->after) {
+        int32_t cycle =
+            longest_cycle_months(wf_policy_association(work->policy->book, one->association));
+        wf_date end = one->renewal_due > today ? one->renewal_due : today;
+        wf_date from = wf_date_add_months(end, -2 * cycle - SPARE_MONTHS);
+        first = from < first ? from : first;
+    }
+    return first;
+}
+
+/* Archive from the end of the list to its start, so that `place` is also the index before the step. */
+static void archive(struct person_work *work, int32_t place)
+{
+    person_push(work, PERSON_ARCHIVE_OWN, place)->details = work->after->activities[place].details;
+    work->after->archived_count++;
+    cut_activity(work, place);
+}
+
+/* Archives all that no renewal needs, in one step, because each cut rewrites the stored entries behind it.  The new entry's
+ * own days stay open, so that a long history can be entered from its start.  Returns why there is no room, or NONE. */
+static enum person_reason_id make_room(struct person_work *work, wf_date until)
+{
+    struct person_state *after = work->after;
+    wf_date needed = needed_from(work), before = until < needed ? until : needed;
+    for (int32_t i = after->activity_count; i-- > 0;) {
+        if (after->activities[i].until < before)
+            archive(work, i);
+    }
+    if (after->activity_count == PERSON_ACTIVITIES)
+        return until < needed ? PERSON_REASON_ACTIVITY_TOO_OLD : PERSON_REASON_ACTIVITIES_FULL;
+    after->closed_before = before;
+    return PERSON_REASON_NONE;
+}
+
+/* ---- adding and editing ---- */
 
 /* Hours with a provider go to renewal only after the provider's record has answered. */
 static void ask_or_pass(struct person_work *work, int32_t place)
@@ -250,7 +305,7 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     if (!may_withdraw(work, kept))
         return refuse_foreign(work);
     kept->details = told->details;
-    if (is_same(kept, told)) {
+    if (person_hours_are_same(kept, told)) {
         kept->is_restated |= !is_bulk_step(work);
         return wf_applied();
     }
@@ -294,18 +349,16 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     if (person_edits_hours(after, work->event))
         return edit(work, place);
     if (place >= 0)
-        return is_same(&after->activities[place], activity)
+        return person_hours_are_same(&after->activities[place], activity)
                    ? wf_applied()
                    : person_refuse(PERSON_REASON_ACTIVITY_DIFFERS);
     if (work->event->is.hours.replaces && person_find_activity(after, activity->id) >= 0)
         return person_refuse(PERSON_REASON_ENTRY_UNCLEAR);
     enum person_reason_id reason = implausible(work, activity, -1);
+    if (reason == PERSON_REASON_NONE && after->activity_count == PERSON_ACTIVITIES)
+        reason = make_room(work, activity->until);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
-    if (after->activity_count == PERSON_ACTIVITIES)
-        drop_old_activities(work);
-    if (after->activity_count == PERSON_ACTIVITIES)
-        return person_refuse(PERSON_REASON_ACTIVITIES_FULL);
     person_set_known_and_keeper(work);
     const struct wf_removed_entry *removed =
         wf_removed_joined(&after->removed_hours, work->event->sent_to, activity->id);
@@ -323,29 +376,37 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     return wf_applied();
 }
 
+/* ---- joining ---- */
+
 /* In a join, true if the ending record's entry duplicates one here: overlapping supervision, or
  * equal figures under the same ID (any ID with `same_hours`).  Duplicates pair up one to one. */
-static bool is_duplicate_in_join(const struct person_work *work,
+static bool is_duplicate_in_join(const struct person_state *state, const struct person_event *event,
                                  const struct person_activity *activity)
 {
-    const struct person_state *state = work->after;
     int32_t alike = 0, place = person_find_activity(state, activity->id);
     if (activity->rsc > 0 && overlaps(state, activity, -1))
         return true;
     for (int32_t i = 0; i < state->activity_count; i++)
-        alike += is_same(&state->activities[i], activity);
-    if (!work->event->same_hours)
-        return place >= 0 && is_same(&state->activities[place], activity);
-    for (const struct person_activity *one = work->event->said.activities; one < activity; one++)
-        alike -= is_same(one, activity);
+        alike += person_hours_are_same(&state->activities[i], activity);
+    if (!event->same_hours)
+        return place >= 0 && person_hours_are_same(&state->activities[place], activity);
+    for (const struct person_activity *one = event->said.activities; one < activity; one++)
+        alike -= person_hours_are_same(one, activity);
     return alike > 0;
+}
+
+bool person_join_skips(const struct person_state *state, const struct person_event *event,
+                       const struct person_activity *theirs)
+{
+    return is_duplicate_in_join(state, event, theirs) ||
+           strcmp(theirs->provider, event->meta.self.id) == 0;
 }
 
 /* Copies a duplicate's details, such as its title, to the entry that stays if that has none. */
 static void take_details(struct person_state *state, const struct person_activity *activity)
 {
     FOR_EACH (one, activities, state) {
-        if (!one->details && is_same(one, activity)) {
+        if (!one->details && person_hours_are_same(one, activity)) {
             one->details = activity->details;
             return;
         }
@@ -358,9 +419,9 @@ static void note_former(struct person_work *work, struct person_activity *own,
     wf_former_take(&own->former, work->event->meta.from.id, theirs->id, &theirs->former);
 }
 
-/* Equal entries with the same ID pair up first.  Those with different IDs pair up only with
+/* Gives each entry that both records have its ID on the ending record as a former ID.  Equal entries with the same ID pair up first.  Those with different IDs pair up only with
  * `same_hours`, or if they are supervision by the same provider. */
-void person_pair_duplicate_hours(struct person_work *work)
+static void pair_duplicates(struct person_work *work)
 {
     const struct person_state *said = &work->event->said;
     bool has_twin[PERSON_ACTIVITIES] = {0}, is_twin[PERSON_ACTIVITIES] = {0};
@@ -371,7 +432,7 @@ void person_pair_duplicate_hours(struct person_work *work)
                 round > 0 && (work->event->same_hours || (theirs->rsc > 0 && theirs->provider[0]));
             for (int32_t k = 0; k < work->after->activity_count && !is_twin[i]; k++) {
                 struct person_activity *own = &work->after->activities[k];
-                if (has_twin[k] || !is_same(own, theirs) ||
+                if (has_twin[k] || !person_hours_are_same(own, theirs) ||
                     (!may_differ && strcmp(own->id, theirs->id) != 0))
                     continue;
                 has_twin[k] = is_twin[i] = true;
@@ -385,25 +446,77 @@ void person_pair_duplicate_hours(struct person_work *work)
     }
 }
 
-struct person_activity *person_take_activity(struct person_work *work,
-                                             const struct person_activity *activity)
+/* Which entries of both records stay, by their index before the join. */
+struct staying {
+    bool own[PERSON_ACTIVITIES], theirs[PERSON_ACTIVITIES];
+};
+
+/* The index of the entry that ended first among those that stay, or -1.  A full standing drops in the same order. */
+static int32_t oldest(const struct person_state *state, const bool *stays)
+{
+    int32_t first = -1;
+    for (int32_t i = 0; i < state->activity_count; i++) {
+        const struct person_activity *one = &state->activities[i];
+        const struct person_activity *other = &state->activities[first < 0 ? i : first];
+        if (stays[i] && (first < 0 || one->until < other->until ||
+                         (one->until == other->until && strcmp(one->id, other->id) < 0)))
+            first = i;
+    }
+    return first;
+}
+
+/* Archives the `excess` oldest entries of both records.  Of one day, the ending record's go first, since the standings here
+ * have not counted them. */
+static void archive_excess(struct person_work *work, struct staying *stays, int32_t excess)
 {
     struct person_state *after = work->after;
-    if (is_duplicate_in_join(work, activity)) {
-        take_details(after, activity);
-        return NULL;
+    const struct person_state *said = &work->event->said;
+    for (; excess > 0; excess--) {
+        int32_t own = oldest(after, stays->own), theirs = oldest(said, stays->theirs);
+        if (after->activities[own].until < said->activities[theirs].until) {
+            stays->own[own] = false;
+            continue;
+        }
+        stays->theirs[theirs] = false;
+        person_push(work, PERSON_ARCHIVE_THEIRS, theirs);
+        after->archived_count++;
     }
-    if (strcmp(activity->provider, work->event->meta.self.id) == 0)
-        return NULL;
-    if (after->activity_count == PERSON_ACTIVITIES)
-        drop_old_activities(work);
-    if (after->activity_count == PERSON_ACTIVITIES)
-        return NULL; /* the rest is dropped: no renewal needs more */
-    struct person_activity *taken = append(after, activity, true);
-    note_former(work, taken, activity);
-    ask_or_pass(work, after->activity_count - 1);
-    return taken;
+    for (int32_t i = after->activity_count; i-- > 0;) {
+        if (!stays->own[i])
+            archive(work, i);
+    }
 }
+
+int32_t person_take_activities(struct person_work *work)
+{
+    struct person_state *after = work->after;
+    const struct person_state *said = &work->event->said;
+    struct staying stays = {0};
+    int32_t total = after->activity_count;
+    for (int32_t i = 0; i < after->activity_count; i++)
+        stays.own[i] = true;
+    for (int32_t i = 0; i < said->activity_count; i++) {
+        stays.theirs[i] = !person_join_skips(after, work->event, &said->activities[i]);
+        total += stays.theirs[i];
+        if (!stays.theirs[i])
+            take_details(after, &said->activities[i]);
+    }
+    archive_excess(work, &stays, total - PERSON_ACTIVITIES);
+    pair_duplicates(work);
+    int32_t first = after->activity_count;
+    for (int32_t i = 0; i < said->activity_count; i++) {
+        const struct person_activity *theirs = &said->activities[i];
+        if (!stays.theirs[i])
+            continue;
+        if (person_hours_are_closed(after, theirs->until)) /* Their standings may need it. */
+            after->closed_before = theirs->until;
+        note_former(work, append(after, theirs, true), theirs);
+        ask_or_pass(work, after->activity_count - 1);
+    }
+    return first;
+}
+
+/* ---- withdrawing ---- */
 
 struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 {

@@ -34,15 +34,27 @@ static bool refers_to(const struct person_state *state, int64_t digest)
     return ANY(activity, activities, state, activity->details == digest);
 }
 
-/* Updates the index of details.  A joined record keeps its rows, which the continuing one reads. */
+static bool archives(const struct person_effects *effects, int64_t digest)
+{
+    for (int32_t i = 0; i < effects->count; i++) {
+        if (effects->list[i].kind == PERSON_ARCHIVE_OWN && effects->list[i].details == digest)
+            return true;
+    }
+    return false;
+}
+
+/* Updates the index of details.  Archived entries keep their rows, and so does a joined record, which the continuing one
+ * reads. */
 void person_details_plan(struct wf_plan *plan, const struct person_event *event,
-                         const struct person_state *before, const struct person_state *after)
+                         const struct person_state *before, const struct person_state *after,
+                         const struct person_effects *effects)
 {
     const char *id = event->meta.self.id;
     char member[MEMBER];
     for (int32_t i = 0; i < before->activity_count && after->state != PERSON_JOINED; i++) {
         int64_t digest = before->activities[i].details;
-        if (digest && !refers_to(after, digest))
+        bool is_in_place = i < after->activity_count && after->activities[i].details == digest;
+        if (digest && !is_in_place && !refers_to(after, digest) && !archives(effects, digest))
             erasure_texts_write(plan, index_name, id, member_of(digest, member), "");
     }
     if (event->kind == PERSON_EVENT_ACTIVITY && event->is.hours.details[0] &&
@@ -59,42 +71,49 @@ static void add_others(const struct person_state *state, GPtrArray *records)
     }
 }
 
-/* Adds the rows of one of the records.  All but the first have ended, and others may have ended in them before. */
-static int add_rows(const struct intake *intake, GPtrArray *records, guint place, json_t *rows,
-                    struct wf_error *error)
+GPtrArray *person_hours_records(const struct intake *intake, const char *id,
+                                const struct person_state *state, struct wf_error *error)
 {
-    const char *id = records->pdata[place];
-    if (place > 0) {
-        struct person_state *ended = g_new(struct person_state, 1);
-        int result = wf_current_read(intake->worker, &person_machine, id, ended, error);
-        if (result == 0)
+    g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(g_free);
+    g_ptr_array_add(records, g_strdup(id));
+    add_others(state, records);
+    /* Others may have ended in the ended records before. */
+    for (guint i = 1; i < records->len; i++) {
+        g_autofree struct person_state *ended = g_new(struct person_state, 1);
+        if (wf_current_read(intake->worker, &person_machine, records->pdata[i], ended, error) == 0)
             add_others(ended, records);
-        g_free(ended);
-        if (result && error->code != WF_BROKEN)
-            return -1;
+        else if (error->code != WF_BROKEN)
+            return NULL;
     }
-    json_auto_t *own = erasure_texts_rows(intake, index_name, id, error);
-    return own ? json_object_update(rows, own) : -1;
+    return g_steal_pointer(&records);
 }
 
 json_t *person_details_open(const struct intake *intake, const char *id,
-                            const struct person_state *state, struct wf_error *error)
+                            const struct person_state *state, const struct person_activity *hours,
+                            size_t count, struct wf_error *error)
 {
-    g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) records = person_hours_records(intake, id, state, error);
     json_auto_t *rows = json_object(), *found = json_object();
     char member[MEMBER];
     guint read = 0;
-    g_ptr_array_add(records, g_strdup(id));
-    add_others(state, records);
-    FOR_EACH (hours, activities, state) {
-        if (!hours->details)
+    if (!records)
+        return NULL;
+    for (size_t i = 0; i < count; i++) {
+        if (!hours[i].details)
             continue;
-        for (; !json_object_get(rows, member_of(hours->details, member)) && read < records->len;
-             read++) {
-            if (add_rows(intake, records, read, rows, error))
+        (void)member_of(hours[i].details, member);
+        for (; !json_object_get(rows, member) && read < records->len; read++) {
+            json_auto_t *own = erasure_texts_rows(intake, index_name, records->pdata[read], error);
+            if (!own || json_object_update(rows, own))
                 return NULL;
         }
-        wf_put_optional(found, hours->id, wf_text_in(rows, member));
+        wf_put_optional(found, member, wf_text_in(rows, member));
     }
-    return erasure_texts_opened(intake, found, error);
+    json_auto_t *opened = erasure_texts_opened(intake, found, error);
+    json_t *list = opened ? json_array() : NULL;
+    for (size_t i = 0; opened && i < count; i++) {
+        json_t *details = json_object_get(opened, member_of(hours[i].details, member));
+        wf_append(list, details ? json_incref(details) : json_object());
+    }
+    return list;
 }

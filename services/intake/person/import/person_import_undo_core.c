@@ -208,8 +208,8 @@ static void restore(struct person_work *work, const struct person_change *change
 static bool is_needed(const struct person_state *state, const char *association)
 {
     bool is = state->keeper[0] || state->link_count || state->pages || state->standing_count ||
-              state->activity_count || state->span_count || state->membership_count ||
-              state->contact_count;
+              state->activity_count || state->archived_count || state->span_count ||
+              state->membership_count || state->contact_count;
     FOR_EACH (portal, portals, state)
         is |= strcmp(portal->association, association) != 0;
     return is;

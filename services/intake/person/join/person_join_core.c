@@ -174,10 +174,9 @@ static void take_keeper_and_hours(struct person_work *work, const struct person_
     take_proofs(work, &kept_at);
     if (kept_at.count == 0) /* the keeper may be gone */
         person_associations(said, &kept_at);
-    person_pair_duplicate_hours(work);
-    FOR_EACH (activity, activities, said) {
-        struct person_activity *taken = person_take_activity(work, activity);
-        if (taken && taken->is_keepers && is_other) {
+    for (int32_t i = person_take_activities(work); i < work->after->activity_count; i++) {
+        struct person_activity *taken = &work->after->activities[i];
+        if (taken->is_keepers && is_other) {
             taken->is_keepers = false;
             memcpy(taken->association, kept_at.ids[0], sizeof taken->association);
         }
