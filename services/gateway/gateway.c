@@ -6,6 +6,7 @@
 #include "http_address.h"
 #include "http_guard.h"
 #include "registry_preferences.h"
+#include "renew.h"
 #include "wf_log.h"
 #include "wf_materials.h"
 #include "wf_say.h"
@@ -136,6 +137,7 @@ void gateway_destroy(struct gateway **out)
         return;
     draw_queue_destroy(&gateway->drawings);
     apply_close(gateway);
+    renew_close(gateway);
     page_site_close(&gateway->site);
     gateway_mail_close(gateway);
     g_free(gateway->move);
@@ -196,6 +198,11 @@ static bool is_for_portals(const struct http_route *route)
     return route->share == GATEWAY_PORTALS || route->share == GATEWAY_DOCUMENTS;
 }
 
+static bool is_renewal(const struct http_route *route)
+{
+    return g_str_has_prefix(route->pattern, "/renew/");
+}
+
 static void on_request(void *context, const struct wf_http_request *request)
 {
     struct gateway *gateway = context;
@@ -205,6 +212,8 @@ static void on_request(void *context, const struct wf_http_request *request)
     if (route && !route->serve && is_for_portals(route)) {
         api_serve(gateway, request, &params, pages[route - gateway_routes],
                   route->share == GATEWAY_DOCUMENTS);
+    } else if (route && is_renewal(route)) {
+        renew_serve(gateway, request, &params, pages[route - gateway_routes]);
     } else if (route &&
                (route->share == GATEWAY_APPLICANTS || route->share == GATEWAY_OWN_DOCUMENTS)) {
         apply_serve(gateway, request, &params, pages[route - gateway_routes]);
@@ -243,7 +252,9 @@ static void on_head(void *context, const struct wf_http_request *request,
     place->share = route->share;
     if (route->share == GATEWAY_UPLOADS)
         place->longest_body = CHECKED_FILE_MOST;
-    if (route->share == GATEWAY_OWN_DOCUMENTS)
+    if (route->share == GATEWAY_OWN_DOCUMENTS && is_renewal(route))
+        renew_admit_sheet(gateway, &params, place);
+    else if (route->share == GATEWAY_OWN_DOCUMENTS)
         apply_admit_document(gateway, request, &params, place);
     if (!is_for_portals(route))
         return;
@@ -284,6 +295,7 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
     if (page_site_listen(&gateway->site, "http_port", front, error))
         return -1;
     apply_start(gateway);
+    renew_start(gateway);
     return 0;
 }
 
@@ -379,6 +391,7 @@ wf_time gateway_turn(struct gateway *gateway, wf_time now)
     next = earlier(next, gateway->ops_read_at + GATEWAY_OPS_MS);
     next = earlier(next, page_site_turn(&gateway->site, now));
     next = earlier(next, page_site_turn_pages(&gateway->own_site, now));
+    next = earlier(next, page_site_turn_pages(&gateway->renew_site, now));
     if (draw_queue_turn(gateway->drawings))
         next = earlier(next, now + DRAWING_LOOK_MS);
     if (registry_preferences_turn(gateway))

@@ -28,7 +28,7 @@ enum gateway_share {
     GATEWAY_UPLOADS,
     GATEWAY_DOCUMENTS, /* of portals; each may hold 8 MiB of memory */
     GATEWAY_APPLICANTS,
-    GATEWAY_OWN_DOCUMENTS /* of applicants who are signed in; likewise */
+    GATEWAY_OWN_DOCUMENTS /* of applicants who are signed in, and of renewers; likewise */
 };
 
 /* A read-only connection to another service's keys, and when to retry it. */
@@ -48,7 +48,8 @@ enum gateway_limit {
 struct gateway {
     struct wf_worker *worker;
     struct page_site site;
-    struct page_site own_site; /* the applicants' pages, on the same server */
+    struct page_site own_site;   /* the applicants' pages, on the same server */
+    struct page_site renew_site; /* the pages behind a renewal link; likewise */
     struct gateway_reader intake, renewal;
     uint8_t person_key[32];
     char ops_token[129]; /* "": the operations pages are for this machine only */
@@ -135,6 +136,9 @@ void gateway_mail_close(struct gateway *gateway);
 extern const struct page_style gateway_style;
 void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *request,
                         const struct http_params *params, page_f *serve, bool trims);
+void gateway_serve_at(struct gateway *gateway, struct page_site *site,
+                      const struct wf_http_request *request, const struct http_params *params,
+                      page_f *serve, bool trims);
 /* Makes it an association's page, which can change its language.  `association` may be NULL. */
 void gateway_page_for(struct page *page, const struct wf_association *association);
 /* A person's own pages and their letters have one language.  `person` has the "id", "email", and "language" of their

@@ -18,7 +18,14 @@ static void refuse_form(struct page *page)
 void gateway_serve_page(struct gateway *gateway, const struct wf_http_request *request,
                         const struct http_params *params, page_f *serve, bool trims)
 {
-    struct page *page = page_create(&gateway->site, serve);
+    gateway_serve_at(gateway, &gateway->site, request, params, serve, trims);
+}
+
+void gateway_serve_at(struct gateway *gateway, struct page_site *site,
+                      const struct wf_http_request *request, const struct http_params *params,
+                      page_f *serve, bool trims)
+{
+    struct page *page = page_create(site, serve);
     page->gateway = gateway;
     page->web.params = *params;
     page->first_frame = gateway_visitor_frame(gateway, request);

@@ -13,7 +13,7 @@ from system import skip
 
 FIRST = ["Avery", "Blake", "Casey", "Devon", "Emery", "Finley", "Harper", "Jules", "Kai", "Lane"]
 LAST = ["Example", "Specimen", "Mockup", "Fixture", "Pattern"]
-SPANISH = {"Add hours": "Agregar horas", "diversity": "diversidad", "Number of hours": "Número de horas",
+SPANISH = {"Add hours": "Agregar horas", "Topic": "Tema", "Training on diversity": "Capacitación en diversidad", "Hours": "Horas",
            "Title": "Título", "First day": "Primer día", "Save these hours": "Guardar estas horas", "15 of 15": "15 de 15",
            "I have read": "Leí el Código", "No licensing board": "Ninguna junta", "I completed": "Completé",
            "Send my renewal": "Enviar mi renovación", "Check the box": "Marque la casilla",
@@ -125,9 +125,9 @@ def renew(office, visitor, name):
 
     visitor.open(office.link(name, "Renew your"))
     visitor.press(said("Add hours"))
-    visitor.choose(said("diversity"))
+    visitor.fill(said("Topic"), said("Training on diversity"))
     visitor.fill(said("Title"), "Noticing our own assumptions")
-    visitor.fill(said("Number of hours"), "15")
+    visitor.fill(said("Hours"), "15")
     visitor.fill(said("First day"), f"{office.year}-03-02")
     visitor.picture("renew-hours")
     with visitor.offline():

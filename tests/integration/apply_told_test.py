@@ -80,7 +80,7 @@ def entries_are_kept_as_typed(ada, robin):
     sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "all that the rules ask")
     twice = sees(ada.add("training", topic="TRAINING_DEI", title="Whose normal?"), "Entered twice?")
     sees(robin.get(ada.staff_url), "Something may be entered twice", "and both count")
-    twice.submit("Remove")
+    twice.submit("Remove: Whose normal?")
     sees(ada.add("rsc"), "Sage Sample", "Only the application says that the provider is endorsed", "With the coordinator")
 
 
@@ -453,7 +453,7 @@ def hours_for_a_renewal_are_checked(house, mia):
         return house.told.answer(page.path, page)
 
     form = shown(shown(mia.get(mia.home).follow("Renewal and hours")).follow("Add hours"))
-    training, *_, supervision = (box.attributes["value"] for box in form.all("input") if box.attributes["name"] == "topic")
+    training, supervision = "Training", "Reflective supervision"
     right = {"topic": training, "amount": "24", "from": house.office.day(0)}
     longest = {"title": "x" * 160, "presenter": "y" * 160, "frequency": "w" * 100, "description": "*" * 2000}
     for wrong in ({"topic": "", "amount": "", "from": "", "until": "soon"}, {"from": "2020-01-06", "until": "2020-01-05"},
@@ -462,7 +462,7 @@ def hours_for_a_renewal_are_checked(house, mia):
                   *({"topic": supervision, "amount": "1", "supervisor": name} for name in ("no.one@work.example", "Mia Example", "x" * 255))):
         refused(shown(form.submit("Save", **right | wrong)))
     saved = sees(shown(form.submit("Save", **right | longest, format="TRAINING_CONFERENCE")))
-    shown(saved.follow("Edit")), shown(saved.follow("Add hours").submit("Save", **right)), shown(mia.get(form.path + "?entry=none"))
+    shown(saved.follow("Change")), shown(saved.follow("Add hours").submit("Save", **right)), shown(mia.get(form.path + "?entry=none"))
     shown(saved.submit("Remove"))
     mia.start("Mia Example", "MHS-IMH")
     for hours in "24", "24.01", "2080", "2080.01":

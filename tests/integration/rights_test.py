@@ -446,11 +446,11 @@ def an_edit_of_hours_keeps_an_erased_supervisor():
             system.wait_quiet()
             return sees(office.person(ida), f"{hours} of 12 hours")
 
-        assert KEPT not in counts(9).follow("Edit the hours of June").text + own.get(link).follow("Edit").text
+        assert KEPT not in counts(9).follow("Edit the hours of June").text + own.get(link).follow("Change").text
         ctl(system, "people", "erase", erased, "--association", ASSOCIATION, "--reason", "Asked", "--yes")
         office.advance("31m")
         for fields in {}, {"frequency": "monthly"}:
-            for form in counts(9).follow("Edit the hours of June"), own.get(link).follow("Edit"):
+            for form in counts(9).follow("Edit the hours of June"), own.get(link).follow("Change"):
                 sees(form.submit("Save", **fields))
                 counts(9)
                 sees(form, KEPT)

@@ -178,7 +178,7 @@ def check_own_renewal(office):
         assert all(kept[name] == [value] for name, value in (supervision | wrong).items()), kept
     words = {"title": "Play & <repair>", "presenter": "Example Institute", "format": "TRAINING_SERIES", "description": "Four\nevenings"}
     sees(hours.submit("Save", topic="Training", amount="2", **days, title="x" * 161), "too long", status=422)
-    edit = sees(hours.submit("Save", topic="Training", amount="2", **days, **words), "2 of 15", words["title"], "Institute · A series").follow("Edit")
+    edit = sees(hours.submit("Save", topic="Training", amount="2", **days, **words), "2 of 15", words["title"], "Institute Format: A series").follow("Change")
     assert all(edit.fields("Save")[name] == [value] for name, value in (words | days | {"topic": "Training", "amount": "2"}).items()), edit.fields("Save")
     edited = sees(edit.submit("Save", amount="2.5", title="Play and repair", presenter=""), "2.5 of 15", "Play and repair", "Four evenings")
     assert "Institute" not in edited.text and edited.text.count("Remove") == 1, edited
@@ -190,11 +190,11 @@ def check_own_renewal(office):
     for topic, amount in ("Training", "7"), ("diversity", "1"):
         asked = sees(page.follow("Add hours").submit("Save", topic=topic, amount=amount, **days), "already have hours", "Training, 7 hours", status=422)
         for _ in range(2):
-            counted = sees(asked.submit("Save", topic=topic, another=all_boxes(asked)["another"]))
+            counted = sees(asked.submit("Save", topic=topic, other_hours=all_boxes(asked)["other_hours"]))
     assert counted.text.count("Remove") == 3, counted.text
     hours.submit("Save", **supervision, supervisor="Dr. " + MENTOR, supervisor_email=email_of(MENTOR))
     office.system.wait_quiet()
-    page = sees(page.member.get(link).follow("Edit").submit("Save", frequency="monthly"), "15 of 15", "12 of 12", MENTOR + " · monthly")
+    page = sees(page.member.get(link).follow("Change: " + MENTOR).submit("Save", frequency="monthly"), "15 of 15", "12 of 12", "How often: monthly")
     sees(page.submit("Send my renewal", truth="yes"), "sign the Code of Ethics", "statement on sanctions", status=422)
     for _ in range(2):
         sees(page.submit("Send my renewal", **all_boxes(page)), "nothing more to fill in")

@@ -57,7 +57,8 @@ def waiting_and_overlapping_hours_mislead_nobody(ivy, robin):
     question = sees(question.submit("Save", other_hours="yes", fromOn="2021-01-01"), "Divide this entry", status=422)
     for _ in range(2):  # The box stays checked.
         page = sees(question.submit("Save", fromOn="2025-01-01"), "is saved")
-    sees(page.follow("Change").submit("Save", frequency="Monthly"), "is saved")
+    latest = [link for link in page.all("a") if link.text.startswith("Change")][-1]
+    sees(page.follow(latest.text).submit("Save", frequency="Monthly"), "is saved")
     sees(robin.get(ivy.staff_url), "Something may be entered twice", "the same provider on some of these days")
 
 

@@ -198,13 +198,13 @@ def a_renewal_takes_them(house, ada):
     for _ in range(2):
         assert "New this year" not in sees(page.submit("Add: New this year")).text
     renewal = ada.get(ada.home).follow("Renewal and hours")
-    assert renewal.text.count("New this year") == 1
-    sees(renewal.follow("Edit").submit("Save", title="Renamed"), "Renamed")
+    assert renewal.text.count("Remove : New this year") == 1
+    sees(renewal.follow("Change").submit("Save", title="Renamed"), "Renamed")
     trainings = ada.url + "/entries?of=training"
     sees(ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1.5"), "also corrected where you use it")
     for day, words in ("2020-01-06", "Which is right?"), (str(today), "Your entry is saved"):
         sees(ada.get(trainings).follow("Change: New this year").submit("Save", completedOn=day), words)
-    sees(ada.get(renewal.path), "1.5 hours").follow("Edit").submit("Save", amount="1")
+    sees(ada.get(renewal.path), "1.5 hours").follow("Change").submit("Save", amount="1")
     ada.get(trainings).follow("Change: New this year").submit("Save", competencies=["safe-visits"])
     sees(ada.get(ada.url + "/check"), "Which is right?", "other figures: 1 hour")
     assert "Which is right?" not in ada.get(trainings).follow("Change: New this year").submit("Save", hoursHundredths="1").text

@@ -106,9 +106,8 @@ def details_and_messages_stay(tess, robin):
 
 def hours_for_a_renewal_stay(house, robin, mia):
     form = mia.get(mia.home).follow("Renewal and hours").follow("Add hours")
-    topic = next(box.attributes["value"] for box in form.all("input") if box.attributes["name"] == "topic")
-    saved = form.submit("Save", topic=topic, amount="2", title="Two tabs", **{"from": house.office.day(0)})
-    laptop, phone, tablet = (saved.follow("Edit") for _ in range(3))
+    saved = form.submit("Save", topic="Training", amount="2", title="Two tabs", **{"from": house.office.day(0)})
+    laptop, phone, tablet = (saved.follow("Change: Two tabs") for _ in range(3))
     office = robin.get(f"{robin.get(mia.staff_url).follow('Mia Example').path}/edit-hours?entry={laptop.fields('Save')['entry'][0]}")
     laptop.submit("Save", description="Serve and return.", format="TRAINING_SERIES")
     for _ in range(2):

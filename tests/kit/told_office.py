@@ -24,7 +24,7 @@ YEAR = 2036  # The cycles of three years end in it.
 MASKS = [(r"\b\d+:\d\d\s[ap]\.\s?m\.|(?:(?<=\dT)|\b)\d+:\d\d:\d\d(\.\d+)?", "<time>"),
          (r'(?<="draw": )\d+|\d+(?=/aside| of 2\])|(?<=release )\d[\w.]+', "<n>"),
          (r"(?<=[a-zA-Z]-)[0-9a-f]{8,}\b(?!-[0-9a-f]{4}-)|(?<=list-.{11})[0-9a-f]{12}", "<id>"),
-         (r"(?<=another=)\w+|\b20\d\d-[0-9a-f]{8}\b|\b[0-9A-F]{4}(-[0-9A-F]{4}){2}\b(?!-)", "<id>"),
+         (r"(?:(?<=another=)|(?<=other_hours=))\w+|\b20\d\d-[0-9a-f]{8}\b|\b[0-9A-F]{4}(-[0-9A-F]{4}){2}\b(?!-)", "<id>"),
          (r"(?<=\{association\}).*", ""),  # The gateway asks only now and then which ones it serves.
          (r"(?<=\()/staff/[A-Z][\w-]+/(people/[\w-]+/)?", "")]
 # The public registry follows a moment later, and other pages have stories of their own.

@@ -27,6 +27,8 @@ ABOUT_NOBODY = {"dead_act", "dead_mend", "flow_set", "portal_revoke", "operator_
 OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", "is_reason", "is_text", "is_words"}
 # Names that the pages of people read of a search, of a joined record's pointer, of import_ask_alike, and of their own list of acts.
 NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "isOnlyNamed", "linked", "person", "is_applicants", "joinedTo", "data", "message", "alike", "answer"}
+# Names that a renewal's pages of hours read of the models that they share with an application's.
+OF_HOURS_PAGES = {"doubt", "fromOn", "untilOn", "is_in_question", "is_partial", "is_unconfirmed", "seen_fields", "supervisors", "value"}
 # Messages that only the endorsectl of an earlier release sends.
 OF_OLDER_ENDORSECTL = {"CORRECTION_APPROVED", "DEAD_RETRY", "DEAD_DISCARD", "PERSON_NAMED", "PERSON_ADDRESSED", "IMPORT_ORDERED", "IMPORT_RELEASE_ORDERED",
                        "IMPORT_WITHDRAWAL_ORDERED"}
@@ -181,7 +183,7 @@ def people_read():
         for name in sorted(set(re.findall(r'[( ]person, "(\w+)"\)', path.read_text())) - shown_to("TO_COORDINATOR", "person", "standing") - NOT_OF_RECORDS):
             yield f"{path} reads {name} of a person, which no table declares for coordinators"
     for path in sorted(pathlib.Path("services/gateway/renew").glob("*.c")):
-        read = set(re.findall(READING, path.read_text())) - shown_to("TO_COORDINATOR", "person") - NOT_OF_RECORDS
+        read = set(re.findall(READING, path.read_text())) - shown_to("TO_COORDINATOR", "person") - NOT_OF_RECORDS - OF_HOURS_PAGES
         for name in sorted((read | set(re.findall(r'->standing, "(\w+)"', path.read_text()))) - shown_to("TO_RENEWING", "standing")):
             yield f"{path} reads {name}, which standing_members.def does not declare for the renewal page"
     for name in sorted(set(re.findall(READING, blocks(code(".*/import_ask.c"), "void judge_endorsement"))) - shown_to("TO_OPERATOR_LIST", "standing")):

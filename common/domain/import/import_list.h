@@ -325,6 +325,8 @@ enum import_topic import_topic_of(int32_t topic, bool is_peer, bool is_reviewing
 /* import_entry_row.c: the kind of a training that a person pasted. IMPORT_TRAINING if its words
  * name no special topic, and IMPORT_NO_TOPIC if they leave a doubt. */
 enum import_topic import_pasted_topic(const char *cell, const char *title);
+/* The same among all kinds of hours, as a renewal has them.  IMPORT_NO_TOPIC if the words name none, or leave a doubt. */
+enum import_topic import_pasted_kind(const char *cell, const char *title);
 
 /* import_dates.c */
 enum import_day { IMPORT_DAY_NONE, IMPORT_DAY_GOOD, IMPORT_DAY_EITHER, IMPORT_DAY_WRONG };

@@ -27,7 +27,9 @@ struct visit {
     json_t *person;   /* the one who is meant; NULL for a newcomer */
     json_t
         *model; /* the page keeps it.  With an application, it has the members of own_members.def */
-    const char *url; /* of the application */
+    const char *url; /* of the application, or of the renewal page */
+    struct renewal *
+        renewal; /* NULL unless a renewal link opened the page, which then has no `person` (renew.h) */
 };
 
 /* ---- apply_session.c ---- */
@@ -113,6 +115,8 @@ struct apply_kind {
 /* Any other name means training, since hours for a renewal name no kind. */
 const struct apply_kind *apply_kind_named(const char *name);
 #define apply_message_of(entry) (apply_kind_named(wf_text_in(entry, "kind_of_entry"))->message)
+/* For {{>apply_list.html}}: a new {kept, count, total} of those entries that are not removed, in order of date. */
+json_t *apply_list(const struct visit *visit, const json_t *entries);
 void apply_add_raters(struct visit *visit);
 bool apply_add_documents(struct visit *visit); /* false: not yet */
 /* Leads a form whose file is too large back to its page.  False: the refusal is another. */
@@ -133,6 +137,8 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data);
 void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entry);
 /* For {{>apply_fields.html}}. */
 json_t *apply_fields(struct visit *visit, const char *kind);
+/* Only those that name a supervisor, for a form that asks about several.  Their names end in `suffix`. */
+json_t *apply_supervisor_fields(struct visit *visit, const char *suffix);
 /* [{label, text}] of what an entry says beside its figures. */
 json_t *apply_facts(struct visit *visit, const json_t *entry);
 

@@ -8,7 +8,19 @@
 
 #include "apply_trainings_texts.def"
 
-enum meaning { UNUSED, TITLE, DAY, HOURS, MINUTES, UNITS, SAID, PRESENTER, DESCRIPTION, MEANINGS };
+enum meaning {
+    UNUSED,
+    TITLE,
+    DAY,
+    HOURS,
+    MINUTES,
+    UNITS,
+    SAID,
+    PRESENTER,
+    DESCRIPTION,
+    BEGAN /* only in a renewal */,
+    MEANINGS
+};
 /* The file or text comes back in one form and the rows in another, and each must fit in a request. */
 enum { FILE_MOST = 2 << 20, CELLS_MOST = 300000, ROWS_MOST = 300, ROWS_READ = 5000 };
 enum { SHEETS_MOST = 30, TITLES_MOST = 30, COLUMNS_MOST = 30, SAMPLES = 3, SAMPLE_MOST = 40 };
@@ -21,12 +33,14 @@ static const struct wf_value meanings[MEANINGS] = {{"unused", TEXT_COLUMN_UNUSED
                                                    {"units", TEXT_COLUMN_UNITS},
                                                    {"said", TEXT_COLUMN_TOPIC},
                                                    {"presenter", TEXT_COLUMN_PRESENTER},
-                                                   {"description", TEXT_COLUMN_DESCRIPTION}};
+                                                   {"description", TEXT_COLUMN_DESCRIPTION},
+                                                   {"began", TEXT_COLUMN_BEGAN}};
 
 /* What was sent.  A thread of its own reads it, since a workbook can take long to unpack. */
 struct source {
     struct wf_buffer bytes;
     struct wf_table *table; /* NULL if it cannot be read */
+    json_t *model;          /* once the rows are fields: what the page says about the sheet */
 };
 
 struct sheet {
@@ -55,6 +69,8 @@ static enum meaning by_heading(const char *heading, bool *is_sure)
     enum meaning meaning = of[import_pasted_heading(heading, is_sure)];
     if ((!meaning || meaning == HOURS) && import_is_units(words))
         return UNITS;
+    if (!meaning && import_has_only(words, "presenter|supervisor|ponente", "or|o|sponsor|trainer"))
+        return PRESENTER;
     return meaning == HOURS && import_has_any(words, "minutes|minutos") ? MINUTES : meaning;
 }
 
@@ -126,6 +142,17 @@ static size_t merit_of(const struct sheet *sheet, size_t column, enum meaning me
     return (rank * (ROWS_MOST + 1) + seen[kind]) * 2 + is_end + 1;
 }
 
+/* A renewal counts hours by their days, so it also takes the first day that stands before a last one. */
+static void guess_first_day(struct sheet *sheet, size_t last)
+{
+    if (import_pasted_heading(heading_of(sheet, last), &(bool){0}) != IMPORT_UNTIL)
+        return;
+    while (last-- > 0 && !count_of(sheet, BEGAN)) {
+        if (!sheet->columns[last] && mostly(sheet, last, (size_t[MEANINGS]){0}) == DAY)
+            sheet->columns[last] = BEGAN;
+    }
+}
+
 /* No meaning is given twice.  Numbers could be anything, so it is unsure of hours that no heading clearly names.  Without
  * headings, it is sure only if each column can be just one thing. */
 static void guess_columns(struct sheet *sheet)
@@ -156,6 +183,8 @@ static void guess_columns(struct sheet *sheet)
         sheet->is_unsure |=
             sheet->first ? sheet->columns[i] == HOURS && !is_sure : meaning && is_taken;
     }
+    if (sheet->visit->renewal && best[DAY])
+        guess_first_day(sheet, place[DAY]);
 }
 
 static bool settle_columns(struct sheet *sheet)
@@ -173,8 +202,9 @@ static bool settle_columns(struct sheet *sheet)
         guess_columns(sheet);
     for (enum meaning meaning = TITLE; meaning < MEANINGS; meaning++) {
         size_t count = count_of(sheet, meaning);
-        is_whole &= count >= (meaning <= HOURS) &&
-                    count <= 1 + (meaning == HOURS ? count_of(sheet, UNITS) : 0);
+        bool is_needed = meaning <= HOURS && !(meaning == TITLE && sheet->visit->renewal);
+        is_whole &=
+            count >= is_needed && count <= 1 + (meaning == HOURS ? count_of(sheet, UNITS) : 0);
     }
     if (!is_whole || sheet->is_unsure)
         page_problem(page, "columns",
@@ -182,6 +212,12 @@ static bool settle_columns(struct sheet *sheet)
                      : is_answered ? TEXT_CHOOSE_COLUMNS
                                    : TEXT_COLUMN_MISSING);
     return !page_has_problems(page);
+}
+
+static const char *words_of(const struct visit *visit, enum meaning meaning)
+{
+    return apply_in(visit, visit->renewal && meaning == PRESENTER ? TEXT_COLUMN_PROVIDER
+                                                                  : meanings[meaning].value);
 }
 
 static void add_columns(const struct sheet *sheet)
@@ -198,17 +234,16 @@ static void add_columns(const struct sheet *sheet)
             if (cell[0])
                 wf_append(samples, json_string(cut));
         }
-        for (enum meaning one = UNUSED; one < MEANINGS; one++)
-            wf_append(choices, json_pack("{s:s s:s s:b}", "value", meanings[one].name, "label",
-                                         apply_in(visit, meanings[one].value), "is_chosen",
-                                         one == sheet->columns[i]));
+        for (enum meaning one = UNUSED; one < (visit->renewal ? MEANINGS : BEGAN); one++)
+            wf_append(choices,
+                      json_pack("{s:s s:s s:b}", "value", meanings[one].name, "label",
+                                words_of(visit, one), "is_chosen", one == sheet->columns[i]));
         wf_append(
             columns,
             json_pack("{s:i s:o s:o s:s s:s}", "place", (int)i + 1, "samples", samples, "choices",
                       choices, "begins",
                       json_array_size(samples) ? json_string_value(json_array_get(samples, 0)) : "",
-                      "means",
-                      sheet->columns[i] ? apply_in(visit, meanings[sheet->columns[i]].value) : ""));
+                      "means", sheet->columns[i] ? words_of(visit, sheet->columns[i]) : ""));
     }
     wf_put(visit->model, "columns", columns);
     wf_put_flag(visit->model, "has_columns", true);
@@ -340,12 +375,18 @@ static void free_source(void *pointer)
     struct source *source = pointer;
     wf_buffer_fini(&source->bytes);
     wf_table_free(&source->table);
+    json_decref(source->model);
     g_free(source);
 }
 
 bool apply_read_sheet(struct visit *visit)
 {
     struct page *page = visit->page;
+    struct source *source = page_stashed(page);
+    if (source && source->model) /* The page runs again, after a question about the rows. */
+        return json_object_update(visit->model, source->model) == 0;
+    if (page_field(page, "row")[0])
+        return true;
     struct page_file file = page_upload(page, "file");
     const char *text = page_field(page, "text");
     bool is_pasted = !file.bytes.length && json_object_get(page->web.fields, "text");
@@ -360,7 +401,6 @@ bool apply_read_sheet(struct visit *visit)
         page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_LONG : TEXT_SHEET_LARGE);
     if (page_has_problems(page))
         return false;
-    struct source *source = page_stashed(page);
     if (!source) {
         source = g_new0(struct source, 1);
         wf_buffer_text(&source->bytes, sheet.has_tabs ? "sep=\t\n" : "");
@@ -376,5 +416,7 @@ bool apply_read_sheet(struct visit *visit)
         page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_UNREAD : TEXT_SHEET_UNREAD);
     wf_put_text(visit->model, "source",
                 is_pasted ? page_hidden(page, "text", text) : page_carry_upload(page, "file"));
+    if (!page_has_problems(page))
+        source->model = json_copy(visit->model);
     return !page_has_problems(page);
 }

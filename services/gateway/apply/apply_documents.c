@@ -205,7 +205,8 @@ bool apply_refuse_document(const struct wf_http_request *request, struct wf_http
                            struct wf_buffer *body)
 {
     if (response->status != 413 ||
-        !g_regex_match_simple("^/my/[A-Za-z0-9/._-]+/(documents|paste)$", request->path, 0, 0))
+        !g_regex_match_simple("^/(my|renew)/[A-Za-z0-9/._-]+/(documents|paste)$", request->path, 0,
+                              0))
         return false;
     wf_buffer_clear(body);
     wf_buffer_format(body, "%s?" APPLY_TOO_LARGE "=yes", request->path);

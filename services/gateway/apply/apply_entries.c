@@ -1,6 +1,7 @@
 /* Education, work, training, and reflective supervision.  See SPEC-applicants.md, "The task list". */
 #include "apply_trainings.h"
 #include "import_typed.h"
+#include "wf_hours.h"
 #include "wf_locale.h"
 #include "wf_sealed_text.h"
 
@@ -241,6 +242,11 @@ static const struct apply_kind *open_kind(struct page *page, struct visit *visit
             continue;
         apply_add_section(visit, kind->name);
         wf_put_text(visit->model, "of", kind->name);
+        wf_put_text(visit->model, "form_url",
+                    page_format(page, "%s/entry?of=%s", visit->url, kind->name));
+        wf_put_text(visit->model, "list_url",
+                    page_format(page, "%s/entries?of=%s", visit->url, kind->name));
+        wf_put_text(visit->model, "item_field", "item");
         int32_t within =
             visit->edition->categories[wf_number_in(visit->model, "category")].rsc_months_max;
         if (kind->message == WF_MESSAGE_RSC_ADDED && within &&
@@ -257,6 +263,29 @@ static const struct apply_kind *open_kind(struct page *page, struct visit *visit
 static const char *list_of(struct visit *visit, const struct apply_kind *kind)
 {
     return page_format(visit->page, "/entries?of=%s", kind->name);
+}
+
+static const char *first_day_of(const json_t *entry)
+{
+    return wf_text_in(entry, wf_text_in(entry, "fromOn")[0] ? "fromOn" : "completedOn");
+}
+
+json_t *apply_list(const struct visit *visit, const json_t *entries)
+{
+    json_t *kept = json_array();
+    struct wf_hours hours = {0};
+    FOR_EACH_IN (entry, entries) {
+        size_t place = json_array_size(kept);
+        if (wf_flag_in(entry, "dropped"))
+            continue;
+        while (place > 0 &&
+               strcmp(first_day_of(json_array_get(kept, place - 1)), first_day_of(entry)) > 0)
+            place--;
+        (void)json_array_insert(kept, place, entry);
+        wf_hours_add(&hours, wf_hours_of(wf_number_in(entry, "hoursHundredths")));
+    }
+    return json_pack("{s:o s:i s:s}", "kept", kept, "count", (int)json_array_size(kept), "total",
+                     hours.hundredths ? apply_hours_words(visit, wf_hours_total(hours)) : "");
 }
 
 void apply_entries(struct page *page)
@@ -278,14 +307,9 @@ void apply_entries(struct page *page)
                    json_pack("{s:s}", "entryId", page_field(page, "remove"))))
         apply_done(&visit, list_of(&visit, kind), stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
     (void)apply_add_known(&visit, all);
-    json_t *kept = json_array(), *removed = json_array();
-    for (size_t i = json_array_size(all); i-- > 0;) {
-        json_t *entry = json_array_get(all, i);
-        if (strcmp(wf_text_in(entry, "kind_of_entry"), kind->name) == 0)
-            (void)json_array_append(wf_flag_in(entry, "dropped") ? removed : kept, entry);
-    }
-    wf_put(visit.model, "kept", kept);
-    wf_put(visit.model, "removed", removed);
+    wf_put(visit.model, "list", apply_list(&visit, all));
+    wf_put_flag(visit.model, "has_entries", ANY_IN(one, all, !wf_flag_in(one, "dropped")));
+    wf_put(visit.model, "removed", THOSE_IN(one, all, wf_flag_in(one, "dropped")));
     apply_show(&visit, "apply_entries.html", wf_text_in(visit.model, "heading"));
 }
 
@@ -343,6 +367,10 @@ void apply_entry(struct page *page)
     wf_put(visit.model, "fields", apply_fields(&visit, kind->name));
     wf_put_flag(visit.model, "names_any", page_field(page, "competencies")[0]);
     wf_put_flag(visit.model, "edits", old);
+    wf_put_text(visit.model, "item", item);
+    wf_put_flag(visit.model, "has_hours",
+                kind->message == WF_MESSAGE_TRAINING_ADDED ||
+                    kind->message == WF_MESSAGE_RSC_ADDED);
     wf_put_flag(visit.model, "has_transcript",
                 wf_flag_in(old, "official") || wf_flag_in(old, "unofficial"));
     wf_put_flag(visit.model, "has_official", wf_flag_in(old, "official"));

@@ -2,7 +2,9 @@
 #include "apply.h"
 
 #include "import_typed.h"
+#include "renew.h"
 #include "wf_category_names.h"
+#include "wf_labels.h"
 
 #include "apply_texts.def"
 
@@ -18,27 +20,40 @@ enum type {
     NUMBER,
     CHOICE,
     ENDORSEMENT,
+    SUPERVISOR,
     YES_NO,
     FLAG
 };
 enum { EARLIEST_YEAR = 1950, HOURS_MOST = 999999 /* hundredths */ };
 
 static const struct field {
-    const char *kind, *name, *group, *words;
+    const char *kind;
+    const char *name, *renewal_name; /* "" if that form lacks the field */
+    const char *group, *words;
     enum type type;
     bool is_needed;
     size_t most;
 } fields[] = {
 #define FIELD(kind, type, name, is_needed, most, group, label)                                     \
-    {#kind, #name, group, label, type, is_needed, most},
-#define HINT(name, sentence) {"", #name, "", sentence, HINT_ROW, false, 0},
+    {#kind, #name, "", group, label, type, is_needed, most},
+#define SHARED(kind, type, name, renewal_name, is_needed, most, group, label)                      \
+    {#kind, #name, #renewal_name, group, label, type, is_needed, most},
+#define RENEWAL(kind, type, name, is_needed, label)                                                \
+    {#kind, "", #name, "", label, type, is_needed, 0},
+#define HINT(name, sentence) {"", #name, "", "", sentence, HINT_ROW, false, 0},
 #include "apply_fields.def"
     {0}};
 
-static const struct field *next_of(const char *kind, const struct field *after)
+static const char *key_of(const struct visit *visit, const struct field *field)
+{
+    return visit->renewal ? field->renewal_name : field->name;
+}
+
+static const struct field *next_of(const struct visit *visit, const char *kind,
+                                   const struct field *after)
 {
     for (const struct field *field = after ? after + 1 : fields; field->name; field++) {
-        if (strcmp(field->kind, kind) == 0)
+        if (strcmp(field->kind, kind) == 0 && key_of(visit, field)[0])
             return field;
     }
     return NULL;
@@ -68,12 +83,19 @@ static json_t *choices_of(const struct visit *visit, const struct field *field)
                          apply_in(visit, TEXT_NO));
     if (field->type == ENDORSEMENT)
         return all_endorsements(visit);
+    if (field->type == SUPERVISOR)
+        return json_copy(json_object_get(visit->model, "supervisors"));
+    if (visit->renewal && strcmp(field->renewal_name, "topic") == 0)
+        return renew_topics(visit->renewal, field->kind);
     return field->type == CHOICE ? apply_choices(visit, field->group) : NULL;
 }
 
-/* No one can be asked to type the name of a supervisor whom the form does not show. */
+/* No one can be asked to type the name of a supervisor whom the form does not show.  No reviewer reads a
+ * renewal's hours, so they need no title. */
 static bool is_needed(const struct visit *visit, const struct field *field)
 {
+    if (visit->renewal && strcmp(field->name, "title") == 0)
+        return false;
     return field->is_needed && !(strcmp(field->name, "providerName") == 0 &&
                                  wf_flag_in(visit->model, "hides_supervisor"));
 }
@@ -143,7 +165,7 @@ static void read_choice(struct visit *visit, const struct field *field, const ch
 void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
 {
     struct page *page = visit->page;
-    for (const struct field *field = NULL; (field = next_of(kind, field));) {
+    for (const struct field *field = NULL; (field = next_of(visit, kind, field));) {
         const char *typed = page_field(page, field->name);
         bool is_choice = field->type >= CHOICE;
         if (field->type == FLAG)
@@ -174,7 +196,7 @@ void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entr
     json_t *stored =
         json_pack("{s:{s:s}}", "removed", "words",
                   wf_flag_in(entry, "dropped") ? apply_in(visit, TEXT_IS_REMOVED) : "");
-    for (const struct field *field = NULL; (field = next_of(kind, field));) {
+    for (const struct field *field = NULL; (field = next_of(visit, kind, field));) {
         bool is_cleared = field->type == FLAG && !wf_flag_in(entry, field->name);
         const char *text =
             is_cleared ? "" : page_own(page, import_as_typed(entry, field->name, page->web.locale));
@@ -189,25 +211,48 @@ void apply_fill_fields(struct visit *visit, const char *kind, const json_t *entr
     apply_merge(visit, stored);
 }
 
+/* NULL: there is no supervisor to pick from. */
+static json_t *field_model(struct visit *visit, const struct field *field, const char *suffix)
+{
+    static const char *const shapes[] = {[TEXT] = "is_text",         [PROSE] = "is_prose",
+                                         [EMAIL] = "is_email",       [DATE] = "is_date",
+                                         [DAY_OR_MONTH] = "is_text", [HOURS] = "is_text",
+                                         [WEEK] = "is_figure",       [NUMBER] = "is_figure",
+                                         [CHOICE] = "is_select",     [ENDORSEMENT] = "is_select",
+                                         [SUPERVISOR] = "is_select", [YES_NO] = "is_select",
+                                         [FLAG] = "is_box"};
+    struct page *page = visit->page;
+    const char *key = page_format(page, "%s%s", key_of(visit, field), suffix);
+    json_auto_t *choices = choices_of(visit, field);
+    /* While the list cannot be had, the form must still keep what was picked. */
+    if (field->type == SUPERVISOR && !choices && page_field(page, key)[0])
+        choices = json_pack("[{s:s s:s}]", "value", page_field(page, key), "label",
+                            apply_in(visit, TEXT_PICKED));
+    if (field->type == SUPERVISOR && json_array_size(choices) == 0)
+        return NULL;
+    bool has_hint = field[1].name && field[1].type == HINT_ROW;
+    return json_pack("{s:s s:s s:s s:s s:s s:s s:b s:b s:b s:O*}", "key", key, "label",
+                     apply_in(visit, field->words), "hint",
+                     has_hint ? apply_in(visit, field[1].words) : "", "value",
+                     page_field(page, key), "problem", page_error_of(page, key), "marks",
+                     page_invalid_of(page, key), "is_optional", !is_needed(visit, field), "is_pick",
+                     field->type == SUPERVISOR, shapes[field->type], true, "choices", choices);
+}
+
 json_t *apply_fields(struct visit *visit, const char *kind)
 {
-    static const char *const shapes[] = {
-        [TEXT] = "is_text",          [PROSE] = "is_prose",       [EMAIL] = "is_email",
-        [DATE] = "is_date",          [DAY_OR_MONTH] = "is_text", [HOURS] = "is_text",
-        [WEEK] = "is_figure",        [NUMBER] = "is_figure",     [CHOICE] = "is_select",
-        [ENDORSEMENT] = "is_select", [YES_NO] = "is_select",     [FLAG] = "is_box"};
-    struct page *page = visit->page;
     json_t *list = json_array();
-    for (const struct field *field = NULL; (field = next_of(kind, field));) {
-        bool has_hint = field[1].name && field[1].type == HINT_ROW;
-        json_t *row = json_pack(
-            "{s:s s:s s:s s:s s:s s:s s:b s:b}", "key", field->name, "label",
-            apply_in(visit, field->words), "hint", has_hint ? apply_in(visit, field[1].words) : "",
-            "value", page_field(page, field->name), "problem", page_error_of(page, field->name),
-            "marks", page_invalid_of(page, field->name), "is_optional", !is_needed(visit, field),
-            shapes[field->type], true);
-        wf_put(row, "choices", choices_of(visit, field));
-        wf_append(list, row);
+    for (const struct field *field = NULL; (field = next_of(visit, kind, field));)
+        wf_append(list, field_model(visit, field, ""));
+    return list;
+}
+
+json_t *apply_supervisor_fields(struct visit *visit, const char *suffix)
+{
+    json_t *list = json_array();
+    for (const struct field *field = NULL; (field = next_of(visit, "rsc", field));) {
+        if (g_str_has_prefix(key_of(visit, field), "supervisor"))
+            wf_append(list, field_model(visit, field, suffix));
     }
     return list;
 }
@@ -216,11 +261,14 @@ json_t *apply_facts(struct visit *visit, const json_t *entry)
 {
     json_t *facts = json_array();
     for (const struct field *field = NULL;
-         (field = next_of(wf_text_in(entry, "kind_of_entry"), field));) {
+         (field = next_of(visit, wf_text_in(entry, "kind_of_entry"), field));) {
         const char *text = wf_text_in(entry, field->name);
         bool is_heading =
             strcmp(field->name, "title") == 0 || strcmp(field->name, "providerName") == 0;
-        if (text[0] && field->type <= EMAIL && !is_heading)
+        bool is_format = strcmp(field->name, "format") == 0;
+        if (is_format && text[0])
+            text = apply_in(visit, wf_label(field->group, text, ""));
+        if (text[0] && (field->type <= EMAIL || is_format) && !is_heading)
             wf_append(facts, json_pack("{s:s s:s}", "label", apply_in(visit, field->words), "words",
                                        text));
     }

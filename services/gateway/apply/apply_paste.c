@@ -1,4 +1,4 @@
-/* Shows the trainings of a spreadsheet as they were understood, and saves them.
+/* Shows the rows of a spreadsheet as they were understood, and saves them: an application's trainings, or a renewal's hours.
  * See SPEC-applicants.md, "Trainings from a spreadsheet".
  *
  * Nothing is stored in between: each row's cells are fields of the form, which is judged anew whenever it is sent. */
@@ -7,27 +7,34 @@
 #include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
+#include "renew.h"
 #include "wf_hours.h"
 #include "wf_locale.h"
 #include "wf_payload.h"
 
 #include "apply_texts.def"
 #include "apply_trainings_texts.def"
+#include "renew_texts.def"
 
 enum { ROWS_MOST = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MOST = 208000 };
 enum { HOURS_USUAL_OF_UNITS = 1200 /* one answer covers all CEUs, and may not fit each row */ };
+enum { SUPERVISORS_MAX = 10 /* each may become a record and a question for the coordinator */ };
+enum { DAY_HUNDREDTHS = 2400 };
 enum { ROOM_LITTLE = 20 /* entries: from here on, the page says how many are left */ };
 
 struct paste {
     struct visit *visit;
-    json_t *known;  /* the application's entries, and then the rows that will be added */
-    json_t *topics; /* the choices */
+    struct renewal *renewal; /* the visit's, or NULL */
+    json_t *known;           /* the entries on record, and then the rows that will be added */
+    json_t *topics;          /* the choices */
+    json_t *named;           /* a question for each supervisor of the rows */
     int dates;
     int64_t room;
     struct wf_hours hours;
-    bool lacks_order, lacks_unit;
-    const char *number; /* of the row that is being read */
-    json_t *row, *data; /* as it is shown, and as it is sent */
+    bool lacks_order, lacks_unit, lacks_topic;
+    struct import_range days; /* of the row, once it has a "completedOn" */
+    const char *number;       /* of the row that is being read */
+    json_t *row, *data;       /* as it is shown, and as it is sent */
 };
 
 static const char *name_of(const struct paste *paste, const char *cell)
@@ -71,6 +78,7 @@ static void survey_dates(struct paste *paste, const json_t *numbers)
     FOR_EACH_IN (number, numbers) {
         paste->number = json_string_value(number);
         seen[import_day_order(cell_of(paste, "day"))] = true;
+        seen[import_day_order(cell_of(paste, "began"))] = true;
     }
     if (answer[0])
         paste->dates = strcmp(answer, "day") == 0 ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
@@ -78,11 +86,10 @@ static void survey_dates(struct paste *paste, const json_t *numbers)
         paste->dates = seen[IMPORT_DAY_FIRST] ? IMPORT_DAY_FIRST : IMPORT_MONTH_FIRST;
 }
 
-/* A training of several days was completed on the last. */
-static void read_day(struct paste *paste)
+static void ask_order(struct paste *paste, const char *cell)
 {
     struct visit *visit = paste->visit;
-    const char *cell = cell_of(paste, "day"), *locale = visit->page->web.locale;
+    const char *locale = visit->page->web.locale;
     struct import_range days, other;
     if (import_range_read(cell, IMPORT_DATES_UNKNOWN, &days, &other) == IMPORT_DAY_EITHER &&
         (!paste->dates || page_field(visit->page, "dates")[0])) {
@@ -92,10 +99,48 @@ static void read_day(struct paste *paste)
                          wf_day(locale, shows_last ? days.last : days.first), "day_first",
                          wf_day(locale, shows_last ? other.last : other.first)));
     }
+}
+
+/* A renewal keeps all the days of a row.  As on its form, a month lasts to its end, or through today. */
+static void keep_days(struct paste *paste, struct import_range days)
+{
+    struct visit *visit = paste->visit;
+    const char *cell = cell_of(paste, "began");
+    struct import_range began = days;
+    enum import_day read = import_range_read(cell, paste->dates, &began, &(struct import_range){0});
+    if (wf_flag_in(paste->data, "monthOnly"))
+        days.last = MIN(wf_date_add_months(days.first, 1) - 1, visit->today);
+    if (read == IMPORT_DAY_EITHER) {
+        ask_order(paste, cell);
+        paste->lacks_order = true;
+        (void)json_object_del(paste->data, "completedOn");
+    } else if (cell[0] && read != IMPORT_DAY_GOOD && !import_month_read(cell, &began.first)) {
+        complain(paste, "began", TEXT_RENEW_ENTER_DAY_OR_MONTH);
+    } else if (cell[0] && began.first > days.last) {
+        complain(paste, "began", TEXT_RENEW_REVERSED);
+    } else if (cell[0]) {
+        days.first = began.first;
+    }
+    paste->days = days;
+    wf_put_text(paste->data, "fromOn", apply_iso(visit, days.first));
+    wf_put_text(paste->data, "untilOn", apply_iso(visit, days.last));
+    wf_put_flag(paste->row, "is_span",
+                strcmp(wf_text_in(paste->data, "fromOn"), wf_text_in(paste->data, "completedOn")) <
+                    0);
+}
+
+/* A training of several days was completed on the last. */
+static void read_day(struct paste *paste)
+{
+    struct visit *visit = paste->visit;
+    const char *cell = cell_of(paste, "day");
+    struct import_range days, other;
+    ask_order(paste, cell);
     enum import_day read = import_range_read(cell, paste->dates, &days, &other);
     wf_date day = days.last;
     if (read == IMPORT_DAY_WRONG && import_month_read(cell, &day)) {
         read = IMPORT_DAY_GOOD;
+        days.first = days.last = day;
         wf_put_flag(paste->data, "monthOnly", true);
     }
     if (read == IMPORT_DAY_EITHER)
@@ -106,6 +151,8 @@ static void read_day(struct paste *paste)
         complain(paste, "day", TEXT_DAY_AHEAD);
     else
         wf_put_text(paste->data, "completedOn", apply_iso(visit, day));
+    if (paste->renewal && json_object_get(paste->data, "completedOn"))
+        keep_days(paste, days);
 }
 
 int32_t apply_units_in(const char *cell)
@@ -153,28 +200,78 @@ static void read_words(struct paste *paste, const char *cell, size_t most)
     wf_put_optional(paste->data, cell, cell_of(paste, cell));
 }
 
-/* The rules count some topics apart, so a title that suggests one is never filed under the topic for all rows. */
-static void read_topic(struct paste *paste)
+/* The choice that the row's own words name, or NULL.  *read is IMPORT_NO_TOPIC if they leave a doubt. */
+static const json_t *topic_said(struct paste *paste, enum import_topic *read)
 {
     static const char *const codes[IMPORT_TOPIC_COUNT] = {
         [IMPORT_DIVERSITY] = "TRAINING_DEI", [IMPORT_PROVIDING] = "TRAINING_GIVING_RSC"};
+    const char *said = cell_of(paste, "said"), *title = cell_of(paste, "title");
+    const json_t *named = wf_list_find(paste->topics, "label", said);
+    *read = import_pasted_topic(said, title);
+    if (!paste->renewal)
+        return codes[*read] ? wf_list_find(paste->topics, "value", codes[*read]) : named;
+    enum import_topic kind = import_pasted_kind(said, title);
+    if (!kind && *read == IMPORT_NO_TOPIC && named == json_array_get(paste->topics, 0))
+        return NULL; /* It is called a training, but its title suggests a special topic. */
+    return named ? named : wf_list_find(paste->topics, "value", import_topic_name(kind));
+}
+
+/* The rules count some topics apart, so a title that suggests one is never filed under the topic for all rows.  A row
+ * without a title may as well be supervision, so such rows have a question of their own. */
+static void read_topic(struct paste *paste)
+{
     struct visit *visit = paste->visit;
-    const char *said = cell_of(paste, "said");
-    enum import_topic read = import_pasted_topic(said, cell_of(paste, "title"));
-    const json_t *topic = wf_list_find(paste->topics, "value", cell_of(paste, "topic"));
-    if (!topic)
-        topic = codes[read] ? wf_list_find(paste->topics, "value", codes[read])
-                            : wf_list_find(paste->topics, "label", said);
+    enum import_topic read = IMPORT_NO_TOPIC;
+    const json_t *said = topic_said(paste, &read),
+                 *topic = wf_list_find(paste->topics, "value", cell_of(paste, "topic"));
+    topic = topic ? topic : said;
     wf_put_flag(paste->row, "own_topic", topic != NULL);
     if (!topic && read == IMPORT_NO_TOPIC) {
-        complain(paste, "topic", TEXT_ROW_OWN_TOPIC);
+        complain(paste, "topic", paste->renewal ? TEXT_ROW_WHICH_KIND : TEXT_ROW_OWN_TOPIC);
+    } else if (!topic && paste->renewal && !cell_of(paste, "title")[0]) {
+        topic = wf_list_find(paste->topics, "value", page_field(visit->page, "untitled"));
+        paste->lacks_topic |= !topic;
+        wf_put_flag(visit->model, "asks_untitled", true);
     } else if (!topic) {
         topic = wf_list_find(paste->topics, "value", page_field(visit->page, "topic"));
-        topic = topic ? topic : wf_list_find(paste->topics, "value", "TRAINING_IMH");
+        topic = topic ? topic : json_array_get(paste->topics, 0);
         wf_put_flag(visit->model, "asks_topic", true);
     }
     wf_put_optional(paste->data, "topic", wf_text_in(topic, "value"));
     wf_put_text(paste->row, "topic_words", wf_text_in(topic, "label"));
+    if (wf_flag_in(topic, "is_supervision")) {
+        wf_put_flag(paste->data, "is_supervision", true);
+        wf_put_flag(paste->row, "is_supervision", true);
+    }
+}
+
+/* One question covers all rows with the same name.  It proposes the one supervisor whom the person has named so before. */
+static json_t *question_about(struct paste *paste, const char *name)
+{
+    struct visit *visit = paste->visit;
+    struct page *page = visit->page;
+    const char *suffix =
+        apply_id_for(visit, page_own(page, g_utf8_casefold(name, -1)), "") + strlen("P");
+    json_t *question = wf_list_find(paste->named, "suffix", suffix);
+    if (question || json_array_size(paste->named) > SUPERVISORS_MAX)
+        return question;
+    question = json_pack("{s:s s:s}", "suffix", suffix, "as_written", name);
+    wf_append(paste->named, question);
+    renew_propose_supervisor(paste->renewal, name, suffix);
+    wf_put(question, "who", json_incref(renew_read_supervisor(paste->renewal, suffix)));
+    wf_put(question, "fields", apply_supervisor_fields(visit, suffix));
+    return question;
+}
+
+/* In a row of supervision, the column of presenters has the supervisor.  Peers need none. */
+static void read_supervisor(struct paste *paste)
+{
+    const char *name = cell_of(paste, "presenter");
+    if (!name[0] && strcmp(wf_text_in(paste->data, "topic"), import_topic_name(IMPORT_PEER)) == 0)
+        return;
+    const char *id = wf_text_in(json_object_get(question_about(paste, name), "who"), "id");
+    wf_put_optional(paste->data, "providerId", id);
+    wf_put_flag(paste->row, "lacks_supervisor", !id[0]);
 }
 
 /* ---- a row ---- */
@@ -184,26 +281,81 @@ static bool has_same(const json_t *one, const json_t *other, const char *name)
     return json_equal(json_object_get(one, name), json_object_get(other, name));
 }
 
+static bool shares_a_day(const json_t *one, const json_t *data)
+{
+    if (!json_object_get(data, "fromOn"))
+        return json_object_get(one, "topic") && has_same(one, data, "completedOn");
+    return strcmp(wf_text_in(one, "fromOn"), wf_text_in(data, "untilOn")) <= 0 &&
+           strcmp(wf_text_in(data, "fromOn"), wf_text_in(one, "untilOn")) <= 0;
+}
+
+/* Rows of a renewal may lack a title, so the presenter or supervisor tells them apart too. */
+static const char *id_of(struct paste *paste)
+{
+    struct page *page = paste->visit->page;
+    const char *words = cell_of(paste, "title");
+    char plain[WF_MOST_training_added_title + 1];
+    import_plain(paste->renewal ? page_join(page, words, " ", cell_of(paste, "presenter")) : words,
+                 plain, sizeof plain);
+    const char *figures = page_format(page, "%s %d", wf_text_in(paste->data, "completedOn"),
+                                      (int)wf_number_in(paste->data, "hoursHundredths"));
+    return page_format(page, "%s%s", paste->renewal ? RENEW_OWN : "",
+                       apply_id_for(paste->visit, plain, figures) + strlen("P-"));
+}
+
 /* The ID comes from the title, the day, and the hours, so a row is found again even after its entry was changed. */
-static const json_t *find_twin(struct paste *paste, bool *is_alike)
+static const json_t *find_twin(struct paste *paste)
 {
     json_t *data = paste->data;
-    char plain[WF_MOST_training_added_title + 1];
-    import_plain(wf_text_in(data, "title"), plain, sizeof plain);
-    const char *figures = page_format(paste->visit->page, "%s %d", wf_text_in(data, "completedOn"),
-                                      (int)wf_number_in(data, "hoursHundredths"));
-    wf_put_text(data, "entryId", apply_id_for(paste->visit, plain, figures) + strlen("P-"));
     const json_t *twin = NULL;
+    wf_put_text(data, "entryId", id_of(paste));
     FOR_EACH_IN (one, paste->known) {
-        bool fits = json_object_get(one, "topic") && has_same(one, data, "completedOn") &&
-                    apply_titles_fit(one, data);
-        bool is_same =
-            fits && has_same(one, data, "hoursHundredths") && wf_text_in(one, "title")[0];
+        bool is_same = shares_a_day(one, data) && has_same(one, data, "hoursHundredths") &&
+                       (has_same(one, data, "completedOn") || has_same(one, data, "fromOn")) &&
+                       wf_text_in(one, "title")[0] && wf_text_in(data, "title")[0] &&
+                       apply_titles_fit(one, data);
         if ((is_same || has_same(one, data, "entryId")) && (!twin || wf_flag_in(twin, "dropped")))
             twin = one;
-        *is_alike |= fits && !wf_flag_in(one, "dropped");
     }
     return twin;
+}
+
+static bool has_alike(const struct paste *paste)
+{
+    const json_t *data = paste->data;
+    bool is_supervision = wf_flag_in(data, "is_supervision");
+    return ANY_IN(one, paste->known,
+                  shares_a_day(one, data) && !wf_flag_in(one, "dropped") &&
+                      wf_flag_in(one, "is_supervision") == is_supervision &&
+                      (is_supervision || apply_titles_fit(one, data)));
+}
+
+static const char *why_not_again(const struct paste *paste, const json_t *twin)
+{
+    if (!json_object_get(twin, "kind_of_entry"))
+        return TEXT_ROW_REPEATS;
+    return paste->renewal ? TEXT_ROW_AMONG_HOURS : TEXT_ROW_ENTERED;
+}
+
+/* Asks now about what the person's record would refuse, since by then other rows would be saved.  Returns why the row is
+ * not added, or NULL. */
+static const char *judge_for_renewal(struct paste *paste)
+{
+    const json_t *data = paste->data;
+    wf_date since = renew_hours_from(paste->renewal);
+    if (paste->days.first < since)
+        complain(paste, cell_of(paste, "began")[0] ? "began" : "day",
+                 renew_say_since(paste->renewal, TEXT_RENEW_TOO_EARLY));
+    if (wf_number_in(data, "hoursHundredths") >
+        (int64_t)DAY_HUNDREDTHS * (paste->days.last - paste->days.first + 1))
+        complain(paste, "hours", TEXT_RENEW_TOO_MANY_HOURS);
+    const json_t *other =
+        FIRST_IN(one, paste->known, has_same(one, data, "providerId") && shares_a_day(one, data));
+    if (other && has_same(other, data, "fromOn") && has_same(other, data, "hoursHundredths"))
+        return why_not_again(paste, other);
+    if (other)
+        complain(paste, "day", TEXT_RENEW_OVERLAP);
+    return NULL;
 }
 
 static bool asks_for(const struct paste *paste, const char *code)
@@ -217,6 +369,8 @@ static const char *why_uncounted(const struct paste *paste)
     const char *topic = wf_text_in(paste->data, "topic");
     struct visit *visit = paste->visit;
     wf_date year_ago = wf_date_add_months(visit->today, -12);
+    if (paste->renewal)
+        return NULL;
     if (asks_for(paste, "recent-training"))
         return strcmp(wf_text_in(paste->data, "completedOn"), apply_iso(visit, year_ago)) >= 0
                    ? NULL
@@ -251,39 +405,60 @@ static bool is_whole(const struct paste *paste)
            json_object_get(paste->data, "hoursHundredths");
 }
 
+static bool is_ready(const struct paste *paste)
+{
+    return is_whole(paste) && json_object_get(paste->data, "topic") &&
+           !wf_flag_in(paste->row, "lacks_supervisor");
+}
+
+static void ask_about_doubts(struct paste *paste, bool was_removed)
+{
+    const char *split = cell_of(paste, "split");
+    if (was_removed)
+        doubt(paste, TEXT_ROW_REMOVED);
+    else if (is_ready(paste) && has_alike(paste))
+        doubt(paste, paste->renewal ? TEXT_ROW_SHARES_DAYS : TEXT_ROW_ALIKE);
+    if (split[0])
+        doubt(paste, strcmp(split, "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
+    if (wf_number_in(paste->data, "hoursHundredths") >
+        (apply_units_in(cell_of(paste, "hours")) ? HOURS_USUAL_OF_UNITS : HOURS_USUAL))
+        doubt(paste, TEXT_ROW_MANY_HOURS);
+}
+
 /* Returns why the row is not added, or NULL. */
 static const char *judge(struct paste *paste)
 {
-    bool is_alike = false;
     if (cell_of(paste, "skip")[0])
         return TEXT_ROW_LEFT_OUT;
     if (is_total(paste))
         return TEXT_ROW_TOTAL;
-    if (!cell_of(paste, "title")[0])
+    if (!cell_of(paste, "title")[0] && !paste->renewal)
         complain(paste, "title", TEXT_ROW_NO_TITLE);
     read_words(paste, "title", WF_MOST_training_added_title);
     read_day(paste);
+    if (json_object_get(paste->data, "fromOn") &&
+        paste->days.last < renew_hours_from(paste->renewal))
+        return renew_say_since(paste->renewal, TEXT_ROW_BEFORE);
     read_hours(paste);
-    const json_t *twin = is_whole(paste) ? find_twin(paste, &is_alike) : NULL;
+    const json_t *twin = is_whole(paste) ? find_twin(paste) : NULL;
     if (twin && !wf_flag_in(twin, "dropped"))
-        return json_object_get(twin, "kind_of_entry") ? TEXT_ROW_ENTERED : TEXT_ROW_REPEATS;
+        return why_not_again(paste, twin);
     read_topic(paste);
-    read_words(paste, "presenter", WF_MOST_training_added_presenter);
+    if (wf_flag_in(paste->data, "is_supervision"))
+        read_supervisor(paste);
+    else
+        read_words(paste, "presenter", WF_MOST_training_added_presenter);
     read_words(paste, "description", WF_MOST_training_added_description);
-    if (twin || is_alike)
-        doubt(paste, twin ? TEXT_ROW_REMOVED : TEXT_ROW_ALIKE);
-    if (cell_of(paste, "split")[0])
-        doubt(paste,
-              strcmp(cell_of(paste, "split"), "marked") == 0 ? TEXT_ROW_MARKED : TEXT_ROW_SPLIT);
-    if (wf_number_in(paste->data, "hoursHundredths") >
-        (apply_units_in(cell_of(paste, "hours")) ? HOURS_USUAL_OF_UNITS : HOURS_USUAL))
-        doubt(paste, TEXT_ROW_MANY_HOURS);
+    const char *left_out = paste->renewal && is_whole(paste) ? judge_for_renewal(paste) : NULL;
+    if (left_out)
+        return left_out;
+    ask_about_doubts(paste, twin != NULL);
     if (twin) {
         wf_put_text(paste->data, "entryId", wf_text_in(twin, "entryId"));
         wf_put(paste->data, "competencies", json_copy(json_object_get(twin, "competencies")));
     }
     paste->room -= !twin;
-    if (is_whole(paste))
+    if (is_ready(paste))
         wf_hours_add(&paste->hours, wf_hours_of(wf_number_in(paste->data, "hoursHundredths")));
     (void)json_array_append(paste->known, paste->data);
     return NULL;
@@ -292,7 +467,7 @@ static const char *judge(struct paste *paste)
 static json_t *read_row(struct paste *paste)
 {
     static const char *const cells[] = {"title", "day",  "hours", "presenter", "description",
-                                        "topic", "sure", "said",  "split"};
+                                        "topic", "sure", "said",  "split",     "began"};
     struct visit *visit = paste->visit;
     paste->data = json_object();
     paste->row = json_pack("{s:s s:o s:s s:b}", "n", paste->number, "data", paste->data,
@@ -300,7 +475,7 @@ static json_t *read_row(struct paste *paste)
     const char *left_out = judge(paste), *uncounted = why_uncounted(paste);
     wf_put_text(paste->row, "left_out", left_out ? apply_in(visit, left_out) : "");
     wf_put_text(paste->row, "uncounted", uncounted ? apply_in(visit, uncounted) : "");
-    wf_put_flag(paste->row, "is_ready", !left_out && is_whole(paste));
+    wf_put_flag(paste->row, "is_ready", !left_out && is_ready(paste));
     for (size_t i = 0; i < G_N_ELEMENTS(cells); i++) {
         const char *name = name_of(paste, cells[i]);
         wf_put(paste->row, page_format(visit->page, "its_%s", cells[i]),
@@ -321,6 +496,10 @@ static void ask_about_all(const struct paste *paste)
         page_problem(page, "dates", TEXT_WHICH_ORDER);
     if (paste->lacks_unit)
         page_problem(page, "unit", TEXT_WHICH_UNIT);
+    if (paste->lacks_topic)
+        page_problem(page, "untitled", TEXT_WHICH_KIND);
+    if (json_array_size(paste->named) > SUPERVISORS_MAX)
+        page_problem(page, "send", TEXT_MANY_SUPERVISORS);
     if (paste->room < 0)
         page_problem(page, "send",
                      page_say(page, apply_in(paste->visit, TEXT_NO_ROOM),
@@ -328,20 +507,35 @@ static void ask_about_all(const struct paste *paste)
                               {"over", page_format(page, "%d", (int)-paste->room)}));
 }
 
-static void save(struct visit *visit, const json_t *rows)
+static bool save_row(const struct paste *paste, json_t *data, unsigned number)
 {
+    if (paste->renewal)
+        return renew_save_row(paste->renewal, data, number);
+    return apply_act(paste->visit, (struct page_call){.message = WF_MESSAGE_TRAINING_ADDED,
+                                                      .data = json_copy(data),
+                                                      .number = number});
+}
+
+static void save(const struct paste *paste, const json_t *rows)
+{
+    struct visit *visit = paste->visit;
     bool is_saved = true, has_any = false;
+    FOR_EACH_IN (question, paste->named) {
+        if (!renew_add_supervisor(paste->renewal, json_object_get(question, "who")))
+            return;
+    }
     for (size_t i = 0; i < json_array_size(rows) && !page_has_problems(visit->page); i++) {
         const json_t *row = json_array_get(rows, i);
         if (!wf_flag_in(row, "is_ready"))
             continue;
         has_any = true;
-        is_saved &=
-            apply_act(visit, (struct page_call){.message = WF_MESSAGE_TRAINING_ADDED,
-                                                .data = json_copy(json_object_get(row, "data")),
-                                                .number = (unsigned)i});
+        is_saved &= save_row(paste, json_object_get(row, "data"), (unsigned)i);
     }
-    if (is_saved && !page_has_problems(visit->page))
+    if (!is_saved || page_has_problems(visit->page))
+        return;
+    if (paste->renewal)
+        renew_lead_back(paste->renewal, "hours");
+    else
         apply_done(visit, "/entries?of=training",
                    has_any ? TEXT_TRAININGS_SAVED : TEXT_NOTHING_NEW);
 }
@@ -369,9 +563,16 @@ static void preview(struct visit *visit, json_t *entries)
     struct page *page = visit->page;
     const json_t *numbers = page_fields(page, "row");
     struct paste paste = {.visit = visit,
+                          .renewal = visit->renewal,
                           .known = entries,
-                          .topics = apply_choices(visit, "topic"),
+                          .topics = visit->renewal ? renew_topics(visit->renewal, "")
+                                                   : apply_choices(visit, "topic"),
+                          .named = json_array(),
                           .room = APPLY_ENTRIES_MOST - (int64_t)json_array_size(entries)};
+    if (paste
+            .renewal) /* The person's record makes room by dropping old hours, so only it can tell. */
+        paste.room = INT32_MAX;
+    wf_put(visit->model, "named", paste.named);
     json_t *rows = json_array();
     wf_put(visit->model, "topics", paste.topics);
     wf_put(visit->model, "rows", rows);
@@ -384,7 +585,22 @@ static void preview(struct visit *visit, json_t *entries)
     ask_about_all(&paste);
     add_sum(&paste, rows);
     if (page_field(page, "save")[0])
-        save(visit, rows);
+        save(&paste, rows);
+}
+
+void apply_take_sheet(struct visit *visit, json_t *entries)
+{
+    struct page *page = visit->page;
+    if (page_field(page, APPLY_TOO_LARGE)[0])
+        page_problem(page, "file", TEXT_SHEET_LARGE);
+    else if (page->web.is_post && apply_read_sheet(visit))
+        preview(visit, entries);
+    /* Our own first questions are no mistakes of the applicant's, so they get no list of problems on top. */
+    if (wf_flag_in(visit->model, "has_columns") && !page_error_of(page, "send")[0] &&
+        (page_field(page, "reads")[0] || json_object_get(visit->model, "sum")))
+        wf_put(visit->model, "calm", json_pack("{s:b}", "has_problems", false));
+    wf_put_flag(visit->model, "only_asks",
+                !page_field(page, "save")[0] && page_field(page, "row")[0]);
 }
 
 void apply_paste(struct page *page)
@@ -393,15 +609,7 @@ void apply_paste(struct page *page)
     json_t *entries = apply_open_draft(page, &visit) ? apply_all_entries(&visit) : NULL;
     if (!entries)
         return;
-    if (page_field(page, APPLY_TOO_LARGE)[0])
-        page_problem(page, "file", TEXT_SHEET_LARGE);
-    else if (page->web.is_post && (page_field(page, "row")[0] || apply_read_sheet(&visit)))
-        preview(&visit, entries);
-    /* Our own first questions are no mistakes of the applicant's, so they get no list of problems on top. */
-    if (wf_flag_in(visit.model, "has_columns") && !page_error_of(page, "send")[0] &&
-        (page_field(page, "reads")[0] || json_object_get(visit.model, "sum")))
-        wf_put(visit.model, "calm", json_pack("{s:b}", "has_problems", false));
-    wf_put_flag(visit.model, "only_asks",
-                !page_field(page, "save")[0] && page_field(page, "row")[0]);
+    wf_put_text(visit.model, "list_url", page_format(page, "%s/entries?of=training", visit.url));
+    apply_take_sheet(&visit, entries);
     apply_show(&visit, "apply_paste.html", TEXT_PASTE);
 }

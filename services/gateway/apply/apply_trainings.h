@@ -13,11 +13,13 @@ enum { APPLY_ENTRIES_MOST = 200 /* intake's APPLICATION_ENTRIES */ };
 /* ---- apply_columns.c ---- */
 
 /* Turns the upload "file" or the field "text" into the fields of rows, such as "title7", and lists their numbers in the field
- * "row".  False: not yet, or the form has a problem, or a question about the model's "columns". */
+ * "row", unless the form has sent those.  False: not yet, or the form has a problem, or a question about the model's "columns". */
 bool apply_read_sheet(struct visit *visit);
 
 /* ---- apply_paste.c ---- */
 
+/* Reads what was sent into the model of apply_paste.html, and saves the rows if asked to.  `entries` are those on record. */
+void apply_take_sheet(struct visit *visit, json_t *entries);
 /* The hundredths of a cell such as "0.3 CEUs", or 0. */
 int32_t apply_units_in(const char *cell);
 

@@ -2,42 +2,81 @@
 #ifndef RENEW_H
 #define RENEW_H
 
-#include "gateway.h"
+#include "apply.h"
 #include "import_person_and_events.h"
 #include "wf_renew_link.h"
 
 #define RENEW_OWN "own-" /* begins the ID of hours that people entered, and so may remove */
 
-/* The details that the form for hours asks: X(field) */
-#define RENEW_DETAILS(X) X(title) X(presenter) X(frequency) X(description)
-
 /* What one run of a page knows. */
 struct renewal {
     struct page *page;
-    const char *path; /* "/renew/<token>", or "" */
+    struct visit visit; /* for the pages of hours, which an application shares */
+    const char *path;   /* "/renew/<token>", or "" */
     struct wf_link link;
     const struct wf_association *association; /* may be NULL */
     wf_date today;
     const json_t *person, *standing; /* as intake and renewal tell them */
     const json_t *hours;             /* the person's, with their details */
     const json_t *edited;            /* the one of them that the form is for, or NULL */
-    const json_t *again;             /* of hours that were typed: import_ask_alike() */
-    const char *seen;                /* page_merge() of the edited hours, or NULL */
     unsigned status;                 /* of the page, if not the usual one */
     bool has_new_language;           /* gateway_share_language() */
     bool has_applied;                /* for reinstatement, so `standing` is empty */
 };
 
+/* ---- renew_routes.c ---- */
+
+void renew_start(struct gateway *gateway);
+void renew_close(struct gateway *gateway);
+void renew_serve(struct gateway *gateway, const struct wf_http_request *request,
+                 const struct http_params *params, page_f *serve);
+/* Only someone whose link has not run out gets the room and the time for a spreadsheet. */
+void renew_admit_sheet(struct gateway *gateway, const struct http_params *params,
+                       struct wf_http_place *place);
+/* True if the link is valid, and both owners have answered. */
+bool renew_open(struct page *page, struct renewal *renewal);
+const char *renew_person(const struct renewal *renewal);
+/* These two return NULL while the answer has not come, and if its owner is away.  The first asks for a view of intake's
+ * people, and takes the arguments.  Without a key, an act must be safe to repeat. */
+json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t *arguments);
+const struct page_answer *renew_act(struct renewal *renewal, const char *id, struct page_call call);
+/* To the renewal page, which says what was `done`. */
+void renew_lead_back(struct renewal *renewal, const char *done);
+
+/* ---- renew_pages.c ---- */
+
+/* Draws the visit's model. */
+void renew_show(struct renewal *renewal, const char *name, const char *title);
 void renew_show_overview(struct renewal *renewal);
-/* A new object with the fields of the form, as the edited hours fill them; NULL if none are edited. */
-json_t *renew_typed(const struct renewal *renewal);
-void renew_show_hours(struct renewal *renewal);
 void renew_show_request(struct renewal *renewal);
 bool renew_lacks(const struct renewal *renewal, const char *requirement);
 /* What "Pay by card" would take, for pay_begin(); NULL: the page has no such button. */
 json_t *renew_card_fees(const struct renewal *renewal);
 bool renew_can_send(const struct renewal *renewal);
-bool renew_can_remove(const struct renewal *renewal, const json_t *entry);
-bool renew_can_edit(const struct renewal *renewal, const json_t *entry);
+
+/* ---- renew_hours.c: what the application's list, form, and spreadsheet need of a renewal ---- */
+
+/* The first day that counts; 0 if there is no renewal to count for. */
+wf_date renew_hours_from(const struct renewal *renewal);
+/* The text, with that day as its {{date}}. */
+const char *renew_say_since(const struct renewal *renewal, const char *text);
+/* A new [{value, label, is_supervision}] for "training", "rsc", or with "" both. */
+json_t *renew_topics(const struct renewal *renewal, const char *kind);
+/* A new array with an apply_list() of each kind that has entries. */
+json_t *renew_lists(struct renewal *renewal);
+void renew_remove_hours(struct renewal *renewal, const char *id);
+/* `data` is a spreadsheet's row, as apply_paste.c has read it.  True: it is stored. */
+bool renew_save_row(struct renewal *renewal, const json_t *data, unsigned number);
+
+/* ---- renew_supervisors.c.  The names of the fields end in `suffix`, as in apply_supervisor_fields(). ---- */
+
+/* Adds the "supervisors" to pick from to the model. */
+void renew_add_supervisors(struct renewal *renewal);
+/* Unless the form has answered, picks the one supervisor who has that name, or else types it. */
+void renew_propose_supervisor(struct renewal *renewal, const char *name, const char *suffix);
+/* {id}, with a name and an email if the record is yet to be made.  NULL: not yet, or the form has a problem. */
+json_t *renew_read_supervisor(struct renewal *renewal, const char *suffix);
+/* Makes that record if there is none.  False: not yet. */
+bool renew_add_supervisor(struct renewal *renewal, const json_t *who);
 
 #endif

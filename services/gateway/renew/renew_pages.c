@@ -2,7 +2,6 @@
 #include "renew.h"
 
 #include "page_mail.h"
-#include "page_merge.h"
 #include "pay.h"
 #include "renew_ethics.h"
 #include "wf_category_names.h"
@@ -34,42 +33,31 @@ bool renew_can_send(const struct renewal *renewal)
             renew_lacks(renewal, "no-sanction"));
 }
 
-bool renew_can_remove(const struct renewal *renewal, const json_t *entry)
-{
-    int64_t from = wf_number_in(renewal->standing, "hoursFrom");
-    return from != 0 && wf_number_in(entry, "from") >= from &&
-           g_str_has_prefix(wf_text_in(entry, "id"), RENEW_OWN);
-}
-
-/* The hours of a renewal that has been judged, which an audit asks about, are from before `hoursFrom`. */
-bool renew_can_edit(const struct renewal *renewal, const json_t *entry)
-{
-    json_auto_t *typed = import_hours_typed(entry);
-    return typed && renew_can_remove(renewal, entry);
-}
-
-static void put_format(json_t *model, const char *format)
-{
-    wf_put_flag(model, "is_single", strcmp(format, "TRAINING_SINGLE") == 0);
-    wf_put_flag(model, "is_series", strcmp(format, "TRAINING_SERIES") == 0);
-    wf_put_flag(model, "is_conference", strcmp(format, "TRAINING_CONFERENCE") == 0);
-}
-
 static void put_day(const struct renewal *renewal, json_t *model, const char *name, int64_t date)
 {
     wf_put_text(model, name, date != 0 ? wf_day(renewal->page->web.locale, (wf_date)date) : "");
 }
 
+void renew_show(struct renewal *renewal, const char *name, const char *title)
+{
+    unsigned usual = page_has_problems(renewal->page) ? 422 : 200;
+    json_t *model = renewal->visit.model;
+    wf_put_flag(model, "renews", true);
+    wf_put_text(model, "path", renewal->path);
+    wf_put_text(model, "list_url", renewal->path);
+    wf_put_text(model, "item_field", "entry");
+    wf_put_flag(model, "has_new_language", renewal->has_new_language);
+    page_show_status(renewal->page, renewal->status ? renewal->status : usual, name, title,
+                     json_incref(model));
+}
+
 /* Takes the model. */
 static void show(struct renewal *renewal, const char *name, json_t *model)
 {
-    unsigned usual = page_has_problems(renewal->page) ? 422 : 200;
-    wf_put_text(model, "path", renewal->path);
-    wf_put_flag(model, "has_new_language", renewal->has_new_language);
-    page_show_status(renewal->page, renewal->status ? renewal->status : usual, name,
-                     wf_flag_in(renewal->standing, "isReturn") ? TEXT_RENEW_RETURN_TITLE
-                                                               : TEXT_RENEW_TITLE,
-                     model);
+    (void)json_object_update_new(renewal->visit.model, model);
+    renew_show(renewal, name,
+               wf_flag_in(renewal->standing, "isReturn") ? TEXT_RENEW_RETURN_TITLE
+                                                         : TEXT_RENEW_TITLE);
 }
 
 /* ---- what is owed ---- */
@@ -202,63 +190,6 @@ static void put_hours_needed(const struct renewal *renewal, json_t *model)
     wf_put_flag(model, "is_short", is_short && !wf_flag_in(renewal->standing, "isAttested"));
 }
 
-static json_t *entry_model(const struct renewal *renewal, const json_t *entry)
-{
-    const char *locale = renewal->page->web.locale, *id = wf_text_in(entry, "id");
-    enum import_topic topic =
-        import_topic_of((int32_t)wf_number_in(entry, "topic"), wf_flag_in(entry, "peer"),
-                        wf_flag_in(entry, "reviewing"));
-    const json_t *not_counted =
-        json_object_get(json_object_get(renewal->standing, "notCounted"), id);
-    const char *doubt = wf_text_in(json_object_get(renewal->standing, "doubtTexts"),
-                                   wf_text_in(not_counted, "why"));
-    int64_t counted = wf_number_in(not_counted, "counted");
-    int64_t from = wf_number_in(entry, "from"), until = wf_number_in(entry, "until");
-    json_t *model =
-        json_pack("{s:s s:s s:s s:b}", "id", id, "label", wf_in(locale, import_topic_name(topic)),
-                  "supervisor", wf_text_in(entry, "provider"), "can_remove",
-                  renew_can_remove(renewal, entry));
-    wf_put_text(model, "amount",
-                wf_hundredths(wf_number_in(entry, "training") + wf_number_in(entry, "rsc"),
-                              wf_in(locale, TEXT_RENEW_HOUR), wf_in(locale, TEXT_RENEW_HOURS)));
-    wf_put_text(model, "doubt", doubt[0] ? wf_in(locale, doubt) : "");
-    wf_put_text(model, "would_count",
-                wf_text_in(json_object_get(json_object_get(renewal->standing, "wouldCount"),
-                                           wf_text_in(not_counted, "why")),
-                           wf_language_known(locale)));
-    wf_put_text(model, "counted",
-                counted > 0 ? wf_hundredths(counted, wf_in(locale, TEXT_RENEW_HOUR),
-                                            wf_in(locale, TEXT_RENEW_HOURS))
-                            : "");
-    if (!wf_text_in(entry, "provider")[0])
-        wf_put_text(model, "supervisor", wf_text_in(entry, "providerName"));
-#define X(name) wf_put_text(model, #name, wf_text_in(entry, #name));
-    RENEW_DETAILS(X)
-#undef X
-    put_format(model, wf_text_in(entry, "format"));
-    wf_put_flag(model, "is_unchecked", wf_text_in(entry, "uncheckedProvider")[0]);
-    wf_put_flag(model, "is_unconfirmed",
-                wf_flag_in(entry, "isUnconfirmed") &&
-                    strcmp(wf_text_in(not_counted, "why"), "provider") == 0);
-    wf_put_flag(model, "can_edit", renew_can_edit(renewal, entry));
-    put_day(renewal, model, "from", from);
-    put_day(renewal, model, "until", until > from ? until : 0);
-    return model;
-}
-
-static void put_entries(const struct renewal *renewal, json_t *model)
-{
-    const json_t *hours = renewal->hours;
-    json_t *entries = json_array();
-    FOR_EACH_IN (entry, hours) {
-        if (wf_number_in(entry, "until") >= wf_number_in(renewal->standing, "hoursFrom"))
-            wf_append(entries, entry_model(renewal, entry));
-    }
-    int64_t from = wf_number_in(renewal->standing, "hoursFrom");
-    wf_put_flag(model, "has_period", from != 0 && from <= renewal->today);
-    wf_put(model, "entries", entries);
-}
-
 static void put_endorsements(const struct renewal *renewal, json_t *model)
 {
     const json_t *held = json_object_get(renewal->standing, "endorsements");
@@ -344,7 +275,9 @@ void renew_show_overview(struct renewal *renewal)
     put_endorsements(renewal, model);
     put_applying(renewal, model);
     put_hours_needed(renewal, model);
-    put_entries(renewal, model);
+    wf_put_flag(model, "has_period",
+                renew_hours_from(renewal) != 0 && renew_hours_from(renewal) <= renewal->today);
+    wf_put(model, "lists", renew_lists(renewal));
     put_signing(renewal, model);
     put_need(renewal, model, "fee", "renewal-fee");
     put_paying(renewal, model);
@@ -359,65 +292,7 @@ void renew_show_overview(struct renewal *renewal)
     show(renewal, "renew.html", model);
 }
 
-/* ---- the other forms, which need no owner to be drawn ---- */
-
-static void put_alike(const struct renewal *renewal, json_t *model)
-{
-    const json_t *hours = renewal->hours, *alike = json_object_get(renewal->again, "alike");
-    if (!alike)
-        return;
-    json_t *entries = json_array();
-    FOR_EACH_IN (entry, hours) {
-        FOR_EACH_IN (other, alike) {
-            if (json_equal(json_object_get(entry, "id"), json_object_get(other, "id")))
-                wf_append(entries, entry_model(renewal, entry));
-        }
-    }
-    const char *answer = wf_text_in(renewal->again, "answer");
-    wf_put(model, "again",
-           json_pack("{s:o s:s s:b}", "entries", entries, "answer", answer, "is_answered",
-                     strcmp(answer, page_field(renewal->page, "another")) == 0));
-}
-
-json_t *renew_typed(const struct renewal *renewal)
-{
-    json_t *typed = import_hours_typed(renewal->edited);
-#define X(name) wf_put_text(typed, #name, wf_text_in(renewal->edited, #name));
-    RENEW_DETAILS(X)
-#undef X
-    return typed;
-}
-
-void renew_show_hours(struct renewal *renewal)
-{
-    g_autofree char *fresh = g_uuid_string_random();
-    struct page *page = renewal->page;
-    json_auto_t *typed = page->web.is_post ? NULL : renew_typed(renewal);
-    const char *chosen = typed ? wf_text_in(typed, "topic") : page_field(page, "topic"),
-               *field = NULL;
-    json_t *topics = json_array(), *value = NULL;
-    for (enum import_topic topic = IMPORT_TRAINING; topic < IMPORT_TOPIC_COUNT; topic++) {
-        const char *name = import_topic_name(topic);
-        wf_append(topics,
-                  json_pack("{s:s s:s s:b s:b}", "value", name, "label",
-                            wf_in(renewal->page->web.locale, name), "is_chosen",
-                            strcmp(name, chosen) == 0, "is_training", topic < IMPORT_SUPERVISION));
-    }
-    json_t *model =
-        json_pack("{s:o s:s}", "topics", topics, "form",
-                  renewal->page->web.is_post ? page_field(renewal->page, "form") : fresh);
-    json_object_foreach(typed, field, value)
-        wf_put(model, page_format(page, "typed_%s", field), json_incref(value));
-    put_format(model, typed ? wf_text_in(renewal->edited, "format") : page_field(page, "format"));
-    bool is_gone = renewal->standing && !renewal->edited;
-    wf_put_text(model, "entry", is_gone ? "" : page_field(page, "entry"));
-    wf_put_text(model, "seen_fields",
-                renewal->seen ? renewal->seen : page_field(page, PAGE_SEEN_FIELD));
-    wf_put_flag(model, "hides_supervisor", import_hours_hide_supervisor(renewal->edited));
-    put_dates(renewal, model);
-    put_alike(renewal, model);
-    show(renewal, "renew_hours.html", model);
-}
+/* ---- asking for a link ---- */
 
 void renew_show_request(struct renewal *renewal)
 {

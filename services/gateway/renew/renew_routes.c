@@ -1,15 +1,10 @@
 /* /renew: endorsed people renew through a mailed link.  See services/renewal/docs/letters.md, "Renewing through a link". */
 #include "renew.h"
 
-#include "import_entries_on_record.h"
-#include "page_merge.h"
+#include "http_guard.h"
 #include "pay.h"
-#include "wf_applicant.h"
 #include "wf_json.h"
-#include "wf_labels.h"
 #include "wf_language.h"
-#include "wf_locale.h"
-#include "wf_names.h"
 #include "wf_people.h"
 #include "wf_slice.h"
 
@@ -19,23 +14,70 @@
 
 enum { CATCH_UP_TRIES = 50, SHARERS_MAX = 4 /* people with one address */, FACT_ARENA = 4096 };
 
-static const char *person_of(const struct renewal *renewal)
+const char *renew_person(const struct renewal *renewal)
 {
     return strchr(renewal->link.id, '~') + 1;
 }
 
-static struct renewal begin(struct page *page, const char *association)
+void renew_start(struct gateway *gateway)
+{
+    static struct page_style style;
+    style = gateway_style;
+    style.restores_choices = true;
+    gateway->renew_site = (struct page_site){.style = &style,
+                                             .worker = gateway->worker,
+                                             .http = gateway->site.http,
+                                             .is_secure = gateway->is_https};
+    /* The IDs of supervisors' records come from this key. */
+    memcpy(gateway->renew_site.key, gateway->site.key, sizeof gateway->site.key);
+}
+
+void renew_close(struct gateway *gateway)
+{
+    while (gateway->renew_site.pages.head)
+        page_give_up(gateway->renew_site.pages.head->data);
+}
+
+void renew_serve(struct gateway *gateway, const struct wf_http_request *request,
+                 const struct http_params *params, page_f *serve)
+{
+    /* A tab before the first pasted cell is an empty column. */
+    gateway_serve_at(gateway, &gateway->renew_site, request, params, serve,
+                     serve != serve_renew_paste);
+}
+
+void renew_admit_sheet(struct gateway *gateway, const struct http_params *params,
+                       struct wf_http_place *place)
+{
+    struct wf_link link;
+    if (!wf_renew_link_open(gateway->person_key, params->values[0], &link) ||
+        wf_time_to_utc_date(wf_worker_now(gateway->worker)) > (wf_date)link.request) {
+        place->share = GATEWAY_PUBLIC;
+        return;
+    }
+    place->client = g_str_hash(link.id);
+    place->longest_body = HTTP_UPLOAD_MAX;
+    place->is_slow = true;
+}
+
+static void begin(struct renewal *renewal, struct page *page, const char *association)
 {
     const struct wf_policy_book *book = page->gateway->policies;
-    struct renewal renewal = {
+    *renewal = (struct renewal){
         .page = page, .path = "", .association = wf_policy_association(book, association)};
     page->actor = "self"; /* intake's PERSON_SELF */
     page->frame.quiet = true;
     page->frame.style = "renew.css";
-    gateway_page_for(page, renewal.association);
-    if (renewal.association)
-        renewal.today = wf_policy_local_date(book, renewal.association, page->web.now);
-    return renewal;
+    gateway_page_for(page, renewal->association);
+    if (renewal->association)
+        renewal->today = wf_policy_local_date(book, renewal->association, page->web.now);
+    renewal->visit = (struct visit){.page = page,
+                                    .association = renewal->association,
+                                    .today = renewal->today,
+                                    .model = page_keep(page, json_object()),
+                                    .renewal = renewal};
+    /* For apply_id_for().  Hours count at every association, so a row has the same ID through any link. */
+    wf_put_text(renewal->visit.model, "id", "renewal");
 }
 
 /* NULL while the answer has not come, and if its owner is away, which is then a problem of the form. */
@@ -60,8 +102,7 @@ static const struct page_answer *ask_people(struct renewal *renewal, const char 
                                                            .is_optional = true}));
 }
 
-/* Without a key, the act must be safe to repeat. */
-static const struct page_answer *act(struct renewal *renewal, const char *id, struct page_call call)
+const struct page_answer *renew_act(struct renewal *renewal, const char *id, struct page_call call)
 {
     const struct wf_message_row *row = wf_message_row(call.message);
     call.to = page_format(renewal->page, "%s/%s/%s", wf_service_name(row->to), row->kind, id);
@@ -69,7 +110,7 @@ static const struct page_answer *act(struct renewal *renewal, const char *id, st
     return settled(renewal, page_act(renewal->page, &call));
 }
 
-static void lead_back(struct renewal *renewal, const char *done)
+void renew_lead_back(struct renewal *renewal, const char *done)
 {
     page_done(renewal->page, page_format(renewal->page, "%s?done=%s", renewal->path, done), NULL);
 }
@@ -82,11 +123,12 @@ static void mail_link(struct renewal *renewal, const char *standing)
     static const Endorse__V1__Empty nothing = ENDORSE__V1__EMPTY__INIT;
     struct page *page = renewal->page;
     if (gateway_take_link(page, NULL) || gateway_take(page, LIMIT_RESERVE, NULL, 1))
-        (void)act(renewal, standing,
-                  (struct page_call){
-                      .message = WF_MESSAGE_RENEWAL_LINK_WANTED,
-                      .payload = &nothing.base,
-                      .key = page_format(page, "link-%lld", (long long)(page->web.now / WF_HOUR))});
+        (void)renew_act(
+            renewal, standing,
+            (struct page_call){
+                .message = WF_MESSAGE_RENEWAL_LINK_WANTED,
+                .payload = &nothing.base,
+                .key = page_format(page, "link-%lld", (long long)(page->web.now / WF_HOUR))});
 }
 
 /* An unknown address counts too, or the limit would tell whom we know. */
@@ -119,7 +161,8 @@ static void mail_links(struct renewal *renewal, const char *email)
 
 void serve_renew_request(struct page *page)
 {
-    struct renewal renewal = begin(page, page_field(page, "association"));
+    struct renewal renewal;
+    begin(&renewal, page, page_field(page, "association"));
     const char *email = page_field(page, "email");
     if (page->web.is_post && !renewal.association)
         page_problem(page, "association", TEXT_RENEW_CHOOSE_ASSOCIATION);
@@ -132,11 +175,16 @@ void serve_renew_request(struct page *page)
 
 /* ---- opening a link ---- */
 
-/* Hours that were just saved reach renewal a moment after the person's record. */
+/* Hours that were just saved reach renewal a moment after the person's record.  Those of a spreadsheet can overtake
+ * each other, since supervision first waits for its provider's record. */
 static bool lags(const struct renewal *renewal)
 {
+    const json_t *known = json_object_get(renewal->standing, "hoursKnown");
     return strcmp(page_field(renewal->page, "done"), "hours") == 0 &&
-           import_hours_lag(renewal->hours, json_object_get(renewal->standing, "hoursKnown"));
+           (import_hours_lag(renewal->hours, known) ||
+            ANY_IN(one, renewal->hours,
+                   wf_number_in(one, "from") >= renew_hours_from(renewal) &&
+                       !json_object_get(known, wf_text_in(one, "id"))));
 }
 
 /* A request beside an open application would ask for the fee again, so the page then has nothing to send. */
@@ -158,6 +206,7 @@ static bool read_standing(struct renewal *renewal)
     do {
         answer = settled(renewal, page_query(renewal->page, &call));
         renewal->standing = answer ? answer->json : NULL;
+        call.delay = call.number; /* The tries take over a second in all. */
     } while (answer && lags(renewal) && ++call.number < CATCH_UP_TRIES);
     mind_application(renewal);
     return answer != NULL;
@@ -179,9 +228,9 @@ static bool read_hours(struct renewal *renewal)
     if (json_array_size(renewal->hours) > 0)
         renewal->hours = json_object_get(
             page_keep(renewal->page,
-                      wf_slices_ask(
-                          ask_slice, renewal, WF_MESSAGE_PEOPLE_READ, "intake",
-                          json_pack("{s:s s:s}", "view", "hours", "person", person_of(renewal)))),
+                      wf_slices_ask(ask_slice, renewal, WF_MESSAGE_PEOPLE_READ, "intake",
+                                    json_pack("{s:s s:s}", "view", "hours", "person",
+                                              renew_person(renewal)))),
             "rows");
     return renewal->hours != NULL;
 }
@@ -193,23 +242,21 @@ static bool refuse_link(struct renewal *renewal, unsigned status)
     return false;
 }
 
-/* True if the link is valid, and both owners have answered. */
-static bool open_link(struct page *page, struct renewal *renewal)
+bool renew_open(struct page *page, struct renewal *renewal)
 {
     const char *token = page->web.params.values[0];
     struct wf_link link = {0};
     bool is_ours = wf_renew_link_open(page->gateway->person_key, token, &link);
-    *renewal =
-        begin(page, is_ours ? page_own(page, g_strndup(link.id, strcspn(link.id, "~"))) : "");
+    begin(renewal, page, is_ours ? page_own(page, g_strndup(link.id, strcspn(link.id, "~"))) : "");
     renewal->link = link;
-    renewal->path = is_ours ? page_format(page, "/renew/%s", token) : "";
+    renewal->visit.url = renewal->path = is_ours ? page_format(page, "/renew/%s", token) : "";
     if (!renewal->association)
         return refuse_link(renewal, 404);
-    const struct page_answer *person = ask_people(renewal, "one", "person", person_of(renewal));
+    const struct page_answer *person = ask_people(renewal, "one", "person", renew_person(renewal));
     if (person && json_object_get(person->json, "joinedTo")) {
         (void)g_snprintf(renewal->link.id, sizeof renewal->link.id, "%s~%s",
                          renewal->association->id, wf_text_in(person->json, "joinedTo"));
-        person = ask_people(renewal, "one", "person", person_of(renewal));
+        person = ask_people(renewal, "one", "person", renew_person(renewal));
     }
     if (!person)
         return false;
@@ -231,219 +278,10 @@ static bool open_link(struct page *page, struct renewal *renewal)
     return read_hours(renewal) && read_standing(renewal);
 }
 
-/* ---- hours ---- */
-
-static json_t *ask_owner(void *renewal, enum wf_message owner, const char *view, json_t *arguments)
+json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t *arguments)
 {
     wf_put_text(arguments, "view", view);
     return ask_slice(renewal, owner, "intake", arguments);
-}
-
-static const json_t *find_hours(const struct renewal *renewal, const char *id)
-{
-    return wf_list_find(renewal->hours, "id", id);
-}
-
-static void read_detail(struct page *page, json_t *details, const char *name, size_t most)
-{
-    if (strlen(page_field(page, name)) > most)
-        page_problem(page, name, TEXT_RENEW_TOO_LONG);
-    wf_put_optional(details, name, page_field(page, name));
-}
-
-/* True if nothing like these hours is on record, or the person has said that they are others. */
-static bool are_new(struct renewal *renewal, struct import_row *hours, const char *id)
-{
-    struct page *page = renewal->page;
-    (void)g_strlcpy(hours->id, person_of(renewal), sizeof hours->id);
-    (void)g_strlcpy(hours->whose.entry, id, sizeof hours->whose.entry);
-    renewal->again = page_keep(
-        page, import_ask_alike(&(struct import_source){.ask = ask_owner, .context = renewal},
-                               IMPORT_HOURS, hours));
-    if (!renewal->again && !page_is_waiting(page) && !page_has_problems(page))
-        page_problem(page, "send", TEXT_RENEW_REFUSED);
-    if (!import_is_another(renewal->again, page_field(page, "another")))
-        page_problem(page, "another", TEXT_RENEW_AGAIN);
-    return renewal->again && !page_has_problems(page);
-}
-
-/* The ID of the record for a supervisor whom we do not know.  It stays, so the coordinator is asked only once. */
-static const char *unknown_supervisor(const struct renewal *renewal)
-{
-    enum { ID_DIGITS = 12 };
-    struct page *page = renewal->page;
-    char digits[PAGE_HEX + 1];
-    const char *typed = page_format(page, "%s\n%s", page_field(page, "supervisor"),
-                                    page_field(page, "supervisor_email"));
-    page_mac(page,
-             page_format(page, "person %s\n%s", renewal->link.id,
-                         page_own(page, g_utf8_casefold(typed, -1))),
-             digits);
-    return page_format(page, "P-%.*s", ID_DIGITS, digits);
-}
-
-/* The record may exist from an earlier entry, so a refusal does no harm. */
-static bool add_supervisor(struct renewal *renewal, const char *id)
-{
-    struct page *page = renewal->page;
-    const char *actor = page->actor, *email = page_field(page, "supervisor_email");
-    page->actor =
-        page_format(page, APPLICANT_ACTOR "%s/%s", renewal->association->id, person_of(renewal));
-    bool is_added =
-        (!email[0] || act(renewal, id,
-                          (struct page_call){.message = WF_MESSAGE_PERSON_ADDRESS_CHANGED,
-                                             .data = json_pack("{s:s}", "email", email)})) &&
-        act(renewal, id,
-            (struct page_call){
-                .message = WF_MESSAGE_PERSON_NAME_CHANGED,
-                .data = json_pack("{s:s}", "displayName", page_field(page, "supervisor"))});
-    page->actor = actor;
-    return is_added;
-}
-
-/* The same form with the same entries has the same ID, so it counts once. */
-static void save_hours(struct renewal *renewal, struct import_row *hours, json_t *details)
-{
-    static const struct {
-        const char *code, *field, *sentence;
-    } refusals[] = {{"hours-implausible", "amount", TEXT_RENEW_TOO_MANY_HOURS},
-                    {"activity-overlaps", "from", TEXT_RENEW_OVERLAP},
-                    {"provider-is-self", "supervisor", TEXT_RENEW_OWN_SUPERVISOR},
-                    {NULL, "send", TEXT_RENEW_REFUSED}};
-    struct import_act event;
-    size_t i = 0;
-    import_act_fill(&event, hours, IMPORT_PART_FACT, &(struct import_terms){.kind = IMPORT_HOURS});
-    g_autofree char *entries =
-        g_strconcat(page_field(renewal->page, "form"), event.id, hours->provider_id, NULL);
-    g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entries, -1);
-    (void)g_snprintf(event.id, sizeof event.id, RENEW_OWN "%.24s", digest);
-    if (renewal->edited)
-        (void)g_strlcpy(event.id, wf_text_in(renewal->edited, "id"), sizeof event.id);
-    bool is_unknown = strcmp(hours->provider_id, unknown_supervisor(renewal)) == 0;
-    if (!are_new(renewal, hours, event.id) ||
-        (is_unknown && !add_supervisor(renewal, hours->provider_id)))
-        return;
-    import_hours_event(&event.payload.base, renewal->edited, details);
-    const struct page_answer *answer = act(
-        renewal, person_of(renewal),
-        (struct page_call){.message = WF_MESSAGE_OWN_HOURS_ADDED, .data = json_incref(details)});
-    if (answer && answer->is_ok)
-        lead_back(renewal, "hours");
-    if (!answer || answer->is_ok)
-        return;
-    while (refusals[i].code && strcmp(refusals[i].code, answer->reason) != 0)
-        i++;
-    page_problem(renewal->page, refusals[i].field, refusals[i].sentence);
-}
-
-/* As in an application, only a name with its address leads to a record. */
-static void find_supervisor(struct renewal *renewal, struct import_row *hours)
-{
-    struct page *page = renewal->page;
-    const char *name = page_field(page, "supervisor"),
-               *email = page_field(page, "supervisor_email");
-    if (!name[0] || strchr(name, '@') || strlen(name) > WF_MOST_person_name_changed_display_name)
-        page_problem(page, "supervisor", TEXT_RENEW_NO_SUPERVISOR);
-    if (email[0] && (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email)))
-        page_problem(page, "supervisor_email", TEXT_RENEW_SUPERVISOR_EMAIL);
-    const json_t *found = page_has_problems(page)
-                              ? NULL
-                              : ask_owner(renewal, WF_MESSAGE_PEOPLE_READ, "named",
-                                          json_pack("{s:s s:s s:s}", "find", name, "email", email,
-                                                    "applicant", person_of(renewal)));
-    const char *id = wf_text_in(found, "person");
-    if (wf_flag_in(found, "is_applicants") ||
-        (!id[0] && wf_names_are_same(name, wf_text_in(renewal->person, "name"))))
-        page_problem(page, "supervisor", TEXT_RENEW_OWN_SUPERVISOR);
-    (void)g_strlcpy(hours->provider_id, id[0] ? id : unknown_supervisor(renewal),
-                    sizeof hours->provider_id);
-}
-
-static void add_hours(struct renewal *renewal)
-{
-    static const struct wf_value problems[IMPORT_HOURS_FAULTS] = {
-        [IMPORT_NO_KIND] = {"topic", TEXT_RENEW_CHOOSE_TOPIC},
-        [IMPORT_NO_AMOUNT] = {"amount", TEXT_RENEW_ENTER_HOURS},
-        [IMPORT_NO_FROM] = {"from", TEXT_RENEW_ENTER_DAY_OR_MONTH},
-        [IMPORT_FROM_EARLY] = {"from", TEXT_RENEW_TOO_EARLY},
-        [IMPORT_FROM_FUTURE] = {"from", TEXT_RENEW_FUTURE},
-        [IMPORT_NO_UNTIL] = {"until", TEXT_RENEW_ENTER_DATE},
-        [IMPORT_UNTIL_EARLY] = {"until", TEXT_RENEW_REVERSED},
-        [IMPORT_UNTIL_FUTURE] = {"until", TEXT_RENEW_FUTURE}};
-    struct page *page = renewal->page;
-    struct import_hours typed = {
-        page_field(page, "topic"),      page_field(page, "amount"),
-        page_field(page, "from"),       page_field(page, "until"),
-        page_field(page, "supervisor"), (wf_date)wf_number_in(renewal->standing, "hoursFrom"),
-        .today = renewal->today,        .edited = renewal->edited,
-        .locale = page->web.locale};
-    struct import_row hours;
-    import_hours_read(&typed, &hours);
-    if (typed.earliest == 0)
-        page_problem(page, "send", TEXT_RENEW_REFUSED);
-    for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
-        if (typed.faults[i])
-            page_problem(page, problems[i].name,
-                         page_say(page, wf_in(page->web.locale, problems[i].value),
-                                  {"date", wf_day(page->web.locale, typed.earliest)}));
-    }
-    json_t *details = page_keep(page, json_object());
-#define X(name) read_detail(page, details, #name, WF_MOST_activity_added_##name);
-    RENEW_DETAILS(X)
-#undef X
-    if (wf_label("format", page_field(page, "format"), NULL))
-        wf_put_text(details, "format", page_field(page, "format"));
-    if (hours.provider ||
-        (hours.topic >= IMPORT_SUPERVISION && page_field(page, "supervisor_email")[0]))
-        find_supervisor(renewal, &hours);
-    if (!page_has_problems(page) && !page_is_waiting(page))
-        save_hours(renewal, &hours, details);
-}
-
-/* False: the hours cannot be edited here.  If they were removed under the form, it can add them anew. */
-static bool open_edit(struct renewal *renewal)
-{
-    struct page *page = renewal->page;
-    renewal->edited = find_hours(renewal, page_field(page, "entry"));
-    if (!renewal->edited && page->web.is_post && page_field(page, PAGE_SEEN_FIELD)[0]) {
-        page_problem(page, "send", TEXT_RENEW_REMOVED_SINCE);
-        return true;
-    }
-    if (!renew_can_edit(renewal, renewal->edited))
-        return false;
-    json_t *stored = renew_typed(renewal);
-    wf_put(stored, "topic", json_pack("[s]", wf_text_in(stored, "topic")));
-    wf_put(stored, "format", json_pack("[s]", wf_text_in(renewal->edited, "format")));
-    renewal->seen = page_merge(page, stored);
-    return true;
-}
-
-void serve_renew_hours(struct page *page)
-{
-    struct renewal renewal;
-    bool is_open = open_link(page, &renewal);
-    if (is_open && page_field(page, "entry")[0] && !open_edit(&renewal)) {
-        lead_back(&renewal, "unedited");
-        return;
-    }
-    if (is_open && page->web.is_post)
-        add_hours(&renewal);
-    renew_show_hours(&renewal);
-}
-
-static void remove_hours(struct renewal *renewal, const char *id)
-{
-    Endorse__V1__ActivityWithdrawn event = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
-    const json_t *entry = find_hours(renewal, id);
-    event.activity_id = (char *)id;
-    event.reason = (char *)TEXT_RENEW_REMOVED_BY_OWNER;
-    if (entry && !renew_can_remove(renewal, entry))
-        page_problem(renewal->page, "send", TEXT_RENEW_REFUSED);
-    else if (!entry /* sent twice */ ||
-             act(renewal, person_of(renewal),
-                 (struct page_call){.message = WF_MESSAGE_OWN_HOURS_WITHDRAWN,
-                                    .payload = &event.base}))
-        lead_back(renewal, "removed");
 }
 
 /* ---- signing and sending ---- */
@@ -500,7 +338,7 @@ static bool send_facts(struct renewal *renewal, const json_t *facts)
         pack_fact(row, json_object_get(next, "data"), &packed);
         fact.type = (char *)row->type;
         fact.data = (ProtobufCBinaryData){.data = packed.data, .len = packed.length};
-        const struct page_answer *answer = act(
+        const struct page_answer *answer = renew_act(
             renewal, renewal->link.id,
             (struct page_call){
                 .message = WF_MESSAGE_STANDING_FACT, .payload = &fact.base, .number = (unsigned)i});
@@ -547,17 +385,17 @@ static void send_renewal(struct renewal *renewal)
             add_forms(renewal, facts);
     }
     if (!page_has_problems(renewal->page) && send_facts(renewal, facts))
-        lead_back(renewal, "sent");
+        renew_lead_back(renewal, "sent");
 }
 
 static void pay_by_card(struct renewal *renewal)
 {
     json_t *fees = renew_card_fees(renewal);
     if (fees)
-        pay_begin(renewal->page, person_of(renewal), "", fees,
+        pay_begin(renewal->page, renew_person(renewal), "", fees,
                   gateway_edition(renewal->page->gateway, renewal->association)->currency);
     else
-        lead_back(renewal, ""); /* it was paid in another tab */
+        renew_lead_back(renewal, ""); /* it was paid in another tab */
 }
 
 /* A refusal means that the page was out of date, and the new page says how things stand. */
@@ -567,19 +405,19 @@ static void give_notice(struct renewal *renewal, const char *topic)
     notice.association = (char *)renewal->association->id;
     notice.about_fee = strcmp(topic, "paid") == 0;
     notice.about_membership = strcmp(topic, "member") == 0;
-    const struct page_answer *answer = act(
+    const struct page_answer *answer = renew_act(
         renewal, renewal->link.id,
         (struct page_call){.message = WF_MESSAGE_RENEWAL_NOTICE_GIVEN, .payload = &notice.base});
     if (answer)
-        lead_back(renewal, answer->is_ok ? "notice" : "");
+        renew_lead_back(renewal, answer->is_ok ? "notice" : "");
 }
 
 void serve_renew(struct page *page)
 {
     struct renewal renewal;
-    bool is_sent = open_link(page, &renewal) && page->web.is_post;
+    bool is_sent = renew_open(page, &renewal) && page->web.is_post;
     if (is_sent && page_field(page, "remove")[0])
-        remove_hours(&renewal, page_field(page, "remove"));
+        renew_remove_hours(&renewal, page_field(page, "remove"));
     else if (is_sent && page_field(page, "pay")[0])
         pay_by_card(&renewal);
     else if (is_sent && page_field(page, "notice")[0])
@@ -587,6 +425,6 @@ void serve_renew(struct page *page)
     else if (is_sent && renew_can_send(&renewal))
         send_renewal(&renewal);
     else if (is_sent)
-        lead_back(&renewal, ""); /* sent twice, or too late: the page says which */
+        renew_lead_back(&renewal, ""); /* sent twice, or too late: the page says which */
     renew_show_overview(&renewal);
 }

@@ -379,6 +379,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                                            {"erasures", viewing_erasures},
                                            {"provider", viewing_provider},
                                            {"named", viewing_named},
+                                           {"supervisors", viewing_supervisors},
                                            {"match", viewing_match},
                                            {"entries", view_entries},
                                            {"log", view_log},

@@ -40,5 +40,6 @@ typedef json_t *viewing_f(void *viewing, const json_t *asked, struct wf_error *e
 viewing_f viewing_ids, viewing_rows, viewing_doubles, viewing_ended,
     viewing_erasures;                                     /* read_people_lists.c */
 viewing_f viewing_provider, viewing_named, viewing_match; /* read_people_matches.c */
+viewing_f viewing_supervisors;                            /* read_people_supervisors.c */
 
 #endif

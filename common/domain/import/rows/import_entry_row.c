@@ -50,6 +50,17 @@ enum import_topic import_pasted_topic(const char *cell, const char *title)
                : IMPORT_TRAINING;
 }
 
+/* A title means supervision only if it says nothing more, unlike that of a training about it. */
+enum import_topic import_pasted_kind(const char *cell, const char *title)
+{
+    g_autofree char *words = import_words(cell[0] ? cell : title);
+    enum import_topic topic = import_topic_read(cell);
+    if (import_has_only(words, "supervision|consultation|rsc|supervisión",
+                        "reflective|reflexiva|individual|group|monthly|weekly|session"))
+        return IMPORT_SUPERVISION;
+    return topic == IMPORT_TRAINING ? import_pasted_topic(cell, title) : topic;
+}
+
 static void ask_topic(const struct import_reading *reading, struct import_row *row,
                       const char *code, const char *scope, const char *about, const char *text)
 {
