@@ -201,6 +201,7 @@ static enum standing_reason early_refusal(const struct standing_work *work,
     if (ended != STANDING_BECAUSE_NONE)
         return ended;
     standing_follow_correction(work->before, event);
+    standing_follow_provider_answer(work->before, event);
     return standing_follow_join(work->before, event);
 }
 
@@ -271,6 +272,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
         standing_recheck_after_inactive(&work);
     standing_return_check_new_needs(&work);
     standing_end_pause(&work);
+    standing_begin_pause(&work);
     standing_set_aside(&work);
     standing_audit_come_back(&work);
     done.audit_changed |= was->audit >= STANDING_AUDIT_ASKED && next.audit == STANDING_AUDIT_NEXT;

@@ -444,6 +444,7 @@ struct standing_recent_act {
     wf_time asks_at, bounced_at;
     wf_date asked_on, reminded_on, withdrawn_until;
     int32_t return_told;
+    bool is_wait_told;
     int32_t untold_reopened; /* bits by index of designations */
 };
 
@@ -475,17 +476,18 @@ struct standing {
     wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;    /* as the last form said */
     enum standing_audit audit;
-    wf_date audit_until;    /* ASKED: the last day of its answer */
-    wf_date audit_from;     /* the last audit is about the hours since this day; 0: not kept */
-    uint64_t audit_seed;    /* of the last draw; 0: none was made */
-    wf_date audited_due;    /* of the last renewal that was audited; 0: none, or not known */
-    bool is_audit_short;    /* that audit opened because the hours entered fall short */
-    bool recounts;          /* the hours of an attested renewal changed; look again at asks_at */
-    bool is_indexed;        /* the registry knows which designations are inactive */
-    wf_time asks_at;        /* when to send the letter about missing items; 0: none */
-    wf_time reminds_at;     /* when a coordinator's reminder leaves; 0: none is held */
-    wf_time bounced_at;     /* when the last letter left, if it came back; or else 0 */
-    wf_time had_bounced_at; /* the same, before the newest letter was asked for */
+    wf_date audit_until; /* ASKED: the last day of its answer */
+    wf_date audit_from;  /* the last audit is about the hours since this day; 0: not kept */
+    uint64_t audit_seed; /* of the last draw; 0: none was made */
+    wf_date audited_due; /* of the last renewal that was audited; 0: none, or not known */
+    bool is_audit_short; /* that audit opened because the hours entered fall short */
+    bool recounts;       /* the hours of an attested renewal changed; look again at asks_at */
+    bool is_wait_told;   /* the last letter about the renewal said that it waits for the office */
+    bool is_indexed;     /* the registry knows which designations are inactive */
+    wf_time asks_at;     /* when to send the letter about missing items; 0: none */
+    wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
+    wf_time bounced_at;  /* when the last letter left, if it came back; or else 0 */
+    wf_time had_bounced_at;                   /* the same, before the newest letter was asked for */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date asked_on;
@@ -659,7 +661,8 @@ struct standing_mail {
     /* ACCEPTED, REINSTATED, RESTORED: the next due date.  An open renewal: the last day to be on time.
  * Otherwise the first day of the new status. */
     wf_date due;
-    /* the last day of a late renewal, a leave, or an audit; ACCEPTED: the lapse's first */
+    /* the last day of a late renewal, a leave, or an audit; ACCEPTED: the lapse's first;
+     * WAITING: the day that the renewal reopened */
     wf_date until;
     /* Only for an open renewal. */
     wf_date cycle_due;      /* identifies the cycle */

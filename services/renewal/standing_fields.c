@@ -112,6 +112,7 @@ static const struct record_member head[] = {
     RECORD(286, INT, standing, paper.former.no_sanction_on),
     RECORD(287, INT, standing, paper.former.member_until),
     RECORD(288, INT, standing, paper.former.forms),
+    RECORD(289, BOOL, standing, is_wait_told),
     CYCLE(INT, due, 4, 20, 71),
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),
@@ -307,6 +308,7 @@ static const struct record_member recent_act[] = {
     RECORD(12, INT, standing_recent_act, withdrawn_until),
     RECORD(13, INT, standing_recent_act, return_told),
     RECORD(14, INT, standing_recent_act, untold_reopened),
+    RECORD(15, BOOL, standing_recent_act, is_wait_told),
 };
 static const struct record_member removed[] = {WF_REMOVED_RECORD};
 

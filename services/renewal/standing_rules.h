@@ -464,6 +464,8 @@ bool standing_lacks_only_decision(const struct standing_work *work,
 void standing_give_time_after_wait(struct standing_work *work, bool is_only_today);
 /* Gives time back if the step ended a pause during which the deadline passed. */
 void standing_end_pause(struct standing_work *work);
+/* Schedules the letter that says so, if this step began a wait for the office. */
+void standing_begin_pause(struct standing_work *work);
 
 /* ---- requirements/standing_notice_core.c.  A topic is an enum standing_notice_topic. ---- */
 standing_rule_f standing_keep_notice, standing_answer_notice;
@@ -481,6 +483,8 @@ void standing_spend_notice(struct standing_work *work);
 /* ---- requirements/standing_provider_check_core.c ---- */
 bool standing_is_unchecked(const struct standing_activity *activity);
 bool standing_has_unchecked(const struct standing *standing);
+/* Marks an answer about a provider, or its Undo, as the coordinator's act. */
+void standing_follow_provider_answer(const struct standing *standing, struct standing_event *event);
 /* Changes a copy as if the coordinator had confirmed each provider who waits for that. */
 void standing_trust_providers(struct standing *copy);
 struct standing_hours standing_hours_if_confirmed(const struct standing_work *work,

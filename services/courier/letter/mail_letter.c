@@ -398,6 +398,9 @@ static void add_how_to_pay(const struct courier *courier, const struct mail_look
         wf_buffer_format(list, "\n%s", paying->text);
     if (paying->link[0])
         wf_buffer_format(list, "\n%s", paying->link);
+    if (g_str_has_prefix(filled->mail.template_name, "renewal-") &&
+        !look->branding.contact.renewal_url[0])
+        wf_buffer_format(list, "\n\n%s", wf_in(look->locale, TEXT_SAY_PAID));
 }
 
 /* The link for joining follows a list that asks for a membership.  The argument holds the list in English. */

@@ -10,6 +10,7 @@
 #include "renew.h"
 #include "wf_hours.h"
 #include "wf_locale.h"
+#include "wf_names.h"
 #include "wf_payload.h"
 
 #include "apply_texts.def"
@@ -245,7 +246,7 @@ static void read_topic(struct paste *paste)
     }
 }
 
-/* One question covers all rows with the same name.  It proposes the one supervisor whom the person has named so before. */
+/* One question covers all rows with the same name, whatever titles it has.  It proposes the one supervisor whom the person has named so before. */
 static json_t *question_about(struct paste *paste, const char *name)
 {
     struct visit *visit = paste->visit;
@@ -253,6 +254,10 @@ static json_t *question_about(struct paste *paste, const char *name)
     const char *suffix =
         apply_id_for(visit, page_own(page, g_utf8_casefold(name, -1)), "") + strlen("P");
     json_t *question = wf_list_find(paste->named, "suffix", suffix);
+    FOR_EACH_IN (other, paste->named) {
+        if (!question && wf_names_differ_only_in_titles(name, wf_text_in(other, "as_written")))
+            question = other;
+    }
     if (question || json_array_size(paste->named) > SUPERVISORS_MAX)
         return question;
     question = json_pack("{s:s s:s}", "suffix", suffix, "as_written", name);

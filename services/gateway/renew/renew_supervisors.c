@@ -53,8 +53,8 @@ void renew_propose_supervisor(struct renewal *renewal, const char *name, const c
 {
     struct page *page = renewal->page;
     const char *typed = field_of(page, "supervisor", suffix);
-    json_auto_t *alike =
-        THOSE_IN(one, supervisors_of(renewal), wf_names_are_same(name, wf_text_in(one, "name")));
+    json_auto_t *alike = THOSE_IN(one, supervisors_of(renewal),
+                                  wf_names_differ_only_in_titles(name, wf_text_in(one, "name")));
     if (json_object_get(page->web.fields, typed))
         return;
     apply_fill(page, typed, name);

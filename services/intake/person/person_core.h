@@ -391,8 +391,9 @@ struct person_event {
             wf_date until, bought;  /* membership */
             bool imports, releases; /* an endorsement is imported, or an import released */
             bool undoes_import, sanctions, withdraws_fee;
-            bool restores_membership;   /* to `until`, since a paper renewal is undone */
-            char import[WF_ID_MAX + 1]; /* IMPORT_UNDONE, and which part */
+            char undone_paper[WF_ID_MAX + 1]; /* the prefix of the hours that go with it */
+            bool restores_membership;         /* to `until`, since a paper renewal is undone */
+            char import[WF_ID_MAX + 1];       /* IMPORT_UNDONE, and which part */
             int32_t part;
             uint32_t size;
             uint8_t data[PERSON_DATA]; /* the event as it came, for renewal */

@@ -210,6 +210,8 @@ DECODING(paper_renewal, PaperRenewal)
     PAYLOAD_FIELD(reader, event->is.fact.association, paper_renewal, from, association);
     wf_payload_date(reader, &event->is.fact.until, from->former_member_until_on,
                     "former_member_until_on");
+    if (from->is_undone)
+        PAYLOAD_FIELD(reader, event->is.fact.undone_paper, paper_renewal, from, paper_id);
     event->is.fact.restores_membership = from->is_undone && from->member_until_on[0] != '\0';
     keep_data(reader, &from->base, event);
 }

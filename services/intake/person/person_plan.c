@@ -523,7 +523,8 @@ static void person_pass_withdrawn(struct person_planning *person,
     const struct person_event *event = person->event;
     Endorse__V1__ActivityWithdrawn data = ENDORSE__V1__ACTIVITY_WITHDRAWN__INIT;
     data.activity_id = (char *)person->before->activities[effect->index].id;
-    data.reason = (char *)event->is.withdrawn.reason;
+    if (event->kind != PERSON_EVENT_STANDING_FACT) /* the Undo of a paper renewal has none */
+        data.reason = (char *)event->is.withdrawn.reason;
     send_to(person, "", WF_MESSAGE_ACTIVITY_WITHDRAWN, &data.base, true, NULL);
 }
 

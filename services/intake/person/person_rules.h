@@ -157,6 +157,8 @@ person_rule person_rule_enrolled;
 void person_pass_activities(struct person_work *work, const char *association);
 /* Drops all hours and stops following their providers. */
 void person_forget_activities(struct person_work *work);
+/* Withdraws the hours of the paper renewal that the event undoes. */
+void person_withdraw_paper_hours(struct person_work *work);
 /* Starts following the providers of hours stored by an earlier release, which asked only once. */
 void person_follow_providers(struct person_work *work);
 person_rule person_rule_activity;

@@ -13,7 +13,8 @@ static wf_date lost_payment_heard_on(const struct standing_work *work)
 {
     enum standing_kind kind = work->event->kind;
     const struct standing_payment *lost = WITH_ID(payments, work->before, work->event->reference);
-    bool is_loss = kind == STANDING_ON_FEE_WITHDRAWN || kind == STANDING_ON_FEE_RETURNED;
+    bool is_loss = kind == STANDING_ON_FEE_WITHDRAWN || kind == STANDING_ON_FEE_RETURNED ||
+                   kind == STANDING_ON_PAPER;
     return is_loss && lost != NULL ? lost->heard_on : 0;
 }
 
@@ -87,7 +88,8 @@ static bool undoes_late_entry(const struct standing_work *work,
     wf_date heard_on = lost_payment_heard_on(work);
     return one->last_lapsed_on != 0 &&
            (heard_on != 0 ? heard_on > standing_last_day(work, one->last.due)
-                          : work->event->undoes_import || lost == STANDING_LOST_MEMBERSHIP);
+                          : work->event->undoes_import || work->event->kind == STANDING_ON_PAPER ||
+                                lost == STANDING_LOST_MEMBERSHIP);
 }
 
 /* Reopens the last renewal of these designations. After a slip, no deadline moves. */
@@ -103,7 +105,10 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
         standing_report(work, one);
     }
     standing_cycle_settle(work);
-    if (was_lapsed || (is_slip && work->today > standing_listed_until(work, after->cycle.due))) {
+    /* A slip may put the renewal back into its wait for the office, in which no deadline passes. */
+    bool waits = is_slip && !was_lapsed && standing_is_paused(work->policy, after);
+    if (was_lapsed ||
+        (is_slip && !waits && work->today > standing_listed_until(work, after->cycle.due))) {
         lapse_again(work, designations);
         return;
     }
@@ -111,7 +116,9 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
      * leaves any audit open, since the correction's Undo could not bring the audit back. */
     if (!after->ordered.is_so && (lost != STANDING_LOST_DATE || work->event->is_undone))
         standing_audit_postpone(work);
-    if (is_slip)
+    if (waits)
+        standing_cycle_open(work);
+    else if (is_slip)
         standing_go_by_dates(work);
     else
         standing_ask_again(work, was_late(work, designations, after->cycle.due));

@@ -268,6 +268,8 @@ static void fill_receipt(struct letter *letter)
     if (due == 0)
         return;
     struct standing_mail needs = standing_needs_by(at->policy, at->standing, due, at->today);
+    if (standing_is_paused(at->policy, at->standing))
+        put_date(letter, "waiting-on", at->today);
     if (needs.missing == 0)
         return;
     put_date(letter, "unfinished-on", at->today);

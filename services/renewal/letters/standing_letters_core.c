@@ -74,6 +74,23 @@ bool standing_tell_reopened(struct standing_work *work, wf_date due)
     return true;
 }
 
+/* Tells the person once that nothing is missing but the office's answer. If they were told that the
+ * renewal was complete, the letter corrects that. */
+static void tell_waiting(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->cycle.due == 0 || after->is_wait_told || !standing_is_paused(work->policy, after))
+        return;
+    struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_WAITING);
+    mail->designations = (uint16_t)THOSE(one, after, standing_is_due(one, after->cycle.due));
+    FOR_EACH_OF (one, after, mail->designations) {
+        if (!standing_is_reopened(one) || one->reopened.is_told)
+            continue;
+        mail->until = one->reopened.on;
+        one->reopened.is_told = true;
+    }
+}
+
 void standing_schedule_missing_letter(struct standing_work *work)
 {
     if (work->after->asks_at == 0)
@@ -104,6 +121,7 @@ struct wf_verdict standing_ask(struct standing_work *work)
     if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_tell_reopened(work, due) &&
         !is_replaced)
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
+    tell_waiting(work);
     standing_send_receipts(work);
     return wf_applied();
 }
@@ -149,6 +167,9 @@ void standing_note_letters(struct standing_work *work)
         enum standing_template letter = mail->template;
         work->after->bounced_at = 0;
         note_deadline(work->after, mail);
+        if (mail->missing != 0 || letter == STANDING_MAIL_ACCEPTED ||
+            letter == STANDING_MAIL_WAITING)
+            work->after->is_wait_told = letter == STANDING_MAIL_WAITING;
         if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
             letter == STANDING_MAIL_LATE)
             work->after->reminded_on = work->today;

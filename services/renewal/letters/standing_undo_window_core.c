@@ -57,6 +57,7 @@ static uint32_t cycle_digest(const struct standing_cycle *cycle)
 static uint32_t facts_digest(const struct standing *standing)
 {
     uint32_t digest = DIGEST(standing_later(standing->member_until, 0), standing->activity_count,
+                             SUM(one, activities, standing, standing_is_unchecked(one), 1),
                              standing->exception_count, cycle_digest(&standing->cycle));
     FOR_EACH (one, designations, standing) {
         if (one->term.renewal_on != 0)
@@ -167,6 +168,7 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
     act.reminded_on = before->reminded_on;
     act.withdrawn_until = before->withdrawn_until;
     act.return_told = before->return_told;
+    act.is_wait_told = before->is_wait_told;
     act.untold_reopened =
         (int32_t)THOSE(one, before, standing_is_reopened(one) && !one->reopened.is_told);
     return act;
@@ -190,6 +192,7 @@ static void restore_what_was_told(struct standing *after, const struct standing_
     after->reminded_on = act->reminded_on;
     after->withdrawn_until = act->withdrawn_until;
     after->return_told = act->return_told;
+    after->is_wait_told = act->is_wait_told;
     FOR_EACH_OF (one, after, (restored & TOPIC(STATUS)) != 0 ? ~0u : 0u)
         one->reopened.is_told =
             standing_is_reopened(one)
@@ -249,6 +252,16 @@ static void drop_acts(struct standing *after, unsigned dropped)
     after->recent_act_count = kept;
 }
 
+/* One answer about a provider is a step for each entry of hours, and may fill the list. The first
+ * act knows the standing before them all, and those with letters are there to be canceled. */
+static int32_t least_needed(const struct standing *standing)
+{
+    int32_t index = standing->recent_act_count - 1;
+    while (index > 0 && standing->recent_acts[index].letter_count > 0)
+        index--;
+    return index;
+}
+
 static void keep_act(struct standing_work *work, struct standing_recent_act *act)
 {
     struct standing *after = work->after;
@@ -256,7 +269,7 @@ static void keep_act(struct standing_work *work, struct standing_recent_act *act
     if (act->letter_count > 0)
         memcpy(act->letter_seed, work->event->meta.entropy + SEED_OFFSET, sizeof act->letter_seed);
     if (after->recent_act_count == STANDING_RECENT_ACTS_MAX)
-        drop_acts(after, 1);
+        drop_acts(after, 1u << least_needed(after));
     memcpy(&after->recent_acts[after->recent_act_count++], act, sizeof *act);
     work->effects->not_before = act->letters_at;
 }

@@ -80,6 +80,17 @@ static struct wf_verdict replace(struct standing_work *work, struct standing_act
     return wf_applied();
 }
 
+/* The coordinator answers on the provider's record, so the event that comes here names no one. */
+void standing_follow_provider_answer(const struct standing *standing, struct standing_event *event)
+{
+    const struct standing_activity *kept = WITH_ID(activities, standing, event->activity.id);
+    if (event->kind != STANDING_ON_ACTIVITY || event->fact_portal[0] != '\0' || kept == NULL ||
+        standing_is_unchecked(kept) == standing_is_unchecked(&event->activity))
+        return;
+    event->is_by_staff = event->is_by_coordinator = true;
+    event->is_undone = standing_is_unchecked(&event->activity);
+}
+
 /* Intake sends an entry again when it is edited, when it learns more about the provider, and when a join finds its twin. */
 struct wf_verdict standing_activity_keep(struct standing_work *work)
 {

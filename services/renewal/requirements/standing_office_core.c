@@ -91,6 +91,14 @@ static void give_time_after_notice(struct standing_work *work)
     standing_try(work); /* A payment that was dated too late may count now. */
 }
 
+void standing_begin_pause(struct standing_work *work)
+{
+    const struct standing *after = work->after;
+    if (after->cycle.due != 0 && !after->is_wait_told && standing_is_paused(work->policy, after) &&
+        !standing_is_paused(work->policy, work->before))
+        standing_schedule_missing_letter(work);
+}
+
 /* Anyone can pause a deadline by typing a provider's name, so only the first such pause in a cycle
  * earns an extension. */
 void standing_end_pause(struct standing_work *work)

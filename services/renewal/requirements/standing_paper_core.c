@@ -15,6 +15,11 @@ unsigned standing_paper_parts(const struct standing *standing)
     return is_kept(standing) ? (unsigned)standing->paper.parts : 0;
 }
 
+static bool is_its_hours(const struct standing_paper *paper, const struct standing_activity *hours)
+{
+    return strncmp(hours->id, paper->id, strlen(paper->id)) == 0;
+}
+
 unsigned standing_paper_part(const struct standing *standing, const struct standing_event *event)
 {
     const struct standing_paper *paper = &standing->paper;
@@ -22,8 +27,7 @@ unsigned standing_paper_part(const struct standing *standing, const struct stand
         return 0;
     switch ((int)event->kind) {
     case STANDING_ON_ACTIVITY:
-        return strncmp(event->activity.id, paper->id, strlen(paper->id)) == 0 ? WF_NEED_TRAINING
-                                                                              : 0;
+        return is_its_hours(paper, &event->activity) ? WF_NEED_TRAINING : 0;
     case STANDING_ON_FEE:
         return strcmp(event->reference, paper->id) == 0 ? WF_NEED_FEE : 0;
     case STANDING_ON_MEMBER:
@@ -97,7 +101,8 @@ static unsigned remove_forms(struct standing *after, const struct standing_paper
     return lost;
 }
 
-/* The hours, the membership, and the check are removed by their own events, before this one. */
+/* The person's record removes the hours and the membership too, and says so next. They go here
+ * first, so that a letter about this step lists all that is missing. */
 static struct wf_verdict undo(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -108,10 +113,20 @@ static struct wf_verdict undo(struct standing_work *work)
     remove_signatures(&after->cycle, &paper);
     remove_signatures(&after->last, &paper);
     unsigned lost = remove_forms(after, &paper);
-    if (lost != 0)
-        standing_reopen(work, lost, STANDING_LOST_FORM);
-    else
+    for (int32_t i = after->activity_count; i-- > 0;) {
+        if (is_its_hours(&paper, &after->activities[i]))
+            DROP(&after->activities[i], activities, after);
+    }
+    if (work->event->until != 0 && work->event->until == after->member_until)
+        after->member_until = paper.former.member_until;
+    bool had_check = standing_withdraw_fee(work).step == WF_APPLIED;
+    unsigned complete = lost & THOSE(one, after, one->last.due != 0);
+    if (complete != 0)
+        standing_reopen(work, complete, STANDING_LOST_FORM);
+    else if (!had_check)
         standing_recheck_last_renewal(work, STANDING_LOST_SIGNATURE);
+    FOR_EACH_OF (one, after, lost)
+        one->reopened.lost = STANDING_LOST_FORM;
     return wf_applied();
 }
 

@@ -99,7 +99,8 @@ static int64_t fee_owed(const SHOWING *at)
 {
     if (at->standing->phase == STANDING_RETURNING)
         return standing_return_needs(at->of->policy, at->standing, at->of->today).fee_missing_minor;
-    return at->summary.due != 0 ? standing_owed_for(at->of, at->summary.due) : 0;
+    wf_date due = at->summary.due != 0 ? at->summary.due : at->missed_due;
+    return due != 0 ? standing_owed_for(at->of, due) : 0;
 }
 
 static json_t *listed(struct standing_items items)

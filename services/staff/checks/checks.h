@@ -41,7 +41,6 @@ void paper_add_facts(const struct staff_form *form);
 /* ---- paper_undo.c: for the first row of "Enter a renewal", and those of "Remove the renewal form" ---- */
 extern const struct staff_field paper_whole_field;
 bool paper_announce(struct staff_form *form, struct page_call call);
-bool paper_remove_entries(struct staff_form *form, struct page_call call);
 bool paper_remove_form_alone(struct staff_form *form, struct page_call call);
 void paper_add_undo_facts(const struct staff_form *form);
 

@@ -13,7 +13,6 @@ static const json_t *paper_of(const struct staff_form *form)
     return json_object_get(person_of(form), "paper");
 }
 
-/* The paper's check, or one of its entries of hours. */
 static bool is_part(const json_t *paper, const json_t *entry)
 {
     return paper && g_str_has_prefix(wf_text_in(entry, "id"), wf_text_in(paper, "id"));
@@ -62,23 +61,6 @@ static void read_whole(struct staff_form *form, const struct staff_row *row)
 }
 
 const struct staff_field paper_whole_field = {.read = read_whole};
-
-bool paper_remove_entries(struct staff_form *form, struct page_call call)
-{
-    bool is_check = call.message == WF_MESSAGE_STANDING_FEE_WITHDRAWN;
-    const json_t *entries = json_object_get(person_of(form), is_check ? "payments" : "hours");
-    json_auto_t *data = call.data;
-    FOR_EACH_IN (entry, entries) {
-        if (!is_part(paper_of(form), entry))
-            continue;
-        call.number = g_str_hash(wf_text_in(entry, "id"));
-        call.data = json_copy(data);
-        wf_put_text(call.data, is_check ? "paymentId" : "activityId", wf_text_in(entry, "id"));
-        if (!staff_form_act(form, call)->is_ok)
-            return false;
-    }
-    return true;
-}
 
 bool paper_remove_form_alone(struct staff_form *form, struct page_call call)
 {

@@ -518,6 +518,33 @@ int32_t person_take_activities(struct person_work *work)
 
 /* ---- withdrawing ---- */
 
+static void withdraw(struct person_work *work, int32_t place)
+{
+    struct person_state *after = work->after;
+    const struct person_activity *one = &after->activities[place];
+    if (!is_bulk_step(work)) /* an import's Undo leaves no trace */
+        wf_removed_add(&after->removed_hours, one->id,
+                       (struct wf_removed_entry){.on = one->from,
+                                                 .until = one->until,
+                                                 .amount = one->training,
+                                                 .supervision = one->rsc,
+                                                 .former = one->former});
+    cut_activity(work, place);
+    if (after->standing_count > 0)
+        person_push(work, PERSON_PASS_WITHDRAWN, place);
+}
+
+/* From the end of the list to its start, so that `place` is also the index before the step. */
+void person_withdraw_paper_hours(struct person_work *work)
+{
+    const char *paper = work->event->is.fact.undone_paper;
+    for (int32_t place = work->after->activity_count; place-- > 0;) {
+        const struct person_activity *one = &work->after->activities[place];
+        if (strncmp(one->id, paper, strlen(paper)) == 0 && may_withdraw(work, one))
+            withdraw(work, place);
+    }
+}
+
 struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 {
     struct person_state *after = work->after;
@@ -532,17 +559,7 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     if (!may_withdraw(work, &after->activities[place]))
         return refuse_foreign(work);
-    const struct person_activity *one = &after->activities[place];
-    if (!is_bulk_step(work)) /* an import's Undo leaves no trace */
-        wf_removed_add(&after->removed_hours, one->id,
-                       (struct wf_removed_entry){.on = one->from,
-                                                 .until = one->until,
-                                                 .amount = one->training,
-                                                 .supervision = one->rsc,
-                                                 .former = one->former});
-    cut_activity(work, place);
-    if (after->standing_count > 0)
-        person_push(work, PERSON_PASS_WITHDRAWN, place);
+    withdraw(work, place);
     return wf_applied();
 }
 

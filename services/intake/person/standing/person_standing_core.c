@@ -53,9 +53,11 @@ struct wf_verdict person_rule_standing_fact(struct person_work *work)
         person_remember_portal(work->after, work->event->is.fact.association,
                                work->event->meta.actor);
     person_set_known_and_keeper(work);
+    person_push(work, PERSON_PASS_ON, 0);
+    if (work->event->is.fact.undone_paper[0])
+        person_withdraw_paper_hours(work);
     if (work->event->is.fact.restores_membership)
         restore_membership(work);
-    person_push(work, PERSON_PASS_ON, 0);
     return wf_applied();
 }
 
