@@ -96,7 +96,7 @@ def a_stack_is_previewed_and_saved_once(office):
     sees(office.person("Ana Sample"), "Up to date", "2210")
     sees(office.get("/applications/APP-1"), "$20", "$50")
     sees(office.get("/record"), "Entered checks", "7 of 7")
-    office.advance("20m")
+    office.advance("31m")
     wait_until("the receipts", lambda: [len(office.letters(name, "Your receipt")) for name in ("Ben Placeholder", "Ray")] == [2, 1])
 
 
@@ -146,9 +146,9 @@ def a_check_is_late_by_its_date(office):
     sees(office.get("/renewals/checks").submit(PREVIEW, **lines((name, "25", "2"))), "Completes the renewal")
     sees(page.follow("enter it again").submit("Save", reference="1"), status=422)
     page = sees(page.follow("enter it again").submit("Save", reference="2"), "Up to date")
-    office.advance("20m")
+    office.advance("31m")
     sees(page.follow("The check was returned").submit("Save"), "no longer counted")
-    office.advance("20m")
+    office.advance("31m")
     wait_until("both letters", lambda: office.letters(name, "was returned") and office.letters(name, "A correction"))
     dead = sees(office.person("Pia Paper").follow("Record a death").submit("Record", on=f"{year + 1}-01-04", reason="An obituary."), "keep it as a gift")
     assert "for their next renewal" not in dead.text, dead

@@ -114,6 +114,7 @@ def check_decisions(office):
     assert not office.letters(AVERY, "late") and not office.letters(AVERY, "lapsed")
     sees(waiting.follow(AVERY).follow("Accept").submit("Accept the signature", reason=WHY), "The signature counts", "Accepted")
     sees(waiting.follow(BLAKE).follow("Refuse").submit("Refuse the signature", reason=WHY), "does not count", "Refused")
+    office.advance("31m")
     assert words_of(office, AVERY, "is renewed")
     wait_until("the request to sign", lambda: "could not accept the version" in words_of(office, BLAKE, "Renew your"))
     assert "Code of Ethics that we do not know" not in office.get("/today").text
@@ -128,6 +129,7 @@ def check_new_installation_lists_at_once(office):
     assert "inactive registry" not in robin.get("/staff/MassAIMH/today").text
     page = office.person(AVERY).follow("Record a sanction").submit("Record a sanction", reason=WHY)
     sees(page, f"Renewal fee $25 $25 owed Oct 10, {office.year} Payment $25 $0", "none of these hours count toward one")
+    office.advance("31m")
     assert "inactive registry" not in words_of(office, AVERY, "A change to your endorsement"), "SCIMHA has none"
 
 

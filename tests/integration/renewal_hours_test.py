@@ -67,7 +67,7 @@ def the_released_form_is_still_taken(office):
 def a_sheet_counts_once(office):
     year, own, link = office.year, stranger(office), office.link(CAM)
     rows = [("Date", "Title", "Hours", "Presenter"), (f"3/8-3/11/{year}", "Sleep", 30, "Hollow"), (f"4/20/{year}", "Equity at the door", 1, ""),
-            ("3/8-3/11/2021", "Long ago", 2, ""), (f"May {year}", "Reflective supervision", 2, NORA), (f"6/1/{year}", "RSC", 1, NORA.upper()),
+            ("3/8-3/11/2021", "Long ago", 2, ""), (f"May {year}", "Reflective supervision", 2, NORA), (f"6/1/{year}", "RSC", 1, f"Dr. {NORA.upper()}, LCSW"),
             (f"7/1/{year}", "Supervision", 1, ""), (f"5/15/{year}", "Supervision", 1, NORA), (f"8/1/{year}", "Too much", 25, ""), ("", "Total", 63, "")]
 
     def upload():

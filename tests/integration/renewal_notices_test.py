@@ -35,6 +35,7 @@ def main():
         sees(office.get("/more/fees/paying").submit("Save", joinLink=JOIN, reason="New site"), JOIN)
         office.go_to(year, 12, 27)
         assert f"How to join: {JOIN}" in " ".join(office.letters(AVERY, "")[-1].text.split()), office.letters(AVERY, "")[-1].text
+        assert "choose “I have paid”" in " ".join(office.letters(AVERY, "")[-1].text.split())
         for name in people:
             page = send_form(office, name)
             assert page.named("a", "Join or renew your membership").attributes["href"] == JOIN
@@ -42,6 +43,9 @@ def main():
             assert '<b class="waits">With the coordinator' in page.html and "<b>Not yet" in page.html, "only what is missing is red"
             assert "to pay" not in page.text and "with the coordinator. Your" not in page.text, page
             sees(page.submit("I am a member"), "Your renewal is with the coordinator")
+        office.advance("16m")
+        for name in people:
+            assert "does not lapse meanwhile" in " ".join(office.letters(name, "is with the coordinator")[-1].text.split())
         before = {name: len(office.letters(name, "")) for name in people}
 
         office.go_to(year + 1, 1, 6)
@@ -57,7 +61,6 @@ def main():
                            **{f"answer-paid-{avery}": "yes", f"answer-paid-{blake}": "yes", f"amount-paid-{blake}": "10",
                               f"answer-paid-{casey}": "no"}), "6 answers are saved", "$10 has been entered since")
         assert re.findall(r'name="answer-([^"]+)"', left.html) == [f"paid-{blake}"], "only the short payment stays open"
-        assert "$25" in wait_until("Avery's renewal", lambda: office.letters(AVERY, "renewed"))[-1].text
         sees(own_page(office, CASEY), "could not confirm it", "$50 to pay", f"through February 5, {year + 1}", "I have paid")
 
         undo = sees(office.get(f"/people/{casey}"), "The office could not confirm it").follow("Undo the answer about the payment")
@@ -65,12 +68,13 @@ def main():
         office.go_to(year + 1, 3, 1)
         office.robin = office.workspace.add("coordinator", "SCIMHA")
         assert len(office.letters(CASEY, "")) == before[CASEY], "a no that was undone sent a letter"
+        assert "$25" in office.letters(AVERY, "renewed")[-1].text
         sees(stranger(office).get("/registry/SCIMHA"), *people)
         receipt = " ".join(office.letters(BLAKE, "Your receipt for $10")[0].text.split())
-        assert f"You told us on December 27, {year} that" in receipt and "stays open" in receipt and JOIN not in receipt, receipt
+        assert f"You told us on December 27, {year} that" in receipt and "stays open" in receipt and "waits only for the" in receipt and JOIN not in receipt, receipt
 
         sees(answer(office, **{f"answer-paid-{casey}": "no"}), "1 answer is saved")
-        office.advance("20m")
+        office.advance("31m")
         letter = " ".join(wait_until("the no", lambda: office.letters(CASEY, "")[before[CASEY]:])[0].text.split())
         assert "$50 fee for a late renewal (we looked, and could not confirm it)" in letter and f"March 31, {year + 1}" in letter, letter
         sees(stranger(office).get(office.letters(CASEY, "")[-1].find("renew")).submit("I have paid"), "your deadline does not wait")

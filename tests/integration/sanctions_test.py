@@ -73,6 +73,7 @@ def a_mistaken_lift_is_taken_back(house, robin, case):
     house.system.wait_quiet()
     assert [data["waitsFor"] for data in told(house, case, "sanction.changed")] == ["lift", "nothing", "lift"]
     sees(robin.get(url).follow("Undo the sanction").submit("Undo", **why), "It is undone")
+    house.pass_time()
     house.letter(case.email, "We corrected your record")
     for day, lifted in (house.office.day(-9), house.office.day(-5)), (house.office.day(-3), None):
         form = robin.get(url).follow("Record a sanction")

@@ -10,7 +10,7 @@ import tempfile
 import system as installation
 from portals import HttpPortal, cloud_event
 from relay import Relay
-from renewal_office import ASSOCIATION, Office, email_of, sees
+from renewal_office import ASSOCIATION, Office, email_of, sees, stranger
 from system import wait_until
 
 OTHER, KEYS, HOUR_MS = "VAIMH", itertools.count(), 3600 * 1000
@@ -20,19 +20,19 @@ RULES = 'edition "2026-12-15" {\nleave_months_max = 12\nemeritus = true\nreinsta
 class Renewer:
     """A member in the season whose renewal lacks everything, or only what `lacks` names."""
 
-    def __init__(self, office, due=None, lacks=None):
+    def __init__(self, office, due=None, lacks=None, category="FA"):
         self.office, self.id = office, f"p{next(KEYS)}"
         self.name, day = f"Pat {self.id}", f"{office.year}-10-05"
         self.send("person.name.changed", displayName=self.name)
         self.send("person.address.changed", email=email_of(self.name))
-        self.send("standing.imported", category="FA", ageLine="IMH", endorsedOn="2019-05-20", renewedUntilOn=due or office.due, importId="old")
+        self.send("standing.imported", category=category, ageLine="IMH", endorsedOn="2019-05-20", renewedUntilOn=due or office.due, importId="old")
         self.send("standing.import.released", importId="old")
         facts = {"membership": ("membership.verified", {"untilOn": f"{office.year + 1}-12-31"}),
                  "hours": ("renewal.activity.added", {"activityId": "course", "topic": "TRAINING_DEI", "trainingHundredths": 1500,
                                                       "fromOn": f"{office.year}-09-01", "untilOn": f"{office.year}-09-10"}),
                  "ethics": ("renewal.ethics.attested", {"version": "2026-12", "signedOn": day}),
                  "statement": ("renewal.no-sanction.attested", {"attestedOn": day}),
-                 "form": ("renewal.submitted", {"category": "FA", "ageLine": "IMH", "submittedOn": day}),
+                 "form": ("renewal.submitted", {"category": category, "ageLine": "IMH", "submittedOn": day}),
                  "fee": ("renewal.fee.paid", {"paymentId": "check", "kind": "FEE_RENEWAL", "amountMinor": 2500, "currency": "USD", "paidOn": day})}
         for part, (kind, data) in facts.items():
             if lacks is not None and part not in lacks:
@@ -186,10 +186,66 @@ def a_slip_emails_no_one(office):
 
 def nor_after_the_due_date(office):
     late, lapsed = pairs_for(office, slips_when_late), pairs_for(office, slips_after_a_lapse)
+    supervised, silent = waits_for_a_provider(office), Renewer(office)
     for month, pairs in (1, late), (2, lapsed):
         office.go_to(office.year + 1, month, 10)
         office.robin.sign_in()
         check_pairs(office, pairs)
+    an_answer_about_a_provider_waits_too(office, supervised)
+    a_lapse_comes_back_with_its_whole_list(office, silent)
+    no_later_letter_recalls_a_slip(office, next(one for slip, one, _ in lapsed if slip.name == "a check dated in time"))
+
+
+def waits_for_a_provider(office):
+    """With more entries than a standing keeps recent acts."""
+    one = Renewer(office, lacks=("form",), category="FS")
+    office.advance("2d")
+    for day in range(1, 21):
+        sees(stranger(office).get(office.link(one.name) + "/hours").submit(
+            "Save", topic="Reflective supervision", amount="1", supervisor="Nora Quinn", **{"from": f"March {day}, {office.year}"}))
+    one.send("renewal.submitted", category="FS", ageLine="IMH", submittedOn=f"{office.year}-10-05")
+    return one
+
+
+def an_answer_about_a_provider_waits_too(office, one):
+    def confirm():
+        form = one.page().follow("Check Nora Quinn")
+        sees(form.submit("Confirm the endorsement", category="MHM_C-IMH", reason="Seen"))
+        office.system.wait_quiet()
+        sees(one.page(), "Up to date")
+        return form.path
+
+    def undo(path):
+        sees(office.robin.get(path).follow("Undo").submit("Undo"))
+        office.system.wait_quiet()
+        sees(one.page(), "Active since", "Check Nora Quinn")
+
+    assert one.letters()[-1] == "Your renewal is with the coordinator", one.letters()
+    known, before = count_letters(office, [one]), one.standing()["standings"]
+    undo(confirm())
+    assert not new_letters(office, "2h", known)[one] and one.standing()["standings"] == before, one.letters()
+    path = confirm()
+    office.advance("31m")
+    undo(path)
+    assert len(new_letters(office, "2h", known)[one]) == 2 and "that was too early" in office.letters(one.name, "")[-1].text, one.letters()
+
+
+def no_later_letter_recalls_a_slip(office, one):
+    one.do("/renewals/bring-back", until=f"{office.year + 1}-03-31")
+    office.advance("31m")
+    known = count_letters(office, [one])
+    one.undo()
+    assert new_letters(office, "31m", known)[one] and "We told you since" not in office.letters(one.name, "")[-1].text, one.letters()
+
+
+def a_lapse_comes_back_with_its_whole_list(office, one):
+    paper(one, on=f"{office.year}-12-30", in_time="yes")
+    office.advance("1d")
+    office.robin.sign_in()
+    sees(one.undo(), "Lapsed")
+    office.advance("31m")
+    letter = " ".join(office.letters(one.name, "lapsed")[-1].text.split())
+    assert "a mistake in our records" in letter and "lacks only" not in letter and "membership" in letter, letter
 
 
 def check_pairs(office, pairs):

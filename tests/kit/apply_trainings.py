@@ -222,6 +222,7 @@ def the_home_page_tells_the_way(house, ada, robin):
 
 def proof_reaches_the_coordinator(house, ada, robin):
     robin.get(ada.staff_url).follow("Ada Example").follow("Start an audit").submit("Start the audit", reason="A sample")
+    house.pass_time()
     assert ada.home + "/documents" in house.letter(ada.email, "Please send records")
     assert "uploaded proof" not in robin.get(f"/staff/{MASS}").text
     ada.get(ada.home + "/documents").submit("Save the document", what="DOCUMENT_CERTIFICATE", file=("proof.pdf", pdf("Proof")))

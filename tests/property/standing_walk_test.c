@@ -343,9 +343,9 @@ static void mistake_goes_back(const struct wf_association *association,
                                           *is = &back.designations[i];
         if (was->overdue && is->reopened.on == today)
             continue; /* whoever was told of a renewal gets time to finish it */
-        if (was->overdue && back.cycle.due != state->cycle.due && state->cycle.due != 0 &&
-            standing_cycle_of(&back, was->term.due)->due == 0)
-            continue; /* only two cycles are kept, and it came back with a third due date */
+        if (was->overdue && state->payment_count > 0 &&
+            ANY(one, charges, &back, one->due == was->term.due && one->lost_on == today))
+            continue; /* in that time, money that had come too late may finish it at once */
         ck_assert_msg(is->status == was->status && is->since == was->since &&
                           is->term.due == was->term.due && is->endorsed_on == was->endorsed_on,
                       "mistake %zu in %s", which, standing_phase_name(state->phase));

@@ -135,6 +135,10 @@ static bool may_have_left(const struct effect *other, bool is_older, const struc
 {
     bool will_see =
         is_older && has_waited(other) && other->begun > effect->requested + COMMIT_TAKES;
+    /* Letters that waited for an Undo come due in their order, even if one tick finds both. */
+    if (!is_older && effect->mail.not_before && other->mail.not_before >= effect->mail.not_before &&
+        effect->begun - effect->mail.not_before < WF_MINUTE)
+        return false;
     return other->state == EFFECT_SENT || other->possibly_twice ||
            (other->state == EFFECT_SENDING && !will_see);
 }

@@ -216,12 +216,12 @@ json_t *person_archive_view(struct person_showing at, const json_t *asked, struc
         if (add_hours(&at, hours_view, slice.rows, &bytes, error))
             return NULL;
     }
-    if (details &&
-        i < slice.to) { /* The frame is full, so the cursor is that of a shorter slice. */
-        json_auto_t *shorter = wf_slice_of(asked, all->len, i - slice.from, all->len).answer;
-        wf_put(answer, "next", json_incref(json_object_get(shorter, "next")));
-    }
-    return details ? json_incref(answer) : NULL;
+    if (!details)
+        return NULL;
+    /* The frame may have filled early, so the answer is that of a slice with as many rows as fit. */
+    struct wf_slice fitting = wf_slice_of(asked, all->len, i - slice.from, all->len);
+    (void)json_array_extend(fitting.rows, slice.rows);
+    return fitting.answer;
 }
 
 void person_show(const void *state, struct wf_buffer *json)

@@ -182,9 +182,10 @@ static bool covers(unsigned restored, const struct standing_recent_act *act)
 }
 
 /* Forgets what the canceled letters told, so that later letters neither repeat nor correct it. */
-static void restore_what_was_told(struct standing *after, const struct standing_recent_act *act,
+static void restore_what_was_told(struct standing_work *work, const struct standing_recent_act *act,
                                   unsigned restored)
 {
+    struct standing *after = work->after;
     if (restored == ALL_TOPICS)
         after->asks_at = act->asks_at;
     after->bounced_at = act->bounced_at;
@@ -193,11 +194,13 @@ static void restore_what_was_told(struct standing *after, const struct standing_
     after->withdrawn_until = act->withdrawn_until;
     after->return_told = act->return_told;
     after->is_wait_told = act->is_wait_told;
-    FOR_EACH_OF (one, after, (restored & TOPIC(STATUS)) != 0 ? ~0u : 0u)
-        one->reopened.is_told =
-            standing_is_reopened(one)
-                ? ((unsigned)act->untold_reopened & standing_bit(after, one)) == 0
-                : one->reopened.is_told;
+    FOR_EACH_OF (one, after, (restored & TOPIC(STATUS)) != 0 ? ~0u : 0u) {
+        if (!standing_is_reopened(one))
+            continue;
+        one->reopened.is_told = ((unsigned)act->untold_reopened & standing_bit(after, one)) == 0;
+        if (one->reopened.on == work->today)
+            one->last_lapsed_on = 0; /* A later lapse must not apologize for this renewal. */
+    }
 }
 
 /* A canceled confirmation no longer serves as a receipt. */
@@ -231,7 +234,7 @@ static bool cancel_undone(struct standing_work *work, const struct standing_rece
         }
         if (covers(restored, step)) {
             is_silent = true;
-            restore_what_was_told(after, undone, restored);
+            restore_what_was_told(work, undone, restored);
         }
     }
     return is_silent;

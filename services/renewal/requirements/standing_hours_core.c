@@ -100,7 +100,7 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
     if (kept != NULL) {
         /* The coordinator's answer about a provider, and its Undo, are judged like an edit. */
         bool is_answer = standing_is_unchecked(kept) != standing_is_unchecked(activity);
-        if (is_answer && standing_is_unchecked(kept))
+        if (is_answer)
             standing_schedule_missing_letter(work);
         if (is_answer ||
             (work->event->replaces && (!standing_has_same_figures(kept, activity) ||

@@ -197,8 +197,9 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
                     event->fact_portal[0] != '\0' ? event->fact_portal : event->meta.actor);
     if (!is_refused)
         name_act(event, entry);
+    const char *paper = at->standing->paper.id;
     if (standing_paper_part(at->standing, event) != 0)
-        wf_put_text(entry, "paper", at->standing->paper.id);
+        wf_put_text(entry, "paper", paper);
     if (effects->not_before != 0 && effects->mail_count > 0)
         wf_put_number(entry, "lettersAt", effects->not_before);
     if (is_return(at, before))

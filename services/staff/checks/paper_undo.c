@@ -24,7 +24,7 @@ static void put_day(struct page *page, json_t *data, const char *member, wf_date
         wf_put_text(data, member, staff_iso(page, day));
 }
 
-/* It changes nothing that the form reports, and a part that is refused for the same reason says so itself. */
+/* It is a side act, since a form whose first part is refused has saved nothing.  If it is refused, so is that part. */
 bool paper_announce(struct staff_form *form, struct page_call call)
 {
     struct page *page = form->page;
@@ -34,8 +34,12 @@ bool paper_announce(struct staff_form *form, struct page_call call)
         put_day(page, call.data, "memberUntilOn", page_date_field(page, "until"));
     if (!wf_flag_in(person, "isMemberElsewhere"))
         put_day(page, call.data, "formerMemberUntilOn", people_int(person, "memberUntil"));
-    call.is_optional = true;
-    return people_send(form, call)->has_come;
+    wf_put_text(call.data, "association", page->association);
+    call.to = page_format(page, "intake/person/%s", form->id);
+    if (!page_has_problems(page) && !page_is_waiting(page))
+        return page_side_act(page, &call)->has_come;
+    json_decref(call.data);
+    return false;
 }
 
 /* ---- removing ---- */

@@ -24,9 +24,11 @@ def while_the_day_is_full(season):
     resigned = next(person for person in PEOPLE if not subjects(season, person))
     for person in filler, extended:
         act(season, person, "Give more time", "Give", until=f"{season.year + 1}-03-15")
+    season.advance("31m")  # An Undo before this would cancel the letter.
     act(season, extended, "Undo the extra time", "Undo")
     act(season, resigned, "Record a resignation", "End", cause="ENDING_RESIGNATION")
     act(season, sanctioned, "Record a sanction", "Record")
+    season.advance("31m")
     act(season, sanctioned, "Undo the sanction", "Undo")
     season.kill_courier()
     season.advance("25h")
