@@ -61,7 +61,8 @@ def main():
                            **{f"answer-paid-{avery}": "yes", f"answer-paid-{blake}": "yes", f"amount-paid-{blake}": "10",
                               f"answer-paid-{casey}": "no"}), "6 answers are saved", "$10 has been entered since")
         assert re.findall(r'name="answer-([^"]+)"', left.html) == [f"paid-{blake}"], "only the short payment stays open"
-        sees(own_page(office, CASEY), "could not confirm it", "$50 to pay", f"through February 5, {year + 1}", "I have paid")
+        page = sees(own_page(office, CASEY), "could not confirm it", "$50 to pay", f"through February 5, {year + 1}", "I have paid")
+        assert "nothing more to fill in" not in sees(page, "still needs the payment or membership").text
 
         undo = sees(office.get(f"/people/{casey}"), "The office could not confirm it").follow("Undo the answer about the payment")
         sees(undo.submit("Undo the answer", reason="Wrong line"), "they said that they have paid")

@@ -28,7 +28,7 @@ OF_FORMS = {"form", "personId", "is_amount", "is_date", "is_flag", "is_person", 
 # Names that the pages of people read of a search, of a joined record's pointer, of import_ask_alike, and of their own list of acts.
 NOT_OF_RECORDS = {"count", "rows", "hasNamesake", "isOnlyNamed", "linked", "person", "is_applicants", "joinedTo", "data", "message", "alike", "answer"}
 # Names that a renewal's pages of hours read of the models that they share with an application's.
-OF_HOURS_PAGES = {"text", "doubt", "fromOn", "untilOn", "is_in_question", "is_partial", "is_unconfirmed", "seen_fields", "supervisors", "value"}
+OF_HOURS_PAGES = {"doubt", "fromOn", "untilOn", "is_in_question", "is_partial", "is_unconfirmed", "seen_fields", "supervisors", "text", "value"}
 # Messages that only the endorsectl of an earlier release sends.
 OF_OLDER_ENDORSECTL = {"CORRECTION_APPROVED", "DEAD_RETRY", "DEAD_DISCARD", "PERSON_NAMED", "PERSON_ADDRESSED", "IMPORT_ORDERED", "IMPORT_RELEASE_ORDERED",
                        "IMPORT_WITHDRAWAL_ORDERED"}

@@ -138,6 +138,8 @@ static bool put_notice(const struct renewal *renewal, json_t *model, const char 
         return waits;
     (void)json_object_update_new(need, json_pack("{s:b s:b s:b}", "waits", waits, "is_refused",
                                                  notice && !waits, "takes_notice", is_taken));
+    if (notice && !waits)
+        wf_put_flag(model, "has_refusal", true);
     put_day(renewal, need, "said_on", wf_number_in(notice, "on"));
     return waits;
 }
