@@ -23,6 +23,8 @@ void staff_todo(struct page *page, const struct staff_todo *todo)
     char mac[PAGE_HEX + 1];
     page_mac(page, page_format(page, "line %s %lld", todo->key, (long long)todo->since), mac);
     wf_put_number(line, "line", g_ascii_strtoll(mac + PAGE_HEX - 8, NULL, 16) & INT32_MAX);
+    /* The daily email goes by this number, which the links below a line do not change. */
+    wf_put_number(line, "news", wf_number_in(line, "line"));
     wf_put_text(line, "title", todo->title);
     if (todo->person && todo->person[0] && todo->name[0]) {
         g_autoptr(GString) again = g_string_new(todo->title);

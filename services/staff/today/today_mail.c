@@ -53,7 +53,7 @@ static void tell_member(struct page *page)
     struct today_lines lines = today_gather(page);
     /* The newest lines are last. */
     for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
-        numbers[act.n_lines++] = (uint32_t)wf_number_in(json_array_get(lines.open, i), "line");
+        numbers[act.n_lines++] = (uint32_t)wf_number_in(json_array_get(lines.open, i), "news");
     act.is_reminder |= ANY_IN(line, lines.open, wf_flag_in(line, "reminds"));
     if (ANY_IN(line, lines.open, wf_flag_in(line, "lacks_registrar")))
         act.role = STAFF_REGISTRAR; /* the email names the role that no one has */

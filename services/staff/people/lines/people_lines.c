@@ -304,7 +304,9 @@ static void todo_list(const struct line *line, struct staff_todo todo)
     struct page *page = line->page;
     size_t count = json_object_size(line->people);
     const json_t *person = the_one(line);
-    todo.key = page_format(page, "%s/%d%s", line->list, todo.due ? (int)todo.due : (int)count,
+    /* The key has the size of the whole list, so someone who only changes lines is no news. */
+    int listed = (int)json_object_size(json_object_get(line->sorting->lists, line->list));
+    todo.key = page_format(page, "%s/%d%s", line->list, todo.due ? (int)todo.due : listed,
                            todo.key ? todo.key : "");
     todo.url = url_of(line, "/renewals", line->list);
     todo.due = (wf_date)wf_earlier(todo.due, near_deadline(line));
