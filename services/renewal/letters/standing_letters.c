@@ -11,6 +11,8 @@
 #include "wf_renewal_hours.h"
 #include "wf_say.h"
 
+#include <glib.h>
+
 #include "standing_letter_texts.def"
 #include "standing_texts.def"
 
