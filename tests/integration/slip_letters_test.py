@@ -239,7 +239,12 @@ def no_later_letter_recalls_a_slip(office, one):
 
 
 def a_lapse_comes_back_with_its_whole_list(office, one):
+    asked = one.page().follow("Enter a renewal").submit("Save", on=f"{office.year}-12-30", until=f"{office.year + 1}-12-31")
+    assert "still lacks something else" not in asked.text, "the rest may be on this form"
+    sees(asked, "Were they a member by", "If this form completes the renewal that they missed, their lapse ends", status=422)
     paper(one, on=f"{office.year}-12-30", in_time="yes")
+    office.system.wait_quiet()
+    sees(one.page(), "Up to date")
     office.advance("1d")
     office.robin.sign_in()
     sees(one.undo(), "Lapsed")

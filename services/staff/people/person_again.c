@@ -131,8 +131,10 @@ static void read_in_time(struct staff_form *form, const struct staff_row *field)
         return;
     const char *answer = page_field(page, "in_time"),
                *by = people_day(page, json_object_get(person, "missed"), "memberBy");
+    /* The record says what is missing before this form, and a paper renewal may bring the rest. */
     wf_put(form->facts, "in_time",
-           json_pack("{s:s s:b}", "by", by, "ends_lapse", missed.lacks_no_more));
+           json_pack("{s:s s:b s:b}", "by", by, "ends_lapse", missed.lacks_no_more, "enters_more",
+                     strcmp(form->row->name, "renewal") == 0));
     if (strcmp(answer, "no") == 0)
         wf_put_text(form->data, field->name, staff_iso(page, page->today));
     else if (strcmp(answer, "yes") != 0)
