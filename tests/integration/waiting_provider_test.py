@@ -11,6 +11,7 @@ from renewal_office import open_office, sees, stranger
 
 NORA, MIA, BEN = "Nora Quinn", "Mia Sample", "Ben Invented"
 CONFIRM = "Confirm the endorsement"
+DENIED, DENIED_STEP = f"The office could not confirm that {NORA} was endorsed", "as a rater or provider could not be confirmed."
 
 
 def renewers_wait_together():
@@ -41,6 +42,17 @@ def renewers_wait_together():
         sees(form, f"{MIA}: 6 hours", f"{BEN}: 3 hours, February 8, {year} through February 11, {year}", "the 9 hours will count if")
         assert form.fields(CONFIRM)["fromOn"] == [f"{year}-02-08"], form.fields(CONFIRM)
 
+        def deny():
+            sees(form.follow("Answer that you cannot").submit("I cannot confirm it"), DENIED_STEP)
+            assert questions(MIA) == ["Check Otto Other"]
+
+        deny()
+        sees(office.person(BEN), f"{DENIED} for their 3 hours")
+        denied = sees(office.person(MIA), f"{DENIED} for their 6 hours (March 6, {year} through September 6, {year})")
+        sees(denied.follow(f"Undo the answer about {NORA}").submit("Undo"), "could not be confirmed was taken back")
+        assert questions(BEN) == [f"Check {NORA}"] and DENIED not in office.person(MIA).text
+
+        form = office.person(MIA).follow(f"Check {NORA}")
         sees(form.submit(CONFIRM, category="FS-IMH", reason="Seen"), "0 of the 9 hours will count", "needs a provider with another", status=422)
         sees(form.follow("Vet them").submit("Save", fromOn=f"{year}-10-01"), "0 of the 9 hours will count", status=422)
         asked = form.submit(CONFIRM, category="MHM_C-IMH", fromOn=f"{year}-02-09", untilOn=f"{year}-08-31", reason="Seen")
@@ -58,6 +70,8 @@ def renewers_wait_together():
         counted(MIA, 6)
         counted(BEN, 3)
         assert questions(MIA) == ["Check Otto Other"] and not questions(BEN)
+        deny()
+        assert DENIED not in office.person(MIA).text, "what was confirmed stays"
 
         link = office.person(MIA).follow("Check Otto Other").follow("This is Otto Other")
         sees(link, "With this link, 0 of the 2 hours will count")
@@ -67,6 +81,13 @@ def renewers_wait_together():
         sees(typed.submit("Yes", registered="Otto Other"), "0 of the 2 hours will count", status=422)
         sees(typed.submit("Yes", registered="Olga Mentor"), "2 of the 2 hours that waited")
         counted(MIA, 8)
+
+        add(BEN, f"June 9, {year}", provider="Pat Unknown")
+        assert questions(BEN) == ["Check Pat Unknown"]
+        sees(office.person(BEN).follow("Check Pat").follow("Answer that you cannot").submit("I cannot confirm it"))
+        office.advance("200d")
+        office.robin.sign_in()
+        sees(office.person(BEN), "Lapsed since", "Undo the answer about Pat Unknown")
 
 
 def an_application_asks_once_and_takes_a_range():

@@ -52,6 +52,13 @@ static bool manages(const SHOWING *at, const struct person_activity *hours)
     return does;
 }
 
+/* Whether this association answered that it cannot confirm the provider's endorsement. */
+static bool is_provider_denied(const SHOWING *at, const struct person_activity *hours)
+{
+    const struct person_entry *provider = person_directory_get(at->intake, hours->provider);
+    return g_strcmp0(person_entry_recognized_as(provider, at->association), "") == 0;
+}
+
 /* Hours store no list, so their day chooses among those that have the code. */
 static json_t *competencies_in_words(const SHOWING *at, wf_date day, const json_t *codes)
 {

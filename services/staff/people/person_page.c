@@ -284,21 +284,35 @@ static void add_debts(struct page *page, json_t *model)
     }
 }
 
-/* One question for each provider whom the coordinator has yet to check. */
+/* A new array with the sum of the hours for each provider whose ID is in an entry's `member`. */
+static json_t *sum_by_provider(struct page *page, const json_t *hours, const char *member)
+{
+    json_t *providers = json_array();
+    FOR_EACH_IN (entry, hours) {
+        const char *id = wf_text_in(entry, member);
+        if (!id[0] || wf_list_find(providers, "provider_id", id))
+            continue;
+        json_auto_t *theirs = THOSE_IN(one, hours, staff_is(one, member, id));
+        json_t *sum = files_sum_waiting(page, theirs);
+        wf_put_text(sum, "provider_id", id);
+        wf_put_text(sum, "supervisor", wf_text_in(entry, "provider"));
+        wf_append(providers, sum);
+    }
+    return providers;
+}
+
+/* The providers whom the coordinator has yet to check, and those whom they could not confirm.  That
+ * answer stays in sight until the renewal is complete, since a lapse may be its result. */
 static void add_providers(struct page *page, json_t *model, const json_t *person)
 {
     const json_t *hours = json_object_get(person, "hours");
-    json_t *providers = staff_put_list(model, "providers");
-    FOR_EACH_IN (entry, hours) {
-        const char *id = wf_text_in(entry, "uncheckedProvider");
-        if (!id[0] || wf_list_find(providers, "unchecked", id))
-            continue;
-        json_auto_t *theirs = THOSE_IN(one, hours, staff_is(one, "uncheckedProvider", id));
-        json_t *question = files_sum_waiting(page, theirs);
-        wf_put_text(question, "unchecked", id);
-        wf_put_text(question, "supervisor", wf_text_in(entry, "provider"));
-        wf_append(providers, question);
-    }
+    const json_t *doubts = json_object_get(person, "notCounted");
+    json_auto_t *current =
+        THOSE_IN(one, hours,
+                 !staff_is(json_object_get(doubts, wf_text_in(one, "id")), "why", "before-cycle"));
+    wf_put(model, "providers", sum_by_provider(page, hours, "uncheckedProvider"));
+    if (wf_flag_in(model, "has_due"))
+        wf_put(model, "denied_providers", sum_by_provider(page, current, "deniedProvider"));
 }
 
 /* The card at the top of the page, and what stays in sight below it because it is not settled. */

@@ -136,6 +136,8 @@ static const char *did_text(const char *did)
                                             {"note-removed", TEXT_DID_REMOVE_NOTE},
                                             {"death", TEXT_DID_DEATH},
                                             {"death-undone", TEXT_DID_UNDO_DEATH},
+                                            {"denial", TEXT_DID_DENIAL},
+                                            {"denial-undone", TEXT_DID_UNDO_DENIAL},
                                             {"joined", TEXT_DID_JOIN},
                                             {"import-undone", TEXT_DID_UNDO_IMPORT},
                                             {NULL, ""}};

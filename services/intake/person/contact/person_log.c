@@ -19,6 +19,12 @@ static bool is_replaced(const struct person_sealed *was, const struct person_sea
     return was->length > 0 && !person_is_same_text(was, is);
 }
 
+static bool is_denied(const struct person_state *state, const char *association)
+{
+    const struct person_recognition *answer = person_recognition_at(state, association);
+    return answer && !answer->as[0];
+}
+
 /* The event's name in the person's log, or NULL. Renewal logs what concerns an endorsement. */
 static const char *step_of(const struct person_event *event, const struct person_state *before,
                            const struct person_state *after)
@@ -41,6 +47,12 @@ static const char *step_of(const struct person_event *event, const struct person
         if (person_has_standing_at(after, event->is.death.told.association, after->standing_count))
             return NULL;
         return event->is.death.is_undone ? "death-undone" : "death";
+    case PERSON_EVENT_RECOGNIZED: {
+        const char *association = event->is.recognized.told.association;
+        if (is_denied(before, association) == is_denied(after, association))
+            return NULL;
+        return is_denied(after, association) ? "denial" : "denial-undone";
+    }
     case PERSON_EVENT_SAID:
         return after->other_count > before->other_count ? "joined" : NULL;
     default:
@@ -70,6 +82,8 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
         wf_put_text(entry, "association", event->is.death.told.association);
     if (event->kind == PERSON_EVENT_IMPORT_UNDONE)
         wf_put_text(entry, "association", event->is.fact.association);
+    if (event->kind == PERSON_EVENT_RECOGNIZED)
+        wf_put_text(entry, "association", event->is.recognized.told.association);
     if (event->kind == PERSON_EVENT_SAID)
         wf_put_text(entry, "record", event->meta.from.id);
     if (event->kind == PERSON_EVENT_REMARK) {
