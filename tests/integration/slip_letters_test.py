@@ -302,6 +302,20 @@ def a_letter_that_left_meanwhile_is_corrected(office):
     assert len(new_letters(office, "2h", known)[one]) == 2, one.letters()
 
 
+def a_date_that_a_reminder_named_is_corrected(office):
+    """The reminder leaves while the letter about more time still waits, and so names the mistaken date."""
+    one, mistaken = Renewer(office), f"March 31, {office.year + 1}"
+    save(office.get(f"/renewals/remind?person={one.id}"))
+    office.system.wait_quiet()
+    office.system.doors.ctl("clock", "advance", "20m")
+    one.do("/renewals/extend", until=f"{office.year + 1}-03-31")
+    office.system.doors.ctl("clock", "advance", "15m")
+    wait_until("the reminder", lambda: f"Renew your endorsement by {mistaken}" in one.letters())
+    known = {one: len(one.letters())}
+    one.undo()
+    assert f"Renew your endorsement by December 31, {office.year}" in new_letters(office, "2h", known)[one], one.letters()
+
+
 def a_paused_courier_sends_no_slip(office):
     one = Renewer(office)
     known = count_letters(office, [one])
@@ -345,8 +359,8 @@ def main():
             office.portal = HttpPortal(system, "office")
             office.vera = office.workspace.add("coordinator", OTHER, "Vera Sample")
             for check in (a_slip_emails_no_one, a_later_undo_is_corrected, an_undo_cancels_only_its_own_letters,
-                          a_letter_that_left_meanwhile_is_corrected, a_paused_courier_sends_no_slip, a_paper_is_undone_whole,
-                          nor_after_the_due_date):
+                          a_letter_that_left_meanwhile_is_corrected, a_date_that_a_reminder_named_is_corrected,
+                          a_paused_courier_sends_no_slip, a_paper_is_undone_whole, nor_after_the_due_date):
                 office.robin.sign_in()
                 check(office)
 
