@@ -105,7 +105,7 @@ static struct wf_verdict standing_index(struct standing_work *work)
 
 /* ---- the grid ---- */
 
-static struct wf_verdict standing_pass_time(struct standing_work *work)
+static struct wf_verdict meet_deadline(struct standing_work *work)
 {
     if (work->association == NULL || standing_is_unreleased(work->after))
         return wf_ignored();
@@ -121,6 +121,13 @@ static struct wf_verdict standing_pass_time(struct standing_work *work)
         return standing_audit_overdue(work);
     return standing_waits(work->after, STANDING_END_RENEWAL) ? wf_ignored()
                                                              : standing_cycle_time(work);
+}
+
+/* The late reminder comes last, because after an outage its own deadline may have passed too. */
+static struct wf_verdict standing_pass_time(struct standing_work *work)
+{
+    struct wf_verdict verdict = meet_deadline(work);
+    return verdict.step == WF_IGNORED ? standing_remind_late(work) : verdict;
 }
 
 /* Cells whose verdict is always the same. */
@@ -285,6 +292,7 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
     if (standing_is_unreleased(&next) && what->kind != STANDING_ON_TRANSFERRED)
         done.mail_count = 0;
     next.paper.parts |= (int32_t)standing_paper_part(&next, what);
+    standing_schedule_late_reminder(&work);
     standing_delay_or_cancel_letters(&work);
     standing_schedule_receipts(&work);
     standing_delay_missing_letter(&work);

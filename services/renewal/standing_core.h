@@ -486,8 +486,9 @@ struct standing {
     bool is_indexed;     /* the registry knows which designations are inactive */
     wf_time asks_at;     /* when to send the letter about missing items; 0: none */
     wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
-    wf_time bounced_at;  /* when the last letter left, if it came back; or else 0 */
-    wf_time had_bounced_at;                   /* the same, before the newest letter was asked for */
+    wf_time late_reminder_at; /* when the reminder of a late renewal is due; 0: none is */
+    wf_time bounced_at;       /* when the last letter left, if it came back; or else 0 */
+    wf_time had_bounced_at;   /* the same, before the newest letter was asked for */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date asked_on;

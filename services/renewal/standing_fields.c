@@ -113,6 +113,7 @@ static const struct record_member head[] = {
     RECORD(287, INT, standing, paper.former.member_until),
     RECORD(288, INT, standing, paper.former.forms),
     RECORD(289, BOOL, standing, is_wait_told),
+    RECORD(290, LONG, standing, late_reminder_at),
     CYCLE(INT, due, 4, 20, 71),
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),

@@ -392,7 +392,9 @@ standing_rule_f standing_keep_paper;
 
 /* ---- letters/standing_reminder_core.c ---- */
 standing_rule_f standing_remind, standing_send_reminder, standing_withdraw_reminder,
-    standing_remind_on_schedule;
+    standing_remind_on_schedule, standing_remind_late;
+/* Runs after every step, so the reminder follows a late deadline whatever has moved it. */
+void standing_schedule_late_reminder(struct standing_work *work);
 /* The due date of the renewal that is open or can still be done late; 0: none. */
 wf_date standing_owed_due(const struct standing_work *work);
 /* Why the person cannot be reminded today; NONE if they can. */

@@ -178,7 +178,7 @@ static void deadline_agrees(const struct standing *state, wf_time deadline)
     bool running = state->phase == STANDING_CURRENT || state->phase == STANDING_OPEN ||
                    state->phase == STANDING_GRACE || state->leave_until != 0;
     running &= !standing_is_paused(&policy, state);
-    running |= state->asks_at != 0 || state->reminds_at != 0;
+    running |= state->asks_at != 0 || state->reminds_at != 0 || state->late_reminder_at != 0;
     running |= state->audit == STANDING_AUDIT_ASKED; /* a pause is only the renewal's */
     for (int32_t i = 0; i < state->designation_count; i++)
         running &=

@@ -218,6 +218,7 @@ START_TEST(spec_3_a_year_without_renewal)
         {"2025-12-01T14:00:00.000Z", STANDING_OPEN, STANDING_MAIL_REMINDER},
         {"2025-12-24T14:00:00.000Z", STANDING_OPEN, STANDING_MAIL_REMINDER},
         {"2026-01-01T05:00:00.000Z", STANDING_GRACE, STANDING_MAIL_OVERDUE},
+        {"2026-01-24T14:00:00.000Z", STANDING_GRACE, STANDING_MAIL_REMINDER},
         {"2026-02-01T05:00:00.000Z", STANDING_LAPSED, STANDING_MAIL_LAPSED},
     };
     bring_to(STANDING_CURRENT);
@@ -326,6 +327,7 @@ END_TEST
 START_TEST(domain_9_13_sc_on_february_1_the_name_is_off)
 {
     bring_to(STANDING_GRACE);
+    ticks_until("2026-01-31");
     deadline_is("2026-02-01T05:00:00.000Z");
     ticks_until("2026-02-01");
     ck_assert_int_eq(state.phase, STANDING_LAPSED);

@@ -272,6 +272,7 @@ wf_time standing_next_deadline(const void *policy, const void *state)
     wf_time next = wf_earlier(WF_NEVER, wf_earlier(standing->asks_at, standing->reminds_at));
     if (work.association == NULL || standing_is_unreleased(standing))
         return WF_NEVER;
+    next = wf_earlier(next, standing->late_reminder_at);
     if (standing->leave_until != 0)
         return wf_earlier(next, standing_leave_deadline(&work));
     if (standing->cycle.due == 0)

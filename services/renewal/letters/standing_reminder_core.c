@@ -17,6 +17,13 @@ int32_t standing_reminders_past(const struct standing_work *work)
     return count;
 }
 
+static void send_scheduled(struct standing_work *work, wf_date due)
+{
+    if (work->today - work->after->reminded_by_hand_on >= STANDING_REMIND_DAYS &&
+        work->today - work->after->asked_on >= STANDING_QUIET_DAYS)
+        work->is_scheduled = standing_cycle_mail(work, STANDING_MAIL_REMINDER, due) != NULL;
+}
+
 struct wf_verdict standing_remind_on_schedule(struct standing_work *work)
 {
     struct standing *after = work->after;
@@ -24,11 +31,49 @@ struct wf_verdict standing_remind_on_schedule(struct standing_work *work)
     if (past <= after->cycle.reminders)
         return wf_ignored();
     after->cycle.reminders = past;
-    if (!standing_renews_now(work) &&
-        work->today - after->reminded_by_hand_on >= STANDING_REMIND_DAYS &&
-        work->today - after->asked_on >= STANDING_QUIET_DAYS)
-        work->is_scheduled =
-            standing_cycle_mail(work, STANDING_MAIL_REMINDER, after->cycle.due) != NULL;
+    if (!standing_renews_now(work))
+        send_scheduled(work, after->cycle.due);
+    return wf_applied();
+}
+
+/* The policy's last reminder comes again before a late renewal's next deadline: the lapse, or after
+ * a lapse the last late day. 0: no late renewal is running. */
+static wf_time late_reminder_time(const struct standing_work *work)
+{
+    const struct standing *after = work->after;
+    if (work->association == NULL || standing_is_unreleased(after))
+        return 0;
+    wf_date due = standing_owed_due(work);
+    bool is_listed = due == after->cycle.due;
+    if (due == 0 ||
+        (is_listed && (after->phase != STANDING_GRACE || standing_is_paused(work->policy, after))))
+        return 0;
+    const struct wf_edition *edition = standing_edition(work->association, due);
+    if (edition->renewal_reminders == 0 || after->late[STANDING_END_RENEWAL].letter[0] != '\0')
+        return 0;
+    wf_date end = is_listed ? standing_listed_until(work, due) : standing_last_day(work, due);
+    wf_date day = end - edition->renewal_reminder_days[edition->renewal_reminders - 1];
+    return standing_midnight(work, day) + STANDING_MORNING;
+}
+
+void standing_schedule_late_reminder(struct standing_work *work)
+{
+    wf_time at = late_reminder_time(work);
+    bool is_pending = at == work->after->late_reminder_at;
+    work->after->late_reminder_at = at > work->now || is_pending ? at : 0;
+}
+
+struct wf_verdict standing_remind_late(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->late_reminder_at == 0 || work->now < after->late_reminder_at)
+        return wf_ignored();
+    after->late_reminder_at = 0;
+    if (work->association == NULL)
+        return wf_applied();
+    standing_try(work);
+    if (standing_remind_refusal(work) == STANDING_BECAUSE_NONE)
+        send_scheduled(work, standing_owed_due(work));
     return wf_applied();
 }
 

@@ -71,7 +71,7 @@ static wf_date opening_of(const struct standing_case *at)
 {
     struct standing alone = *at->standing;
     alone.audit = STANDING_AUDIT_NONE; /* no other deadline may come first */
-    alone.asks_at = alone.reminds_at = alone.cycle.undo.watched_at = 0;
+    alone.asks_at = alone.reminds_at = alone.late_reminder_at = alone.cycle.undo.watched_at = 0;
     wf_time opens = standing_next_deadline(at->policy, &alone);
     return opens == WF_NEVER ? 0 : wf_policy_local_date(at->policy->book, at->association, opens);
 }
