@@ -71,11 +71,18 @@ static bool is_vague(const struct wf_mail_reply *reply)
             (reply->code == 552 && !reply->enhanced[0]));
 }
 
+/* A full mailbox is the recipient's, unless the words say that it is ours. */
+static bool is_our_mailbox_full(const struct wf_mail_reply *reply)
+{
+    return reply->code == 554 && strcmp(reply->enhanced, "5.2.2") == 0 &&
+           reply->hint == WF_MAIL_BLAME_US;
+}
+
 enum wf_mail_blame wf_mail_blame(const struct wf_mail_reply *reply)
 {
     enum wf_mail_blame blame = row_of(reply)->blame;
     if (reply->hint == WF_MAIL_BLAME_LATER || blame == WF_MAIL_BLAME_EITHER ||
-        (reply->hint == WF_MAIL_BLAME_ADDRESS && is_vague(reply)))
+        is_our_mailbox_full(reply) || (reply->hint == WF_MAIL_BLAME_ADDRESS && is_vague(reply)))
         blame = reply->hint;
     bool is_open = blame == WF_MAIL_BLAME_ADDRESS || blame == WF_MAIL_BLAME_EITHER;
     return is_open && reply->doubt ? doubts[reply->doubt - 1].blame : blame;

@@ -138,14 +138,18 @@ END_TEST
 
 START_TEST(spec_5_1_our_own_trouble_never_uses_up_a_letter)
 {
-    static const char *const ours[] = {"550 5.4.5 no",
-                                       "550 5.1.90 no",
-                                       "421 4.7.0 no",
-                                       "530 5.7.0 no",
-                                       "554 5.2.0 no",
-                                       "550 5.7.26 no",
-                                       "554 5.7.1 Relay access denied",
-                                       "550 Hourly quota exceeded"};
+    static const char *const ours[] = {
+        "550 5.4.5 no",
+        "550 5.1.90 no",
+        "421 4.7.0 no",
+        "530 5.7.0 no",
+        "554 5.2.0 no",
+        "550 5.7.26 no",
+        "550 5.7.1 Part of their network is on our block list (S3150)",
+        "554 5.7.1 Your IP is blacklisted",
+        "554 5.7.1 Listed in an RBL",
+        "554 5.7.1 Relay access denied",
+        "550 Hourly quota exceeded"};
     (void)judge("e1", "x@a", blocked);
     (void)judge("e2", "x@b", "250 ok");
     for (size_t i = 0; i < G_N_ELEMENTS(ours); i++)

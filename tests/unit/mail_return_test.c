@@ -94,6 +94,11 @@ START_TEST(spec_5_3_reports_are_judged_as_replies_are)
         {"5.1.3", "smtp; 553 See spamhaus.example about 192.0.2.7", "sender refused 553 5.1.3"},
         {"5.1.1", "smtp; 550 5.1.1 Too many this hour", "sender refused 550 5.1.1"},
         {"5.1.1", "smtp; 550 5.1.1 Over quota", "came back 550 5.1.1"},
+        {"5.0.0", "smtp; 554 delivery error: mailbox is disabled (554.30)", "554 5.0.0"},
+        {"5.7.1", "smtp; 550 5.7.1 On our block list (S3150)", "sender refused 550 5.7.1"},
+        {"5.7.1", "smtp; 550 5.7.1 Listed at SpamCop", "sender refused 550 5.7.1"},
+        {"5.2.2", "smtp; 554 5.2.2 Quota exceeded", "came back 554 5.2.2"},
+        {"5.2.2", "smtp; 554 5.2.2 Full; STOREDRV.Submission", "sender refused 554 5.2.2"},
         {"4.4.7", "", "came back 4.4.7"},
         {"", "smtp;", "came back"}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
