@@ -13,6 +13,7 @@
 #include "wf_condition.h"
 #include "wf_error.h"
 #include "wf_messages.h"
+#include "wf_queue.h"
 #include "wf_step.h"
 #include "wf_store.h"
 
@@ -227,6 +228,8 @@ struct wf_domain {
     int (*admit)(void *service, struct wf_staff_request *request, struct wf_error *error);
     /* A frame of the portals' door (intake only). */
     void (*door)(void *service, struct wf_worker *worker, const void *frame);
+    /* Calls wf_worker_pending for each stored aggregate that has something to send, before `start` and after each loss of the store.  NULL: none has. */
+    int (*find_pending)(struct wf_worker *worker, struct wf_error *error);
     /* Appends further members of the heartbeat row, each with a comma before it.  NULL: none. */
     void (*report)(const void *service, struct wf_buffer *json);
     /* Once a turn of the loop, with the monotonic time; returns when it wants the next turn at the
@@ -246,6 +249,8 @@ void wf_plan_index(struct wf_plan *plan, const struct wf_index *index);
  * WF_NEVER stops counting it. `was_due` is the value for the previous state: if both are equal,
  * nothing is written. */
 void wf_plan_watch(struct wf_plan *plan, enum wf_condition condition, wf_time was_due, wf_time due);
+/* For the queues' figures: what the aggregate has left to send, and whether this step finished one. */
+void wf_plan_pending(struct wf_plan *plan, struct wf_pending pending, bool is_one_done);
 /* Copied; handed to domain.perform after the commit. */
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size);
 /* What became of the act that `actor` sent under `key`, as an EventResult (door.proto).  That of the act in

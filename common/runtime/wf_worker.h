@@ -138,6 +138,11 @@ wf_time wf_worker_now(const struct wf_worker *worker);  /* business time of this
 enum { WF_OFFSET_FRESH_MS = 10 };
 /* One more of a counter of wf_metrics.def: in the heartbeat row, and so on /metrics. */
 void wf_worker_count(struct wf_worker *worker, enum wf_metric metric);
+/* For wf_domain.find_pending: as wf_plan_pending, of a stored aggregate. */
+void wf_worker_pending(struct wf_worker *worker, const char *id, struct wf_pending pending);
+/* Corrects the age of what an aggregate has pending. */
+void wf_worker_pending_since(struct wf_worker *worker, enum wf_queue queue, const char *id,
+                             wf_time since);
 struct wf_store *wf_worker_store(struct wf_worker *worker); /* for reading only */
 /* Runs the domain's `amend` for a page, unless it ran in the last second.  Without the store, the page shows what the
  * program knew last. */

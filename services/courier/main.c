@@ -1,5 +1,6 @@
 /* endorse-courier: wiring only. */
 #include "courier.h"
+#include "courier_pending.h"
 #include "undelivered_list.h"
 
 #include "bounce_mailbox.h"
@@ -119,6 +120,7 @@ int main(int argc, char **argv)
         .amend = amend,
         .use_rules = courier_use_rules,
         .is_engaged = courier_is_engaged,
+        .find_pending = courier_find_pending,
         .perform = courier_perform,
         .show_outcome = show_outcome,
         .turn = courier_turn,

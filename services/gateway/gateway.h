@@ -78,8 +78,7 @@ struct gateway {
     unsigned mails_per_day; /* the relay's limit, as the courier last told it; 0: none */
     const struct wf_config *config;
     char tier[16];
-    json_t *beats; /* owned; the rows of struct wf_snapshot */
-    struct wf_history waiting[WF_SERVICE_COUNT];
+    json_t *beats;          /* owned; the rows of struct wf_snapshot */
     wf_time ops_read_at;    /* monotonic */
     wf_time store_heard_at; /* monotonic; of the last answer of the store */
     uint64_t counters[GATEWAY_COUNTER_COUNT];

@@ -16,7 +16,7 @@ from system import skip, wait_until
 # What moves by itself, or because we look: instants, frames, questions and loads of the looking, answers to it.
 OF_LOOKING = re.compile(r"_timestamp_seconds\{|^endorse_(frames_(in|out)|questions|loads|http_responses)_total|^endorse_http_connections|"
                         r"^endorse_asked_total\{worker=\"(?!exam|desk)|^endorse_gateway_|worker=\"gateway\.")
-COLUMNS = ("name", "ready", "in_flight", "parked", "dead", "timers", "state")
+COLUMNS = ("name", "ready", "in_flight", "parked", "dead", "timers", "state", "serves")
 
 
 def get(exams, path):
@@ -40,8 +40,8 @@ def ops_page(exams, browser):
     browser.open(exams.http + "/ops?plain=yes")
     tables = [browser.driver.execute_script("return [...document.querySelectorAll(arguments[0])].map(cell => cell.innerText)",
                                             f"section[aria-labelledby={name}] {cells}")
-              for name, cells in (("queues", "tbody tr > *:not(.plot)"), ("workers", "tbody tr > *"))]
-    assert tables[0] and tables[1]
+              for name, cells in (("queues", "tbody tr > *"), ("outboxes", "tbody tr > *"), ("workers", "tbody tr > *"))]
+    assert all(tables)
     return [re.sub(r"\d+ (ms|s|min|h|d)\b", "AGE", " | ".join(table)).replace("AGE AGE", "AGE") for table in tables]
 
 

@@ -175,14 +175,9 @@ static void add_row(json_t *rows, const char *field, int ready, int dead, wf_tim
 static void ops_page(const char *file, const json_t *rows, wf_time now)
 {
     struct wf_health health;
-    struct wf_history waiting[WF_SERVICE_COUNT] = {0};
-    for (int i = 0; i < 60; i++) {
-        wf_history_note(&waiting[WF_INTAKE], WF_HOUR, i * WF_MINUTE, 40 + (i * 37) % 50);
-        wf_history_note(&waiting[WF_COURIER], WF_HOUR, i * WF_MINUTE, i > 30 ? 0 : 12);
-    }
     wf_health_judge(&(struct wf_snapshot){.now = now, .rows = rows, .disk_free = 700000000},
                     &health);
-    json_t *model = ops_page_model(&health, waiting);
+    json_t *model = ops_page_model(&health);
     wf_put_text(model, "tier",
                 "Tier A, one Redis node. Every commit is on disk before it is acknowledged.");
     write_page(

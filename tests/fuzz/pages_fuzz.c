@@ -87,12 +87,11 @@ static void registry(const char *text)
 
 static void heartbeat(const uint8_t *data, size_t size)
 {
-    static const struct wf_history waiting[WF_SERVICE_COUNT];
     struct wf_health health;
     json_auto_t *rows = json_pack("[{s:s,s:s}]", "name", "intake.0", "state", "silent");
     wf_snapshot_take(rows, "endorse-intake.0", (struct wf_bytes){data, size});
     wf_health_judge(&(struct wf_snapshot){.now = 1000000, .rows = rows, .disk_free = -1}, &health);
-    json_t *model = ops_page_model(&health, waiting);
+    json_t *model = ops_page_model(&health);
     wf_put_text(model, "tier", "A");
     page("ops.html", model);
 }

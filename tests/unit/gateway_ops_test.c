@@ -13,7 +13,6 @@ enum { NOW = 1000000000 };
 
 static json_t *rows;
 static struct wf_health health;
-static const struct wf_history no_history[WF_SERVICE_COUNT];
 
 static void setup(void)
 {
@@ -63,14 +62,16 @@ START_TEST(instances_of_a_program_add_up)
 }
 END_TEST
 
-START_TEST(no_backlog_counts_the_exam)
+START_TEST(a_queue_adds_up_its_shares_and_old_hours_drop_out)
 {
-    static const char row[] =
-        "{\"queues\":{\"courier\":{\"ready\":2,\"in_flight\":1},\"exam\":{\"ready\":5},"
-        "\"desk\":{\"ready\":5}}}";
-    ck_assert(add("intake.0", row) && add("exam.0", row));
-    ck_assert_int_eq(health.programs[WF_COURIER].backlog, 3);
-    ck_assert_int_eq(health.programs[WF_EXAM].backlog + health.programs[WF_DESK].backlog, 0);
+    const struct wf_queue_health *ratings = &health.queues[WF_QUEUE_RATINGS];
+    ck_assert(add("intake.0",
+                  "{\"at\":999999000,\"work\":{\"ratings\":{\"ready\":2,\"oldest_ms\":50}}}"));
+    ck_assert(add("reference.0", "{\"work\":{\"ratings\":{\"hour\":255,\"hours\":[1,2,4]}}}"));
+    ck_assert(add("reference.1", "{\"work\":{\"ratings\":{\"hour\":277,\"hours\":[8]}}}"));
+    ck_assert_int_eq(ratings->ready, 2);
+    ck_assert_int_eq(ratings->oldest, 1050);
+    ck_assert_int_eq(ratings->done, 1 + 2 + 8);
 }
 END_TEST
 
@@ -103,7 +104,7 @@ START_TEST(conditions_are_shown_and_counted)
     for (size_t i = 0; i < json_array_size(rows); i++)
         if (!wf_health_has_reported(json_array_get(rows, i)))
             ck_assert(add(wf_text_in(json_array_get(rows, i), "name"), "{\"at\":1000000000}"));
-    json_t *model = ops_page_model(&health, no_history);
+    json_t *model = ops_page_model(&health);
     const json_t *conditions = json_object_get(model, "conditions");
     const json_t *first = json_array_get(conditions, 0);
     ck_assert_uint_eq(json_array_size(conditions), 1);
@@ -161,21 +162,9 @@ START_TEST(rows_of_odd_types_do_no_harm)
     ck_assert(add("intake.0",
                   "{\"at\":\"x\",\"ready\":{},\"state\":7,\"metrics\":[],\"name\":\"other\"}"));
     ck_assert_int_eq(health.all.ready, 0);
-    json_auto_t *model = ops_page_model(&health, no_history);
+    json_auto_t *model = ops_page_model(&health);
     ck_assert_str_eq(wf_text_in(json_array_get(json_object_get(model, "workers"), 0), "worker"),
                      "intake.0");
-}
-END_TEST
-
-START_TEST(history_is_a_ring_of_peaks)
-{
-    struct wf_history history = {0};
-    ck_assert_ptr_null(wf_history_plot(&history));
-    for (int i = 0; i < 6 * WF_HISTORY_SLOTS; i++) /* two figures in each slot, for three days */
-        wf_history_note(&history, WF_DAY, i * (WF_DAY / WF_HISTORY_SLOTS / 2), 1000 - i);
-    json_auto_t *svg = wf_history_plot(&history);
-    ck_assert_ptr_nonnull(strstr(json_string_value(svg), "At most 616"));
-    ck_assert_ptr_null(strstr(json_string_value(svg), "style"));
 }
 END_TEST
 

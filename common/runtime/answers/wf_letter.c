@@ -5,24 +5,11 @@
 
 /* ---- which dead letters are confidential ---- */
 
-static bool is_of_exam(const char *type)
-{
-    return strstr(type, ".exam.") || strstr(type, ".paper.") || strstr(type, ".reader.");
-}
-
-static bool is_sent_by_exam(const char *from)
-{
-    struct wf_address sender;
-    return wf_address_parse(from, &sender) &&
-           (sender.service == WF_EXAM || sender.service == WF_DESK ||
-            strcmp(sender.kind, "paper") == 0 || strcmp(sender.kind, "reader") == 0);
-}
-
 static bool is_confidential(const struct wf_worker *worker, const struct wf_letter *letter)
 {
-    const struct wf_machine *machine = wf_work_machine(worker, letter->aggregate.kind);
-    return worker->domain->is_discreet || (machine && machine->discreet) ||
-           is_of_exam(letter->type) || is_sent_by_exam(letter->from);
+    struct wf_address sender = {0};
+    (void)wf_address_parse(letter->from, &sender);
+    return wf_is_confidential(worker, letter->type, &sender, &letter->aggregate);
 }
 
 /* ---- as it is stored ---- */

@@ -125,6 +125,7 @@ void wf_plan_send(struct wf_plan *plan, enum wf_message message, const char *id,
     struct wf_plan_send *send = &plan->sends[plan->send_count++];
     send->to = wf_address_make(row->to, row->kind, id);
     wf_address_format(&send->to, send->to_text);
+    send->type = row->type;
     send->sequence = 1;
     if (!wf_plan_is_one_shot(row->to, row->kind)) {
         struct wf_lane_out *lane = wf_entity_lane(plan->entity, send->to_text);
@@ -176,6 +177,12 @@ void wf_plan_index(struct wf_plan *plan, const struct wf_index *index)
     copy->name = wf_pool_copy(plan->pool, index->name);
     copy->member = wf_pool_copy(plan->pool, index->member);
     copy->value = wf_pool_copy(plan->pool, index->value);
+}
+
+void wf_plan_pending(struct wf_plan *plan, struct wf_pending pending, bool is_one_done)
+{
+    plan->pending = pending;
+    plan->is_one_done = is_one_done;
 }
 
 void wf_plan_perform(struct wf_plan *plan, const void *job, size_t size)

@@ -7,6 +7,7 @@
 
 /* A message that is to go into the outbox. */
 struct wf_plan_send {
+    const char *type;
     struct wf_address to;
     char to_text[WF_ADDRESS_MAX + 1];
     uint64_t sequence;
@@ -38,7 +39,8 @@ struct wf_plan {
     struct wf_bytes result; /* of the act in hand */
     struct wf_index *ends;  /* later results of earlier acts */
     size_t end_count, end_capacity;
-    bool is_ending, is_erasing;
+    struct wf_pending pending;
+    bool is_one_done, is_ending, is_erasing;
 };
 
 struct wf_plan *wf_plan_begin(struct wf_pool *pool, const struct wf_work *work,

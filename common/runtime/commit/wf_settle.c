@@ -36,6 +36,7 @@ static void settle_sends(struct wf_worker *worker, const struct wf_work *work)
     const struct wf_plan *plan = work->plan;
     for (size_t i = 0; plan && i < plan->send_count; i++) {
         const struct wf_plan_send *send = &plan->sends[i];
+        enum wf_queue queue = wf_queue_of(worker, send->type, &work->self, &send->to);
         wf_outbox_add(&worker->outbox,
                       &(struct wf_outgoing_message){.partition = work->entity->partition,
                                                     .from = plan->from_text,
@@ -44,9 +45,29 @@ static void settle_sends(struct wf_worker *worker, const struct wf_work *work)
                                                     .sequence = send->sequence,
                                                     .entry = send->entry,
                                                     .envelope = send->envelope,
-                                                    .since = worker->monotonic});
+                                                    .since = worker->monotonic,
+                                                    .queue = queue});
         wf_count(&worker->metrics, WF_METRIC_OUTBOX_ADDED);
     }
+}
+
+/* The queue of which this commit finishes one piece of work. The courier is done only when
+ * something has left. */
+static enum wf_queue finished_queue(const struct wf_worker *worker, const struct wf_work *work)
+{
+    if (work->self.service == WF_COURIER)
+        return work->plan->is_one_done ? work->plan->pending.queue : WF_QUEUE_NONE;
+    return wf_queue_of(worker, work->type, &work->from, &work->self);
+}
+
+static void settle_tally(struct wf_worker *worker, const struct wf_work *work)
+{
+    if (!work->plan || work->is_upgrade || work->operator_act || work->end == WF_END_PARKED)
+        return;
+    wf_worker_pending(worker, work->self.id, work->plan->pending);
+    enum wf_queue queue = finished_queue(worker, work);
+    if (queue)
+        wf_tally_count_done(&worker->tallies[queue], worker->clock->wall(worker->clock));
 }
 
 static void settle_jobs(struct wf_worker *worker, const struct wf_work *work)
@@ -98,6 +119,7 @@ static void written(struct wf_worker *worker, struct wf_work *work)
         worker->recount |= work->plan->recount;
     settle_timer(worker, work);
     settle_sends(worker, work);
+    settle_tally(worker, work);
 }
 
 void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_bytes prior)

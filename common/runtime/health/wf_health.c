@@ -66,19 +66,13 @@ static void sum_program(struct wf_health *health, enum wf_service service)
 {
     struct wf_program_health *program = &health->programs[service];
     program->own.next_due = WF_NEVER;
-    FOR_EACH_IN (row, health->rows) {
+    FOR_EACH_IN(row, health->rows)
+    {
         const char *name = wf_text_in(row, "name");
         if (is_of(name, service)) {
             add_up(health, row, &program->own);
             add_up(health, row, &health->all);
         }
-        if (service == WF_EXAM || service == WF_DESK || is_of(name, WF_EXAM) ||
-            is_of(name, WF_DESK))
-            continue;
-        const json_t *queue =
-            json_object_get(json_object_get(row, "queues"), wf_service_name(service));
-        program->backlog += wf_number_in(queue, "ready") + wf_number_in(queue, "in_flight");
-        program->backlog_age = MAX(program->backlog_age, wf_number_in(queue, "oldest_ms"));
     }
     /* A pause is read from the instance that owns queue/all, because the others learn of it
      * later. */
@@ -131,7 +125,8 @@ static void find_count(struct wf_health *health, enum wf_condition condition, wf
 
 static void take_told(struct wf_health *health, const json_t *row)
 {
-    FOR_EACH_IN (told, json_object_get(row, "conditions")) {
+    FOR_EACH_IN(told, json_object_get(row, "conditions"))
+    {
         enum wf_condition condition;
         if (!wf_condition_find(wf_text_in(told, "id"), &condition))
             continue; /* from a newer release, during an upgrade */
@@ -195,7 +190,8 @@ static void judge_row(struct wf_health *health, const json_t *row)
 static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     size_t silent = 0;
-    FOR_EACH_IN (row, snapshot->rows) {
+    FOR_EACH_IN(row, snapshot->rows)
+    {
         if (snapshot->is_store_silent ? wf_health_has_reported(row)
                                       : wf_health_is_live(health, row)) {
             judge_row(health, row);
@@ -273,6 +269,7 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
         .now = snapshot->now, .rows = snapshot->rows, .all.next_due = WF_NEVER, .digest = ""};
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++)
         sum_program(health, service);
+    wf_health_sum_queues(health);
     json_array_foreach(json_object_get(snapshot->supervisor, "starting"), i, name)
         append(health->starting, ", ", json_is_string(name) ? json_string_value(name) : "");
     take_told(health, snapshot->supervisor);

@@ -8,6 +8,7 @@
 #include "wf_address.h"
 #include "wf_condition.h"
 #include "wf_config.h"
+#include "wf_queue.h"
 #include "wf_say.h"
 #include "wf_store.h"
 #include "wf_time.h"
@@ -17,7 +18,6 @@
 enum {
     WF_HEALTH_DETAIL = 400,
     WF_HEALTH_STALE_MS = 15 * 1000, /* a worker writes its row every 10 s at least */
-    WF_HISTORY_SLOTS = 96,
 };
 
 /* The caller's observations.  JSON is borrowed; NULL means unknown. */
@@ -53,11 +53,15 @@ struct wf_sums {
 
 struct wf_program_health {
     struct wf_sums own;
-    /* Messages that wait for this program in others' outboxes, and the age of the oldest. Those to
-     * or from the exam are never counted. */
-    int64_t backlog;
-    wf_time backlog_age;
     const json_t *halt; /* {"mode", "since"} while an operator has stopped it */
+};
+
+struct wf_queue_health {
+    int64_t ready, retry;
+    wf_time oldest;      /* the age of the oldest of both */
+    int64_t done, total; /* in the last WF_DONE_HOURS, and ever */
+    bool is_running;
+    const json_t *halt; /* of one of its programs */
 };
 
 /* It borrows the snapshot's rows. */
@@ -65,6 +69,7 @@ struct wf_health {
     wf_time now;
     const json_t *rows;
     struct wf_program_health programs[WF_SERVICE_COUNT];
+    struct wf_queue_health queues[WF_QUEUE_COUNT];
     struct wf_sums all;
     const char *digest; /* of the rules in force; "": unknown */
     bool is_sandbox;
@@ -88,6 +93,15 @@ bool wf_health_is_running(const struct wf_health *health, enum wf_service servic
 json_t *wf_health_list(const struct wf_health *health);
 const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 
+/* ---- wf_health_queues.c ---- */
+
+/* A step of wf_health_judge. */
+void wf_health_sum_queues(struct wf_health *health);
+/* {"queue", "name", "state", "blind"}, and unless it is blind {"ready", "retry", "oldest_ms", "oldest", "done_24h"}.
+ * What only a program knows that has not reported is null.  The caller owns it. */
+json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue);
+json_t *wf_health_queues(const struct wf_health *health); /* a list of all */
+
 /* ---- wf_snapshot.c: gathers the observations, on the machine where the programs run ---- */
 
 /* Appends the rows for struct wf_snapshot.  False: the store does not answer. */
@@ -102,22 +116,12 @@ bool wf_snapshot_is_starting(const char *run_dir, const char *name);
 void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char *state_dir,
                     struct wf_health *health);
 
-/* ---- wf_figures.c: durations and plots ---- */
+/* ---- wf_figures.c: durations ---- */
 
 /* "90 s" in tables, "9 minutes" in the workspace.  Each lives until the end of the enclosing block. */
 #define wf_age(length) wf_age_text(length, (char[WF_FIGURE]){0})
 #define wf_age_words(length) wf_age_in_words(length, (char[WF_FIGURE]){0})
 const char *wf_age_text(wf_time length, char text[static WF_FIGURE]);
 const char *wf_age_in_words(wf_time length, char text[static WF_FIGURE]);
-
-/* The highest figure in each slot of time, as a ring. */
-struct wf_history {
-    int64_t most[WF_HISTORY_SLOTS];
-    int64_t slot, count;
-};
-/* `span` is the time that all slots cover together. */
-void wf_history_note(struct wf_history *history, wf_time span, wf_time monotonic, int64_t figure);
-/* An SVG as a string that the caller owns, or NULL while there is too little to draw. */
-json_t *wf_history_plot(const struct wf_history *history);
 
 #endif

@@ -157,7 +157,8 @@ void wf_outbox_add(struct wf_outbox *outbox, const struct wf_outgoing_message *m
     *row = (struct wf_known_entry){.entry = message->entry,
                                    .incarnation = message->incarnation,
                                    .sequence = message->sequence,
-                                   .since = message->since};
+                                   .since = message->since,
+                                   .queue = message->queue};
     lane->count++;
     outbox->known[lane->partition]++;
     if (at == 0 || outbox->bytes < outbox->budget)
@@ -294,6 +295,16 @@ void wf_outbox_forget(struct wf_outbox *outbox)
     outbox->bytes = 0;
 }
 
+static void count_by_queue(const struct wf_lane *lane, wf_time now, struct wf_outbox_totals *totals)
+{
+    for (size_t i = 0; i < lane->count; i++) {
+        const struct wf_known_entry *row = &wf_lane_head(lane)[i];
+        wf_time *oldest = &totals->queues[row->queue].oldest_ms;
+        totals->queues[row->queue].count++;
+        *oldest = MAX(*oldest, now - row->since);
+    }
+}
+
 void wf_outbox_write(const struct wf_outbox *outbox, wf_time now, struct wf_buffer *json,
                      struct wf_outbox_totals *totals)
 {
@@ -308,6 +319,7 @@ void wf_outbox_write(const struct wf_outbox *outbox, wf_time now, struct wf_buff
     while (g_hash_table_iter_next(&iterator, &key, NULL)) {
         const struct wf_lane *lane = key;
         unsigned service = lane->remote->service;
+        count_by_queue(lane, now, totals);
         queues[service].ready += lane->count - (lane->slot != WF_NO_SLOT);
         queues[service].in_flight += lane->slot != WF_NO_SLOT;
         if (!queues[service].since || wf_lane_head(lane)->since < queues[service].since)

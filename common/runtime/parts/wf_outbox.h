@@ -7,6 +7,7 @@
 
 #include "wf_bus.h"
 #include "wf_metrics.h"
+#include "wf_queue.h"
 #include "wf_store.h"
 
 #include <glib.h>
@@ -26,6 +27,7 @@ struct wf_outgoing_message {
     struct wf_entry entry;
     struct wf_bytes envelope;
     wf_time since; /* monotonic: when it was decided */
+    enum wf_queue queue;
 };
 
 struct wf_lane;
@@ -109,6 +111,10 @@ void wf_outbox_forget(struct wf_outbox *outbox);
 struct wf_outbox_totals {
     uint64_t ready, in_flight;
     wf_time oldest_ms;
+    struct {
+        int64_t count;
+        wf_time oldest_ms;
+    } queues[WF_QUEUE_COUNT]; /* by who has to do them */
 };
 void wf_outbox_write(const struct wf_outbox *outbox, wf_time now, struct wf_buffer *json,
                      struct wf_outbox_totals *totals);

@@ -13,6 +13,7 @@ struct wf_known_entry {
     uint8_t *bytes; /* NULL: not cached, for lack of memory */
     size_t length;
     wf_time since;
+    enum wf_queue queue;
 };
 
 enum { WF_NO_SLOT = -1 };

@@ -9,6 +9,7 @@
 #include "wf_metrics.h"
 #include "wf_outbox.h"
 #include "wf_pool.h"
+#include "wf_tally.h"
 #include "wf_timers.h"
 #include "wf_validate.h"
 #include "wf_work.h"
@@ -121,6 +122,7 @@ struct wf_worker {
     struct wf_cache cache;
     struct wf_outbox outbox;
     struct wf_timers timers;
+    struct wf_tally tallies[WF_QUEUE_COUNT];
     struct wf_requests *requests;
     GHashTable *handlers;  /* type -> struct wf_handler */
     GHashTable *questions; /* type -> struct wf_question */
@@ -220,6 +222,15 @@ void wf_work_end(struct wf_worker *worker, struct wf_work *work, enum wf_end end
                  const char *reason, const char *text);
 void wf_work_busy(struct wf_worker *worker, struct wf_work *work, uint32_t retry_after_ms);
 void wf_work_hold_tick(struct wf_worker *worker, struct wf_work *work);
+
+/* ---- wf_counting.c ---- */
+/* Whether a message could reveal something about an exam paper or its readers. `from` has no kind
+ * if no aggregate sent it. */
+bool wf_is_confidential(const struct wf_worker *worker, const char *type,
+                        const struct wf_address *from, const struct wf_address *to);
+/* The queue under which a message counts while it waits. */
+enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
+                          const struct wf_address *from, const struct wf_address *to);
 
 /* ---- wf_acts.c ---- */
 void wf_acts_release(struct wf_work *work);

@@ -13,6 +13,15 @@ static const wf_time busy_every = 2 * WF_SECOND;
 static const wf_time idle_every = 10 * WF_SECOND;
 static const wf_time durable_every = 5 * WF_MINUTE;
 
+/* Takes the value. */
+static void write_member(struct wf_buffer *json, const char *name, json_t *value)
+{
+    char *text = json_dumps(value, JSON_COMPACT);
+    wf_buffer_format(json, ",\"%s\":%s", name, text ? text : "{}");
+    free(text);
+    json_decref(value);
+}
+
 /* Which rules are in force, since when, and why newer ones are not. */
 static void write_rules(const struct wf_worker *worker, struct wf_buffer *json)
 {
@@ -23,11 +32,7 @@ static void write_rules(const struct wf_worker *worker, struct wf_buffer *json)
         json_pack("{s:s,s:I,s:s,s:I}", "digest", rules ? rules->digest(worker->rules) : "", "since",
                   (json_int_t)worker->rules_since, "error", worker->rules_error, "refused",
                   (json_int_t)(worker->rules_error[0] ? worker->refused_at : 0));
-    char *text = json_dumps(object, JSON_COMPACT);
-    WF_ASSERT(text);
-    wf_buffer_format(json, ",\"rules\":%s", text);
-    free(text);
-    json_decref(object);
+    write_member(json, "rules", object);
 }
 
 static void write_halt(const struct wf_worker *worker, struct wf_buffer *json)
@@ -38,10 +43,7 @@ static void write_halt(const struct wf_worker *worker, struct wf_buffer *json)
     json_t *object = json_pack(
         "{s:s,s:s,s:s,s:I}", "mode", wf_worker_is_paused(worker) ? "paused" : "draining", "reason",
         halt->reason, "actor", halt->actor, "since", (json_int_t)halt->since_ms);
-    char *text = json_dumps(object, JSON_COMPACT);
-    wf_buffer_format(json, ",\"halt\":%s", text ? text : "{}");
-    free(text);
-    json_decref(object);
+    write_member(json, "halt", object);
 }
 
 static void write_conditions(const struct wf_worker *worker, struct wf_buffer *json)
@@ -54,11 +56,7 @@ static void write_conditions(const struct wf_worker *worker, struct wf_buffer *j
                                       worker->conditions[i].detail, "count",
                                       (json_int_t)worker->conditions[i].count));
     }
-    char *text = json_dumps(list, JSON_COMPACT);
-    WF_ASSERT(text);
-    wf_buffer_format(json, ",\"conditions\":%s", text);
-    free(text);
-    json_decref(list);
+    write_member(json, "conditions", list);
 }
 
 /* Writes the start times of conditions that were recalled from the previous process and are not
@@ -86,6 +84,33 @@ static void write_deadlines(const struct wf_worker *worker, wf_time next_due,
         wf_buffer_format(json, ",\"timers\":%zu", worker->timers.count);
     if (!discreet || worker->is_sandbox)
         wf_buffer_format(json, ",\"next_due_ms\":%" PRId64, next_due == WF_NEVER ? 0 : next_due);
+}
+
+/* This instance's share of each queue: what its outbox holds for that queue, and its own work. */
+static void write_work(const struct wf_worker *worker, const struct wf_outbox_totals *outbox,
+                       struct wf_buffer *json)
+{
+    json_t *work = json_object();
+    FOR_EACH_QUEUE(queue)
+    {
+        const struct wf_tally *tally = &worker->tallies[queue];
+        int64_t ready = tally->ready + outbox->queues[queue].count;
+        if (!ready && !tally->retry && !tally->total)
+            continue;
+        json_t *share = json_object(), *hours = json_array();
+        wf_put_number(share, "ready", ready);
+        wf_put_number(share, "retry", tally->retry);
+        wf_put_number(
+            share, "oldest_ms",
+            MAX(outbox->queues[queue].oldest_ms, worker->business - wf_tally_since(tally)));
+        wf_put_number(share, "total", tally->total);
+        wf_put_number(share, "hour", tally->hour);
+        for (size_t i = 0; tally->total && i < WF_DONE_HOURS; i++)
+            wf_append(hours, json_integer(tally->hours[i]));
+        wf_put(share, "hours", hours);
+        wf_put(work, wf_queue_row(queue)->word, share);
+    }
+    write_member(json, "work", work);
 }
 
 void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
@@ -120,6 +145,7 @@ void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
     wf_buffer_append(json, queues.data, queues.length);
     if (worker->is_sandbox)
         wf_buffer_text(json, ",\"sandbox\":true");
+    write_work(worker, &totals, json);
     write_rules(worker, json);
     write_halt(worker, json);
     write_conditions(worker, json);
@@ -152,13 +178,28 @@ static void recall_ages(struct wf_worker *worker, const json_t *list)
     }
 }
 
+static void recall_done(struct wf_worker *worker, const json_t *work)
+{
+    FOR_EACH_QUEUE(queue)
+    {
+        const json_t *share = json_object_get(work, wf_queue_row(queue)->word);
+        struct wf_tally *tally = &worker->tallies[queue];
+        tally->total = wf_number_in(share, "total");
+        tally->hour = wf_number_in(share, "hour");
+        for (size_t i = 0; i < WF_DONE_HOURS; i++)
+            tally->hours[i] =
+                json_integer_value(json_array_get(json_object_get(share, "hours"), i));
+    }
+}
+
 static void recall_row(void *context, const char *field, struct wf_bytes json)
 {
     struct wf_worker *worker = context;
     if (strcmp(field, own_field(worker)) != 0)
         return;
     json_auto_t *row = json_loadb((const char *)json.data, json.length, 0, NULL);
-    /* A row from before a restore is ignored, since its conditions may have ended after the
+    recall_done(worker, json_object_get(row, "work"));
+    /* The rest of a row from before a restore is ignored, since its conditions may have ended after the
      * backup. */
     if (worker->config && wf_number_in(row, "at") < wf_config_number(worker->config, "restored_ms"))
         return;

@@ -17,15 +17,16 @@ static void offer_entry(void *context, unsigned partition, struct wf_entry entry
                         struct wf_bytes bytes)
 {
     struct wf_worker *worker = context;
-    struct wf_address address;
+    struct wf_address from, to;
     wf_arena_clear(&worker->payload);
     Endorse__V1__Envelope *envelope = (Endorse__V1__Envelope *)wf_unpack(
         &endorse__v1__envelope__descriptor, bytes, &worker->payload);
-    if (!envelope || !wf_address_parse(envelope->from, &address) ||
-        !wf_address_parse(envelope->to, &address)) {
+    if (!envelope || !wf_address_parse(envelope->from, &from) ||
+        !wf_address_parse(envelope->to, &to)) {
         wf_log(WF_LOG_FRAME_BAD, "why=outbox partition=%u", partition);
         return;
     }
+    enum wf_queue queue = wf_queue_of(worker, envelope->type, &from, &to);
     wf_time age = worker->business - envelope->time_ms;
     wf_outbox_add(&worker->outbox,
                   &(struct wf_outgoing_message){.partition = partition,
@@ -35,6 +36,7 @@ static void offer_entry(void *context, unsigned partition, struct wf_entry entry
                                                 .sequence = envelope->sequence,
                                                 .entry = entry,
                                                 .envelope = bytes,
+                                                .queue = queue,
                                                 .since = worker->monotonic - (age > 0 ? age : 0)});
 }
 
@@ -161,6 +163,13 @@ static bool owns_aggregates(const struct wf_worker *worker)
     return worker->domain->handler_count > 0;
 }
 
+static int find_pending(struct wf_worker *worker, struct wf_error *error)
+{
+    FOR_EACH_QUEUE(queue)
+    wf_tally_forget_pending(&worker->tallies[queue]);
+    return worker->domain->find_pending ? worker->domain->find_pending(worker, error) : 0;
+}
+
 int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
 {
     worker->dead_count = worker->parked_count = 0;
@@ -171,8 +180,8 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
         wf_beat_recall(worker, error) || wf_hold_load(worker, error) ||
         wf_flow_load(worker, error) || wf_rules_amend(worker, worker->rules, error))
         return -1;
-    int result = 0;
     wf_store_begin_walk(worker->store);
+    int result = find_pending(worker, error);
     for (unsigned p = 0; !result && p < WF_PARTITIONS && owns_aggregates(worker); p++) {
         if (wf_owns(worker, p) && (load_outbox(worker, p, error) || load_timers(worker, p, error) ||
                                    count_parked(worker, p, error) || find_mended(worker, p, error)))

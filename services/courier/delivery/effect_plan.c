@@ -1,6 +1,7 @@
 /* Turns a decision about a letter into reports, its row in the operators' list, and the attempt
  * itself.  See SPEC-mail.md, "Reports" and "Undelivered letters", and
  * SPEC-delays.md, "Letters that announce a deadline". */
+#include "courier_pending.h"
 #include "effect_codec.h"
 #include "news_other_letters.h"
 #include "pace_queue_stored.h"
@@ -268,6 +269,8 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
                effect_is_queued(((const struct effect *)before)->state)) {
         wf_plan_perform(plan, after, sizeof *after); /* for the queue and mail_erasure.c */
     }
+    wf_plan_pending(plan, effect_pending(after, wf_plan_now(plan)),
+                    event->kind == EFFECT_ON_ACCEPTED);
     pace_queue_stored_plan(event, before, after, plan);
     effect_unsent_plan(event->meta.self.id, before, after, plan);
     effect_news_plan(event, after, effects->end, plan);

@@ -2,6 +2,7 @@
 
 #include "courier_codec.h"
 #include "courier_format1.h"
+#include "courier_pending.h"
 #include "record_collection.h"
 #include "webhook_deliveries.h"
 #include "wf_member.h"
@@ -155,13 +156,15 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
                          struct wf_plan *plan, struct wf_error *error)
 {
     (void)service;
-    (void)before;
     (void)error;
     const struct endpoint_event *event = event_at;
     const struct endpoint *after = after_at;
     const struct endpoint_effects *effects = effects_at;
     if (verdict.step != WF_APPLIED)
         return 0;
+    bool has_moved = after->delivered > ((const struct endpoint *)before)->delivered;
+    wf_plan_pending(plan, endpoint_pending(after, wf_plan_now(plan)),
+                    has_moved && event->kind == ENDPOINT_ON_ACCEPTED);
     if (effects->send)
         perform(after, "", plan);
     if (effects->test)

@@ -161,6 +161,8 @@ static int post(struct call *call, const struct webhook_push *push, struct wf_er
 {
     struct courier *courier = call->sender->courier;
     struct wf_clock *clock = wf_worker_clock(courier->worker);
+    if (push->time)
+        wf_worker_pending_since(courier->worker, WF_QUEUE_WEBHOOKS, call->portal, push->time);
     call->posted = monotonic(call->sender);
     call->request.at = clock->wall(clock);
     memcpy(call->request.id, push->id, sizeof push->id);

@@ -60,6 +60,7 @@ static int take_outcome(struct reading *reading, const struct wf_outcome_row *ro
         return wf_fail(error, WF_BROKEN, "the log has something else there");
     copy(reading->push->id, sizeof reading->push->id, outcome->id);
     copy(reading->push->type, sizeof reading->push->type, outcome->type);
+    reading->push->time = outcome->time_ms;
     wf_outcome_write(outcome, row->sequence, &reading->push->body);
     return 0;
 }

@@ -18,6 +18,7 @@ struct webhook_push {
     bool ed25519;
     char type[ENDPOINT_TYPE_MAX + 1];
     char id[WF_ID_MAX + 1];
+    wf_time time;          /* of the outcome; 0 for a test */
     struct wf_buffer body; /* owned by the caller */
 };
 

@@ -1,6 +1,7 @@
 /* endorsectl queues pause, drain, and resume. See proto/SPEC-operations.md, "Pause and drain". */
 #include "ctl_installation.h"
 #include "ctl_record.h"
+#include "wf_queue.h"
 
 #include "endorse/v1/ops.pb-c.h"
 
@@ -13,14 +14,30 @@
 static const enum wf_service owners[] = {WF_INTAKE, WF_REFERENCE, WF_EXAM,
                                          WF_DESK,   WF_RENEWAL,   WF_COURIER};
 
-/* The programs with a queue that are among the names, or all if there are no names. */
+/* A name is that of a queue or of a program. */
+static bool names_program(const char *name, enum wf_service program)
+{
+    enum wf_queue queue = wf_queue_find(name);
+    return queue ? program >= wf_queue_row(queue)->first && program <= wf_queue_row(queue)->last
+                 : strcmp(name, wf_service_name(program)) == 0;
+}
+
+static const char *all_words(void)
+{
+    json_auto_t *words = json_array();
+    FOR_EACH_QUEUE(queue)
+    wf_append(words, json_string(wf_queue_row(queue)->word));
+    return ctl_list(words);
+}
+
+/* The programs that the names stand for, or all with a queue if there are no names. */
 static json_t *queues_named(int count, char **names)
 {
     json_t *programs = json_array();
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
         bool is_named = count == 0;
         for (int k = 0; k < count; k++)
-            is_named |= strcmp(names[k], wf_service_name(owners[i])) == 0;
+            is_named |= names_program(names[k], owners[i]);
         if (is_named)
             wf_append(programs, json_string(wf_service_name(owners[i])));
     }
@@ -42,7 +59,8 @@ static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1_
                      json_t *changed, struct wf_error *error)
 {
     int code = CTL_OK;
-    FOR_EACH_IN (program, programs) {
+    FOR_EACH_IN(program, programs)
+    {
         if (ctl_send(ctl, WF_MESSAGE_FLOW_SET,
                      ctl_format("%s/queue/all", json_string_value(program)), &set->base, error))
             code = ctl_complain(error);
@@ -61,11 +79,10 @@ static int set_flow(struct ctl *ctl, Endorse__V1__FlowMode mode, const char *log
     if (is_all == (ctl->word_count > 0) || (!reason && mode != MODE(RUNNING)))
         return ctl_usage(ctl);
     const char *unknown = first_unknown(ctl->word_count, ctl->words);
-    json_auto_t *programs = queues_named(unknown ? 0 : ctl->word_count, ctl->words),
-                *changed = json_array();
+    json_auto_t *programs = queues_named(ctl->word_count, ctl->words), *changed = json_array();
     if (unknown)
-        return ctl_refuse(CTL_USAGE, ctl_fill(TEXT_NO_QUEUE, {"name", unknown},
-                                              {"programs", ctl_list(programs)}));
+        return ctl_refuse(CTL_USAGE,
+                          ctl_fill(TEXT_NO_QUEUE, {"name", unknown}, {"queues", all_words()}));
     set.mode = mode;
     set.reason = (char *)(reason ? reason : "");
     int code = send_each(ctl, programs, &set, changed, error);

@@ -17,7 +17,8 @@
 static void explain(json_t *rows)
 {
     wf_time now = ctl_wall_clock();
-    FOR_EACH_IN (row, rows) {
+    FOR_EACH_IN(row, rows)
+    {
         int64_t oldest = wf_number_in(row, "oldest_ms");
         int64_t progress = wf_number_in(row, "progress_ms");
         wf_put_text(row, "oldest", oldest > 0 ? wf_age(oldest) : "-");
@@ -45,12 +46,40 @@ static void explain_silence(struct ctl *ctl, const json_t *rows)
     (void)fprintf(stderr, "%s\n", *loading ? loading : is_starting ? TEXT_STARTING : TEXT_SILENT);
 }
 
-static int print_rows(struct ctl *ctl, const char *const *columns, struct wf_error *error)
+/* The JSON is a list of workers, so each queue goes under "serves" of its first worker. */
+static void show_queues(struct ctl *ctl, json_t *rows)
+{
+    static const char *const columns[] = {"name",   "queue",  "state",    "state",
+                                          "ready",  "ready",  "retry",    "waiting for a retry",
+                                          "oldest", "oldest", "done_24h", "done in 24 hours",
+                                          NULL};
+    struct wf_health health;
+    wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
+                    &health);
+    FOR_EACH_IN(row, rows)
+    wf_put(row, "serves", json_array());
+    FOR_EACH_QUEUE(queue)
+    {
+        const json_t *row =
+            wf_list_find(rows, "program", wf_service_name(wf_queue_row(queue)->first));
+        wf_append(json_object_get(row, "serves"), wf_health_queue(&health, queue));
+    }
+    if (ctl->json)
+        return;
+    json_auto_t *queues = wf_health_queues(&health);
+    ctl_table(ctl, queues, "", columns);
+    (void)puts("");
+}
+
+static int print_rows(struct ctl *ctl, const char *const *columns, bool with_queues,
+                      struct wf_error *error)
 {
     json_auto_t *rows = json_array();
     if (ctl_rows_collect(ctl, rows, error) < 0)
         return -1;
     explain(rows);
+    if (with_queues)
+        show_queues(ctl, rows);
     ctl_table(ctl, rows, TEXT_NO_REPORT, columns);
     explain_silence(ctl, rows);
     return CTL_OK;
@@ -58,11 +87,11 @@ static int print_rows(struct ctl *ctl, const char *const *columns, struct wf_err
 
 int ctl_queues(struct ctl *ctl, struct wf_error *error)
 {
-    static const char *const columns[] = {"name",      "queue",  "ready",  "ready",  "in_flight",
+    static const char *const columns[] = {"name",      "outbox", "ready",  "ready",  "in_flight",
                                           "in flight", "oldest", "oldest", "parked", "parked",
                                           "dead",      "dead",   "timers", "timers", "next_due",
                                           "next due",  NULL};
-    return print_rows(ctl, columns, error);
+    return print_rows(ctl, columns, true, error);
 }
 
 int ctl_workers(struct ctl *ctl, struct wf_error *error)
@@ -70,7 +99,7 @@ int ctl_workers(struct ctl *ctl, struct wf_error *error)
     static const char *const columns[] = {
         "name", "worker",   "state",         "state",   "pid",     "pid", "up",
         "up",   "progress", "last progress", "version", "version", NULL};
-    return print_rows(ctl, columns, error);
+    return print_rows(ctl, columns, false, error);
 }
 
 /* ---- the one screen ---- */
@@ -80,7 +109,8 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
 {
     if (access(ctl_format("%s/secrets", ctl->state_dir), X_OK) != 0)
         return NULL;
-    FOR_EACH_IN (row, rows) {
+    FOR_EACH_IN(row, rows)
+    {
         const char *name = ctl_format("secrets/%s.secrets", wf_text_in(row, "program"));
         if (access(ctl_format("%s/%s", ctl->state_dir, name), F_OK) != 0)
             return name;
@@ -159,7 +189,8 @@ static json_t *machines_of(struct ctl *ctl, const struct wf_health *health)
 
 static void print_machines(const json_t *machines)
 {
-    FOR_EACH_IN (row, machines) {
+    FOR_EACH_IN(row, machines)
+    {
         print_part("machine", ctl_fill(TEXT_MACHINE, {"address", wf_text_in(row, "address")},
                                        {"release", wf_text_in(row, "release")},
                                        {"role", wf_text_in(row, "role")}));
@@ -173,6 +204,23 @@ static void print_count(const struct wf_health *health, const char *part, const 
     print_part(part, is_whole               ? count
                      : health->all.reported ? ctl_fill(TEXT_COUNT_IN_PART, {"count", count})
                                             : "unknown");
+}
+
+static void print_waiting(const struct wf_health *health)
+{
+    int64_t count = 0;
+    FOR_EACH_QUEUE(queue)
+    count += health->queues[queue].ready + health->queues[queue].retry;
+    print_count(health, "waiting", wf_counted(count, "message", "messages"));
+    FOR_EACH_QUEUE(queue)
+    {
+        const struct wf_queue_health *its = &health->queues[queue];
+        if (its->ready || its->retry)
+            print_part("",
+                       ctl_fill(TEXT_QUEUE_WAITS, {"queue", wf_queue_row(queue)->name},
+                                {"ready", wf_number(its->ready)}, {"retry", wf_number(its->retry)},
+                                {"age", wf_age_words(its->oldest)}));
+    }
 }
 
 /* Samples and idle files stop no work, so they are no conditions. */
@@ -189,13 +237,13 @@ static void print_materials(const json_t *materials)
 {
     const json_t *samples = json_object_get(materials, "samples"),
                  *files = json_object_get(materials, "files");
-    FOR_EACH_IN (row, samples)
-        print_part("samples",
-                   ctl_fill(TEXT_SAMPLES, {"association", wf_text_in(row, "association")},
-                            {"names", wf_text_in(row, "names")}));
+    FOR_EACH_IN(row, samples)
+    print_part("samples", ctl_fill(TEXT_SAMPLES, {"association", wf_text_in(row, "association")},
+                                   {"names", wf_text_in(row, "names")}));
     if (json_array_size(samples))
         print_part("", TEXT_SAMPLES_REMEDY);
-    FOR_EACH_IN (row, files) {
+    FOR_EACH_IN(row, files)
+    {
         if (wf_flag_in(row, "isUnused"))
             print_part("unused",
                        ctl_format("%s: %s", wf_text_in(row, "file"), wf_text_in(row, "reason")));
@@ -226,8 +274,7 @@ static void print_status(const struct ctl *ctl, const struct wf_health *health, 
     print_part("starting", health->starting);
     print_part("programs", ctl_fill(TEXT_PROGRAMS, {"count", wf_number(health->all.reported)},
                                     {"total", wf_number(health->all.instances)}));
-    print_count(health, "waiting",
-                wf_counted(wf_number_in(value, "waiting"), "message", "messages"));
+    print_waiting(health);
     print_count(health, "parked", wf_number(health->all.parked));
     print_count(health, "dead", wf_number(health->all.dead));
     print_part("rules", wf_text_in(value, "rules"));
@@ -263,6 +310,7 @@ int ctl_status(struct ctl *ctl, struct wf_error *error)
         (json_int_t)health.all.parked, "dead", (json_int_t)health.all.dead, "silent",
         (int)(health.all.instances - health.all.reported), "rules", rules, "audit", audit,
         "conditions", wf_health_list(&health), "starting", health.starting, "workers", rows);
+    wf_put(value, "queues", wf_health_queues(&health));
     wf_put_flag(value, "sandbox", health.is_sandbox);
     const char *loading = health.troubles || *health.starting ? ctl_store_loading(ctl) : "";
     if (*loading)

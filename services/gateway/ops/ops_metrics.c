@@ -24,6 +24,31 @@ static void instant(struct wf_buffer *text, const char *name, const char *label,
                      (long long)(ms / 1000), (long long)(ms % 1000));
 }
 
+static void work(const struct wf_health *health, struct wf_buffer *text)
+{
+    static const struct {
+        const char *name, *type, *help;
+    } rows[] = {
+        {"work_ready", "gauge", "Work that waits for its turn in a queue, or is being done."},
+        {"work_retry", "gauge", "Work that waits for a retry."},
+        {"work_oldest_age_seconds", "gauge", "How long the oldest work of a queue has waited."},
+        {"work_recently_done", "gauge", "Work that a queue has done in the last 24 hours."},
+        {"work_done_total", "counter", "Work that a queue has done, also before a restart."}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        head(text, rows[i].name, rows[i].type, rows[i].help);
+        FOR_EACH_QUEUE(queue)
+        {
+            const struct wf_queue_row *its = wf_queue_row(queue);
+            const struct wf_queue_health *sum = &health->queues[queue];
+            const int64_t values[] = {sum->ready, sum->retry, sum->oldest / WF_SECOND, sum->done,
+                                      sum->total};
+            if (!its->is_blind && health->programs[its->first].own.reported)
+                wf_buffer_format(text, "endorse_%s{queue=\"%s\"} %lld\n", rows[i].name, its->word,
+                                 (long long)values[i]);
+        }
+    }
+}
+
 static void queue_messages(const struct wf_health *health, struct wf_buffer *text)
 {
     static const char *const states[] = {"ready", "inflight", "parked", "dead"};
@@ -67,7 +92,8 @@ static void worker_instants(const struct wf_health *health, const char *member, 
                             const char *help, struct wf_buffer *text)
 {
     head(text, name, "gauge", help);
-    FOR_EACH_IN (row, health->rows) {
+    FOR_EACH_IN(row, health->rows)
+    {
         if (wf_health_has_reported(row))
             instant(text, name, "worker", wf_text_in(row, "name"), wf_number_in(row, member));
     }
@@ -76,7 +102,8 @@ static void worker_instants(const struct wf_health *health, const char *member, 
 static void workers(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "worker_up", "gauge", "1 if a worker was heard within the last 15 seconds.");
-    FOR_EACH_IN (row, health->rows) {
+    FOR_EACH_IN(row, health->rows)
+    {
         if (wf_health_has_reported(row))
             of_worker(text, "worker_up", row, wf_health_is_live(health, row));
     }
@@ -101,7 +128,8 @@ static void audit(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "audit_alarms", "gauge",
          "Alarms about journals or their copy that nobody has acknowledged.");
-    FOR_EACH_IN (row, health->rows) {
+    FOR_EACH_IN(row, health->rows)
+    {
         const json_t *copy = json_object_get(row, "audit");
         if (json_is_object(copy))
             of_worker(text, "audit_alarms", row, wf_number_in(copy, "alarms"));
@@ -111,7 +139,8 @@ static void audit(const struct wf_health *health, struct wf_buffer *text)
 /* Whole percents: exact bytes would show when a reader hands in scores. */
 static void store(const struct wf_health *health, struct wf_buffer *text)
 {
-    FOR_EACH_IN (row, health->rows) {
+    FOR_EACH_IN(row, health->rows)
+    {
         const json_t *memory = json_object_get(row, "store");
         double most = json_number_value(json_object_get(memory, "most"));
         if (most <= 0)
@@ -129,7 +158,8 @@ static void worker_counters(const struct wf_health *health, struct wf_buffer *te
     for (unsigned i = 0; i < WF_METRIC_COUNT; i++) {
         const char *name = wf_metric_name((enum wf_metric)i);
         bool said = false;
-        FOR_EACH_IN (row, health->rows) {
+        FOR_EACH_IN(row, health->rows)
+        {
             const json_t *value = json_object_get(json_object_get(row, "metrics"), name);
             if (!json_is_integer(value) || json_integer_value(value) < 0)
                 continue;
@@ -177,6 +207,7 @@ void ops_metrics(const struct wf_health *health, const struct ops_own *own, cons
     head(text, "build_info", "gauge", "The version of this program; the value is always 1.");
     wf_buffer_format(text, "endorse_build_info{version=\"%s\"} 1\n", version);
     conditions(health, text);
+    work(health, text);
     queue_messages(health, text);
     queue_times(health, text);
     workers(health, text);

@@ -34,7 +34,6 @@ struct ops_own {
 void ops_metrics(const struct wf_health *health, const struct ops_own *own, const char *version,
                  struct wf_buffer *text);
 /* For ops.html, which also needs "tier". */
-json_t *ops_page_model(const struct wf_health *health,
-                       const struct wf_history waiting[static WF_SERVICE_COUNT]);
+json_t *ops_page_model(const struct wf_health *health);
 
 #endif

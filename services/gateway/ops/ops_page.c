@@ -9,8 +9,7 @@
 
 static const char none[] = "\xe2\x80\x93";
 
-static json_t *queue_model(const struct wf_health *health, enum wf_service service,
-                           const struct wf_history *waiting)
+static json_t *outbox_model(const struct wf_health *health, enum wf_service service)
 {
     const struct wf_sums *own = &health->programs[service].own;
     wf_time left = own->next_due - health->now;
@@ -26,7 +25,6 @@ static json_t *queue_model(const struct wf_health *health, enum wf_service servi
     if (own->next_due != WF_NEVER)
         wf_put_said(queue, "next_due", left > 0 ? TEXT_DUE_IN : TEXT_OVERDUE,
                     {"age", wf_age(left > 0 ? left : -left)});
-    wf_put(queue, "plot", wf_history_plot(waiting));
     return queue;
 }
 
@@ -72,24 +70,25 @@ static void explain(json_t *finding, wf_time now)
                     {"age", wf_age(now - since)});
 }
 
-json_t *ops_page_model(const struct wf_health *health,
-                       const struct wf_history waiting[static WF_SERVICE_COUNT])
+json_t *ops_page_model(const struct wf_health *health)
 {
     char now[WF_TIME_TEXT];
-    json_t *conditions = wf_health_list(health), *queues = json_array(), *workers = json_array();
-    FOR_EACH_IN (condition, conditions)
-        explain(condition, health->now);
+    json_t *conditions = wf_health_list(health), *outboxes = json_array(), *workers = json_array();
+    FOR_EACH_IN(condition, conditions)
+    explain(condition, health->now);
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         if (health->programs[service].own.reported)
-            wf_append(queues, queue_model(health, service, &waiting[service]));
+            wf_append(outboxes, outbox_model(health, service));
     }
-    FOR_EACH_IN (row, health->rows) {
+    FOR_EACH_IN(row, health->rows)
+    {
         if (wf_health_has_reported(row))
             wf_append(workers, worker_model(health, row));
     }
-    json_t *model =
-        json_pack("{s:o,s:o,s:o,s:b,s:s}", "conditions", conditions, "queues", queues, "workers",
-                  workers, "any", health->all.reported > 0, "starting", health->starting);
+    json_t *model = json_pack("{s:o,s:o,s:o,s:b,s:s}", "conditions", conditions, "outboxes",
+                              outboxes, "workers", workers, "any", health->all.reported > 0,
+                              "starting", health->starting);
+    wf_put(model, "queues", wf_health_queues(health));
     wf_put_flag(model, "well", !health->troubles && !health->watches && !*health->starting);
     wf_put_said(model, "now", TEXT_MOMENT,
                 {"date", wf_day("en-US", wf_time_to_utc_date(health->now))},

@@ -29,7 +29,6 @@ static const char *tier_sentence(const struct gateway *gateway)
 
 void gateway_read_beats(struct gateway *gateway)
 {
-    struct wf_health health;
     if (gateway->monotonic - gateway->ops_read_at < GATEWAY_OPS_MS)
         return;
     gateway->ops_read_at = gateway->monotonic;
@@ -37,12 +36,6 @@ void gateway_read_beats(struct gateway *gateway)
     gateway->beats = json_array();
     if (wf_snapshot_read(wf_worker_store(gateway->worker), gateway->config, gateway->beats))
         gateway->store_heard_at = gateway->monotonic;
-    wf_health_judge(&(struct wf_snapshot){.rows = gateway->beats, .disk_free = -1}, &health);
-    for (unsigned service = 0; service < WF_SERVICE_COUNT; service++) {
-        const struct wf_sums *own = &health.programs[service].own;
-        wf_history_note(&gateway->waiting[service], 10 * WF_MINUTE, gateway->monotonic,
-                        own->ready + own->in_flight);
-    }
 }
 
 /* Rows and ages are by the wall clock, not by the business clock, which may be advanced. */
@@ -88,7 +81,7 @@ void serve_ops(struct page *page)
     const struct gateway *gateway = page->gateway;
     struct wf_health health;
     judge(gateway, &health);
-    json_t *model = ops_page_model(&health, gateway->waiting);
+    json_t *model = ops_page_model(&health);
     wf_put_text(model, "tier", tier_sentence(gateway));
     wf_put_flag(model, "is_unsure", gateway->tier[0] != 'A' && gateway->tier[0] != 'B');
     wf_put_text(model, "staff_url", wf_config_text(gateway->config, "staff_url"));

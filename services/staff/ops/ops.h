@@ -23,8 +23,6 @@ void ops_look(struct page *page, struct wf_health *health);
 /* For what ops_look has found.  Nothing does while the store is silent, since no one could be told. */
 bool ops_needs_person(const struct wf_health *health, enum wf_condition condition);
 wf_time ops_sample(struct wf_worker *worker, wf_time monotonic);
-/* A program's backlog over the last 24 hours (wf_history_plot). */
-json_t *ops_plot(enum wf_service service);
 
 /* ---- ops_words.c ---- */
 

@@ -1,7 +1,7 @@
 /* Health: the table of conditions as eight questions, and four that are asked only when something is wrong. */
 #include "ops.h"
 
-enum { PORTALS_SHOWN = 4 };
+enum { PORTALS_SHOWN = 4, FEW_EMAILS = 3 };
 enum verdict { FINE, UNKNOWN, WATCH, TROUBLE, VERDICTS };
 static const wf_time late_after = 5 * WF_MINUTE;
 
@@ -57,12 +57,24 @@ static struct fact storage_fact(struct page *page, const struct wf_health *healt
 
 static struct fact work_fact(struct page *page, const struct wf_health *health)
 {
-    wf_time oldest = 0;
-    for (unsigned service = 0; service < WF_SERVICE_COUNT; service++)
-        oldest = MAX(oldest, health->programs[service].backlog_age);
-    if (oldest >= late_after)
-        return (struct fact){page_say(page, TEXT_WORK_LATE, {"age", wf_age_words(oldest)}), true};
-    return (struct fact){are_all_running(health) ? TEXT_WORK_FINE : NULL, false};
+    const char *fine = TEXT_WORK_FINE;
+    FOR_EACH_QUEUE(queue)
+    {
+        const struct wf_queue_health *its = &health->queues[queue];
+        if (its->oldest < late_after)
+            continue;
+        /* A recipient's full mailbox is retried for days, and operations can do nothing about it. */
+        if (queue == WF_QUEUE_EMAIL && !its->ready && its->retry <= FEW_EMAILS &&
+            !ops_mail_trouble(health))
+            fine = page_say(page, TEXT_WORK_FEW_EMAILS,
+                            {"emails", wf_counted(its->retry, TEXT_ONE_EMAIL, TEXT_EMAILS)});
+        else
+            return (struct fact){page_say(page, TEXT_WORK_LATE,
+                                          {"queue", wf_queue_row(queue)->name},
+                                          {"age", wf_age_words(its->oldest)}),
+                                 true};
+    }
+    return (struct fact){are_all_running(health) ? fine : NULL, false};
 }
 
 static struct fact programs_fact(struct page *page, const struct wf_health *health)

@@ -3,15 +3,9 @@
 
 #define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
 
-static const struct queue {
-    const char *word, *name;
-    enum wf_service first, last;
-} queues[] = {{"applications", TEXT_APPLICATIONS, WF_INTAKE, WF_INTAKE},
-              {"ratings", TEXT_RATINGS, WF_REFERENCE, WF_REFERENCE},
-              {"renewals", TEXT_RENEWALS, WF_RENEWAL, WF_RENEWAL},
-              {"exams", TEXT_EXAMS, WF_EXAM, WF_DESK},
-              {"email", TEXT_OUTGOING, WF_COURIER, WF_COURIER}},
-  everything = {"all", TEXT_ALL_QUEUES, WF_INTAKE, WF_COURIER};
+static const struct wf_queue_row everything = {"all", TEXT_ALL_QUEUES, WF_INTAKE, WF_COURIER,
+                                               false},
+                                 courier = {"email", TEXT_OUTGOING, WF_COURIER, WF_COURIER, false};
 
 static const struct change {
     const char *word;
@@ -23,12 +17,6 @@ static const struct change {
 
 /* ---- showing ---- */
 
-static const json_t *halt_of(const struct wf_health *health, const struct queue *queue)
-{
-    const json_t *halt = health->programs[queue->first].halt;
-    return halt ? halt : health->programs[queue->last].halt;
-}
-
 static const char *state_in_words(const json_t *halt, bool is_anything_moving)
 {
     if (staff_is(halt, "mode", "paused"))
@@ -36,32 +24,24 @@ static const char *state_in_words(const json_t *halt, bool is_anything_moving)
     return is_anything_moving ? TEXT_FINISHING : TEXT_STOPPED;
 }
 
-static void add_queue(const struct wf_health *health, const struct queue *queue, json_t *model)
+static void add_queue(const struct wf_health *health, enum wf_queue queue, json_t *model)
 {
-    const json_t *halt = halt_of(health, queue);
-    const struct wf_program_health *program = &health->programs[queue->first];
-    json_t *row = ops_add_row(model, "rows");
-    wf_put_text(row, "word", queue->word);
-    wf_put_text(row, "name", queue->name);
-    wf_put_flag(row, "blind", queue->first == WF_EXAM);
-    wf_put_flag(row, "silent",
-                !wf_health_is_running(health, queue->first) ||
-                    !wf_health_is_running(health, queue->last));
-    wf_put_number(row, "waiting", program->backlog);
-    wf_put_text(row, "oldest", program->backlog ? wf_age_words(program->backlog_age) : "");
-    wf_put(row, "plot", ops_plot(queue->first));
+    const json_t *halt = health->queues[queue].halt;
+    json_t *row = wf_health_queue(health, queue);
+    wf_append(staff_list_in(model, "rows"), row);
+    wf_put_flag(row, "silent", !health->queues[queue].is_running);
     wf_put_flag(model, halt ? "any_halted" : "any_running", true);
     if (!halt)
         return;
-    wf_put_text(row, "halted", state_in_words(halt, program->backlog > 0));
+    wf_put_text(row, "halted", state_in_words(halt, health->queues[queue].ready > 0));
     wf_put_text(row, "age", wf_age_words(health->now - wf_number_in(halt, "since")));
 }
 
 const char *ops_queues_part(struct page *page, const struct wf_health *health)
 {
     json_auto_t *model = json_pack("{s:b}", "known", json_array_size(health->rows) > 0);
-    for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
-        add_queue(health, &queues[i], model);
+    FOR_EACH_QUEUE(queue)
+    add_queue(health, queue, model);
     return page_render(page, "ops_queues.html", model);
 }
 
@@ -76,17 +56,18 @@ void ops_queues(struct page *page)
 
 void ops_queues_alarm(struct page *page, const struct wf_health *health)
 {
-    const char *names[G_N_ELEMENTS(queues)];
+    const char *names[WF_QUEUE_COUNT];
     struct wf_buffer list = {0};
     size_t count = 0;
-    for (size_t i = 0; i < G_N_ELEMENTS(queues); i++) {
-        if (halt_of(health, &queues[i]))
-            names[count++] = queues[i].name;
+    FOR_EACH_QUEUE(queue)
+    {
+        if (health->queues[queue].halt)
+            names[count++] = wf_queue_row(queue)->name;
     }
     if (!count)
         return;
     wf_say_list(&list, names, count);
-    const char *headline = count == G_N_ELEMENTS(queues)
+    const char *headline = count == WF_QUEUE_COUNT - WF_QUEUE_APPLICATIONS
                                ? TEXT_ALL_HALTED
                                : page_say(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
     wf_buffer_fini(&list);
@@ -99,7 +80,8 @@ void ops_queues_alarm(struct page *page, const struct wf_health *health)
 /* ---- changing ---- */
 
 /* What people type may hold a name, so it goes to the Record, which is sealed, and into no journal. */
-static bool set_flow(struct page *page, const struct queue *queue, Endorse__V1__FlowMode mode)
+static bool set_flow(struct page *page, const struct wf_queue_row *queue,
+                     Endorse__V1__FlowMode mode)
 {
     Endorse__V1__FlowSet set = ENDORSE__V1__FLOW_SET__INIT;
     struct page_call call = {.message = WF_MESSAGE_FLOW_SET, .payload = &set.base};
@@ -113,7 +95,8 @@ static bool set_flow(struct page *page, const struct queue *queue, Endorse__V1__
     return is_ok;
 }
 
-static void serve_change(struct page *page, const struct queue *queue, const struct change *change)
+static void serve_change(struct page *page, const struct wf_queue_row *queue,
+                         const struct change *change)
 {
     if (page->web.is_post) {
         const char *logged = page_say(page, change->logged, {"queue", queue->name});
@@ -132,18 +115,18 @@ static void serve_change(struct page *page, const struct queue *queue, const str
                         queue->first == WF_INTAKE, "has_mail", queue->last == WF_COURIER));
 }
 
-static const struct queue *find_queue(const char *word)
+static const struct wf_queue_row *find_queue(const char *word)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(queues); i++) {
-        if (strcmp(queues[i].word, word) == 0)
-            return &queues[i];
-    }
+    enum wf_queue queue = wf_queue_find(word);
+    /* One program sends email and webhooks, so they stop together. */
+    if (queue)
+        return wf_queue_row(queue)->first == WF_COURIER ? &courier : wf_queue_row(queue);
     return strcmp(everything.word, word) == 0 ? &everything : NULL;
 }
 
 void ops_queue_change(struct page *page)
 {
-    const struct queue *queue = find_queue(page->id);
+    const struct wf_queue_row *queue = find_queue(page->id);
     for (size_t i = 0; queue && i < G_N_ELEMENTS(changes); i++) {
         if (strcmp(changes[i].word, page->second_id) == 0) {
             serve_change(page, queue, &changes[i]);

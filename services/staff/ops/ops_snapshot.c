@@ -1,11 +1,10 @@
-/* The installation as its heartbeats show it, now and over the last day. */
+/* The installation as its heartbeats show it. */
 #include "ops.h"
 #include "ops_alerts.h"
 
 static const wf_time sample_every = 30 * WF_SECOND;
 
 /* Since this program started. */
-static struct wf_history backlogs[WF_SERVICE_COUNT];
 static wf_time next_sample;
 static struct ops_alerts alerts;
 
@@ -48,13 +47,6 @@ wf_time ops_sample(struct wf_worker *worker, wf_time monotonic)
         return next_sample;
     json_auto_t *rows = json_array();
     look(worker, rows, &health);
-    for (unsigned service = 0; service < WF_SERVICE_COUNT; service++)
-        wf_history_note(&backlogs[service], WF_DAY, monotonic, health.programs[service].backlog);
     next_sample = monotonic + sample_every;
     return next_sample;
-}
-
-json_t *ops_plot(enum wf_service service)
-{
-    return wf_history_plot(&backlogs[service]);
 }

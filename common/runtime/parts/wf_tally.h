@@ -1,0 +1,34 @@
+/* wf_tally.h - one instance's share of the queues' figures, kept current by its commits so that a
+ * heartbeat reads nothing. See proto/SPEC-operations.md, "Queues". */
+#ifndef WF_TALLY_H
+#define WF_TALLY_H
+
+#include "wf_queue.h"
+
+#include <glib.h>
+
+struct wf_tally_entry {
+    struct wf_pending pending;
+    char id[WF_ID_MAX + 1];
+};
+
+/* Of one queue. */
+struct wf_tally {
+    GSequence *entries; /* the oldest first */
+    GHashTable *places; /* an aggregate's ID -> its place in `entries` */
+    int64_t ready, retry;
+    int64_t total;                      /* done, ever */
+    int64_t hour, hours[WF_DONE_HOURS]; /* done in that hour since 1970, and in each before it */
+};
+
+void wf_tally_init(struct wf_tally *tally);
+void wf_tally_fini(struct wf_tally *tally);
+/* Replaces the aggregate's counts. While it has any, it keeps its earliest `since`. */
+void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pending);
+void wf_tally_set_since(struct wf_tally *tally, const char *id, wf_time since);
+/* WF_NEVER if nothing is pending. */
+wf_time wf_tally_since(const struct wf_tally *tally);
+void wf_tally_forget_pending(struct wf_tally *tally);
+void wf_tally_count_done(struct wf_tally *tally, wf_time wall);
+
+#endif

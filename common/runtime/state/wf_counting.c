@@ -1,0 +1,51 @@
+/* Which work counts under which queue. See proto/SPEC-operations.md, "Queues". */
+#include "wf_worker_state.h"
+
+#include <string.h>
+
+static bool is_of_exam(const struct wf_address *address)
+{
+    return address->service == WF_EXAM || address->service == WF_DESK ||
+           strcmp(address->kind, "paper") == 0 || strcmp(address->kind, "reader") == 0;
+}
+
+bool wf_is_confidential(const struct wf_worker *worker, const char *type,
+                        const struct wf_address *from, const struct wf_address *to)
+{
+    const struct wf_machine *machine =
+        to->service == worker->domain->service ? wf_work_machine(worker, to->kind) : NULL;
+    return worker->domain->is_discreet || (machine && machine->discreet) || is_of_exam(from) ||
+           is_of_exam(to) || strstr(type, ".exam.") || strstr(type, ".paper.") ||
+           strstr(type, ".reader.");
+}
+
+enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
+                          const struct wf_address *from, const struct wf_address *to)
+{
+    if (wf_is_confidential(worker, type, from, to))
+        return WF_QUEUE_NONE;
+    /* The courier's queues count emails and updates, not the other messages about them. */
+    if (to->service == WF_COURIER)
+        return strcmp(type, wf_message_row(WF_MESSAGE_MAIL_REQUESTED)->type) == 0 ? WF_QUEUE_EMAIL
+               : strcmp(type, wf_message_row(WF_MESSAGE_WEBHOOK_REQUESTED)->type) == 0
+                   ? WF_QUEUE_WEBHOOKS
+                   : WF_QUEUE_NONE;
+    FOR_EACH_QUEUE(queue)
+    {
+        if (wf_queue_row(queue)->first == to->service)
+            return queue;
+    }
+    return WF_QUEUE_NONE;
+}
+
+void wf_worker_pending(struct wf_worker *worker, const char *id, struct wf_pending pending)
+{
+    if (pending.queue)
+        wf_tally_put(&worker->tallies[pending.queue], id, pending);
+}
+
+void wf_worker_pending_since(struct wf_worker *worker, enum wf_queue queue, const char *id,
+                             wf_time since)
+{
+    wf_tally_set_since(&worker->tallies[queue], id, since);
+}

@@ -1,0 +1,39 @@
+/* wf_queue.h - the queues that operations watch. See proto/SPEC-operations.md, "Queues". */
+#ifndef WF_QUEUE_H
+#define WF_QUEUE_H
+
+#include "wf_address.h"
+#include "wf_time.h"
+
+enum wf_queue {
+    WF_QUEUE_NONE, /* work that no figure counts */
+    WF_QUEUE_APPLICATIONS,
+    WF_QUEUE_RATINGS,
+    WF_QUEUE_RENEWALS,
+    WF_QUEUE_EXAMS,
+    WF_QUEUE_EMAIL,
+    WF_QUEUE_WEBHOOKS,
+    WF_QUEUE_COUNT
+};
+#define FOR_EACH_QUEUE(queue)                                                                      \
+    for (enum wf_queue queue = WF_QUEUE_APPLICATIONS; (queue) < WF_QUEUE_COUNT; (queue)++)
+
+enum { WF_DONE_HOURS = 24 };
+
+struct wf_queue_row {
+    const char *word, *name;
+    enum wf_service first, last; /* the programs that do its work, and that a pause stops */
+    bool is_blind;               /* it has no figures */
+};
+const struct wf_queue_row *wf_queue_row(enum wf_queue queue);
+/* By its word, in any letter case; WF_QUEUE_NONE if there is no such queue. */
+enum wf_queue wf_queue_find(const char *word);
+
+/* What an aggregate still has to send to the outside. */
+struct wf_pending {
+    enum wf_queue queue;
+    int64_t ready, retry;
+    wf_time since; /* business time */
+};
+
+#endif

@@ -1,0 +1,108 @@
+#!/usr/bin/python3
+"""A bad night: the relay and a webhook fail, and the courier crashes.  Every view has the same true figures."""
+import contextlib
+import pathlib
+import re
+import subprocess
+import sys
+
+from bad_morning import PORTAL, installation, pass_hours, person
+from exam_installation import ExamInstallation
+from portals import fetch, registration
+from system import ROOT, wait_until
+from workspace import Workspace
+
+FIGURES = {"ready": "ready", "retry": "retry", "done_24h": "recently_done"}  # JSON keys, and their metrics
+
+
+def table(system):
+    rows = system.doors.ctl("status", may_fail=True)["queues"]
+    return {row["name"]: tuple(row.get(key) for key in FIGURES) for row in rows}
+
+
+def everywhere(system, sam, name, *figures):
+    wait_until(f"{name} has {figures}", lambda: table(system)[name] == figures)
+    served = [queue for row in system.doors.ctl("queues") for queue in row["serves"] if queue["name"] == name]
+    assert [tuple(queue[key] for key in FIGURES) for queue in served] == [figures]
+    wait_until("the metrics", lambda: figures == tuple(
+        system.metric(f"endorse_work_{metric}", queue=name.lower()) for metric in FIGURES.values()))
+    printed = subprocess.check_output([system.doors.endorsectl, "--state", system.state, "queues"], text=True)
+    plain = re.sub("<[^>]*>", " ", fetch(system.http + "/ops?plain=yes").body.decode())
+    row = r"{} \D+ {} {} (less than a minute |\d+ \w+ )?{} ".format(name, *figures)
+    for text in (printed, plain, sam.get("/staff/ops/queues").text):
+        assert re.search(row, " ".join(text.split())), (row, text)
+
+
+def crash(system, name):
+    pid = system.running_pid(name)
+    assert system.kill(name)
+    wait_until(f"another {name}", lambda: system.row(name).get("pid", pid) != pid)
+
+
+def the_night(system, relay, sam, answer):
+    sent = len(relay.messages())
+    relay.refuse_all("530 5.7.0 Authentication required")
+    answer.write_text("503")
+    system.doors.ctl("queues", "pause", "Webhooks", "--reason", "A trial")
+    for file in "ABC":
+        system.doors.publish(PORTAL, [*person(f"P-{file}"), registration("registered", file, f"P-{file}")])
+    wait_until("intake's part", lambda: list(system.row("intake.0")["queues"]) == ["courier"])
+    letters, updates = table(system)["Email"][0], len(system.outcomes(PORTAL))
+    assert letters >= 3 and updates >= 3 and table(system)["Applications"][0] == 0
+    everywhere(system, sam, "Webhooks", updates, 0, 0)
+    system.doors.ctl("queues", "resume", "email")
+    everywhere(system, sam, "Email", 0, letters, sent)
+    everywhere(system, sam, "Webhooks", 0, updates, 0)
+
+    before = table(system)
+    for _ in range(2):
+        crash(system, "courier.0")
+    assert table(system) == before, (table(system), before)
+    pass_hours(system, 1)
+    wait_until("late work", lambda: "The oldest work in Email has waited 1 hour" in sam.get("/staff/ops").text)
+
+    relay.mend()
+    answer.unlink()
+    system.doors.ctl("clock", "advance", "3h")
+    wait_until("the emails", lambda: table(system)["Email"][:2] == (0, 0))
+    everywhere(system, sam, "Email", 0, 0, len(relay.messages()))
+    everywhere(system, sam, "Webhooks", 0, 0, updates)
+
+
+def the_exam_leaves_no_trace():
+    """A paper goes to exam and the desk, and its readers' emails wait and then leave."""
+    with ExamInstallation(readers=2) as exams:
+        ctl, mark = exams.doors.ctl, exams.mark()
+        ctl("queues", "pause", "exams", "--reason", "A trial")
+        exams.sit(exams.cases[0])
+        wait_until("the paper alone", lambda: list(exams.row("intake.0")["queues"]) == ["exam"] and all(
+            row["quiet"] for row in ctl("workers")[1:]) and not any(figures[0] for figures in table(exams).values()))
+        before = table(exams)
+        ctl("queues", "pause", "courier", "--reason", "A trial")
+        ctl("queues", "resume", "exam", "desk")
+        wait_until("the readers' emails", lambda: "courier" in exams.row("intake.0")["queues"])
+        assert table(exams) == before, (table(exams), before)
+        ctl("queues", "resume", "--all")
+        exams.asked(2, before=mark)
+        exams.wait_quiet()
+        assert table(exams) == before and before["Exams"] == (None, None, None), (table(exams), before)
+
+
+def main():
+    with installation() as (system, relay), contextlib.ExitStack() as stack:
+        server = stack.enter_context(subprocess.Popen(
+            [sys.executable, f"{ROOT}/tests/kit/webhook_server.py", relay.folder], stdout=subprocess.PIPE))
+        stack.callback(server.kill)
+        sam = Workspace(system).add("operations", name="Sam Placeholder")
+        system.doors.ctl("portals", "set", PORTAL, "--webhook", f"http://127.0.0.1:{int(server.stdout.readline())}/switch")
+        system.wait_quiet()
+        the_night(system, relay, sam, pathlib.Path(relay.folder, "status"))
+        before = table(system)
+        system.stop()
+        system.start()
+        assert table(system) == before and before["Applications"][2] > 0, (table(system), before)
+
+
+if __name__ == "__main__":
+    main()
+    the_exam_leaves_no_trace()
