@@ -445,6 +445,7 @@ struct standing_recent_act {
     wf_date asked_on, reminded_on, withdrawn_until;
     int32_t return_told;
     bool is_wait_told;
+    bool was_current;
     int32_t untold_reopened; /* bits by index of designations */
 };
 

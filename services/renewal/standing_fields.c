@@ -310,6 +310,7 @@ static const struct record_member recent_act[] = {
     RECORD(13, INT, standing_recent_act, return_told),
     RECORD(14, INT, standing_recent_act, untold_reopened),
     RECORD(15, BOOL, standing_recent_act, is_wait_told),
+    RECORD(16, BOOL, standing_recent_act, was_current),
 };
 static const struct record_member removed[] = {WF_REMOVED_RECORD};
 

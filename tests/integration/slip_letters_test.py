@@ -316,6 +316,19 @@ def a_date_that_a_reminder_named_is_corrected(office):
     assert f"Renew your endorsement by December 31, {office.year}" in new_letters(office, "2h", known)[one], one.letters()
 
 
+def a_slip_does_not_swallow_the_opening(office):
+    """Whoever arrives in the season hears of the renewal the next morning, also if a slip has opened it meanwhile."""
+    slips = [slip for slip in slips_in_season(office.year) if slip.name in ("more time", "a sanction", "a leave", "a payment")]
+    people = {Renewer(office): slip for slip in slips}
+    office.system.wait_quiet()
+    for one, slip in people.items():
+        slip.do(one)
+        slip.undo(one)
+    office.advance("2d")
+    letters = {slip.name: one.letters() for one, slip in people.items()}
+    assert all(len(subjects) == 1 and "renew" in subjects[0] for subjects in letters.values()), letters
+
+
 def a_paused_courier_sends_no_slip(office):
     one = Renewer(office)
     known = count_letters(office, [one])
@@ -360,7 +373,8 @@ def main():
             office.vera = office.workspace.add("coordinator", OTHER, "Vera Sample")
             for check in (a_slip_emails_no_one, a_later_undo_is_corrected, an_undo_cancels_only_its_own_letters,
                           a_letter_that_left_meanwhile_is_corrected, a_date_that_a_reminder_named_is_corrected,
-                          a_paused_courier_sends_no_slip, a_paper_is_undone_whole, nor_after_the_due_date):
+                          a_paused_courier_sends_no_slip, a_paper_is_undone_whole, a_slip_does_not_swallow_the_opening,
+                          nor_after_the_due_date):
                 office.robin.sign_in()
                 check(office)
 

@@ -169,6 +169,7 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
     act.withdrawn_until = before->withdrawn_until;
     act.return_told = before->return_told;
     act.is_wait_told = before->is_wait_told;
+    act.was_current = before->phase == STANDING_CURRENT;
     act.untold_reopened =
         (int32_t)THOSE(one, before, standing_is_reopened(one) && !one->reopened.is_told);
     return act;
@@ -188,6 +189,11 @@ static void restore_what_was_told(struct standing_work *work, const struct stand
     struct standing *after = work->after;
     if (restored == ALL_TOPICS)
         after->asks_at = act->asks_at;
+    /* A canceled letter took the place of the opening's, so the opening is still to come. */
+    if (restored == ALL_TOPICS && act->was_current && after->phase == STANDING_OPEN) {
+        after->phase = STANDING_CURRENT;
+        after->cycle.reminders = 0;
+    }
     after->bounced_at = act->bounced_at;
     after->asked_on = act->asked_on;
     after->reminded_on = act->reminded_on;
