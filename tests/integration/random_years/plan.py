@@ -20,7 +20,7 @@ FIRST_DAY = datetime.date(2054, 10, 1)  # A sandbox's clock only moves forward. 
 SCENES_A_MONTH = 4
 TURNS = 10  # seeds, which between them open with every scene
 PROGRAMS = ("intake", "renewal", "reference", "exam", "courier", "gateway", "staff", "desk", "redis")
-SHARED = re.compile("ACTIVITY_ADDED|/(edit-)?hours$")  # All of a person's associations see the titles of their hours.
+SHARED = re.compile("/renew/../paste|ACTIVITY_ADDED|/(edit-)?hours$")  # All of a person's associations see the titles of their hours.
 RULES = ("decided_by = reviewers", "decided_by = coordinator", "audit_percent = 0", "audit_percent = 100", "draft_expiry_days = 120",
          "leave_months_max = 6", "exam_eligibility_days = 200", "reviewers = 2", "reviewers = 1")
 
