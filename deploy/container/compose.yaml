@@ -23,6 +23,8 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     logging:
+      # These options would stop the start on a host whose default driver is another, such as journald.
+      driver: json-file
       options: {max-size: 20m, max-file: "5"}
 volumes:
   data:

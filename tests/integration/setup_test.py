@@ -64,8 +64,17 @@ def check_systems(root):
         assert "WF_WERROR:UNINITIALIZED=OFF" in cache.read_text()
 
 
+def check_mac(root):
+    """The script is alone and has no tools, so it can have read nothing that needs a newer bash."""
+    alone = shutil.copy(root / "deploy/run", root / "run-alone")
+    done = subprocess.run([shutil.which("bash"), alone, "--demo"], env={"OSTYPE": "darwin24", "PATH": ""},
+                          capture_output=True, text=True, check=False)
+    assert done.returncode == 78 and done.stderr.count("\n") == 1 and "deploy/container/README.md" in done.stderr, done
+
+
 if __name__ == "__main__":
     check_count()
     with tempfile.TemporaryDirectory() as folder:
         check_bench_after_run(pathlib.Path(folder))
         check_systems(pathlib.Path(folder))
+        check_mac(pathlib.Path(folder))
