@@ -4,12 +4,15 @@
 
 #include <string.h>
 
-enum { WATCH, TROUBLE };
+enum { NOTE, WATCH, TROUBLE };
 
 static const struct wf_condition_row rows[WF_CONDITION_COUNT] = {
 #define WF_CONDITION(symbol, kind, its_id, its_sentence, its_remedy)                               \
-    [WF_CONDITION_##symbol] = {                                                                    \
-        .is_trouble = (kind), .id = its_id, .sentence = its_sentence, .remedy = its_remedy},
+    [WF_CONDITION_##symbol] = {.is_trouble = (kind) == TROUBLE,                                    \
+                               .is_note = (kind) == NOTE,                                          \
+                               .id = its_id,                                                       \
+                               .sentence = its_sentence,                                           \
+                               .remedy = its_remedy},
 #include "wf_conditions.def"
 #undef WF_CONDITION
 };

@@ -13,7 +13,7 @@ enum wf_condition {
 };
 
 struct wf_condition_row {
-    bool is_trouble;
+    bool is_trouble, is_note;
     const char *id, *sentence, *remedy;
 };
 

@@ -9,6 +9,7 @@
 #ifndef WF_DOMAIN_H
 #define WF_DOMAIN_H
 
+#include "wf_arena.h"
 #include "wf_bytes.h"
 #include "wf_condition.h"
 #include "wf_error.h"
@@ -219,6 +220,8 @@ struct wf_domain {
     /* Whether jobs are still running. A drain waits for their results, so that a restart does not
      * leave it unknown whether an email was sent. NULL: never. */
     bool (*is_engaged)(void *service);
+    /* Whether a paused program still takes this message from another one. NULL: it takes none. */
+    bool (*passes_pause)(const char *type, struct wf_bytes payload, struct wf_arena *arena);
     /* Whether the act depends on facts from other aggregates. It then waits until this program's
      * earlier messages to or from its aggregate have arrived. NULL: no act does.
      * See proto/SPEC.md, "Acts that judge". */

@@ -15,7 +15,7 @@ statuses:
   429: You are over your limit. Send the same request again after `Retry-After` seconds.
   503: The service is busy. Send the same request again after `Retry-After` seconds.
 # The first segments of routes that are pages for people or belong to operators.
-pages: ["", agreement, assets, association, check, docs, ethics, favicon.ico, listing, livez, metrics, my, ops, pay, privacy, questions, rate, rated, readyz, registry, renew, robots.txt, sandbox, watcher]
+pages: ["", agreement, assets, association, check, docs, ethics, favicon.ico, healthz, listing, livez, metrics, my, ops, pay, privacy, questions, rate, rated, readyz, registry, renew, robots.txt, sandbox, watcher]
 
 groups:
   Events and outcomes:

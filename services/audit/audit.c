@@ -571,6 +571,9 @@ void audit_report(const void *service, struct wf_buffer *json)
         json, ",\"audit\":%s,\"store\":{\"used\":%" PRIu64 ",\"most\":%" PRIu64 ",\"over\":[%s]}",
         text, audit->memory.used, audit->memory.most, audit->over);
     const struct wf_config *config = wf_worker_config(audit->worker);
-    wf_buffer_format(json, ",\"backup\":{\"saved_ms\":%" PRId64 ",\"checked_ms\":%" PRId64 "}",
-                     written_at(config, "backup-saved"), written_at(config, "backup-checked"));
+    wf_buffer_format(json,
+                     ",\"backup\":{\"saved_ms\":%" PRId64 ",\"checked_ms\":%" PRId64
+                     ",\"copied_ms\":%" PRId64 "}",
+                     written_at(config, "backup-saved"), written_at(config, "backup-checked"),
+                     written_at(config, "backup-copied"));
 }

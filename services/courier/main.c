@@ -1,6 +1,7 @@
 /* endorse-courier: wiring only. */
 #include "courier.h"
 #include "courier_pending.h"
+#include "effect_codec.h"
 #include "undelivered_list.h"
 
 #include "bounce_mailbox.h"
@@ -109,6 +110,7 @@ int main(int argc, char **argv)
         .question_count = effect_question_count,
         .watched = effect_watched,
         .watched_count = effect_watched_count,
+        .passes_pause = effect_is_alert,
         .settings = courier_settings,
         .setting_count = courier_setting_count,
         .open = open_service,

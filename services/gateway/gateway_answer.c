@@ -144,7 +144,7 @@ void gateway_send_not_found(struct gateway *gateway, const struct wf_http_reques
 
 static bool is_for_programs(const char *path)
 {
-    static const char *const others[] = {"/metrics", "/livez", "/readyz", NULL};
+    static const char *const others[] = {"/metrics", "/livez", "/readyz", "/healthz", NULL};
     return g_str_has_prefix(path, "/v1/") || g_str_has_prefix(path, "/.well-known/") ||
            g_strv_contains(others, path);
 }

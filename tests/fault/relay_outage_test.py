@@ -104,7 +104,7 @@ def what_failed_is_sent_again(system, relay):
     failed = wait_until("what failed", lambda: mails(system, "--failed") if len(mails(system, "--failed")) >= 3 else None)
     assert {m["code"] for m in failed} == {"550 5.1.1"}, dump(failed)
     assert mails(system, "--association", "VAIMH") == []
-    wait_until("a word in the status", lambda: "mails-failed" in dump(system.doors.ctl("status", may_fail=True)))
+    wait_until("a word in the status", lambda: "mails-misaddressed" in dump(system.doors.ctl("status", may_fail=True)))
     person(system, "dead-a", "ok.mended.applicant@mail.example")
     system.wait_quiet()
     count = system.doors.ctl("mails", "retry", "--failed", may_fail=True)

@@ -239,7 +239,7 @@ static int64_t failed_in_status(void)
         courier_bench_advance_monotonic(&bench, WF_SECOND);
         ck_assert_msg(!wf_worker_turn(bench.worker, 0, &error), "%s", error.text);
     }
-    return bench.worker->conditions[WF_CONDITION_MAILS_FAILED].count;
+    return bench.worker->conditions[WF_CONDITION_MAILS_MISADDRESSED].count;
 }
 
 START_TEST(spec_2_12_the_status_counts_what_is_listed)

@@ -418,7 +418,7 @@ def wait_erased(system, *entries):
 
 def her_letters_leave_the_list(system):
     wait_until("the letters to leave the list", lambda: not system.doors.ctl("mails", "list")["mails"])
-    wait_until("the warning to end", lambda: "mails-failed" not in system.conditions())
+    wait_until("the warning to end", lambda: not {"mails-failed", "mails-misaddressed"} & set(system.conditions()))
 
 
 def erased_ratings_are_repaired(system, case):

@@ -13,6 +13,7 @@ import urllib.parse
 
 from portals import HttpPortal, fetch, registration
 from system import BUILD, ROOT, System, free_ports, skip, wait_until
+NOTES = ("mails-misaddressed", "raters-silent", "reviewer-missing")
 
 
 def tool(name):
@@ -40,7 +41,7 @@ def check_rules(system, folder):
     """Each condition that the programs export has its alert."""
     exported = re.findall(r'(endorse_condition{id="(.*?)",kind="(.*?)"})', system.doors.operations("/metrics").decode())
     assert len(exported) > 25, exported
-    tests = [rule_test(series, "0 1+0x16 0", f'id="{name}",severity="{"critical" if kind == "trouble" else "warning"}"',
+    tests = [rule_test(series, "0 1+0x16 0", f'id="{name}",severity="{"critical" if kind == "trouble" else "info" if name in NOTES else "warning"}"',
                        {1: False, 3: kind == "trouble", 17: True, 18: False}) for series, name, kind in exported]
     tests.append(rule_test(exported[0][0], "0 0 stale", 'alertname="EndorseUnseen"', {1: False, 5: True}))
     tests.append(rule_test('endorse_queue_oldest_timestamp_seconds{program="intake"}', "0+0x30 1860",

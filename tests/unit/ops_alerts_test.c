@@ -42,6 +42,14 @@ START_TEST(two_restarts_are_no_lasting_trouble)
 }
 END_TEST
 
+START_TEST(a_pause_counts_from_its_own_start)
+{
+    health.findings[WF_CONDITION_PAUSED].since = WF_MINUTE;
+    ck_assert(!is_told(WF_CONDITION_PAUSED, true, 0));
+    ck_assert(is_told(WF_CONDITION_PAUSED, true, 1));
+}
+END_TEST
+
 START_TEST(a_sandbox_may_have_local_links)
 {
     health.is_sandbox = true;

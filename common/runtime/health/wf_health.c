@@ -224,6 +224,7 @@ static void judge_damage(const struct wf_snapshot *snapshot, struct wf_health *h
 static void judge_disk(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     char left[40];
+    health->disk_used_percent = snapshot->disk_used_percent;
     (void)snprintf(left, sizeof left, "%lld MB left", (long long)(snapshot->disk_free / 1000000));
     if (snapshot->disk_free >= 0 && snapshot->disk_free < disk_full)
         (void)find(health, WF_CONDITION_DISK_FULL, 0, left);
@@ -248,9 +249,9 @@ static void count_up(struct wf_health *health)
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         struct wf_finding *finding = &health->findings[i];
         char number_and_rest[WF_HEALTH_DETAIL];
-        bool is_trouble = wf_condition_row((enum wf_condition)i)->is_trouble;
-        health->troubles += finding->holds && is_trouble;
-        health->watches += finding->holds && !is_trouble;
+        const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
+        health->troubles += finding->holds && row->is_trouble;
+        health->watches += finding->holds && !row->is_trouble && !row->is_note;
         if (finding->count <= 0)
             continue;
         (void)snprintf(number_and_rest, sizeof number_and_rest, "%lld %.*s%s",
@@ -298,13 +299,15 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container)
 }
 
 /* The order of the list: trouble, then the general mail-refused (after the condition that names its
- * cause), then watch. */
-enum place { TROUBLE, GENERAL_TROUBLE, WATCH, PLACES };
+ * cause), then watch, then notes. */
+enum place { TROUBLE, GENERAL_TROUBLE, WATCH, NOTE, PLACES };
 
 static enum place place_of(enum wf_condition condition)
 {
     if (condition == WF_CONDITION_MAIL_REFUSED)
         return GENERAL_TROUBLE;
+    if (wf_condition_row(condition)->is_note)
+        return NOTE;
     return wf_condition_row(condition)->is_trouble ? TROUBLE : WATCH;
 }
 
@@ -317,10 +320,11 @@ json_t *wf_health_list(const struct wf_health *health)
         const struct wf_condition_row *row = wf_condition_row(condition);
         if (finding->holds && place_of(condition) == i / WF_CONDITION_COUNT)
             wf_append(list,
-                      json_pack("{s:s,s:s,s:s,s:s,s:I,s:s}", "id", row->id, "kind",
+                      json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*}", "id", row->id, "kind",
                                 row->is_trouble ? "trouble" : "watch", "sentence", row->sentence,
                                 "detail", finding->detail, "since", (json_int_t)finding->since,
-                                "remedy", wf_health_remedy(condition, health->is_container)));
+                                "remedy", wf_health_remedy(condition, health->is_container),
+                                "is_note", row->is_note ? json_true() : NULL));
     }
     return list;
 }

@@ -31,6 +31,7 @@ struct wf_snapshot {
     bool is_store_silent;     /* the caller cannot reach Redis, so the rows are stale */
     wf_time store_heard;      /* when Redis last answered; 0: unknown */
     int64_t disk_free;        /* bytes for the state folder; -1: unknown */
+    int disk_used_percent;    /* of that disk, rounded down */
     const char *lost_secret;  /* file of secrets that is missing, or NULL */
     const json_t *damage;     /* what the checks of the files have found, or NULL */
 };
@@ -75,6 +76,7 @@ struct wf_health {
     bool is_sandbox;
     bool is_container; /* wf_health_look sets it */
     struct wf_finding findings[WF_CONDITION_COUNT];
+    int disk_used_percent;
     unsigned troubles, watches;
     char starting[WF_HEALTH_DETAIL]; /* programs that are coming up; "": none */
 };
@@ -89,7 +91,7 @@ const json_t *wf_health_live_row(const struct wf_health *health, enum wf_service
 /* True if all its instances are live. */
 bool wf_health_is_running(const struct wf_health *health, enum wf_service service);
 /* The findings as people read them, trouble first: [{"id","kind","sentence","detail","since","remedy"}], `since`
- * in milliseconds, 0 where it is unknown.  The caller owns it. */
+ * in milliseconds, 0 where it is unknown; a note also has "is_note".  The caller owns it. */
 json_t *wf_health_list(const struct wf_health *health);
 const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 

@@ -96,6 +96,13 @@ bool wf_snapshot_is_container(void)
     return getenv("ENDORSE_CONTAINER") != NULL;
 }
 
+/* Like df, this leaves out the blocks that are reserved for root. */
+static int used_percent(const struct statvfs *disk)
+{
+    uint64_t used = disk->f_blocks - disk->f_bfree;
+    return (int)(100 * used / MAX(used + disk->f_bavail, 1));
+}
+
 void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char *state_dir,
                     struct wf_health *health)
 {
@@ -109,6 +116,7 @@ void wf_health_look(struct wf_snapshot snapshot, const char *run_dir, const char
     snapshot.hangs = hangs;
     snapshot.supervisor = supervisor;
     snapshot.disk_free = is_known ? (int64_t)disk.f_bavail * (int64_t)disk.f_frsize : -1;
+    snapshot.disk_used_percent = is_known ? used_percent(&disk) : 0;
     json_auto_t *damage = read_report(state_dir, "damage/conditions.json");
     snapshot.damage = damage;
     wf_health_judge(&snapshot, health);

@@ -223,6 +223,15 @@ static void add_ack(struct wf_worker *worker, const struct wf_peer *peer, uint64
     wf_settle_tell(worker, &told);
 }
 
+static bool waits_for_resume(struct wf_worker *worker, const struct wf_work *work)
+{
+    const struct wf_domain *domain = worker->domain;
+    if (!wf_worker_is_paused(worker) || work->from.service == work->self.service)
+        return false;
+    return !domain->passes_pause ||
+           !domain->passes_pause(work->type, work->payload, &worker->frames);
+}
+
 static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame,
                           struct wf_bytes body)
 {
@@ -241,8 +250,7 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
     bool is_ours = wf_owns(worker, wf_partition(work->self.id));
     if (!is_ours)
         wf_count(&worker->metrics, WF_METRIC_MISROUTED);
-    bool must_wait = wf_worker_is_paused(worker) && work->from.service != work->self.service;
-    if (!is_ours || must_wait || !takes_work(worker)) {
+    if (!is_ours || waits_for_resume(worker, work) || !takes_work(worker)) {
         worker->work_count--;
         add_ack(worker, &frame->peer, envelope->delivery, ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY,
                 WF_BUSY_MS);

@@ -58,14 +58,16 @@ def check_store(here: Site) -> None:
 
 
 def check_backups(here: Site) -> None:
+    """Large backups are read once a day, and as soon as one is lost or cut short."""
     folder, day = here.backups(), int(time.time() // 86400)
     if here.is_service and any(map(folder.resolve().is_relative_to, HIDDEN)):
         return
     with contextlib.suppress(FileNotFoundError):  # the audit has yet to write its key, or a save deletes old backups
-        if notes.recall(here, "pass").get("backups") != day or sum(file.stat().st_size for file in catalog.files_in(folder)) < LITTLE:
+        sizes = {file.name: file.stat().st_size for file in catalog.files_in(folder)}
+        if notes.recall(here, "pass").get("backups") != [day, sizes] or sum(sizes.values()) < LITTLE:
             standing.review(here)
             with notes.changing(here, "pass") as place:
-                place["backups"] = day
+                place["backups"] = [day, sizes]
 
 
 def hear_backup(here: Site, damages: set[Damage]) -> None:

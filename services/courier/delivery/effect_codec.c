@@ -146,6 +146,15 @@ static void take_return(const char *detail, struct effect_event *event)
     event->is_our_fault = blame == WF_MAIL_BLAME_US || event->is_unfit;
 }
 
+bool effect_is_alert(const char *type, struct wf_bytes payload, struct wf_arena *arena)
+{
+    if (wf_message_find(type) != WF_MESSAGE_MAIL_REQUESTED)
+        return false;
+    const Endorse__V1__MailRequested *mail = (const Endorse__V1__MailRequested *)wf_unpack(
+        &endorse__v1__mail_requested__descriptor, payload, arena);
+    return mail && strcmp(mail->template_name, "staff-conditions") == 0;
+}
+
 int effect_decode_attempted(void *service, const ProtobufCMessage *payload, void *event_at,
                             struct wf_error *error)
 {

@@ -21,6 +21,8 @@ int recall_decode(void *service, const ProtobufCMessage *payload, void *event,
 /* Decodes the messages without a payload: withdrawn, released, and retried. */
 int effect_decode_empty(void *service, const ProtobufCMessage *payload, void *event,
                         struct wf_error *error);
+/* Whether the message asks for an alert to operations, which may be about the courier's own pause. */
+bool effect_is_alert(const char *type, struct wf_bytes payload, struct wf_arena *arena);
 const char *effect_state_name(enum effect_state state);
 
 int effect_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,

@@ -182,14 +182,30 @@ static wf_time returned_since(const struct effect *effect)
     return waits ? effect->begun : WF_NEVER;
 }
 
+/* Whether a coordinator has to correct the address.  Operations staff have no coordinator. */
+static bool is_misaddressed(const struct effect *effect)
+{
+    const char *association = effect->mail.association;
+    return (effect->state == EFFECT_BOUNCED || effect->state == EFFECT_NO_ADDRESS) &&
+           association[0] && strcmp(association, STAFF_OPS) != 0 &&
+           strcmp(association, STAFF_NETWORK) != 0;
+}
+
 /* Feeds `endorsectl status`.  For a letter of the exam desk, this is the only index of its failure. */
 static void watch(const struct effect *before, const struct effect *after, bool is_over,
                   struct wf_plan *plan)
 {
-    wf_plan_watch(plan,
-                  effect_is_of_desk(&after->mail) ? WF_CONDITION_DESK_MAILS_FAILED
-                                                  : WF_CONDITION_MAILS_FAILED,
-                  failed_since(before, false), failed_since(after, is_over));
+    wf_time was = failed_since(before, false), since = failed_since(after, is_over);
+    if (effect_is_of_desk(&after->mail)) {
+        wf_plan_watch(plan, WF_CONDITION_DESK_MAILS_FAILED, was, since);
+        return;
+    }
+    if (was == since && before->state == after->state)
+        return;
+    /* Stored data of format 5 has every failed letter in the first index, so each is dropped there. */
+    wf_plan_watch(plan, WF_CONDITION_MAILS_FAILED, was, is_misaddressed(after) ? WF_NEVER : since);
+    wf_plan_watch(plan, WF_CONDITION_MAILS_MISADDRESSED, is_misaddressed(before) ? was : WF_NEVER,
+                  is_misaddressed(after) ? since : WF_NEVER);
 }
 
 /* When a queued letter starts to need attention.  Links do so sooner, since someone waits for

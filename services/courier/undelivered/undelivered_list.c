@@ -143,6 +143,7 @@ const struct wf_question effect_questions[] = {
 };
 const struct wf_watched effect_watched[] = {
     {.condition = WF_CONDITION_MAILS_FAILED, .noun = "letter"},
+    {.condition = WF_CONDITION_MAILS_MISADDRESSED, .noun = "letter"},
     {.condition = WF_CONDITION_MAILS_RETURNED, .noun = "letter"},
     {.condition = WF_CONDITION_MAILS_PACED, .noun = "letter"},
     {.condition = WF_CONDITION_DESK_MAILS_FAILED, .is_number_secret = true},

@@ -162,7 +162,10 @@ static void print_finding(const json_t *finding, wf_time now)
     enum { MARGIN = 9 };
     wf_time since = wf_number_in(finding, "since");
     bool is_trouble = strcmp(wf_text_in(finding, "kind"), "trouble") == 0;
-    (void)printf("\n%-*s%s\n", MARGIN, is_trouble ? "TROUBLE" : "WATCH",
+    (void)printf("\n%-*s%s\n", MARGIN,
+                 is_trouble                       ? "TROUBLE"
+                 : wf_flag_in(finding, "is_note") ? "NOTE"
+                                                  : "WATCH",
                  wf_text_in(finding, "sentence"));
     ctl_line(MARGIN, wf_text_in(finding, "detail"));
     if (since)

@@ -76,6 +76,18 @@ void serve_readyz(void *context, const struct wf_http_request *request,
     page_site_send_plain(&gateway->site, request->ticket, status, text);
 }
 
+/* Anyone may ask, so the answer does not say what the trouble is. */
+void serve_healthz(void *context, const struct wf_http_request *request,
+                   const struct http_params *params)
+{
+    struct gateway *gateway = context;
+    struct wf_health health;
+    (void)params;
+    judge(gateway, &health);
+    page_site_send_plain(&gateway->site, request->ticket, health.troubles ? 503 : 200,
+                         health.troubles ? "trouble\n" : "ok\n");
+}
+
 void serve_ops(struct page *page)
 {
     const struct gateway *gateway = page->gateway;

@@ -2,7 +2,7 @@
 
 #include "wf_mail_condition.h"
 
-enum when { NEVER, AT_ONCE, IF_IT_LASTS, UNLESS_SANDBOX };
+enum when { NEVER, AT_ONCE, IF_IT_LASTS, AFTER_A_DAY, UNLESS_SANDBOX };
 
 static enum when when_of(enum wf_condition condition)
 {
@@ -34,5 +34,6 @@ bool ops_alerts_has(const struct ops_alerts *alerts, const struct wf_health *hea
 {
     enum when when = health->findings[condition].holds ? when_of(condition) : NEVER;
     return when == AT_ONCE || (when == UNLESS_SANDBOX && !health->is_sandbox) ||
+           (when == AFTER_A_DAY && health->now - health->findings[condition].since >= WF_DAY) ||
            (when == IF_IT_LASTS && health->now - alerts->since[condition] >= OPS_ALERT_PATIENCE);
 }

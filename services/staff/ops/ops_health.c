@@ -4,11 +4,13 @@
 enum { PORTALS_SHOWN = 4, FEW_EMAILS = 3 };
 enum verdict { FINE, UNKNOWN, WATCH, TROUBLE, VERDICTS };
 static const wf_time late_after = 5 * WF_MINUTE;
+/* Last night's copy of the backups is good enough while tonight's is under way. */
+static const wf_time copy_lag_max = 36 * WF_HOUR;
 
 /* What can be said when no condition holds; a NULL sentence means that nothing is known. */
 struct fact {
     const char *sentence;
-    bool is_worrying;
+    enum verdict verdict;
 };
 typedef struct fact fact_f(struct page *page, const struct wf_health *health);
 
@@ -27,22 +29,22 @@ static struct fact mail_fact(struct page *page, const struct wf_health *health)
 {
     (void)page;
     if (health->programs[WF_COURIER].halt)
-        return (struct fact){TEXT_ITS_QUEUE_STANDS, true};
-    return (struct fact){wf_health_is_running(health, WF_COURIER) ? TEXT_MAIL_FINE : NULL, false};
+        return (struct fact){TEXT_ITS_QUEUE_STANDS, WATCH};
+    return (struct fact){wf_health_is_running(health, WF_COURIER) ? TEXT_MAIL_FINE : NULL, FINE};
 }
 
 static struct fact dead_fact(struct page *page, const struct wf_health *health)
 {
     (void)page;
-    return (struct fact){are_all_running(health) ? TEXT_DEAD_FINE : NULL, false};
+    return (struct fact){are_all_running(health) ? TEXT_DEAD_FINE : NULL, FINE};
 }
 
 static struct fact portals_fact(struct page *page, const struct wf_health *health)
 {
     struct fact courier = mail_fact(page, health);
-    if (!courier.sentence || courier.is_worrying)
+    if (!courier.sentence || courier.verdict != FINE)
         return courier;
-    return (struct fact){wf_health_is_running(health, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL, false};
+    return (struct fact){wf_health_is_running(health, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL, FINE};
 }
 
 static struct fact storage_fact(struct page *page, const struct wf_health *health)
@@ -51,8 +53,10 @@ static struct fact storage_fact(struct page *page, const struct wf_health *healt
     int64_t used = wf_number_in(store, "used"), most = wf_number_in(store, "most");
     if (!most)
         return (struct fact){0};
-    return (struct fact){
-        page_say(page, TEXT_STORAGE_FINE, {"percent", wf_number(100 * used / most + 1)}), false};
+    int64_t memory = 100 * used / most, disk = health->disk_used_percent;
+    return (struct fact){page_say(page, disk > memory ? TEXT_DISK_FINE : TEXT_MEMORY_FINE,
+                                  {"percent", wf_number(MAX(memory, disk) + 1)}),
+                         FINE};
 }
 
 static struct fact work_fact(struct page *page, const struct wf_health *health)
@@ -72,9 +76,9 @@ static struct fact work_fact(struct page *page, const struct wf_health *health)
             return (struct fact){page_say(page, TEXT_WORK_LATE,
                                           {"queue", wf_queue_row(queue)->name},
                                           {"age", wf_age_words(its->oldest)}),
-                                 true};
+                                 WATCH};
     }
-    return (struct fact){are_all_running(health) ? fine : NULL, false};
+    return (struct fact){are_all_running(health) ? fine : NULL, FINE};
 }
 
 static struct fact programs_fact(struct page *page, const struct wf_health *health)
@@ -82,12 +86,12 @@ static struct fact programs_fact(struct page *page, const struct wf_health *heal
     size_t count = json_array_size(health->rows);
     wf_time started = 0;
     if (health->starting[0])
-        return (struct fact){page_say(page, TEXT_STARTING, {"programs", health->starting}), true};
+        return (struct fact){page_say(page, TEXT_STARTING, {"programs", health->starting}), WATCH};
     for (size_t i = 0; i < count; i++)
         started = MAX(started, wf_number_in(json_array_get(health->rows, i), "started"));
     return (struct fact){page_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
                                   {"age", wf_age_words(health->now - started)}),
-                         false};
+                         FINE};
 }
 
 static struct fact backup_fact(struct page *page, const struct wf_health *health)
@@ -95,11 +99,16 @@ static struct fact backup_fact(struct page *page, const struct wf_health *health
     const json_t *backup = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "backup");
     wf_time saved = wf_number_in(backup, "saved_ms"), checked = wf_number_in(backup, "checked_ms");
     if (!saved)
-        return (struct fact){0};
-    return (struct fact){page_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
-                                  {"saved", wf_age_words(health->now - saved)},
-                                  {"checked", wf_age_words(health->now - checked)}),
-                         false};
+        return (struct fact){TEXT_NO_BACKUP_KNOWN, UNKNOWN};
+    const char *here = page_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
+                                {"saved", wf_age_words(health->now - saved)},
+                                {"checked", wf_age_words(health->now - checked)});
+    wf_time copied = wf_number_in(backup, "copied_ms");
+    const char *elsewhere =
+        copied ? page_say(page, TEXT_BACKUP_COPIED, {"age", wf_age_words(health->now - copied)})
+               : TEXT_BACKUP_NOT_COPIED;
+    return (struct fact){page_format(page, "%s %s", here, elsewhere),
+                         saved - copied < copy_lag_max ? FINE : UNKNOWN};
 }
 
 static struct fact audit_fact(struct page *page, const struct wf_health *health)
@@ -107,11 +116,11 @@ static struct fact audit_fact(struct page *page, const struct wf_health *health)
     const json_t *audit = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "audit");
     (void)page;
     if (staff_is(audit, "files", "gaps"))
-        return (struct fact){TEXT_AUDIT_GAPS, true};
+        return (struct fact){TEXT_AUDIT_GAPS, WATCH};
     return (struct fact){staff_is(audit, "state", "following") && staff_is(audit, "files", "whole")
                              ? TEXT_AUDIT_FINE
                              : NULL,
-                         false};
+                         FINE};
 }
 
 /* ---- questions ---- */
@@ -148,7 +157,7 @@ static const struct question {
      TEXT_NOT_CHECKED,
      NULL,
      NULL},
-    {TEXT_ASK_BACKUP, {"backup"}, backup_fact, TEXT_NO_BACKUP_KNOWN, NULL, NULL},
+    {TEXT_ASK_BACKUP, {"backup"}, backup_fact, TEXT_HELP_BACKUP, NULL, NULL},
     {TEXT_ASK_AUDIT, {"audit-"}, audit_fact, TEXT_NOT_CHECKED, NULL, NULL},
     {TEXT_ASK_FILES, {"files-", "folder-", "secrets-", "active-damaged"}, NULL, NULL, NULL, NULL},
     {TEXT_ASK_LINKS, {"public-url-"}, NULL, NULL, NULL, NULL},
@@ -229,7 +238,7 @@ static enum verdict answer(struct page *page, const struct wf_health *health,
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)i;
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (!health->findings[condition].holds || question_of(row->id) != question)
+        if (!health->findings[condition].holds || row->is_note || question_of(row->id) != question)
             continue;
         add_finding(page, health, condition, item);
         verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;
@@ -237,10 +246,18 @@ static enum verdict answer(struct page *page, const struct wf_health *health,
     if (verdict != FINE || !question->fact)
         return verdict;
     struct fact fact = question->fact(page, health);
-    add_line(item, fact.sentence, "", fact.sentence ? "" : question->if_unknown);
-    if (!fact.sentence)
-        return UNKNOWN;
-    return fact.is_worrying ? WATCH : FINE;
+    verdict = fact.sentence ? fact.verdict : UNKNOWN;
+    add_line(item, fact.sentence, "", verdict == UNKNOWN ? question->if_unknown : "");
+    return verdict;
+}
+
+static void add_notes(const struct wf_health *health, json_t *model)
+{
+    for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
+        const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
+        if (row->is_note && health->findings[i].holds)
+            wf_put_text(ops_add_row(model, "notes"), "sentence", row->sentence);
+    }
 }
 
 static const char *summary(struct page *page, json_t *const items[static VERDICTS])
@@ -292,6 +309,7 @@ void ops_health(struct page *page)
     struct wf_health health;
     ops_look(page, &health);
     json_t *model = questions_model(page, &health);
+    add_notes(&health, model);
     wf_put_text(model, "checked", ops_moment(page, health.now));
     wf_put_text(model, "mail", ops_mail_part(page, &health));
     wf_put_text(model, "portals", ops_portals_part(page, &health, PORTALS_SHOWN));

@@ -286,7 +286,8 @@ void ops_mail_today(struct page *page, const struct wf_health *health)
                               .url = staff_url(page, "/undelivered"),
                               .button = TEXT_SEE_EMAILS};
     const struct wf_finding *trouble = ops_mail_trouble(health);
-    if (health->findings[WF_CONDITION_MAILS_FAILED].holds)
+    if (health->findings[WF_CONDITION_MAILS_FAILED].holds ||
+        health->findings[WF_CONDITION_MAILS_MISADDRESSED].holds)
         add_failed_line(page, todo);
     if (trouble) {
         todo.is_outage = true;

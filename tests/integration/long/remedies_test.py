@@ -257,7 +257,7 @@ def letters():
         wait_until("all letters", lambda: not ctl("mails", "list")["mails"])
         relay.refuse_all("550 5.1.1 No such user")
         system.doors.publish(PORTAL, application(2, PORTAL).opening())
-        with remedy("mails-failed", system):
+        with remedy("mails-misaddressed", system):
             system.wait_quiet()
             assert {mail["code"] for mail in ctl("mails", "list", "--failed")["mails"]} == {"550 5.1.1"}
             relay.mend()
