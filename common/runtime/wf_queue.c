@@ -23,8 +23,7 @@ const struct wf_queue_row *wf_queue_row(enum wf_queue queue)
 
 enum wf_queue wf_queue_find(const char *word)
 {
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         if (g_ascii_strcasecmp(rows[queue].word, word) == 0)
             return queue;
     }

@@ -15,8 +15,7 @@ static void add_share(const json_t *share, wf_time written, wf_time now,
     sum->total += wf_number_in(share, "total");
     if (ready || retry)
         sum->oldest = MAX(sum->oldest, wf_number_in(share, "oldest_ms") + now - written);
-    FOR_EACH_IN(count, json_object_get(share, "hours"))
-    {
+    FOR_EACH_IN (count, json_object_get(share, "hours")) {
         if (hour-- > now / WF_HOUR - WF_DONE_HOURS)
             sum->done += json_integer_value(count);
     }
@@ -24,17 +23,16 @@ static void add_share(const json_t *share, wf_time written, wf_time now,
 
 void wf_health_sum_queues(struct wf_health *health)
 {
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         const struct wf_queue_row *its = wf_queue_row(queue);
         struct wf_queue_health *sum = &health->queues[queue];
         const json_t *halt = health->programs[its->first].halt;
         sum->halt = halt ? halt : health->programs[its->last].halt;
         sum->is_running =
             wf_health_is_running(health, its->first) && wf_health_is_running(health, its->last);
-        FOR_EACH_IN(row, health->rows)
-        add_share(json_object_get(json_object_get(row, "work"), its->word), wf_number_in(row, "at"),
-                  health->now, sum);
+        FOR_EACH_IN (row, health->rows)
+            add_share(json_object_get(json_object_get(row, "work"), its->word),
+                      wf_number_in(row, "at"), health->now, sum);
     }
 }
 
@@ -61,7 +59,7 @@ json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue)
 json_t *wf_health_queues(const struct wf_health *health)
 {
     json_t *list = json_array();
-    FOR_EACH_QUEUE(queue)
-    wf_append(list, wf_health_queue(health, queue));
+    FOR_EACH_QUEUE (queue)
+        wf_append(list, wf_health_queue(health, queue));
     return list;
 }

@@ -59,8 +59,8 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     wf_flight_open(made);
     wf_cache_init(&made->cache, WF_CACHE_BYTES);
     wf_timers_init(&made->timers);
-    FOR_EACH_QUEUE(queue)
-    wf_tally_init(&made->tallies[queue]);
+    FOR_EACH_QUEUE (queue)
+        wf_tally_init(&made->tallies[queue]);
     clock->entropy(clock, &random, sizeof random);
     wf_outbox_init(&made->outbox, WF_OUTBOX_BYTES, random);
     made->outbox.metrics = &made->metrics;
@@ -164,8 +164,8 @@ void wf_worker_destroy(struct wf_worker **worker)
     wf_cache_fini(&old->cache);
     wf_outbox_fini(&old->outbox);
     wf_timers_fini(&old->timers);
-    FOR_EACH_QUEUE(queue)
-    wf_tally_fini(&old->tallies[queue]);
+    FOR_EACH_QUEUE (queue)
+        wf_tally_fini(&old->tallies[queue]);
     wf_pool_fini(&old->pool);
     wf_arena_fini(&old->frames);
     wf_arena_fini(&old->payload);

@@ -30,8 +30,7 @@ enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,
                : strcmp(type, wf_message_row(WF_MESSAGE_WEBHOOK_REQUESTED)->type) == 0
                    ? WF_QUEUE_WEBHOOKS
                    : WF_QUEUE_NONE;
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         if (wf_queue_row(queue)->first == to->service)
             return queue;
     }

@@ -165,8 +165,8 @@ static bool owns_aggregates(const struct wf_worker *worker)
 
 static int find_pending(struct wf_worker *worker, struct wf_error *error)
 {
-    FOR_EACH_QUEUE(queue)
-    wf_tally_forget_pending(&worker->tallies[queue]);
+    FOR_EACH_QUEUE (queue)
+        wf_tally_forget_pending(&worker->tallies[queue]);
     return worker->domain->find_pending ? worker->domain->find_pending(worker, error) : 0;
 }
 

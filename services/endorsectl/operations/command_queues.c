@@ -25,8 +25,8 @@ static bool names_program(const char *name, enum wf_service program)
 static const char *all_words(void)
 {
     json_auto_t *words = json_array();
-    FOR_EACH_QUEUE(queue)
-    wf_append(words, json_string(wf_queue_row(queue)->word));
+    FOR_EACH_QUEUE (queue)
+        wf_append(words, json_string(wf_queue_row(queue)->word));
     return ctl_list(words);
 }
 
@@ -59,8 +59,7 @@ static int send_each(struct ctl *ctl, const json_t *programs, const Endorse__V1_
                      json_t *changed, struct wf_error *error)
 {
     int code = CTL_OK;
-    FOR_EACH_IN(program, programs)
-    {
+    FOR_EACH_IN (program, programs) {
         if (ctl_send(ctl, WF_MESSAGE_FLOW_SET,
                      ctl_format("%s/queue/all", json_string_value(program)), &set->base, error))
             code = ctl_complain(error);

@@ -17,8 +17,7 @@
 static void explain(json_t *rows)
 {
     wf_time now = ctl_wall_clock();
-    FOR_EACH_IN(row, rows)
-    {
+    FOR_EACH_IN (row, rows) {
         int64_t oldest = wf_number_in(row, "oldest_ms");
         int64_t progress = wf_number_in(row, "progress_ms");
         wf_put_text(row, "oldest", oldest > 0 ? wf_age(oldest) : "-");
@@ -56,10 +55,9 @@ static void show_queues(struct ctl *ctl, json_t *rows)
     struct wf_health health;
     wf_health_judge(&(struct wf_snapshot){.now = ctl_wall_clock(), .rows = rows, .disk_free = -1},
                     &health);
-    FOR_EACH_IN(row, rows)
-    wf_put(row, "serves", json_array());
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_IN (row, rows)
+        wf_put(row, "serves", json_array());
+    FOR_EACH_QUEUE (queue) {
         const json_t *row =
             wf_list_find(rows, "program", wf_service_name(wf_queue_row(queue)->first));
         wf_append(json_object_get(row, "serves"), wf_health_queue(&health, queue));
@@ -109,8 +107,7 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
 {
     if (access(ctl_format("%s/secrets", ctl->state_dir), X_OK) != 0)
         return NULL;
-    FOR_EACH_IN(row, rows)
-    {
+    FOR_EACH_IN (row, rows) {
         const char *name = ctl_format("secrets/%s.secrets", wf_text_in(row, "program"));
         if (access(ctl_format("%s/%s", ctl->state_dir, name), F_OK) != 0)
             return name;
@@ -192,8 +189,7 @@ static json_t *machines_of(struct ctl *ctl, const struct wf_health *health)
 
 static void print_machines(const json_t *machines)
 {
-    FOR_EACH_IN(row, machines)
-    {
+    FOR_EACH_IN (row, machines) {
         print_part("machine", ctl_fill(TEXT_MACHINE, {"address", wf_text_in(row, "address")},
                                        {"release", wf_text_in(row, "release")},
                                        {"role", wf_text_in(row, "role")}));
@@ -212,11 +208,10 @@ static void print_count(const struct wf_health *health, const char *part, const 
 static void print_waiting(const struct wf_health *health)
 {
     int64_t count = 0;
-    FOR_EACH_QUEUE(queue)
-    count += health->queues[queue].ready + health->queues[queue].retry;
+    FOR_EACH_QUEUE (queue)
+        count += health->queues[queue].ready + health->queues[queue].retry;
     print_count(health, "waiting", wf_counted(count, "message", "messages"));
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         const struct wf_queue_health *its = &health->queues[queue];
         if (its->ready || its->retry)
             print_part("",
@@ -240,13 +235,13 @@ static void print_materials(const json_t *materials)
 {
     const json_t *samples = json_object_get(materials, "samples"),
                  *files = json_object_get(materials, "files");
-    FOR_EACH_IN(row, samples)
-    print_part("samples", ctl_fill(TEXT_SAMPLES, {"association", wf_text_in(row, "association")},
-                                   {"names", wf_text_in(row, "names")}));
+    FOR_EACH_IN (row, samples)
+        print_part("samples",
+                   ctl_fill(TEXT_SAMPLES, {"association", wf_text_in(row, "association")},
+                            {"names", wf_text_in(row, "names")}));
     if (json_array_size(samples))
         print_part("", TEXT_SAMPLES_REMEDY);
-    FOR_EACH_IN(row, files)
-    {
+    FOR_EACH_IN (row, files) {
         if (wf_flag_in(row, "isUnused"))
             print_part("unused",
                        ctl_format("%s: %s", wf_text_in(row, "file"), wf_text_in(row, "reason")));

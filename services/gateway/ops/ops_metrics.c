@@ -36,8 +36,7 @@ static void work(const struct wf_health *health, struct wf_buffer *text)
         {"work_done_total", "counter", "Work that a queue has done, also before a restart."}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         head(text, rows[i].name, rows[i].type, rows[i].help);
-        FOR_EACH_QUEUE(queue)
-        {
+        FOR_EACH_QUEUE (queue) {
             const struct wf_queue_row *its = wf_queue_row(queue);
             const struct wf_queue_health *sum = &health->queues[queue];
             const int64_t values[] = {sum->ready, sum->retry, sum->oldest / WF_SECOND, sum->done,
@@ -92,8 +91,7 @@ static void worker_instants(const struct wf_health *health, const char *member, 
                             const char *help, struct wf_buffer *text)
 {
     head(text, name, "gauge", help);
-    FOR_EACH_IN(row, health->rows)
-    {
+    FOR_EACH_IN (row, health->rows) {
         if (wf_health_has_reported(row))
             instant(text, name, "worker", wf_text_in(row, "name"), wf_number_in(row, member));
     }
@@ -102,8 +100,7 @@ static void worker_instants(const struct wf_health *health, const char *member, 
 static void workers(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "worker_up", "gauge", "1 if a worker was heard within the last 15 seconds.");
-    FOR_EACH_IN(row, health->rows)
-    {
+    FOR_EACH_IN (row, health->rows) {
         if (wf_health_has_reported(row))
             of_worker(text, "worker_up", row, wf_health_is_live(health, row));
     }
@@ -128,8 +125,7 @@ static void audit(const struct wf_health *health, struct wf_buffer *text)
 {
     head(text, "audit_alarms", "gauge",
          "Alarms about journals or their copy that nobody has acknowledged.");
-    FOR_EACH_IN(row, health->rows)
-    {
+    FOR_EACH_IN (row, health->rows) {
         const json_t *copy = json_object_get(row, "audit");
         if (json_is_object(copy))
             of_worker(text, "audit_alarms", row, wf_number_in(copy, "alarms"));
@@ -139,8 +135,7 @@ static void audit(const struct wf_health *health, struct wf_buffer *text)
 /* Whole percents: exact bytes would show when a reader hands in scores. */
 static void store(const struct wf_health *health, struct wf_buffer *text)
 {
-    FOR_EACH_IN(row, health->rows)
-    {
+    FOR_EACH_IN (row, health->rows) {
         const json_t *memory = json_object_get(row, "store");
         double most = json_number_value(json_object_get(memory, "most"));
         if (most <= 0)
@@ -158,8 +153,7 @@ static void worker_counters(const struct wf_health *health, struct wf_buffer *te
     for (unsigned i = 0; i < WF_METRIC_COUNT; i++) {
         const char *name = wf_metric_name((enum wf_metric)i);
         bool said = false;
-        FOR_EACH_IN(row, health->rows)
-        {
+        FOR_EACH_IN (row, health->rows) {
             const json_t *value = json_object_get(json_object_get(row, "metrics"), name);
             if (!json_is_integer(value) || json_integer_value(value) < 0)
                 continue;

@@ -74,14 +74,13 @@ json_t *ops_page_model(const struct wf_health *health)
 {
     char now[WF_TIME_TEXT];
     json_t *conditions = wf_health_list(health), *outboxes = json_array(), *workers = json_array();
-    FOR_EACH_IN(condition, conditions)
-    explain(condition, health->now);
+    FOR_EACH_IN (condition, conditions)
+        explain(condition, health->now);
     for (enum wf_service service = WF_INTAKE; service < WF_ANY; service++) {
         if (health->programs[service].own.reported)
             wf_append(outboxes, outbox_model(health, service));
     }
-    FOR_EACH_IN(row, health->rows)
-    {
+    FOR_EACH_IN (row, health->rows) {
         if (wf_health_has_reported(row))
             wf_append(workers, worker_model(health, row));
     }
