@@ -15,7 +15,7 @@ from relay import Relay
 from system import ROOT, System, wait_until
 
 OPS, BASE = "/staff/ops", f"/staff/{ASSOCIATION}"
-STEADY = ("5 emails could not", "9 of 9 are running", "The journals match", " is in use.", "No webhook keeps failing")  # on Health
+STEADY = ("2 emails could not", "9 of 9 are running", "The journals match", " is in use.", "No webhook keeps failing")  # on Health
 MASKS = [(r"less than a minute|\b\d+ (minutes?|min|s|percent)\b", "<some>"),
          (r"\w+\s\d+,\s(?!2035)20\d\d(,\s\d+:\d\d\s.\.m\.)?|(?!2035)20\d\d-\d\d-\d\d[ T][\d:.]+", "<date>"),  # by the machine's clock
          (r"(Running|record\)) \| \d+ [^[]*|(?<=record\)) \| \d+( \|.*)?$", r"\1 "),  # a queue, as of its last heartbeat
