@@ -132,7 +132,8 @@ void wf_worker_report(struct wf_worker *worker);
  * NULL. The heartbeat row shows it from this turn on. Repeating a call changes nothing. */
 void wf_worker_condition(struct wf_worker *worker, enum wf_condition condition, const char *detail);
 bool wf_worker_is_busy(const struct wf_worker *worker); /* the doors answer BUSY */
-wf_time wf_worker_now(const struct wf_worker *worker);  /* business time of this turn */
+bool wf_worker_has_store(const struct wf_worker *worker);
+wf_time wf_worker_now(const struct wf_worker *worker); /* business time of this turn */
 /* In a sandbox, an idle program rereads the clock offset before it takes work if its last reading
  * is this old. See proto/SPEC-operations.md, "The clock". */
 enum { WF_OFFSET_FRESH_MS = 10 };

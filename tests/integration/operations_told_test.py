@@ -15,8 +15,8 @@ from relay import Relay
 from system import ROOT, System, wait_until
 
 OPS, BASE = "/staff/ops", f"/staff/{ASSOCIATION}"
-STEADY = ("2 emails could not", "9 of 9 are running", "The journals match", " is in use.", "No webhook keeps failing")  # on Health
-MASKS = [(r"less than a minute|\b\d+ (minutes?|min|s|percent)\b", "<some>"),
+STEADY = ("2 emails could not", "A program crashed", "The journals match", " is in use.", "No webhook keeps failing")  # on Health
+MASKS = [(r"less than a minute|\b\d+ (minutes?|min|s|percent|incidents?)\b", "<some>"),
          (r"\w+\s\d+,\s(?!2035)20\d\d(,\s\d+:\d\d\s.\.m\.)?|(?!2035)20\d\d-\d\d-\d\d[ T][\d:.]+", "<date>"),  # by the machine's clock
          (r"(Running|record\)) \| \d+ [^[]*|(?<=record\)) \| \d+( \|.*)?$", r"\1 "),  # a queue, as of its last heartbeat
          (r"^ *\d+ s  .*|(?<=Retried emails) The mail server.*|(?<=moved) in \d+ steps?|(?<=\d{13})-\d+$", ""),  # how far something has come

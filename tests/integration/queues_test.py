@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""A bad night: the relay and a webhook fail, and the courier crashes.  Every view has the same true figures."""
+"""A bad night: the relay and a webhook fail, and the courier crashes.  Every view has the same true figures, and History
+tells of it afterward."""
 import contextlib
 import pathlib
 import re
@@ -9,9 +10,11 @@ import sys
 from bad_morning import PORTAL, installation, pass_hours, person
 from exam_installation import ExamInstallation
 from portals import fetch, registration
+from remedy import remedy
 from system import ROOT, wait_until
 from workspace import Workspace
 
+HISTORY = "/staff/ops/history"
 FIGURES = {"ready": "ready", "retry": "retry", "done_24h": "recently_done"}  # JSON keys, and their metrics
 
 
@@ -50,10 +53,12 @@ def the_night(system, relay, sam, answer):
     letters, updates = table(system)["Email"][0], len(system.outcomes(PORTAL))
     assert letters >= 3 and updates >= 3 and table(system)["Applications"][0] == 0
     everywhere(system, sam, "Webhooks", updates, 0, 0)
+    assert "paused the queue Webhooks" in sam.get(HISTORY).text
     system.doors.ctl("queues", "resume", "email")
     everywhere(system, sam, "Email", 0, letters, sent)
     everywhere(system, sam, "Webhooks", 0, updates, 0)
 
+    wait_until("the outage", lambda: "the mail server refused us" in sam.get(HISTORY).text)
     before = table(system)
     for _ in range(2):
         crash(system, "courier.0")
@@ -67,6 +72,26 @@ def the_night(system, relay, sam, answer):
     wait_until("the emails", lambda: table(system)["Email"][:2] == (0, 0))
     everywhere(system, sam, "Email", 0, 0, len(relay.messages()))
     everywhere(system, sam, "Webhooks", 0, 0, updates)
+
+
+def the_morning(system, sam):
+    assert system.kill("redis")
+    wait_until("Redis again", lambda: all(
+        row.get("healthy") and row["metrics"]["store_lost_total"] for row in system.doors.ctl("workers", may_fail=True)))
+    before = table(system)
+    with remedy("program-crashed", system) as shown:
+        assert shown["detail"] == "courier.0 2 times" and shown["kind"] == "watch", shown
+        system.stop()
+        system.start()
+    assert table(system) == before and before["Applications"][2] > 0, (table(system), before)
+    page = sam.get("/staff/ops").follow("See what happened")
+    for words in ("the mail server refused us", f"webhook of the portal {PORTAL} failed", "paused the queue Email", "Redis, which",
+                  "courier.0 crashed and started again. This happened 2 times.", "All of Endorse shut down"):
+        assert page.text.count(words) == 1, (words, page)
+    assert "Not yet" not in page.text and page.headers["Refresh"], page
+    still = page.follow("Stop refreshing").follow("Webhooks").follow("Last 30 days")
+    assert f"most in 6 hours The highest bar is {before['Webhooks'][2]}," in still.text and not still.headers["Refresh"], still.text
+    assert sam.get(HISTORY + "?span=x&queue=exams").status == 200
 
 
 def the_exam_leaves_no_trace():
@@ -97,10 +122,7 @@ def main():
         system.doors.ctl("portals", "set", PORTAL, "--webhook", f"http://127.0.0.1:{int(server.stdout.readline())}/switch")
         system.wait_quiet()
         the_night(system, relay, sam, pathlib.Path(relay.folder, "status"))
-        before = table(system)
-        system.stop()
-        system.start()
-        assert table(system) == before and before["Applications"][2] > 0, (table(system), before)
+        the_morning(system, sam)
 
 
 if __name__ == "__main__":

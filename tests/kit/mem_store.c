@@ -481,25 +481,25 @@ static int mem_add_secrets(struct wf_store *store, const struct wf_secret_read *
     return status;
 }
 
-static int mem_beat(struct wf_store *store, const char *field, struct wf_bytes json,
-                    bool is_durable, struct wf_error *error)
+static int mem_put_row(struct wf_store *store, const char *key, const char *field,
+                       struct wf_bytes json, bool is_durable, struct wf_error *error)
 {
     (void)is_durable;
     struct mem_store *mem = mem_of(store);
     if (mem_fails(mem, error))
         return -1;
-    mem_hash_put(mem, "wf:workers", MEM_TEXT(field), json);
+    mem_hash_put(mem, key, MEM_TEXT(field), json);
     return 0;
 }
 
-static int mem_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
-                     struct wf_error *error)
+static int mem_rows(struct wf_store *store, const char *key, wf_store_beat_f *each, void *context,
+                    struct wf_error *error)
 {
     struct mem_store *mem = mem_of(store);
     if (mem_fails(mem, error))
         return -1;
     struct dead_visit visit = {each, context}; /* a dead letter's id and a row's field are alike */
-    hash_each(mem, "wf:workers", visit_dead, &visit);
+    hash_each(mem, key, visit_dead, &visit);
     return 0;
 }
 
@@ -548,8 +548,8 @@ static const struct wf_store_ops mem_ops = {
     .add_secrets = mem_add_secrets,
     .forget = mem_forget,
     .rewrite = mem_rewrite,
-    .beat = mem_beat,
-    .beats = mem_beats,
+    .put_row = mem_put_row,
+    .rows = mem_rows,
     .clock_offset = mem_clock_offset,
     .set_clock_offset = mem_set_clock_offset,
     .clock_anchor = mem_clock_anchor,

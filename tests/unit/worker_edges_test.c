@@ -269,7 +269,8 @@ static int calls_left;
         return calls_left-- ? sound->name(__VA_ARGS__, e) : wf_fail(e, WF_AGAIN, "gone");          \
     }
 FAILING(clock_offset, (struct wf_store * s, wf_time *t, struct wf_error *e), s, t)
-FAILING(beats, (struct wf_store * s, wf_store_beat_f *f, void *c, struct wf_error *e), s, f, c)
+FAILING(rows, (struct wf_store * s, const char *k, wf_store_beat_f *f, void *c, struct wf_error *e),
+        s, k, f, c)
 FAILING(outbox,
         (struct wf_store * s, unsigned p, wf_store_outbox_f *f, void *c, struct wf_error *e), s, p,
         f, c)
@@ -284,7 +285,7 @@ START_TEST(a_start_fails_with_any_of_its_reads)
 {
     struct wf_store_ops failing = *(sound = intake->store->ops);
     failing.clock_offset = failing_clock_offset;
-    failing.beats = failing_beats;
+    failing.rows = failing_rows;
     failing.outbox = failing_outbox;
     failing.dead = failing_dead;
     failing.timers = failing_timers;

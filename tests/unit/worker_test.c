@@ -383,9 +383,10 @@ static struct {
     bool is_reported;
 } spy;
 
-static int spy_beat(struct wf_store *store, const char *field, struct wf_bytes json,
-                    bool is_durable, struct wf_error *error)
+static int spy_beat(struct wf_store *store, const char *key, const char *field,
+                    struct wf_bytes json, bool is_durable, struct wf_error *error)
 {
+    (void)key;
     (void)store, (void)field, (void)error;
     spy.beats++;
     spy.durable += is_durable;
@@ -418,7 +419,7 @@ static void restart_with_spy(const struct wf_domain *domain)
     intake->domain = domain;
     toy_world_start(&world, intake);
     spy.ops = *intake->store->ops;
-    spy.ops.beat = spy_beat;
+    spy.ops.put_row = spy_beat;
     spy.ops.zsets = spy_zsets;
     intake->store->ops = &spy.ops;
     virtual_clock_advance(&world.clock, WF_HOUR - wf_worker_now(intake->worker) % WF_HOUR);

@@ -126,10 +126,10 @@ int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys,
 int redis_forget(struct wf_store *store, const struct wf_secret_read *keys, size_t count,
                  struct wf_error *error);
 int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *error);
-int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, bool is_durable,
+int redis_put_row(struct wf_store *store, const char *key, const char *field, struct wf_bytes json,
+                  bool is_durable, struct wf_error *error);
+int redis_rows(struct wf_store *store, const char *key, wf_store_beat_f *each, void *context,
                struct wf_error *error);
-int redis_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
-                struct wf_error *error);
 int redis_clock_offset(struct wf_store *store, wf_time *offset, struct wf_error *error);
 int redis_set_clock_offset(struct wf_store *store, wf_time offset, struct wf_error *error);
 int redis_clock_anchor(struct wf_store *store, char *text, struct wf_error *error);

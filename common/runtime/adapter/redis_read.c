@@ -224,15 +224,15 @@ int redis_dead(struct wf_store *store, unsigned partition, wf_store_dead_f *each
                      &visit, error);
 }
 
-int redis_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
-                struct wf_error *error)
+int redis_rows(struct wf_store *store, const char *key, wf_store_beat_f *each, void *context,
+               struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
     struct redis_link *link = &redis->links[0];
     struct text_visit visit = {each, context};
     redis_put_head(link, 2);
     redis_put_text(link, "HGETALL");
-    redis_put_text(link, "wf:workers");
+    redis_put_text(link, key);
     redisReply *reply =
         redis_expect(redis, 0, REDIS_REPLY_ARRAY, false, "read the heartbeats", error);
     if (!reply)

@@ -160,10 +160,10 @@ int redis_rewrite(struct wf_store *store, unsigned partition, struct wf_error *e
 
 /* ---- the whole installation ---- */
 
-/* Writes a heartbeat row. With replicas, every row is written durably, so that the replicas also
+/* With replicas, every row is written durably, so that the replicas also
  * show which programs are alive. */
-int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, bool is_durable,
-               struct wf_error *error)
+int redis_put_row(struct wf_store *store, const char *key, const char *field, struct wf_bytes json,
+                  bool is_durable, struct wf_error *error)
 {
     struct redis_store *redis = redis_of(store);
     struct redis_link *link = &redis->links[0];
@@ -171,7 +171,7 @@ int redis_beat(struct wf_store *store, const char *field, struct wf_bytes json, 
     redis_put_text(link, "FCALL");
     redis_put_text(link, "endorse_beat");
     redis_put_text(link, "1");
-    redis_put_text(link, "wf:workers");
+    redis_put_text(link, key);
     redis_put_text(link, field);
     redis_put(link, json);
     redis_put_text(link, is_durable || link->replicas ? "disk" : "memory");

@@ -108,8 +108,13 @@ static void written(struct wf_worker *worker, struct wf_work *work)
         worker->stuck_since = 0;
     else if (!worker->stuck_since)
         worker->stuck_since = worker->clock->wall(worker->clock);
-    if (commit->dead_id && !commit->dead_drop)
+    worker->has_open_dead &= worker->dead_count > 0;
+    if (commit->dead_id && !commit->dead_drop) {
         wf_count(&worker->metrics, WF_METRIC_DEAD);
+        /* A damaged email does not show whether it was for an exam reader. */
+        worker->has_open_dead |= !wf_plan_is_one_shot(work->self.service, work->self.kind) &&
+                                 !wf_is_confidential(worker, work->type, &work->from, &work->self);
+    }
     if (work->end == WF_END_REFUSED)
         wf_log(WF_LOG_REFUSED, "aggregate=%s/%s type=%s portal=%s reason=%s", work->self.kind,
                work->self.id, work->type, wf_work_portal(worker, work), work->reason);

@@ -66,8 +66,7 @@ static void sum_program(struct wf_health *health, enum wf_service service)
 {
     struct wf_program_health *program = &health->programs[service];
     program->own.next_due = WF_NEVER;
-    FOR_EACH_IN(row, health->rows)
-    {
+    FOR_EACH_IN (row, health->rows) {
         const char *name = wf_text_in(row, "name");
         if (is_of(name, service)) {
             add_up(health, row, &program->own);
@@ -125,8 +124,7 @@ static void find_count(struct wf_health *health, enum wf_condition condition, wf
 
 static void take_told(struct wf_health *health, const json_t *row)
 {
-    FOR_EACH_IN(told, json_object_get(row, "conditions"))
-    {
+    FOR_EACH_IN (told, json_object_get(row, "conditions")) {
         enum wf_condition condition;
         if (!wf_condition_find(wf_text_in(told, "id"), &condition))
             continue; /* from a newer release, during an upgrade */
@@ -190,8 +188,7 @@ static void judge_row(struct wf_health *health, const json_t *row)
 static void judge_rows(const struct wf_snapshot *snapshot, struct wf_health *health)
 {
     size_t silent = 0;
-    FOR_EACH_IN(row, snapshot->rows)
-    {
+    FOR_EACH_IN (row, snapshot->rows) {
         if (snapshot->is_store_silent ? wf_health_has_reported(row)
                                       : wf_health_is_live(health, row)) {
             judge_row(health, row);
@@ -243,6 +240,22 @@ static void judge_hangs(const struct wf_snapshot *snapshot, struct wf_health *he
     }
 }
 
+/* The kill that ends a hang has a condition of its own. */
+static void judge_crashes(const struct wf_snapshot *snapshot, struct wf_health *health)
+{
+    FOR_EACH_IN (row, snapshot->rows) {
+        const char *name = wf_text_in(row, "name");
+        const json_t *stop = json_array_get(json_object_get(row, "stops"), 0);
+        int64_t crashes = wf_number_in(stop, "crashes") -
+                          (wf_number_in(snapshot->hangs, name) > wf_number_in(stop, "from"));
+        if (crashes <= 0 || snapshot->now - wf_number_in(stop, "until") >= WF_DAY)
+            continue;
+        g_autofree char *often = g_strdup_printf("%s %lld times", name, (long long)crashes);
+        (void)find(health, WF_CONDITION_PROGRAM_CRASHED,
+                   crashes > 1 ? 0 : wf_number_in(stop, "until"), crashes > 1 ? often : name);
+    }
+}
+
 /* Where programs reported counts, the detail is the noun: "7 applications". */
 static void count_up(struct wf_health *health)
 {
@@ -280,6 +293,7 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
     judge_damage(snapshot, health);
     judge_disk(snapshot, health);
     judge_hangs(snapshot, health);
+    judge_crashes(snapshot, health);
     if (snapshot->lost_secret)
         (void)find(health, WF_CONDITION_SECRETS_LOST, 0, snapshot->lost_secret);
     count_up(health);

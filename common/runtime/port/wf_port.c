@@ -360,19 +360,30 @@ int wf_store_rewrite(struct wf_store *store, unsigned partition, struct wf_error
 int wf_store_beat(struct wf_store *store, const char *field, struct wf_bytes json,
                   struct wf_error *error)
 {
-    return store->ops->beat(store, field, json, true, error);
+    return store->ops->put_row(store, "wf:workers", field, json, true, error);
 }
 
 int wf_store_beat_in_memory(struct wf_store *store, const char *field, struct wf_bytes json,
                             struct wf_error *error)
 {
-    return store->ops->beat(store, field, json, false, error);
+    return store->ops->put_row(store, "wf:workers", field, json, false, error);
 }
 
 int wf_store_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
                    struct wf_error *error)
 {
-    return store->ops->beats(store, each, context, error);
+    return store->ops->rows(store, "wf:workers", each, context, error);
+}
+
+int wf_store_history(struct wf_store *store, wf_store_beat_f *take, void *context,
+                     struct wf_error *error)
+{
+    return store->ops->rows(store, "wf:history", take, context, error);
+}
+
+int wf_store_set_history(struct wf_store *store, struct wf_bytes json, struct wf_error *error)
+{
+    return store->ops->put_row(store, "wf:history", "all", json, true, error);
 }
 
 int wf_store_clock_offset(struct wf_store *store, wf_time *offset, struct wf_error *error)

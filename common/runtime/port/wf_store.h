@@ -299,6 +299,11 @@ int wf_store_beat_in_memory(struct wf_store *store, const char *field, struct wf
 typedef void wf_store_beat_f(void *context, const char *field, struct wf_bytes json);
 int wf_store_beats(struct wf_store *store, wf_store_beat_f *each, void *context,
                    struct wf_error *error) WF_MUST_CHECK;
+/* Operations' history (wf_history.h): the one field of the hash "wf:history", given to `take` if it is there. */
+int wf_store_history(struct wf_store *store, wf_store_beat_f *take, void *context,
+                     struct wf_error *error) WF_MUST_CHECK;
+int wf_store_set_history(struct wf_store *store, struct wf_bytes json,
+                         struct wf_error *error) WF_MUST_CHECK;
 /* Offset of the business clock, key "wf:clock"; 0 if unset. */
 int wf_store_clock_offset(struct wf_store *store, wf_time *offset,
                           struct wf_error *error) WF_MUST_CHECK;
@@ -359,9 +364,10 @@ struct wf_store_ops {
     int (*add_secrets)(struct wf_store *, const struct wf_secret_read *, size_t, struct wf_error *);
     int (*forget)(struct wf_store *, const struct wf_secret_read *, size_t, struct wf_error *);
     int (*rewrite)(struct wf_store *, unsigned, struct wf_error *);
-    int (*beat)(struct wf_store *, const char *, struct wf_bytes, bool is_durable,
-                struct wf_error *);
-    int (*beats)(struct wf_store *, wf_store_beat_f *, void *, struct wf_error *);
+    /* These two write a field, and read all fields, of a hash that belongs to no partition. */
+    int (*put_row)(struct wf_store *, const char *key, const char *, struct wf_bytes,
+                   bool is_durable, struct wf_error *);
+    int (*rows)(struct wf_store *, const char *key, wf_store_beat_f *, void *, struct wf_error *);
     int (*clock_offset)(struct wf_store *, wf_time *, struct wf_error *);
     int (*set_clock_offset)(struct wf_store *, wf_time, struct wf_error *);
     int (*clock_anchor)(struct wf_store *, char *, struct wf_error *);

@@ -11,6 +11,11 @@ bool wf_worker_is_busy(const struct wf_worker *worker)
            worker->act_bytes >= WF_ACT_BYTES_MAX / 4 * 3;
 }
 
+bool wf_worker_has_store(const struct wf_worker *worker)
+{
+    return !worker->is_store_lost;
+}
+
 bool wf_worker_is_draining(const struct wf_worker *worker)
 {
     return worker->is_draining;

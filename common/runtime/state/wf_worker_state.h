@@ -31,6 +31,7 @@ enum {
     WF_ACT_TTL_S = 30 * 86400,  /* how long an idempotency key is remembered */
     WF_ARENA_FRAMES = 8 << 20,  /* unpacked frames of a turn */
     WF_ARENA_PAYLOAD = 1 << 20, /* one payload */
+    WF_STOPS_MAX = 16,          /* that a heartbeat row lists */
     WF_CACHE_BYTES = 16 << 20,
     WF_OUTBOX_BYTES = 32 << 20
 };
@@ -153,11 +154,16 @@ struct wf_worker {
 
     /* slow work and figures */
     uint64_t parked_count, dead_count;
+    bool has_open_dead; /* one that is not confidential has come since there were none */
     unsigned sweep_partition;
     wf_time next_sweep, next_slow, next_beat, latest_beat, domain_wake;
     uint64_t beat_mark;
     wf_time durable_beat; /* wall clock of the last row that went to disk; 0: the next one must */
     wf_time started_wall;
+    struct wf_stop {
+        wf_time from, until; /* the last row of one process, and the start of the next */
+        int64_t crashes;     /* in a row, none a day after the one before; 0: it stopped cleanly */
+    } stops[WF_STOPS_MAX];   /* the newest first */
     struct {
         wf_time since;   /* wall clock; 0: does not hold */
         wf_time earlier; /* `since` before the restart, until the condition is judged again */

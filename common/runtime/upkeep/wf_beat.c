@@ -91,8 +91,7 @@ static void write_work(const struct wf_worker *worker, const struct wf_outbox_to
                        struct wf_buffer *json)
 {
     json_t *work = json_object();
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         const struct wf_tally *tally = &worker->tallies[queue];
         int64_t ready = tally->ready + outbox->queues[queue].count;
         if (!ready && !tally->retry && !tally->total)
@@ -111,6 +110,29 @@ static void write_work(const struct wf_worker *worker, const struct wf_outbox_to
         wf_put(work, wf_queue_row(queue)->word, share);
     }
     write_member(json, "work", work);
+}
+
+static void add_if_failing(void *entry_at, void *portals)
+{
+    const struct wf_tally_entry *entry = entry_at;
+    if (entry->pending.retry)
+        wf_append(portals, json_string(entry->id));
+}
+
+/* What operations' history needs besides the conditions. */
+static void write_incidents(const struct wf_worker *worker, struct wf_buffer *json)
+{
+    json_t *stops = json_array(), *portals = json_array();
+    for (size_t i = 0; i < WF_STOPS_MAX && worker->stops[i].until; i++) {
+        const struct wf_stop *stop = &worker->stops[i];
+        wf_append(stops, json_pack("{s:I,s:I,s:I}", "from", (json_int_t)stop->from, "until",
+                                   (json_int_t)stop->until, "crashes", (json_int_t)stop->crashes));
+    }
+    write_member(json, "stops", stops);
+    g_sequence_foreach(worker->tallies[WF_QUEUE_WEBHOOKS].entries, add_if_failing, portals);
+    write_member(json, "failing", portals);
+    if (worker->has_open_dead && worker->dead_count)
+        wf_buffer_text(json, ",\"open_dead\":true");
 }
 
 void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
@@ -146,6 +168,7 @@ void wf_beat_write(const struct wf_worker *worker, struct wf_buffer *json)
     if (worker->is_sandbox)
         wf_buffer_text(json, ",\"sandbox\":true");
     write_work(worker, &totals, json);
+    write_incidents(worker, json);
     write_rules(worker, json);
     write_halt(worker, json);
     write_conditions(worker, json);
@@ -180,8 +203,7 @@ static void recall_ages(struct wf_worker *worker, const json_t *list)
 
 static void recall_done(struct wf_worker *worker, const json_t *work)
 {
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         const json_t *share = json_object_get(work, wf_queue_row(queue)->word);
         struct wf_tally *tally = &worker->tallies[queue];
         tally->total = wf_number_in(share, "total");
@@ -192,17 +214,38 @@ static void recall_done(struct wf_worker *worker, const json_t *work)
     }
 }
 
+/* A process that stops cleanly says "draining" in its last row. The row of a release without
+ * "stops" is given the benefit of the doubt. */
+static void recall_stops(struct wf_worker *worker, const json_t *row)
+{
+    const json_t *stops = json_object_get(row, "stops");
+    struct wf_stop *newest = &worker->stops[0], *before = &worker->stops[1];
+    if (!wf_number_in(row, "at"))
+        return;
+    for (size_t i = 1; i < WF_STOPS_MAX; i++) {
+        const json_t *stop = json_array_get(stops, i - 1);
+        worker->stops[i] = (struct wf_stop){wf_number_in(stop, "from"), wf_number_in(stop, "until"),
+                                            wf_number_in(stop, "crashes")};
+    }
+    newest->until = worker->clock->wall(worker->clock);
+    newest->from = MIN(wf_number_in(row, "at"), newest->until);
+    if (stops && strcmp(wf_text_in(row, "state"), "draining") != 0)
+        newest->crashes = 1 + (newest->until - before->until < WF_DAY ? before->crashes : 0);
+}
+
 static void recall_row(void *context, const char *field, struct wf_bytes json)
 {
     struct wf_worker *worker = context;
     if (strcmp(field, own_field(worker)) != 0)
         return;
     json_auto_t *row = json_loadb((const char *)json.data, json.length, 0, NULL);
+    worker->has_open_dead = wf_flag_in(row, "open_dead");
     recall_done(worker, json_object_get(row, "work"));
     /* The rest of a row from before a restore is ignored, since its conditions may have ended after the
      * backup. */
     if (worker->config && wf_number_in(row, "at") < wf_config_number(worker->config, "restored_ms"))
         return;
+    recall_stops(worker, row);
     recall_ages(worker, json_object_get(row, "conditions"));
     recall_ages(worker, json_object_get(row, "earlier"));
 }

@@ -3,7 +3,7 @@
 #define OPS_H
 
 #include "staff_page.h"
-#include "wf_health.h"
+#include "wf_history.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/ops.pb-c.h"
@@ -23,6 +23,13 @@ void ops_look(struct page *page, struct wf_health *health);
 /* For what ops_look has found.  Nothing does while the store is silent, since no one could be told. */
 bool ops_needs_person(const struct wf_health *health, enum wf_condition condition);
 wf_time ops_sample(struct wf_worker *worker, wf_time monotonic);
+const json_t *ops_recorded(void); /* the history; NULL until it has been read */
+
+/* ---- ops_plot.c ---- */
+
+/* Adds "plots", of waiting and of finished work, for ops_history.html. */
+void ops_add_plots(struct page *page, const struct wf_history_span *span, enum wf_queue queue,
+                   wf_time now, json_t *model);
 
 /* ---- ops_words.c ---- */
 
@@ -37,6 +44,9 @@ const char *ops_unless_zero(struct page *page, int64_t count);
 const char *ops_sought(struct page *page);
 /* Sets "weeks" from the exam's counts by Monday, where 0 means a few. */
 void ops_add_weeks(struct page *page, json_t *counts, json_t *model);
+/* As page_show, for a page with {{>ops_live.html}}, which refreshes itself.  `query` is empty or ends in "&". */
+void ops_show_live(struct page *page, const char *name, const char *title, const char *query,
+                   json_t *model);
 
 /* ---- pages, and their parts as HTML ---- */
 
@@ -59,6 +69,10 @@ const struct wf_finding *ops_mail_trouble(const struct wf_health *health);
 
 page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
 const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t most);
+
+page_f ops_history;
+/* A sentence that counts the last day's incidents; "" if there were none. */
+const char *ops_history_summary(struct page *page, wf_time now);
 
 page_f ops_queues, ops_queue_change;
 const char *ops_queues_part(struct page *page, const struct wf_health *health);

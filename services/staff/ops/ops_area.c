@@ -18,6 +18,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/ops/portals", STAFF_OPERATIONS, ops_portals_resend},
     {STAFF_GET, "/ops/portals/{}", WATCHERS, ops_portal},
     STAFF_GET_AND_POST("/ops/portals/{}/{}", STAFF_OPERATIONS, ops_portal_change),
+    {STAFF_GET, "/ops/history", WATCHERS, ops_history},
     {STAFF_GET, "/ops/queues", WATCHERS, ops_queues},
     STAFF_GET_AND_POST("/ops/queues/{}/{}", STAFF_OPERATIONS, ops_queue_change),
     {STAFF_GET, "/A/undelivered", STAFF_COORDINATOR | STAFF_AUDITOR, ops_undelivered},
@@ -28,6 +29,8 @@ static const struct staff_route routes[] = {
 
 static const struct staff_link links[] = {
     {STAFF_MENU, 10, "/ops", TEXT_HEALTH, NULL},
+    {STAFF_MENU, 12, "/ops/queues", TEXT_QUEUES, NULL},
+    {STAFF_MENU, 14, "/ops/history", TEXT_HISTORY, NULL},
     {STAFF_MENU, 20, "/ops/dead", TEXT_DEAD_LETTERS, NULL},
     {STAFF_MENU, 30, "/ops/mail", TEXT_EMAIL, NULL},
     {STAFF_MENU, 40, "/ops/portals", TEXT_PORTALS, NULL},

@@ -62,8 +62,7 @@ static struct fact storage_fact(struct page *page, const struct wf_health *healt
 static struct fact work_fact(struct page *page, const struct wf_health *health)
 {
     const char *fine = TEXT_WORK_FINE;
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         const struct wf_queue_health *its = &health->queues[queue];
         if (its->oldest < late_after)
             continue;
@@ -136,8 +135,8 @@ static const struct question {
      {"program-", "stopped", "store-away"},
      programs_fact,
      TEXT_NOT_CHECKED,
-     NULL,
-     NULL},
+     "/history",
+     TEXT_SHOW_HISTORY},
     {TEXT_ASK_MAIL,
      {"mail", "desk-mails", "bounces-"},
      mail_fact,
@@ -311,6 +310,7 @@ void ops_health(struct page *page)
     json_t *model = questions_model(page, &health);
     add_notes(&health, model);
     wf_put_text(model, "checked", ops_moment(page, health.now));
+    wf_put_text(model, "recent", ops_history_summary(page, health.now));
     wf_put_text(model, "mail", ops_mail_part(page, &health));
     wf_put_text(model, "portals", ops_portals_part(page, &health, PORTALS_SHOWN));
     wf_put_text(model, "queues", ops_queues_part(page, &health));

@@ -40,8 +40,8 @@ static void add_queue(const struct wf_health *health, enum wf_queue queue, json_
 const char *ops_queues_part(struct page *page, const struct wf_health *health)
 {
     json_auto_t *model = json_pack("{s:b}", "known", json_array_size(health->rows) > 0);
-    FOR_EACH_QUEUE(queue)
-    add_queue(health, queue, model);
+    FOR_EACH_QUEUE (queue)
+        add_queue(health, queue, model);
     return page_render(page, "ops_queues.html", model);
 }
 
@@ -49,9 +49,8 @@ void ops_queues(struct page *page)
 {
     struct wf_health health;
     ops_look(page, &health);
-    page_show(
-        page, "ops_part.html", TEXT_QUEUES,
-        json_pack("{s:s,s:s}", "heading", TEXT_QUEUES, "part", ops_queues_part(page, &health)));
+    ops_show_live(page, "ops_queues_page.html", TEXT_QUEUES, "",
+                  json_pack("{s:s}", "part", ops_queues_part(page, &health)));
 }
 
 void ops_queues_alarm(struct page *page, const struct wf_health *health)
@@ -59,8 +58,7 @@ void ops_queues_alarm(struct page *page, const struct wf_health *health)
     const char *names[WF_QUEUE_COUNT];
     struct wf_buffer list = {0};
     size_t count = 0;
-    FOR_EACH_QUEUE(queue)
-    {
+    FOR_EACH_QUEUE (queue) {
         if (health->queues[queue].halt)
             names[count++] = wf_queue_row(queue)->name;
     }

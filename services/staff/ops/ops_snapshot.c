@@ -1,19 +1,54 @@
-/* The installation as its heartbeats show it. */
+/* The installation as its heartbeats show it, and the recorder of its history. */
 #include "ops.h"
 #include "ops_alerts.h"
+#include "wf_json.h"
 
-static const wf_time sample_every = 30 * WF_SECOND;
+static const wf_time sample_every = 10 * WF_SECOND;
+static const wf_time save_figures_every = WF_MINUTE;
 
 /* Since this program started. */
-static wf_time next_sample;
+static wf_time next_sample, next_save;
+static bool had_store;
+static json_t *history;
+static enum wf_history_news unsaved;
 static struct ops_alerts alerts;
+
+static void take_history(void *stored, const char *field, struct wf_bytes json)
+{
+    (void)field;
+    (void)json_object_update_new(stored, json_loadb((const char *)json.data, json.length, 0, NULL));
+}
+
+/* An unreadable history starts anew. */
+static void load_history(struct wf_worker *worker)
+{
+    json_auto_t *stored = json_object();
+    if (!wf_store_history(wf_worker_store(worker), take_history, stored, &(struct wf_error){0}))
+        history = json_incref(stored);
+}
+
+static void save_history(struct wf_worker *worker, wf_time monotonic)
+{
+    struct wf_buffer json = {0};
+    wf_json_dump(history, &json);
+    bool has_failed = wf_store_set_history(wf_worker_store(worker), wf_buffer_bytes(&json),
+                                           &(struct wf_error){0});
+    unsaved = has_failed ? WF_NEWS_FIGURES : WF_NEWS_NONE; /* so that a retry waits its turn */
+    next_save = monotonic + save_figures_every;
+    wf_buffer_fini(&json);
+}
+
+const json_t *ops_recorded(void)
+{
+    return history;
+}
 
 static void look(struct wf_worker *worker, json_t *rows, struct wf_health *health)
 {
     const struct wf_config *config = wf_worker_config(worker);
     struct wf_clock *clock = wf_worker_clock(worker);
     bool is_heard =
-        !wf_worker_is_busy(worker) && wf_snapshot_read(wf_worker_store(worker), config, rows);
+        wf_worker_has_store(worker) && wf_snapshot_read(wf_worker_store(worker), config, rows);
     if (!is_heard)
         (void)json_array_clear(rows);
     wf_health_look(
@@ -21,6 +56,10 @@ static void look(struct wf_worker *worker, json_t *rows, struct wf_health *healt
         wf_config_text(config, "run_dir"), wf_config_text(config, "state_dir"), health);
     if (is_heard)
         ops_alerts_note(&alerts, health);
+    if (is_heard && !history)
+        load_history(worker);
+    enum wf_history_news news = history ? wf_history_note(history, health) : WF_NEWS_NONE;
+    unsaved = MAX(unsaved, news);
 }
 
 void ops_look(struct page *page, struct wf_health *health)
@@ -43,10 +82,16 @@ bool ops_needs_person(const struct wf_health *health, enum wf_condition conditio
 wf_time ops_sample(struct wf_worker *worker, wf_time monotonic)
 {
     struct wf_health health;
-    if (monotonic < next_sample)
-        return next_sample;
-    json_auto_t *rows = json_array();
-    look(worker, rows, &health);
-    next_sample = monotonic + sample_every;
+    bool has_store = wf_worker_has_store(worker);
+    /* Redis may be back before the next sample is due. */
+    if (monotonic >= next_sample || has_store != had_store) {
+        json_auto_t *rows = json_array();
+        look(worker, rows, &health);
+        next_sample = monotonic + sample_every;
+        had_store = has_store;
+    }
+    if (has_store && unsaved &&
+        (unsaved == WF_NEWS_INCIDENT || monotonic >= next_save || wf_worker_is_draining(worker)))
+        save_history(worker, monotonic);
     return next_sample;
 }

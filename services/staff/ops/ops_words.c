@@ -50,3 +50,19 @@ const char *ops_unless_zero(struct page *page, int64_t count)
 {
     return count ? page_format(page, "%s", wf_number(count)) : "";
 }
+
+/* Each page view of an auditor is an entry in the Record, so theirs stand still.  A session ends
+ * at a fixed time, which refreshing does not move. */
+void ops_show_live(struct page *page, const char *name, const char *title, const char *query,
+                   json_t *model)
+{
+    struct wf_clock *clock = wf_worker_clock(page->web.worker);
+    bool refreshes = !page_field(page, "still")[0] && page->role != STAFF_AUDITOR;
+    wf_put_text(model, "heading", title);
+    wf_put_text(model, "checked", ops_moment(page, clock->wall(clock)));
+    wf_put_text(model, "choices", query);
+    wf_put_flag(model, "refreshes", refreshes);
+    page_show(page, name, title, model);
+    if (refreshes && page->web.run.response.status == 200)
+        http_field(&page->web.run.response, "Refresh", "30");
+}

@@ -1,0 +1,256 @@
+/* When incidents begin, join, and end. See proto/SPEC-operations.md, "History". */
+#include "wf_history.h"
+
+#include "wf_list.h"
+#include "wf_member.h"
+
+#include <glib.h>
+#include <string.h>
+
+static const wf_time retention = 30 * WF_DAY;
+/* What happens again within this time continues its incident. */
+static const wf_time soon = WF_MINUTE;
+/* After a power cut, the last row of an idle program is up to five minutes old. */
+static const wf_time same_stop = 6 * WF_MINUTE;
+/* By then a relay that refuses us has raised its own condition. */
+static const wf_time email_patience = 30 * WF_SECOND;
+
+struct sample {
+    const struct wf_health *health;
+    json_t *incidents;
+    GPtrArray *holding; /* the incidents that this sample confirms */
+    wf_time previous;   /* the time of the sample before */
+    bool has_news;
+};
+
+static bool is_kind(const json_t *incident, const char *kind)
+{
+    return strcmp(wf_text_in(incident, "kind"), kind) == 0;
+}
+
+static bool names(const json_t *incident, const char *name)
+{
+    return wf_number_in(json_object_get(incident, "who"), name) > 0;
+}
+
+/* Counts one more time in the incident, or in a new one if it is NULL. */
+static json_t *enter(struct sample *sample, json_t *incident, const char *kind, const char *name,
+                     wf_time from, wf_time until)
+{
+    if (!incident) {
+        incident = json_pack("{s:s,s:I,s:{}}", "kind", kind, "from", (json_int_t)from, "who");
+        wf_append(sample->incidents, incident);
+    }
+    wf_put_more(json_object_get(incident, "who"), name, 1);
+    wf_put_number(incident, "until", until);
+    sample->has_news = true;
+    return incident;
+}
+
+/* ---- what lasts ---- */
+
+static bool is_recent(const json_t *incident, wf_time now)
+{
+    return !wf_number_in(incident, "until") || ABS(now - wf_number_in(incident, "until")) < soon;
+}
+
+static void hold(struct sample *sample, const char *kind, const char *name, wf_time since)
+{
+    wf_time now = sample->health->now;
+    json_t *incident = FIRST_IN(each, sample->incidents,
+                                is_kind(each, kind) && names(each, name) && is_recent(each, now));
+    if (!incident || wf_number_in(incident, "until"))
+        incident =
+            enter(sample, incident, kind, name,
+                  since ? MIN(MAX(since, sample->previous - WF_HEALTH_STALE_MS), now) : now, 0);
+    g_ptr_array_add(sample->holding, incident);
+}
+
+static bool is_of_relay(const char *id)
+{
+    return g_str_has_prefix(id, "mail-");
+}
+
+/* A condition to watch must be listed here, so that a new one about the exam stays out. */
+static bool is_recorded(const struct wf_health *health, enum wf_condition condition)
+{
+    static const char *const watched[] = {
+        "backup",         "disk-",    "store-",  "files-",       "two-machines",
+        "chain-",         "copy-",    "portal-", "mails-failed", "mails-paced",
+        "mails-returned", "mailbox-", "stripe-"};
+    const struct wf_condition_row *row = wf_condition_row(condition);
+    const struct wf_queue_health *email = &health->queues[WF_QUEUE_EMAIL];
+    /* The first three could begin with a reader's email or with a paper's move. */
+    if (is_of_relay(row->id))
+        return email->ready || email->retry;
+    if (condition == WF_CONDITION_PARKED)
+        return ANY_IN(each, health->rows, wf_flag_in(each, "open_dead"));
+    if (condition == WF_CONDITION_RECORD_LOST)
+        return false;
+    /* hold_programs() has a line for each program instead. */
+    if (condition == WF_CONDITION_PROGRAM_SILENT || condition == WF_CONDITION_STOPPED)
+        return false;
+    for (size_t i = 0; i < G_N_ELEMENTS(watched); i++) {
+        if (g_str_has_prefix(row->id, watched[i]))
+            return true;
+    }
+    return row->is_trouble;
+}
+
+/* A condition has not ended just because its program is down, or has yet to judge it again. */
+static bool is_in_a_row(const struct wf_health *health, const char *id)
+{
+    return ANY_IN(row, health->rows,
+                  wf_list_find(json_object_get(row, "conditions"), "id", id) ||
+                      wf_list_find(json_object_get(row, "earlier"), "id", id));
+}
+
+/* Only details that name programs are kept, since others may name a record. */
+static void hold_conditions(struct sample *sample)
+{
+    const struct wf_health *health = sample->health;
+    for (enum wf_condition condition = 0; condition < WF_CONDITION_COUNT; condition++) {
+        const struct wf_finding *finding = &health->findings[condition];
+        const char *id = wf_condition_row(condition)->id;
+        if (!(finding->holds || is_in_a_row(health, id)) || !is_recorded(health, condition))
+            continue;
+        hold(sample, id, g_str_has_prefix(id, "program-") ? finding->detail : "", finding->since);
+    }
+}
+
+/* The retries during and right after an outage of the relay need no line of their own. */
+static void hold_email(struct sample *sample)
+{
+    const struct wf_queue_health *email = &sample->health->queues[WF_QUEUE_EMAIL];
+    wf_time now = sample->health->now;
+    if (email->retry && email->oldest >= email_patience &&
+        !ANY_IN(each, sample->incidents,
+                is_of_relay(wf_text_in(each, "kind")) && is_recent(each, now)))
+        hold(sample, WF_INCIDENT_EMAIL, "", now - email_patience);
+}
+
+/* The courier names the webhooks that it retries. Only intake names those that were given up, as
+ * "shop from outcome 7 on". */
+static void hold_webhooks(struct sample *sample, const json_t *row)
+{
+    const json_t *dead = wf_list_find(json_object_get(row, "conditions"), "id",
+                                      wf_condition_row(WF_CONDITION_WEBHOOK_DEAD)->id);
+    g_auto(GStrv) words = g_strsplit(wf_text_in(dead, "detail"), " ", -1);
+    for (size_t i = 0; words[i]; i++) {
+        if (g_strcmp0(words[i + 1], "from") == 0)
+            hold(sample, WF_INCIDENT_WEBHOOK, words[i], 0);
+    }
+    FOR_EACH_IN (portal, json_object_get(row, "failing"))
+        hold(sample, WF_INCIDENT_WEBHOOK, json_is_string(portal) ? json_string_value(portal) : "",
+             0);
+}
+
+static void hold_programs(struct sample *sample, wf_time listening_since)
+{
+    const struct wf_health *health = sample->health;
+    FOR_EACH_IN (row, health->rows) {
+        const char *name = wf_text_in(row, "name");
+        wf_time heard = MAX(wf_number_in(row, "at"), listening_since);
+        const json_t *halt = json_object_get(row, "halt");
+        if (health->now - heard > WF_HEALTH_STALE_MS)
+            hold(sample, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id, name, heard);
+        hold_webhooks(sample, row);
+        FOR_EACH_QUEUE (queue) {
+            const struct wf_queue_row *its = wf_queue_row(queue);
+            if (halt && (g_str_has_prefix(name, wf_service_name(its->first)) ||
+                         g_str_has_prefix(name, wf_service_name(its->last))))
+                hold(sample, wf_condition_row(WF_CONDITION_PAUSED)->id, its->name,
+                     wf_number_in(halt, "since"));
+        }
+    }
+}
+
+/* What ended while no one was sampling ends when it was last seen. */
+static void end_the_rest(struct sample *sample)
+{
+    wf_time now = sample->health->now, end = now - sample->previous > soon ? sample->previous : now;
+    FOR_EACH_IN (incident, sample->incidents) {
+        if (wf_number_in(incident, "until") || g_ptr_array_find(sample->holding, incident, NULL))
+            continue;
+        wf_put_number(incident, "until", MAX(end, wf_number_in(incident, "from")));
+        sample->has_news = true;
+    }
+}
+
+/* ---- stops, which a program reports when it is back ---- */
+
+/* One line holds either several programs that stopped together, or one that stopped again and again. */
+static bool joins(const json_t *incident, const char *name, wf_time from, wf_time until)
+{
+    wf_time end = wf_number_in(incident, "until");
+    json_t *who = json_object_get(incident, "who");
+    if (names(incident, name))
+        return json_object_size(who) == 1 && ABS(from - end) < soon;
+    return json_integer_value(json_object_iter_value(json_object_iter(who))) == 1 &&
+           ABS(until - end) < soon && ABS(from - wf_number_in(incident, "from")) < same_stop;
+}
+
+static void take_stop(struct sample *sample, const char *name, const json_t *stop)
+{
+    const char *kind = wf_number_in(stop, "crashes") ? WF_INCIDENT_CRASH : WF_INCIDENT_RESTART;
+    wf_time from = wf_number_in(stop, "from"), until = wf_number_in(stop, "until");
+    /* The stop explains the program's silence, and takes its place. */
+    for (size_t i = json_array_size(sample->incidents); i-- > 0;) {
+        const json_t *each = json_array_get(sample->incidents, i);
+        if (is_kind(each, wf_condition_row(WF_CONDITION_PROGRAM_SILENT)->id) && names(each, name) &&
+            wf_number_in(each, "from") >= from)
+            (void)json_array_remove(sample->incidents, i);
+    }
+    json_t *incident =
+        FIRST_IN(each, sample->incidents, is_kind(each, kind) && joins(each, name, from, until));
+    (void)enter(sample, incident, kind, name, from, MAX(until, wf_number_in(incident, "until")));
+}
+
+/* "taken" has the end of each program's newest stop that is recorded. */
+static void take_stops(struct sample *sample, json_t *taken)
+{
+    FOR_EACH_IN (row, sample->health->rows) {
+        const char *name = wf_text_in(row, "name");
+        const json_t *stops = json_object_get(row, "stops");
+        size_t count = 0;
+        while (count < json_array_size(stops) &&
+               wf_number_in(json_array_get(stops, count), "until") != wf_number_in(taken, name))
+            count++;
+        while (count-- > 0) {
+            take_stop(sample, name, json_array_get(stops, count));
+            wf_put_number(taken, name, wf_number_in(json_array_get(stops, count), "until"));
+        }
+    }
+}
+
+static void forget_old(json_t *incidents, wf_time now)
+{
+    for (size_t i = 0; i < json_array_size(incidents);) {
+        wf_time until = wf_number_in(json_array_get(incidents, i), "until");
+        if (until && (now - until > retention || json_array_size(incidents) > WF_INCIDENTS_MAX))
+            (void)json_array_remove(incidents, i);
+        else
+            i++;
+    }
+}
+
+bool wf_history_note_incidents(json_t *history, const struct wf_health *health)
+{
+    if (!json_is_array(json_object_get(history, "incidents")))
+        (void)json_object_update_new(history, json_pack("{s:[],s:{}}", "incidents", "taken"));
+    g_autoptr(GPtrArray) holding = g_ptr_array_new();
+    struct sample sample = {health, json_object_get(history, "incidents"), holding,
+                            wf_number_in(history, "at"), false};
+    bool is_heard = json_array_size(health->rows) > 0;
+    /* After an outage, every row is old until its program has had time to write again. */
+    if (!is_heard || ABS(health->now - sample.previous) > WF_HEALTH_STALE_MS)
+        wf_put_number(history, "listening", health->now);
+    take_stops(&sample, json_object_get(history, "taken"));
+    hold_conditions(&sample);
+    hold_email(&sample);
+    hold_programs(&sample, wf_number_in(history, "listening"));
+    if (is_heard)
+        end_the_rest(&sample);
+    forget_old(sample.incidents, health->now);
+    return sample.has_news;
+}
