@@ -2,7 +2,7 @@
 file(GLOB cores CONFIGURE_DEPENDS */*_core.c)
 wf_library(wf_courier_core SOURCES ${cores} DEPENDS wf_core)
 target_include_directories(
-  wf_courier_core PUBLIC bounce cards delivery letter letter/templates outdated rate_limit relay test_email undelivered webhook)
+  wf_courier_core PUBLIC bounce cards delivery letter letter/templates outdated rate_limit relay test_email timeline undelivered webhook)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c)
 list(FILTER sources EXCLUDE REGEX "/(main|[a-z_]+_core)\\.c$")
 wf_library(

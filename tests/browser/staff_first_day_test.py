@@ -224,6 +224,7 @@ def main():
                 task(system, robin)
                 print(f"{task.__name__}: {robin.clicks - before} clicks")
             members = enter_by_the_printed_links(system)
+            assert all(row.get("is_note") for row in system.conditions().values()), "the demo starts green"
             check_the_files_look_real(system, members["Coordinator"])
             check_every_page(members)
             check_help_has_nothing_else(members["Coordinator"])

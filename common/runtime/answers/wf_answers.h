@@ -4,11 +4,27 @@
 
 #include "wf_upkeep.h"
 
+#include "endorse/v1/journal.pb-c.h"
+
 /* ---- wf_story.c ---- */
 /* Answers a Show with a Story. Returns 1 if the question was suspended until old lines arrive. */
 int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
                       const Endorse__V1__Show *show, struct wf_buffer *reply,
                       struct wf_error *error) WF_MUST_CHECK;
+/* Gives the same lines unopened, and suspends the question in the same way. */
+struct wf_story_reader {
+    void (*each)(void *context, const Endorse__V1__JournalLine *line);
+    void *context;
+    bool is_cut; /* result: older lines may be missing */
+};
+int wf_story_read(struct wf_worker *worker, const struct wf_ask_in *ask,
+                  const struct wf_address *aggregate, struct wf_story_reader *reader,
+                  struct wf_error *error) WF_MUST_CHECK;
+
+/* ---- wf_timeline_events.c ---- */
+/* Answers a TimelineAsked. Returns 1 if the question was suspended until old lines arrive. */
+int wf_timeline_events(struct wf_worker *worker, const struct wf_ask_in *ask,
+                       struct wf_buffer *reply, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_replay.c: one replay at a time, in slices between turns ---- */
 /* Answers a Replay with a ReplayPage. */

@@ -152,6 +152,8 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
         result = set_clock(worker, ask, &error);
     else if (ask->message == WF_MESSAGE_DEAD_CARDS)
         result = wf_dead_cards(worker, ask, &reply, &error);
+    else if (ask->message == WF_MESSAGE_TIMELINE_EVENTS)
+        result = wf_timeline_events(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_DEAD_MEND)
         result = wf_mend_answer(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_FLOW_SET)
@@ -176,7 +178,7 @@ bool wf_operator_answers(enum wf_message message)
            message == WF_MESSAGE_DEAD_DISCARD || message == WF_MESSAGE_CLOCK_SET ||
            message == WF_MESSAGE_RELOAD || message == WF_MESSAGE_REPLAY ||
            message == WF_MESSAGE_DEAD_CARDS || message == WF_MESSAGE_DEAD_MEND ||
-           message == WF_MESSAGE_FLOW_SET;
+           message == WF_MESSAGE_FLOW_SET || message == WF_MESSAGE_TIMELINE_EVENTS;
 }
 
 void wf_questions_run(struct wf_worker *worker)

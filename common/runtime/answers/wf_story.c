@@ -16,7 +16,8 @@ struct story {
     struct wf_worker *worker;
     char kind[WF_KIND_MAX + 1]; /* "": any */
     char id[WF_ID_MAX + 1];
-    GPtrArray *lines; /* of StoryLine, in the turn's pool */
+    GPtrArray *lines;                     /* of StoryLine, in the turn's pool */
+    const struct wf_story_reader *reader; /* gets the lines instead, or NULL */
     size_t limit;
     const struct wf_archived *archived; /* NULL: no audit copy serves it, so no gap is reported */
     struct wf_trail trail;
@@ -170,6 +171,10 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
                  line->time_ms);
     if (line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT)
         return true;
+    if (story->reader) {
+        story->reader->each(story->reader->context, line);
+        return true;
+    }
     struct wf_address self = {0};
     (void)wf_address_parse(wf_pool_format(&worker->pool, "%s/%s",
                                           wf_service_name(worker->domain->service),
@@ -299,6 +304,22 @@ static int read_lines(struct story *story, const struct wf_archived *archived,
                               wf_cache_get(&story->worker->cache, story->kind, story->id)),
                  wf_worker_now(story->worker));
     return 0;
+}
+
+int wf_story_read(struct wf_worker *worker, const struct wf_ask_in *ask,
+                  const struct wf_address *aggregate, struct wf_story_reader *reader,
+                  struct wf_error *error)
+{
+    const struct wf_archived *old = ask->archived;
+    struct story story = {.worker = worker, .reader = reader, .limit = LINES_MOST};
+    (void)g_strlcpy(story.kind, aggregate->kind, sizeof story.kind);
+    (void)g_strlcpy(story.id, aggregate->id, sizeof story.id);
+    if (!old && wf_archive_is_there(worker)) {
+        want_lines(&story, ask);
+        return 1;
+    }
+    reader->is_cut = old && (old->has_next || old->is_away || old->has_gaps);
+    return read_lines(&story, old, error);
 }
 
 int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,

@@ -1,6 +1,8 @@
 /* Which work counts under which queue. See proto/SPEC-operations.md, "Queues". */
 #include "wf_worker_state.h"
 
+#include "wf_timeline.h"
+
 #include <string.h>
 
 static bool is_of_exam(const struct wf_address *address)
@@ -15,8 +17,7 @@ bool wf_is_confidential(const struct wf_worker *worker, const char *type,
     const struct wf_machine *machine =
         to->service == worker->domain->service ? wf_work_machine(worker, to->kind) : NULL;
     return worker->domain->is_discreet || (machine && machine->discreet) || is_of_exam(from) ||
-           is_of_exam(to) || strstr(type, ".exam.") || strstr(type, ".paper.") ||
-           strstr(type, ".reader.");
+           is_of_exam(to) || wf_type_is_of_exam(type);
 }
 
 enum wf_queue wf_queue_of(const struct wf_worker *worker, const char *type,

@@ -342,9 +342,9 @@ static void say_event(const void *event_at, const char *locale, struct wf_buffer
     };
     const struct effect_event *event = event_at;
     (void)locale;
-    wf_say(out, texts[event->kind], {"template", event->mail.template_name},
-           {"person", event->mail.to_person}, {"attempt", wf_number(event->attempt)},
-           {"result", event->detail});
+    wf_say(out, event->is_unwanted ? TEXT_MAIL_ON_WITHDRAWN : texts[event->kind],
+           {"template", event->mail.template_name}, {"person", event->mail.to_person},
+           {"attempt", wf_number(event->attempt)}, {"result", event->detail});
 }
 
 static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)

@@ -2,6 +2,7 @@
  * itself.  See SPEC-mail.md, "Reports" and "Undelivered letters", and
  * SPEC-delays.md, "Letters that announce a deadline". */
 #include "courier_pending.h"
+#include "deliveries.h"
 #include "effect_codec.h"
 #include "news_other_letters.h"
 #include "pace_queue_stored.h"
@@ -289,6 +290,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
                     event->kind == EFFECT_ON_ACCEPTED);
     pace_queue_stored_plan(event, before, after, plan);
     effect_unsent_plan(event->meta.self.id, before, after, plan);
+    deliveries_plan(event, after, effects->end, plan);
     effect_news_plan(event, after, effects->end, plan);
     if (effects->report && !effect_ended(((const struct effect *)before)->state))
         effect_news_keep_days(event->meta.self.id, after, plan);

@@ -208,6 +208,8 @@ static bool is_chosen(const Endorse__V1__MailResend *asked, const Endorse__V1__M
         return false;
     if (asked->association[0])
         return strcmp(asked->association, row->association) == 0 && is_stuck(row);
+    if (asked->id[0])
+        return strcmp(asked->id, row->id) == 0 && is_stuck(row);
     if (!asked->state[0])
         return is_waiting || is_in(row, EFFECT_GIVEN_UP);
     return strcmp(asked->state, row->state) == 0 && strcmp(asked->code, row->detail) == 0;

@@ -2,6 +2,7 @@
 
 #include "cards.h"
 #include "courier_acts.h"
+#include "deliveries.h"
 #include "mail_preview.h"
 #include "mail_probe.h"
 #include "pace_wait.h"
@@ -129,6 +130,7 @@ const struct wf_question effect_questions[] = {
     {WF_MESSAGE_MAIL_LIST, NULL, NULL, answer_list},
     {WF_MESSAGE_MAIL_DESK, NULL, NULL, answer_desk},
     {WF_MESSAGE_MAIL_CAUSES, NULL, NULL, mail_causes_answer},
+    {WF_MESSAGE_TIMELINE_DELIVERIES, NULL, NULL, deliveries_answer},
     {WF_MESSAGE_MAIL_PACE, NULL, NULL, mail_pace_answer},
     {WF_MESSAGE_MAIL_RESEND, NULL, NULL, mail_resend_answer},
     {WF_MESSAGE_MAIL_TEST, NULL, NULL, mail_probe_answer},

@@ -12,7 +12,8 @@
 
 #define INDEX_NAME "requests:%s"
 
-enum { KEPT = 100 };
+/* A timeline needs those of all outcomes that Redis holds, which is more than a portal can list. */
+enum { KEPT = 1200, LISTED = 100 };
 
 void webhook_deliveries_add(struct wf_plan *plan, uint64_t number,
                             const struct endpoint_event *result)
@@ -26,6 +27,7 @@ void webhook_deliveries_add(struct wf_plan *plan, uint64_t number,
     delivery.duration_ms = result->request.duration_ms;
     delivery.status = result->request.status;
     delivery.answer = (char *)result->detail;
+    delivery.ended_ms = wf_plan_now(plan);
     wf_pack(&delivery.base, &packed);
     wf_buffer_format(&name, INDEX_NAME, result->meta.self.id);
     wf_buffer_format(&oldest, "%" PRIu64, number - MIN(number, KEPT) + 1);
@@ -37,6 +39,31 @@ void webhook_deliveries_add(struct wf_plan *plan, uint64_t number,
     wf_buffer_fini(&name);
     wf_buffer_fini(&oldest);
     wf_buffer_fini(&packed);
+}
+
+static void take_time(void *times, uint64_t number, struct wf_bytes value)
+{
+    Endorse__V1__WebhookDelivery *row =
+        endorse__v1__webhook_delivery__unpack(NULL, value.length, value.data);
+    (void)number;
+    if (row && row->status / 100 == 2)
+        (void)g_hash_table_insert(
+            times, g_strdup(row->id),
+            g_memdup2(row->ended_ms ? &row->ended_ms : &row->at_ms, sizeof(wf_time)));
+    endorse__v1__webhook_delivery__free_unpacked(row, NULL);
+}
+
+GHashTable *webhook_deliveries_times(struct wf_store *store, const char *portal,
+                                     struct wf_error *error)
+{
+    g_autoptr(GHashTable) times = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    g_autofree char *name = g_strdup_printf(INDEX_NAME, portal);
+    uint64_t last = 0;
+    /* The store may keep more than it was asked to. */
+    if (wf_store_log(store, wf_partition(portal), name, 0, 2 * (size_t)KEPT, take_time, times,
+                     &last, error))
+        return NULL;
+    return g_steal_pointer(&times);
 }
 
 static json_t *number_or_null(uint64_t number)
@@ -85,7 +112,7 @@ int webhook_deliveries_answer(void *service, struct wf_worker *worker,
 {
     const Endorse__V1__DeliveriesWanted *wanted = (const Endorse__V1__DeliveriesWanted *)payload;
     const struct endpoint *endpoint = state;
-    uint64_t dropped = endpoint->requests - MIN(endpoint->requests, KEPT), last = 0;
+    uint64_t dropped = endpoint->requests - MIN(endpoint->requests, LISTED), last = 0;
     uint64_t newest =
         wanted->before ? MIN(wanted->before - 1, endpoint->requests) : endpoint->requests;
     uint64_t count = newest > dropped ? MIN(newest - dropped, wanted->limit) : 0;

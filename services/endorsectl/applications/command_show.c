@@ -2,11 +2,14 @@
 #include "ctl_judged.h"
 #include "ctl_locale.h"
 #include "wf_sealed_text.h"
+#include "wf_timeline.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/journal.pb-c.h"
+#include "endorse/v1/ops.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -105,6 +108,62 @@ static int ask_home(struct ctl *ctl, size_t home, const char *id, json_t *storie
     return result;
 }
 
+static int add_emails(struct ctl *ctl, enum wf_message message, const char *to, const char *record,
+                      json_t *emails, struct wf_error *error)
+{
+    Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
+    question.record = (char *)record;
+    question.only_emails = true;
+    json_auto_t *answer = ctl_ask_json(ctl, message, to, 0, NULL, &question.base, error);
+    wf_timeline_merge(emails, answer);
+    return answer ? 0 : -1;
+}
+
+/* Gathers the emails that have not left, as operations' timeline has them. */
+static int ask_unsent(struct ctl *ctl, const json_t *stories, json_t *unsent,
+                      struct wf_error *error)
+{
+    json_auto_t *emails = json_array();
+    int result = 0;
+    FOR_EACH_IN (story, stories) {
+        const char *to = wf_text_in(story, "aggregate"), *record = strchr(to, '/') + 1;
+        struct wf_address address;
+        WF_ASSERT(wf_address_parse(to, &address));
+        g_autofree char *whole = wf_timeline_record(&address);
+        if (whole)
+            result |= add_emails(ctl, WF_MESSAGE_TIMELINE_EVENTS, to, record, emails, error);
+        if (!result && (whole || address.service == WF_COURIER))
+            result = add_emails(ctl, WF_MESSAGE_TIMELINE_DELIVERIES, "courier",
+                                whole ? whole : record, emails, error);
+    }
+    FOR_EACH_IN (email, emails) {
+        if (strcmp(wf_text_in(email, "tone"), "ok") != 0)
+            wf_append(unsent,
+                      json_pack("{s:s,s:I,s:s,s:s,s:s,s:O*}", "id", wf_text_in(email, "email"),
+                                "time_ms", (json_int_t)wf_number_in(email, "at"), "what",
+                                wf_text_in(email, "what"), "state", wf_text_in(email, "state"),
+                                "cause", wf_text_in(email, "cause"), "next_ms",
+                                json_object_get(email, "nextTry")));
+    }
+    ctl_sort(unsent, "what");
+    ctl_sort(unsent, "time_ms");
+    return result;
+}
+
+static void print_unsent(struct ctl *ctl, json_t *unsent)
+{
+    static const char *const columns[] = {"id",   "email",    "what",  "kind",  "state", "state",
+                                          "next", "next try", "cause", "cause", NULL};
+    if (!json_array_size(unsent))
+        return;
+    FOR_EACH_IN (email, unsent) {
+        wf_time next = wf_number_in(email, "next_ms");
+        wf_put_text(email, "next", next ? ctl_locale_moment(ctl, next) : "");
+    }
+    (void)puts("");
+    ctl_table(ctl, unsent, "", columns);
+}
+
 /* Replaces the codes of each row by names. */
 static void name_rows(json_t *rows)
 {
@@ -130,7 +189,8 @@ static const char *association_of(const json_t *stories)
     return id;
 }
 
-static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t *lines)
+static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t *lines,
+                        json_t *unsent)
 {
     static const char *const columns[] = {"time",   "time", "record",        "record", "result",
                                           "result", "text", "what happened", NULL};
@@ -138,7 +198,8 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
     static const char *const waits[] = {"aggregate", "address",         "record", "record",
                                         "waiting",   "what comes next", NULL};
     if (ctl->json) {
-        ctl_json_new(json_pack("{s:s,s:O,s:O}", "id", id, "stories", stories, "lines", lines));
+        ctl_json_new(json_pack("{s:s,s:O,s:O,s:O*}", "id", id, "stories", stories, "lines", lines,
+                               "unsent", json_array_size(unsent) ? unsent : NULL));
         return;
     }
     ctl_locale_use(ctl, association_of(stories));
@@ -155,6 +216,7 @@ static void print_story(struct ctl *ctl, const char *id, json_t *stories, json_t
     ctl_table(ctl, lines, TEXT_NO_HISTORY, columns);
     (void)puts("");
     ctl_table(ctl, stories, "", waits);
+    print_unsent(ctl, unsent);
     FOR_EACH_IN (story, stories) {
         ctl_print_requirements(ctl, json_object_get(story, "requirements"), false);
         ctl_print_doubts(ctl, json_object_get(story, "notCounted"),
@@ -177,7 +239,9 @@ int ctl_show(struct ctl *ctl, struct wf_error *error)
     ctl_sort(lines, "time_ms");
     if (json_array_size(stories) == 0)
         return unanswered ? -1 : ctl_refuse(CTL_NO, ctl_fill(TEXT_NO_RECORD, {"id", id}));
-    print_story(ctl, id, stories, lines);
+    json_auto_t *unsent = json_array();
+    unanswered += ask_unsent(ctl, stories, unsent, error) < 0;
+    print_story(ctl, id, stories, lines, unsent);
     if (unanswered)
         (void)fprintf(stderr, "%s\n", ctl_fill(TEXT_PARTIAL, {"reason", error->text}));
     return CTL_OK;

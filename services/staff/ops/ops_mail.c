@@ -1,4 +1,6 @@
 /* Emails that did not leave: by cause for operations, by file for a coordinator. */
+#include "ops_mail.h"
+
 #include "ops.h"
 #include "people/people.h"
 #include "wf_mail_condition.h"
@@ -313,13 +315,15 @@ static bool tell_couriers(struct page *page, enum wf_message message,
     return is_ok;
 }
 
-static bool send_chosen(struct page *page)
+/* Without an ID, the form says which. */
+static bool send_chosen(struct page *page, const char *id)
 {
     Endorse__V1__MailResend resend = ENDORSE__V1__MAIL_RESEND__INIT;
     resend.run = (char *)page->web.form_id;
     resend.state = (char *)page_field(page, "state");
     resend.code = (char *)page_field(page, "code");
-    resend.until_ms = g_ascii_strtoll(page_field(page, "until"), NULL, 10);
+    resend.id = (char *)id;
+    resend.until_ms = *id ? page->web.now : g_ascii_strtoll(page_field(page, "until"), NULL, 10);
     resend.only_one = *page_field(page, "only_one") != '\0';
     resend.actor = (char *)page_format(page, STAFF_ACTOR "%s/%s", page->association, page->account);
     resend.association = (char *)(page->policy ? page->association : "");
@@ -333,7 +337,7 @@ static bool send_exam(struct page *page)
     return tell_couriers(page, WF_MESSAGE_MAIL_DESK, &again.base);
 }
 
-static void follow(struct page *page)
+static void await_run(struct page *page)
 {
     const json_t *run = NULL;
     unsigned look = 0;
@@ -342,6 +346,19 @@ static void follow(struct page *page)
     } while (wf_number_in(run, "underway") && look < OPS_LOOKS);
     if (run)
         staff_record_result(page, say_run(page, run));
+}
+
+bool ops_mail_retry(struct page *page, const char *id)
+{
+    if (!send_chosen(page, id))
+        return false;
+    await_run(page);
+    return true;
+}
+
+static void follow(struct page *page)
+{
+    await_run(page);
     page_done(
         page,
         staff_url(page, "%s?run=%s", page->policy ? "/undelivered" : "/mail", page->web.form_id),
@@ -352,7 +369,7 @@ void ops_mail_resend(struct page *page)
 {
     bool is_exam = !page->policy && *page_field(page, "exam");
     staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RESEND});
-    bool is_sent = is_exam ? send_exam(page) : send_chosen(page);
+    bool is_sent = is_exam ? send_exam(page) : send_chosen(page, "");
     if (page_is_waiting(page))
         return;
     if (is_sent && is_exam)

@@ -1,4 +1,6 @@
 /* Portals: when each was last heard, whether it gets its updates, and what mends that. */
+#include "ops_portals.h"
+
 #include "ops.h"
 
 #define PART(name) ENDORSE__V1__PORTAL_PART__PORTAL_##name
@@ -312,6 +314,24 @@ static const char *count_arrivals(struct page *page, const GArray *list)
                     {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
 }
 
+static bool push(struct page *page, const struct missed *missed)
+{
+    Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
+    set.part = PART(WEBHOOK_NEXT);
+    set.webhook_next = missed->after + 1;
+    return tell_portal(page, missed->portal, WF_MESSAGE_PORTAL_SET, &set.base, NULL);
+}
+
+bool ops_portals_retry(struct page *page, const char *portal, uint64_t from)
+{
+    struct missed oldest = {portal, from - 1, from};
+    if (!push(page, &oldest))
+        return false;
+    g_autoptr(GArray) list = g_array_new(FALSE, FALSE, sizeof oldest);
+    (void)count_arrivals(page, g_array_append_val(list, oldest));
+    return true;
+}
+
 /* From an old tab, a portal that has caught up meanwhile is left alone. */
 static bool push_missed(struct page *page, const GArray *list)
 {
@@ -320,11 +340,8 @@ static bool push_missed(struct page *page, const GArray *list)
     for (guint i = 0; portals && i < list->len; i++) {
         const struct missed *missed = &g_array_index(list, struct missed, i);
         const portal_row *portal = find(portals, missed->portal);
-        Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
-        set.part = PART(WEBHOOK_NEXT);
-        set.webhook_next = missed->after + 1;
         if (portal && portal->delivered == missed->after)
-            is_ok &= tell_portal(page, missed->portal, WF_MESSAGE_PORTAL_SET, &set.base, NULL);
+            is_ok &= push(page, missed);
     }
     return is_ok;
 }

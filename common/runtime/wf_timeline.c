@@ -1,0 +1,100 @@
+#include "wf_timeline.h"
+
+#include "wf_json.h"
+#include "wf_list.h"
+
+#include <glib.h>
+#include <string.h>
+
+#include "timeline_row_texts.def"
+
+enum { ROWS_MAX = 200 }; /* so that an answer fits a frame */
+
+bool wf_type_is_of_exam(const char *type)
+{
+    return strstr(type, ".exam.") || strstr(type, ".paper.") || strstr(type, ".reader.");
+}
+
+/* Admission to the exam is a review's decision, which a missing email would give away. */
+bool wf_template_is_of_exam(const char *template_name)
+{
+    return strstr(template_name, "exam-") &&
+           strcmp(template_name, "application-exam-eligible") != 0;
+}
+
+char *wf_timeline_record(const struct wf_address *aggregate)
+{
+    if (strcmp(aggregate->kind, "application") == 0 || strcmp(aggregate->kind, "ratings") == 0)
+        return g_strconcat("application/", aggregate->id, NULL);
+    if (strcmp(aggregate->kind, "standing") == 0 && strchr(aggregate->id, '~'))
+        return g_strconcat("person/", strchr(aggregate->id, '~') + 1, NULL);
+    return strcmp(aggregate->kind, "person") == 0 ? g_strconcat("person/", aggregate->id, NULL)
+                                                  : NULL;
+}
+
+const char *wf_timeline_kind(const char *name)
+{
+    static const struct wf_value kinds[] = {
+#define WF_KIND(its_name, words) {its_name, words},
+#include "wf_timeline_kinds.def"
+#undef WF_KIND
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        if (strcmp(kinds[i].name, name) == 0)
+            return kinds[i].value;
+    }
+    return NULL;
+}
+
+json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t rater, wf_time at)
+{
+    const char *kind = wf_timeline_kind(template_name);
+    json_t *row = json_pack("{s:s s:I s:s s:s s:s s:b}", "email", id, "at", (json_int_t)at, "state",
+                            TEXT_EMAIL_QUEUED, "tone", "watch", "cause", TEXT_EMAIL_NOT_TAKEN,
+                            "isInOutbox", true);
+    wf_put_said(row, "what", kind ? kind : TEXT_ANY_EMAIL, {"rater", wf_number(rater)});
+    if (wf_template_is_of_exam(template_name))
+        wf_put_flag(row, "isOfExam", true);
+    return row;
+}
+
+static gint oldest_first(gconstpointer one, gconstpointer other)
+{
+    wf_time a = wf_number_in(*(json_t *const *)one, "at"),
+            b = wf_number_in(*(json_t *const *)other, "at");
+    return (a > b) - (a < b);
+}
+
+void wf_timeline_reply(json_t *answer, const json_t *rows, struct wf_buffer *reply)
+{
+    g_autoptr(GPtrArray) shown = g_ptr_array_new();
+    json_t *newest = json_array();
+    FOR_EACH_IN (row, rows) {
+        wf_time at = wf_number_in(row, "at");
+        if (!ANY_IN(one, rows, wf_flag_in(one, "isOfExam") && wf_number_in(one, "at") == at))
+            g_ptr_array_add(shown, row);
+    }
+    g_ptr_array_sort(shown, oldest_first);
+    for (guint i = shown->len - MIN(shown->len, ROWS_MAX); i < shown->len; i++)
+        wf_append(newest, json_incref(shown->pdata[i]));
+    if (shown->len > ROWS_MAX)
+        wf_put_flag(answer, "isCut", true);
+    wf_put(answer, "rows", newest);
+    wf_json_dump(answer, reply);
+}
+
+void wf_timeline_merge(json_t *rows, const json_t *answer)
+{
+    FOR_EACH_IN (row, json_object_get(answer, "rows")) {
+        const char *id = wf_text_in(row, "email");
+        json_t *known = *id ? wf_list_find(rows, "email", id) : NULL;
+        if (known)
+            (void)json_object_update(known, row);
+        else
+            wf_append(rows, json_copy(row));
+    }
+    FOR_EACH_IN (row, rows) {
+        if (wf_flag_in(row, "isInOutbox"))
+            wf_put_optional(row, "cause", wf_text_in(answer, "holdup"));
+    }
+}

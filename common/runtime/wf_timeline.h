@@ -1,0 +1,35 @@
+/* wf_timeline.h - the rows that owners give operations about one record. See
+ * services/staff/timeline/SPEC.md. A row is a JSON object:
+ *
+ *   at, what       when it began, and its neutral kind
+ *   state, tone    a word or two, and "ok", "watch", "bad", or "none"
+ *   cause          why it has not left, as sentences
+ *   ended, nextTry when it reached a final state, and when it is tried next
+ *   email          an email's ID; with canRetry, MailResend takes it
+ *   portal         who sent an event, or gets an update; with retryFrom, its oldest waiting one */
+#ifndef WF_TIMELINE_H
+#define WF_TIMELINE_H
+
+#include "wf_member.h"
+#include "wf_worker.h"
+
+/* Whether such a message or email could reveal something about an exam paper or its readers. */
+bool wf_type_is_of_exam(const char *type);
+bool wf_template_is_of_exam(const char *template_name);
+/* Whose timeline an aggregate is part of, "application/N" or "person/N", for g_free. NULL if it is
+ * part of none, like an exam reader. */
+char *wf_timeline_record(const struct wf_address *aggregate);
+/* NULL if wf_timeline_kinds.def does not name this type of message or template. */
+const char *wf_timeline_kind(const char *name);
+/* A new row, for an email that has not reached the courier. */
+json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t rater, wf_time at);
+/* Writes the answer with the newest of `rows`. It leaves out those that are marked "isOfExam", and
+ * those of the same instant, since they would tell of the same step. */
+void wf_timeline_reply(json_t *answer, const json_t *rows, struct wf_buffer *reply);
+/* Adds an answer's rows. Those of the courier come last, and replace what the asker of an email
+ * said about it. */
+void wf_timeline_merge(json_t *rows, const json_t *answer);
+/* Only inside wf_question.answer: WF_DENIED unless the terminal or staff at operations ask. */
+int wf_timeline_admit(const struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+
+#endif

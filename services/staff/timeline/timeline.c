@@ -1,0 +1,212 @@
+/* Operations' Find: one timeline from the rows that the owners give. SPEC.md in this folder. */
+#include "ops/ops.h"
+#include "ops/ops_mail.h"
+#include "ops/ops_portals.h"
+#include "wf_timeline.h"
+
+#include "timeline_texts.def"
+
+struct timeline {
+    struct page *page;
+    const char *find;
+    const char *record; /* "application/N", "person/N", or NULL */
+    json_t *model, *rows;
+};
+
+/* ---- asking ---- */
+
+static const json_t *ask(struct timeline *timeline, enum wf_service service, unsigned instance,
+                         const Endorse__V1__TimelineAsked *question)
+{
+    const struct page_call call = {.message = service == WF_COURIER ? WF_MESSAGE_TIMELINE_DELIVERIES
+                                                                    : WF_MESSAGE_TIMELINE_EVENTS,
+                                   .to = wf_service_name(service),
+                                   .instance = instance,
+                                   .payload = &question->base,
+                                   .patience = OPS_PATIENCE_MS,
+                                   .is_optional = true};
+    const struct page_answer *answer = page_query(timeline->page, &call);
+    if (!answer->json && answer->reply != WF_REPLY_NOT_FOUND && answer->reply != WF_REPLY_INVALID)
+        wf_put_flag(timeline->model, "incomplete", true);
+    if (wf_flag_in(answer->json, "isCut"))
+        wf_put_flag(timeline->model, "is_cut", true);
+    return answer->json;
+}
+
+static void add(struct timeline *timeline, enum wf_service service, const char *record,
+                const char *portal)
+{
+    Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
+    unsigned instance =
+        wf_partition(strchr(record, '/') + 1) % page_instances(timeline->page, service);
+    question.record = (char *)record;
+    question.portal = (char *)portal;
+    question.only_emails = service == WF_RENEWAL; /* its events come through the person */
+    wf_timeline_merge(timeline->rows, ask(timeline, service, instance, &question));
+}
+
+static void find_event(struct timeline *timeline, char *portal, char *event)
+{
+    Endorse__V1__TimelineAsked question = ENDORSE__V1__TIMELINE_ASKED__INIT;
+    question.portal = portal;
+    question.event = event;
+    for (unsigned i = 0; i < page_instances(timeline->page, WF_INTAKE); i++) {
+        const json_t *answer = ask(timeline, WF_INTAKE, i, &question);
+        if (answer && (timeline->record || wf_flag_in(answer, "isAmbiguous")))
+            wf_put_flag(timeline->model, "is_ambiguous", true);
+        if (answer && !timeline->record) {
+            timeline->record = wf_text_in(answer, "record");
+            wf_timeline_merge(timeline->rows, answer);
+        }
+    }
+}
+
+static void find_record(struct timeline *timeline)
+{
+    g_auto(GStrv) words = g_strsplit(timeline->find, " ", 2);
+    if (!words[0] || !wf_id_is_valid(words[0]))
+        return;
+    if (!words[1]) {
+        timeline->record = page_format(timeline->page, "application/%s", words[0]);
+        add(timeline, WF_INTAKE, timeline->record, "");
+    } else if (strlen(g_strstrip(words[1])) <= WF_ID_MAX) {
+        find_event(timeline, words[0], words[1]);
+    }
+}
+
+/* NULL for a person's record. */
+static const char *file_of(const struct timeline *timeline)
+{
+    return timeline->record && g_str_has_prefix(timeline->record, "application/")
+               ? strchr(timeline->record, '/') + 1
+               : NULL;
+}
+
+static void add_deliveries(struct timeline *timeline)
+{
+    json_auto_t *portals = json_object();
+    FOR_EACH_IN (row, timeline->rows) {
+        if (*wf_text_in(row, "portal"))
+            wf_put_flag(portals, wf_text_in(row, "portal"), true);
+    }
+    add(timeline, WF_COURIER, timeline->record, "");
+    for (void *at = json_object_iter(portals); at; at = json_object_iter_next(portals, at))
+        add(timeline, WF_COURIER, timeline->record, json_object_iter_key(at));
+}
+
+static void gather(struct page *page, struct timeline *timeline)
+{
+    *timeline =
+        (struct timeline){.page = page,
+                          .find = page_own(page, g_strstrip(g_strdup(page_field(page, "find")))),
+                          .model = page_keep(page, json_object()),
+                          .rows = page_keep(page, json_array())};
+    find_record(timeline);
+    if (!timeline->record)
+        return;
+    const char *id = strchr(timeline->record, '/') + 1;
+    if (file_of(timeline))
+        add(timeline, WF_REFERENCE, page_format(page, "ratings/%s", id), "");
+    for (int32_t i = 0; !file_of(timeline) && i < page->book->count; i++)
+        add(timeline, WF_RENEWAL,
+            page_format(page, "standing/%s~%s", page->book->associations[i].id, id), "");
+    /* The courier is asked last, so that an email on its way there is not missed. */
+    if (!page_is_waiting(page))
+        add_deliveries(timeline);
+}
+
+/* ---- showing ---- */
+
+static const char *url_of(const struct timeline *timeline)
+{
+    g_autofree char *escaped = g_uri_escape_string(timeline->find, NULL, false);
+    return staff_url(timeline->page, "/find?find=%s", escaped);
+}
+
+static void put_dead_letters(struct timeline *timeline)
+{
+    struct page *page = timeline->page;
+    struct wf_health health;
+    /* An event that was parked is in no timeline, but among the dead letters of its portal. */
+    const char *sought =
+        file_of(timeline)
+            ? file_of(timeline)
+            : page_format(page, "%.*s", (int)strcspn(timeline->find, " "), timeline->find);
+    if (!wf_id_is_valid(sought))
+        return;
+    ops_look(page, &health);
+    if (json_object_get(ops_dead_letters(page, &health, sought), "letters"))
+        wf_put_text(timeline->model, "dead", sought);
+}
+
+static void show(struct timeline *timeline)
+{
+    struct page *page = timeline->page;
+    json_t *model = timeline->model, *rows = staff_sorted(page, timeline->rows, "at");
+    json_auto_t *offered = json_object();
+    const char *title = !json_array_size(rows) ? TEXT_TIMELINE_FIND
+                        : file_of(timeline)
+                            ? page_say(page, TEXT_TIMELINE_OF_FILE, {"file", file_of(timeline)})
+                            : TEXT_TIMELINE_OF_PERSON;
+    FOR_EACH_IN (row, rows) {
+        wf_put_text(row, "began", ops_moment(page, wf_number_in(row, "at")));
+        wf_put_text(row, "ended_on", ops_moment(page, wf_number_in(row, "ended")));
+        wf_put_text(row, "next_on", ops_moment(page, wf_number_in(row, "nextTry")));
+        if (wf_number_in(row, "retryFrom") && !wf_flag_in(offered, wf_text_in(row, "portal"))) {
+            wf_put_flag(offered, wf_text_in(row, "portal"), true);
+            wf_put_flag(row, "can_push", true);
+        }
+    }
+    put_dead_letters(timeline);
+    wf_put(model, "rows", json_incref(rows));
+    wf_put_flag(model, "any", json_array_size(rows) > 0);
+    wf_put_text(model, "heading", title);
+    wf_put_text(model, "find", timeline->find);
+    wf_put_text(model, "url", url_of(timeline));
+    wf_put_text(model, "as_of", ops_moment(page, page->web.now));
+    page_show(page, "timeline.html", title, json_incref(model));
+}
+
+static void find(struct page *page)
+{
+    struct timeline timeline;
+    gather(page, &timeline);
+    show(&timeline);
+}
+
+/* ---- trying again ---- */
+
+static bool is_chosen(struct page *page, const json_t *row)
+{
+    const char *field = wf_flag_in(row, "canRetry")      ? "email"
+                        : wf_number_in(row, "retryFrom") ? "portal"
+                                                         : NULL;
+    return field && strcmp(wf_text_in(row, field), page_field(page, field)) == 0;
+}
+
+static void retry(struct page *page)
+{
+    struct timeline timeline;
+    gather(page, &timeline);
+    const json_t *row = FIRST_IN(one, timeline.rows, is_chosen(page, one));
+    if (!row) {
+        page_done(page, url_of(&timeline), TEXT_TIMELINE_NO_RETRY);
+        return;
+    }
+    const char *email = wf_text_in(row, "email");
+    staff_record(page,
+                 &(struct staff_record_entry){.what = *email ? TEXT_DID_RESEND : TEXT_DID_PUSH});
+    if (*email ? ops_mail_retry(page, email)
+               : ops_portals_retry(page, wf_text_in(row, "portal"),
+                                   (uint64_t)wf_number_in(row, "retryFrom")))
+        page_done(page, url_of(&timeline), TEXT_TIMELINE_RETRIED);
+    else if (!page_is_waiting(page))
+        show(&timeline);
+}
+
+static const struct staff_route routes[] = {
+    {STAFF_GET, "/ops/find", STAFF_OPERATIONS | STAFF_AUDITOR, find},
+    {STAFF_POST, "/ops/find", STAFF_OPERATIONS, retry},
+    {0}};
+
+const struct staff_area timeline_area = {.routes = routes};

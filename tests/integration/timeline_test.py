@@ -1,0 +1,131 @@
+#!/usr/bin/python3
+"""Operations follows one file through a relay outage, a failing webhook, and a pause: services/staff/timeline/SPEC.md."""
+import contextlib
+import re
+import types
+
+import bad_morning
+from bad_morning import ASSOCIATION, PORTAL, person
+from owners import Owners, word_of
+from portals import cloud_event, day
+from system import wait_until
+from webhooks_test import Receiver, run
+from workspace import Workspace
+
+FILE = "2026-104"
+MOMENT = r"\w+ \d+, \d{4},? (at )?\d+:\d\d [ap]\.m\. UTC"
+NOTHING = "We found no file or event"
+
+
+def find(member, words=FILE):
+    return member.get("/staff/ops/find").submit("Show the timeline", find=words)
+
+
+def rows(page):
+    return [" ".join(re.sub("<.*?>", " ", row).split()) for row in re.findall("<tr>(.*?)</tr>", page.html, re.DOTALL)[1:]]
+
+
+def comes_to_show(member, pattern):
+    wait_until(pattern, lambda: any(re.search(pattern, row) for row in rows(find(member))))
+    return find(member)
+
+
+def name_rater(system, rater):
+    system.doors.publish(PORTAL, [*person(rater), cloud_event(
+        f"named-{rater}", "application.rater.named", f"application/{FILE}", raterId=rater, role="RATER_SUPERVISOR")])
+
+
+def check_outage(system, relay, receiver, sam):
+    name_rater(system, "R-1")
+    comes_to_show(sam, f"request to rater 1 .* Sent {MOMENT}")
+    relay.refuse_all("535 5.7.8 Wrong password")
+    receiver.answer_with(503)
+    name_rater(system, "R-2")
+    submission = cloud_event("submitted", "application.submitted", f"application/{FILE}", submittedOn=day(0))
+    system.doors.publish(PORTAL, [submission])
+    comes_to_show(sam, f"Not delivered yet The webhook is failing. Last result: 503. Next try: {MOMENT}")
+    page = comes_to_show(sam, "request to rater 2 .* Not sent yet We could not sign in at the mail server")
+    assert not re.search("Avery|mail.example|R-2", page.html), page
+    assert "We could not sign in at the mail server" in run(system, "show", FILE)[1]
+    email, = system.doors.ctl("show", FILE)["unsent"]
+    assert system.doors.ctl("show", email["id"])["unsent"][0]["cause"] == email["cause"]
+    auditor = find(Workspace(system).add("auditor"))
+    assert "request to rater 2" in auditor.text and "Retry" not in auditor.text, auditor
+
+    receiver.answer_with(410)  # The webhook stops, so only a retry can deliver anything.
+    page.submit("Retry from the oldest update")
+    page = comes_to_show(sam, "The webhook is off. Last result: 410")
+    relay.mend()
+    receiver.answer_with(200)
+    assert re.search(f"rater 2 {MOMENT} Sent {MOMENT}", page.submit("Retry this email").text)
+    page.submit("Retry from the oldest update")
+    wait_until("the updates", lambda: all(re.search(f"Delivered {MOMENT}", row) for row in rows(find(sam)) if "Update" in row))
+    assert "We did not try again" in sam.post("/staff/ops/find", find=FILE, email=email["id"]).text
+    assert len(relay.accepted("R-2@mail.example")) == 1
+
+
+def check_pause_and_bounce(system, sam):
+    system.doors.ctl("queues", "pause", "courier", "--reason", "A test")
+    name_rater(system, "gone-3")
+    comes_to_show(sam, "request to rater 3 .* Not sent yet The queue is paused")
+    assert "The queue is paused" in run(system, "show", FILE)[1]
+    system.doors.ctl("queues", "resume", "courier")
+    comes_to_show(sam, "request to rater 3 .* It bounced").submit("Retry this email")
+    comes_to_show(sam, "request to rater 3 .* Replaced")
+
+
+def check_searches(sam):
+    assert "Rater named The event you searched for" in find(sam, f" {PORTAL}  named-R-2 ").text
+    assert "for several records" in find(sam, f"{PORTAL} name").text
+    for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", f"P-{FILE}"):
+        text = find(sam, words).text
+        assert NOTHING in text and "You can type" in text and "did not answer" not in text, (words, text)
+
+
+def check_blindness(system, sam):
+    who = f"person/P-{FILE}"
+    system.doors.publish(PORTAL, [cloud_event("e-1", "standing.sanction.reported", who, association=ASSOCIATION, reportedOn=day(0))])
+    system.wait_quiet()
+    page = find(sam, f"{PORTAL} e-1")
+    assert "Event The event you searched for" in page.text and not re.search(f"(?i)sanction|P-{FILE}", page.html), page
+    before = rows(page), rows(find(sam))
+    system.doors.publish(PORTAL, [
+        cloud_event("e-2", "exam.scheduled", f"application/{FILE}", examId="exam-1", sittingOn=day(9)),
+        cloud_event("e-3", "exam.reader.enrolled", who, qualifications=[{"category": "MHM_P", "untilOn": day(400)}],
+                    languages=["en"], capacity=6, windowDays=90, active=True)])
+    system.wait_quiet()
+    assert (rows(find(sam, f"{PORTAL} e-1")), rows(find(sam))) == before
+    assert all(NOTHING in find(sam, f"{PORTAL} {event}").text for event in ("e-2", "e-3"))
+
+
+def check_owners(system, sam):
+    with contextlib.closing(Owners(system)) as owners:
+        for place, message, owner, record, expected in (
+                ("ops", "EVENTS", "intake", f"application/{FILE}", "ok"),
+                (ASSOCIATION, "EVENTS", "intake", f"application/{FILE}", "denied"),
+                (ASSOCIATION, "DELIVERIES", "courier", f"application/{FILE}", "denied"),
+                ("ops", "EVENTS", "intake", f"portal/{PORTAL}", "not_found"),
+                ("ops", "EVENTS", "exam", "paper/1", "not_found")):
+            asker = types.SimpleNamespace(association=place, account=sam.account)
+            reply = owners.ask(asker, f"TIMELINE_{message}", owner, {"record": record})
+            assert word_of(reply, "status") == expected and b"org.endorse" not in reply.payload, (owner, record, reply)
+
+
+def main():
+    with contextlib.ExitStack() as stack:
+        receiver = Receiver()
+        stack.callback(receiver.stop)
+        receiver.answer_with(200)
+        system, relay = stack.enter_context(bad_morning.installation())
+        system.doors.ctl("portals", "set", PORTAL, "--webhook", receiver.url + "/switch")
+        sam = Workspace(system).add("operations")
+        bad_morning.register(system, [FILE])
+        check_outage(system, relay, receiver, sam)
+        check_pause_and_bounce(system, sam)
+        check_searches(sam)
+        check_blindness(system, sam)
+        check_owners(system, sam)
+
+
+if __name__ == "__main__":
+    main()
