@@ -66,6 +66,11 @@ def mend_the_morning(visitor, operator):
     visitor.sees("There are no dead letters", "No email is stuck")
     assert visitor.clicks <= 10, visitor.clicks
     print(f"mended in {visitor.clicks} clicks")
+    visitor.press("See what happened")
+    visitor.press("Stop refreshing")
+    visitor.sees("intake.0 crashed", "Some messages could not be applied")
+    visitor.picture("ops-history")
+    visitor.press("Health")
 
 
 def discard_and_bring_back(visitor, system, operator):
