@@ -280,6 +280,8 @@ def only_ask(system, robin, ops, entry):
     """Nothing may keep the words of a question."""
     good(robin.get(BASE + "/record?word=" + word("staff_question.json")))
     good(ops.get("/staff/ops/dead?find=" + word("dead_cards.find")))
+    good(ops.get("/staff/ops/find?find=" + word("timeline_asked.record")))
+    good(ops.get("/staff/ops/find?find=portal+" + word("timeline_asked.event")))
     good(robin.get(BASE + "/more/emails/rating-thanks/en").submit("Preview", body=word("letter_preview.text")))
     claims = base64.urlsafe_b64encode(json.dumps({"id": entry}).encode()).decode().rstrip("=")
     visitor(system).send("/check", {"file": ("badge", f"e30.{claims}.{word('badge_asked.presented')}".encode())})
