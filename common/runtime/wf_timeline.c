@@ -60,8 +60,11 @@ json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t ra
 
 static gint oldest_first(gconstpointer one, gconstpointer other)
 {
-    wf_time a = wf_number_in(*(json_t *const *)one, "at"),
-            b = wf_number_in(*(json_t *const *)other, "at");
+    const json_t *left = *(json_t *const *)one, *right = *(json_t *const *)other;
+    wf_time a = wf_number_in(left, "at"), b = wf_number_in(right, "at");
+    /* The emails of one step have no order, so their names put rater 1 before rater 2. */
+    if (a == b && *wf_text_in(left, "email") && *wf_text_in(right, "email"))
+        return strcmp(wf_text_in(left, "what"), wf_text_in(right, "what"));
     return (a > b) - (a < b);
 }
 

@@ -280,3 +280,10 @@ wf_time courier_turn(void *service, struct wf_worker *worker, wf_time now)
     wf_time cards = courier->stripe ? cards_turn(courier, now) : WF_NEVER;
     return MIN(MIN(mail, erasure), MIN(webhook, cards));
 }
+
+void courier_write_heartbeat(const void *service, struct wf_buffer *json)
+{
+    const struct courier *courier = service;
+    if (!wf_config_text(courier->config, "smtp_url")[0])
+        wf_buffer_text(json, ",\"keeps_mail\":true");
+}

@@ -64,6 +64,7 @@ extern const size_t courier_handler_count;
 
 /* The rows of struct wf_domain. */
 int courier_open(struct wf_worker *worker, void **service, struct wf_error *error);
+void courier_write_heartbeat(const void *service, struct wf_buffer *json);
 void courier_close(void **service);
 void courier_use_rules(void *service, const void *book);
 /* Reads the files beside the policies: all take effect, or none. */

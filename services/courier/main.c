@@ -111,6 +111,7 @@ int main(int argc, char **argv)
         .watched = effect_watched,
         .watched_count = effect_watched_count,
         .passes_pause = effect_is_alert,
+        .report = courier_write_heartbeat,
         .settings = courier_settings,
         .setting_count = courier_setting_count,
         .open = open_service,

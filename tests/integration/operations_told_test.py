@@ -16,7 +16,8 @@ from system import ROOT, System, wait_until
 
 OPS, BASE = "/staff/ops", f"/staff/{ASSOCIATION}"
 STEADY = ("2 emails could not", "A program crashed", "The journals match", " is in use.", "No webhook keeps failing")  # on Health
-MASKS = [(r"less than a minute|\b\d+ (minutes?|min|s|percent|incidents?)\b", "<some>"),
+MASKS = [(r" Not over yet: \d+\.", ""),
+         (r"less than a minute|\b\d+ (minutes?|min|s|percent|incidents?)\b", "<some>"),
          (r"\w+\s\d+,\s(?!2035)20\d\d(,\s\d+:\d\d\s.\.m\.)?|(?!2035)20\d\d-\d\d-\d\d[ T][\d:.]+", "<date>"),  # by the machine's clock
          (r"(Running|record\)) \| \d+ [^[]*|(?<=record\)) \| \d+( \|.*)?$", r"\1 "),  # a queue, as of its last heartbeat
          (r"^ *\d+ s  .*|(?<=Retried emails) The mail server.*|(?<=moved) in \d+ steps?|(?<=\d{13})-\d+$", ""),  # how far something has come

@@ -59,6 +59,9 @@ def the_night(system, relay, sam, answer):
     everywhere(system, sam, "Webhooks", 0, updates, 0)
 
     wait_until("the outage", lambda: "the mail server refused us" in sam.get(HISTORY).text)
+    health = sam.get("/staff/ops").text
+    assert "webhook failed at its last try" in health and "Not over yet: " in health, health
+    assert "Failing" in health and "Failing" in sam.get(f"/staff/ops/portals/{PORTAL}").text
     before = table(system)
     for _ in range(2):
         crash(system, "courier.0")
@@ -66,9 +69,10 @@ def the_night(system, relay, sam, answer):
     pass_hours(system, 1)
     wait_until("late work", lambda: "The oldest work in Email has waited 1 hour" in sam.get("/staff/ops").text)
 
-    relay.mend()
-    answer.unlink()
-    system.doors.ctl("clock", "advance", "3h")
+    with remedy("webhook-failing", system):
+        relay.mend()
+        answer.unlink()
+        system.doors.ctl("clock", "advance", "3h")
     wait_until("the emails", lambda: table(system)["Email"][:2] == (0, 0))
     everywhere(system, sam, "Email", 0, 0, len(relay.messages()))
     everywhere(system, sam, "Webhooks", 0, 0, updates)

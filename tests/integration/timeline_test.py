@@ -8,7 +8,7 @@ import bad_morning
 from bad_morning import ASSOCIATION, PORTAL, person
 from owners import Owners, word_of
 from portals import cloud_event, day
-from system import wait_until
+from system import System, wait_until
 from webhooks_test import Receiver, run
 from workspace import Workspace
 
@@ -76,6 +76,7 @@ def check_pause_and_bounce(system, sam):
 
 def check_searches(sam):
     assert "Rater named The event you searched for" in find(sam, f" {PORTAL}  named-R-2 ").text
+    assert re.search(f"That event arrived on {MOMENT}", find(sam, f"{PORTAL} named-R-2").text)
     assert "for several records" in find(sam, f"{PORTAL} name").text
     for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", f"P-{FILE}"):
         text = find(sam, words).text
@@ -111,6 +112,19 @@ def check_owners(system, sam):
             assert word_of(reply, "status") == expected and b"org.endorse" not in reply.payload, (owner, record, reply)
 
 
+def check_without_webhook_or_relay():
+    """Neither is a failure, and neither is a delivery."""
+    with System() as system:
+        system.add_portal(PORTAL, ASSOCIATION)
+        sam = Workspace(system).add("operations")
+        bad_morning.register(system, [FILE])
+        system.doors.publish(PORTAL, [cloud_event("submitted", "application.submitted", f"application/{FILE}", submittedOn=day(0))])
+        system.wait_quiet()
+        page = comes_to_show(sam, "Email.* kept on this machine")
+        assert page.text.count("Ready to fetch") == 1 and not re.search("Not delivered|Sent", page.text), page
+        assert "kept on this machine" in sam.get("/staff/ops").text
+
+
 def main():
     with contextlib.ExitStack() as stack:
         receiver = Receiver()
@@ -129,3 +143,4 @@ def main():
 
 if __name__ == "__main__":
     main()
+    check_without_webhook_or_relay()

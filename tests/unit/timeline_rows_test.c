@@ -18,7 +18,9 @@ static const struct {
               {EFFECT_PACED, "", "An outage.", "An outage."},
               {EFFECT_HELD, "", "An outage.", "Undo"},
               {EFFECT_WAITING, "no address", NULL, "no email address"},
-              {EFFECT_WAITING, "came back 554 5.2.2", NULL, "may be right"},
+              {EFFECT_WAITING, "came back 554 5.4.7", NULL, "may be right"},
+              {EFFECT_WAITING, "came back 554 5.2.2", NULL, "mailbox is full"},
+              {EFFECT_GIVEN_UP, "452 4.2.2", NULL, "mailbox is full"},
               {EFFECT_GIVEN_UP, "letter refused 552", NULL, "size or content"},
               {EFFECT_WITHDRAWN, "outdated", NULL, "out of date"},
               {EFFECT_WITHDRAWN, "no connection", NULL, "no longer needed"}};

@@ -180,6 +180,9 @@ static void judge_row(struct wf_health *health, const json_t *row)
     find_count(health, WF_CONDITION_PARKED, stuck,
                MAX(wf_number_in(row, "parked"), wf_number_in(row, "dead")), "message");
     health->is_sandbox |= wf_flag_in(row, "sandbox");
+    FOR_EACH_IN (portal, json_object_get(row, "failing"))
+        (void)find(health, WF_CONDITION_WEBHOOK_FAILING, 0,
+                   json_is_string(portal) ? json_string_value(portal) : "");
     judge_rules(health, row);
     judge_audit(health, row);
     take_told(health, row);

@@ -99,7 +99,7 @@ const char *wf_health_remedy(enum wf_condition condition, bool is_container);
 
 /* A step of wf_health_judge. */
 void wf_health_sum_queues(struct wf_health *health);
-/* {"queue", "name", "state", "blind"}, and unless it is blind {"ready", "retry", "oldest_ms", "oldest", "done_24h"}.
+/* {"queue", "name", "state", "blind"}, and unless it is blind {"reported", "ready", "retry", "oldest_ms", "oldest", "done_24h"}.
  * What only a program knows that has not reported is null.  The caller owns it. */
 json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue);
 json_t *wf_health_queues(const struct wf_health *health); /* a list of all */

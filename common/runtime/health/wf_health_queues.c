@@ -48,6 +48,7 @@ json_t *wf_health_queue(const struct wf_health *health, enum wf_queue queue)
     wf_put_flag(row, "blind", its->is_blind);
     if (its->is_blind)
         return row;
+    wf_put_flag(row, "reported", is_known);
     wf_put_number(row, "ready", sum->ready);
     wf_put(row, "retry", is_known ? json_integer(sum->retry) : json_null());
     wf_put_number(row, "oldest_ms", sum->oldest);

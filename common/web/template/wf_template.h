@@ -3,7 +3,7 @@
  *   {{name}}            text, escaped for HTML content and quoted attributes
  *   {{&name}}           as it is: only for HTML that another template made
  *   {{#name}}...{{/name}}  for each element of an array; once, inside it, for an object; once for
- *                       true, a number or a non-empty text
+ *                       true, a number other than 0, or a non-empty text
  *   {{^name}}...{{/name}}  where the section above would give nothing
  *   {{?name}}...{{/name}}  once where it would give something: a heading or a table around a list
  *   {{.}}               the element itself

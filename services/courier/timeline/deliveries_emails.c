@@ -3,11 +3,14 @@
 
 #include "effect_codec.h"
 #include "pace_wait.h"
+#include "wf_config.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
 #include <glib.h>
 #include <string.h>
+
+#include "deliveries_texts.def"
 
 /* A digest, so that no key names a person. */
 static char *index_of(const char *record)
@@ -92,6 +95,10 @@ static json_t *row_of(struct courier *courier, GPtrArray *letters, struct letter
     if (strcmp(state, effect_state_name(EFFECT_PACED)) == 0)
         effect->state = EFFECT_PACED;
     mail_cause_put(row, effect, mail_cause_of_all(courier), wf_worker_is_paused(courier->worker));
+    if (effect->state == EFFECT_SENT && !wf_config_text(courier->config, "smtp_url")[0]) {
+        wf_put_text(row, "state", TEXT_IS_KEPT);
+        wf_put_text(row, "cause", TEXT_WHY_KEPT);
+    }
     return row;
 }
 

@@ -36,14 +36,14 @@ static void put_waiting(json_t *row, const struct updates *updates)
                 {"result", endpoint->detail});
     if (endpoint->state == ENDPOINT_WAITING && !updates->is_paused)
         wf_put_number(row, "nextTry", endpoint->due);
-    if (endpoint->url[0] && (is_off || endpoint->failures))
+    if (is_off || endpoint->failures)
         wf_put_number(row, "retryFrom", (int64_t)endpoint->delivered + 1);
 }
 
 static json_t *row_of(const struct updates *updates, const Endorse__V1__Outcome *outcome)
 {
     const wf_time *delivered = g_hash_table_lookup(updates->times, outcome->id);
-    bool has_webhook = updates->endpoint.state != ENDPOINT_NONE;
+    bool has_webhook = updates->endpoint.url[0] != '\0';
     json_t *row = json_pack("{s:I s:s s:s s:s s:s}", "at", (json_int_t)outcome->time_ms, "what",
                             TEXT_UPDATE, "portal", updates->asked->portal, "state",
                             delivered ? TEXT_UPDATE_DELIVERED : TEXT_UPDATE_LISTED, "tone",
@@ -58,7 +58,7 @@ static json_t *row_of(const struct updates *updates, const Endorse__V1__Outcome 
     return row;
 }
 
-/* The outcomes of one step share the row of the last, because their number can reveal a decision. */
+/* Outcomes within a minute of each other share the row of the last, because their number can reveal a decision. */
 static void add_outcome(const struct updates *updates, const Endorse__V1__Outcome *outcome)
 {
     json_auto_t *data = json_loads(outcome->data_json, 0, NULL);
@@ -68,7 +68,8 @@ static void add_outcome(const struct updates *updates, const Endorse__V1__Outcom
         wf_type_is_of_exam(wf_text_in(data, "type")) ||
         wf_template_is_of_exam(wf_text_in(data, "template")))
         wf_put_flag(row, "isOfExam", true);
-    if (wf_number_in(before, "at") == outcome->time_ms && !wf_flag_in(before, "isOfExam"))
+    if (outcome->time_ms - wf_number_in(before, "at") < WF_MINUTE &&
+        !wf_flag_in(before, "isOfExam") && !wf_flag_in(row, "isOfExam"))
         (void)json_array_remove(updates->rows, last);
     wf_append(updates->rows, row);
 }

@@ -36,6 +36,7 @@ static const struct cause {
     {FAILED, "no result", TEXT_WHY_UNCERTAIN},
     {FAILED, "letter refused*", TEXT_WHY_UNFIT},
     {FAILED, "sender refused*", TEXT_WHY_REFUSED},
+    {FAILED, "* ?.2.2", TEXT_WHY_FULL},
     {FAILED, "came back*", TEXT_WHY_CAME_BACK},
     {WITHDRAWN, "outdated", TEXT_WHY_OUTDATED},
     {WITHDRAWN, "link expired", TEXT_WHY_EXPIRED},

@@ -25,12 +25,20 @@ static bool are_all_running(const struct wf_health *health)
     return true;
 }
 
+static struct fact courier_fact(const struct wf_health *health, const char *if_fine)
+{
+    if (health->programs[WF_COURIER].halt)
+        return (struct fact){TEXT_ITS_QUEUE_STANDS, WATCH};
+    return (struct fact){wf_health_is_running(health, WF_COURIER) ? if_fine : NULL, FINE};
+}
+
 static struct fact mail_fact(struct page *page, const struct wf_health *health)
 {
     (void)page;
-    if (health->programs[WF_COURIER].halt)
-        return (struct fact){TEXT_ITS_QUEUE_STANDS, WATCH};
-    return (struct fact){wf_health_is_running(health, WF_COURIER) ? TEXT_MAIL_FINE : NULL, FINE};
+    if (!wf_flag_in(wf_health_live_row(health, WF_COURIER, 0), "keeps_mail"))
+        return courier_fact(health, TEXT_MAIL_FINE);
+    return health->is_sandbox ? courier_fact(health, TEXT_MAIL_KEPT)
+                              : (struct fact){TEXT_MAIL_KEPT, WATCH};
 }
 
 static struct fact dead_fact(struct page *page, const struct wf_health *health)
@@ -41,10 +49,8 @@ static struct fact dead_fact(struct page *page, const struct wf_health *health)
 
 static struct fact portals_fact(struct page *page, const struct wf_health *health)
 {
-    struct fact courier = mail_fact(page, health);
-    if (!courier.sentence || courier.verdict != FINE)
-        return courier;
-    return (struct fact){wf_health_is_running(health, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL, FINE};
+    (void)page;
+    return courier_fact(health, wf_health_is_running(health, WF_INTAKE) ? TEXT_PORTALS_FINE : NULL);
 }
 
 static struct fact storage_fact(struct page *page, const struct wf_health *health)

@@ -20,11 +20,14 @@ static bool reaches(const json_t *incident, wf_time since)
 
 const char *ops_history_summary(struct page *page, wf_time now)
 {
-    int64_t count = 0;
-    FOR_EACH_IN (incident, json_object_get(ops_recorded(), "incidents"))
+    int64_t count = 0, open = 0;
+    FOR_EACH_IN (incident, json_object_get(ops_recorded(), "incidents")) {
         count += reaches(incident, now - WF_DAY);
+        open += !wf_number_in(incident, "until");
+    }
     return count ? page_say(page, TEXT_RECENT_INCIDENTS,
-                            {"incidents", wf_counted(count, TEXT_INCIDENT, TEXT_INCIDENTS)})
+                            {"incidents", wf_counted(count, TEXT_INCIDENT, TEXT_INCIDENTS)},
+                            {"open", ops_unless_zero(page, open)})
                  : "";
 }
 
@@ -36,6 +39,22 @@ static const char *length_in_words(struct page *page, wf_time length)
                                        : 0;
     return rest < WF_MINUTE ? page_format(page, "%s", wf_age_words(length))
                             : page_format(page, "%s %s", wf_age_words(length), wf_age_words(rest));
+}
+
+/* What a program such as "courier.0" does; NULL for any other name. */
+static const char *job_of(const struct wf_health *health, const char *name)
+{
+    static const char *const jobs[WF_SERVICE_COUNT] = {
+        [WF_INTAKE] = TEXT_JOB_INTAKE,   [WF_REFERENCE] = TEXT_JOB_REFERENCE,
+        [WF_EXAM] = TEXT_JOB_EXAM,       [WF_DESK] = TEXT_JOB_DESK,
+        [WF_RENEWAL] = TEXT_JOB_RENEWAL, [WF_COURIER] = TEXT_JOB_COURIER,
+        [WF_GATEWAY] = TEXT_JOB_GATEWAY, [WF_STAFF] = TEXT_JOB_STAFF,
+        [WF_AUDIT] = TEXT_JOB_AUDIT};
+    g_autofree char *program = g_strndup(name, strcspn(name, "."));
+    enum wf_service service;
+    return wf_list_find(health->rows, "name", name) && wf_service_find(program, &service)
+               ? jobs[service]
+               : NULL;
 }
 
 static void put_sentence(const struct wf_health *health, const json_t *incident, json_t *row)
@@ -54,6 +73,7 @@ static void put_sentence(const struct wf_health *health, const json_t *incident,
     wf_say_list(&list, (const char **)names->pdata, names->len);
     bool is_all = names->len > 1 && names->len == health->all.instances;
     const char *who = wf_buffer_string(&list);
+    wf_put_optional(row, "job", job_of(health, who));
     struct wf_buffer programs = {0};
     wf_say(&programs,
            is_all           ? TEXT_ALL_PROGRAMS

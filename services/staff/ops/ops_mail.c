@@ -14,6 +14,7 @@ static const struct cause {
     {"given-up", TEXT_GIVEN_UP, TEXT_GIVEN_UP_HELP, TEXT_GIVEN_UP, false, true},
     {"unfit", TEXT_UNFIT, TEXT_UNFIT_HELP, TEXT_UNFIT, false, true},
     {"waiting", TEXT_DELAYED, TEXT_DELAYED_HELP, TEXT_WAITS_FOR_SERVER, true, true},
+    {"full", TEXT_MAILBOX_FULL, TEXT_DELAYED_HELP, TEXT_MAILBOX_FULL, true, false},
     {"uncertain", TEXT_UNCERTAIN, TEXT_UNCERTAIN_HELP, TEXT_UNCERTAIN, false, false},
     {"bounced", TEXT_BOUNCED, TEXT_ADDRESS_HELP, TEXT_BOUNCED, false, false},
     {"no-address", TEXT_NO_ADDRESS, TEXT_ADDRESS_HELP, TEXT_NO_ADDRESS, false, false},
@@ -34,6 +35,8 @@ static const char *state_of(const json_t *row)
         return "unfit";
     if (strcmp(state, "waiting") != 0)
         return state;
+    if (g_str_has_suffix(code, ".2.2") && !g_str_has_prefix(code, "sender refused"))
+        return "full";
     if (strcmp(code, "no address") == 0)
         return "no-address-yet";
     return strcmp(code, "records not readable") == 0 ? "unreadable" : state;

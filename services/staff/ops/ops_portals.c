@@ -44,8 +44,23 @@ static GPtrArray *ask_portals(struct page *page, unsigned look)
         for (size_t i = 0; answer && i < answer->n_portals; i++)
             g_ptr_array_add(portals, answer->portals[i]);
     }
-    g_ptr_array_sort(portals, troubled_first);
     return is_whole ? g_steal_pointer(&portals) : NULL;
+}
+
+/* Intake hears of a failing webhook only after several tries, but the courier's heartbeat names it at once. */
+static GPtrArray *portals_to_show(struct page *page, const struct wf_health *health)
+{
+    GPtrArray *portals = wf_health_is_running(health, WF_INTAKE) ? ask_portals(page, 0) : NULL;
+    if (!portals)
+        return NULL;
+    for (guint i = 0; i < portals->len; i++) {
+        portal_row *portal = g_ptr_array_index(portals, i);
+        portal->webhook_failing |=
+            portal->delivered < portal->outcomes &&
+            ANY_IN(row, health->rows, wf_list_has(json_object_get(row, "failing"), portal->id));
+    }
+    g_ptr_array_sort(portals, troubled_first);
+    return portals;
 }
 
 static const portal_row *find(const GPtrArray *portals, const char *id)
@@ -110,8 +125,7 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
 
 const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t most)
 {
-    g_autoptr(GPtrArray) portals =
-        wf_health_is_running(health, WF_INTAKE) ? ask_portals(page, 0) : NULL;
+    g_autoptr(GPtrArray) portals = portals_to_show(page, health);
     json_auto_t *model =
         json_pack("{s:b,s:b}", "known", portals != NULL, "any", portals && portals->len);
     for (guint i = 0; portals && i < portals->len; i++) {
@@ -138,7 +152,9 @@ void ops_portals(struct page *page)
 /* Takes the model. */
 static void show_portal(struct page *page, const char *template, const char *title, json_t *model)
 {
-    g_autoptr(GPtrArray) portals = ask_portals(page, 0);
+    struct wf_health health;
+    ops_look(page, &health);
+    g_autoptr(GPtrArray) portals = portals_to_show(page, &health);
     const portal_row *portal = find(portals, page->id);
     if (!portal) {
         json_decref(model);
