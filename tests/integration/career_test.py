@@ -110,7 +110,7 @@ def a_full_record_is_renewed(office):
     wait_until("the letter about her renewal", lambda: office.letters(rae.name, "renewed"))
     assert len(rae.hours()) == LIMIT
     sees(office.get(f"/people/{rae.id}"), "the last renewal's period")
-    assert office.system.doors.run("audit", "verify") == 0
+    wait_until("a whole audit copy", lambda: office.system.doors.run("audit", "verify") == 0, pause=1)
 
 
 def two_full_records_are_joined(office, stays, ends):

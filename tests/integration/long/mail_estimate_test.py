@@ -44,6 +44,7 @@ def check_reminders(office):
 
     office.relay.refuse_all("550 5.7.1 Not from you")
     office.person("Many Sample01").follow("Give more time").submit("Give more time", reason="An invented reason")
+    office.advance("31m")  # The letter waits for an Undo.
     wait_until("the refusal", lambda: "mail-refused" in office.system.conditions())
     takes(office.get("/renewals/remind?list=owing"), "not taking our emails right now")
 
