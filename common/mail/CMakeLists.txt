@@ -1,5 +1,5 @@
 # Reading email, and the port for sending it with its two adapters, which only main programs and tests may link.
-wf_library(wf_mail SOURCES wf_mailer.c wf_mail_judge.c wf_mail_return.c wf_mail_token.c gmime_reader.c DEPENDS wf_base PRIVATE PkgConfig::GMIME)
+wf_library(wf_mail SOURCES wf_mail_cause.c wf_mailer.c wf_mail_judge.c wf_mail_return.c wf_mail_token.c gmime_reader.c DEPENDS wf_base PRIVATE PkgConfig::GMIME)
 if(WF_SANITIZE MATCHES address)
   target_compile_definitions(wf_mail PRIVATE WF_FINDS_LEAKS)
 endif()

@@ -61,7 +61,7 @@ def mend_the_morning(visitor, operator):
     visitor.fill("Reason", "The disk failed last night")
     visitor.press("Repair and retry the 13")
     visitor.sees("13 of 13 went through. 4 that waited behind them followed.", "No dead letters.")
-    comes_to_show(operator, "/staff/ops", "no email was given up")
+    comes_to_show(operator, "/staff/ops", "no email needs you")
     visitor.press("Health")
     visitor.sees("There are no dead letters", "No email is stuck")
     assert visitor.clicks <= 10, visitor.clicks

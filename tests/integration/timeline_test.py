@@ -52,6 +52,7 @@ def check_outage(system, relay, receiver, sam):
     auditor = find(Workspace(system).add("auditor"))
     assert "request to rater 2" in auditor.text and "Retry" not in auditor.text, auditor
 
+    assert sam.get(f"/staff/ops/portals/{PORTAL}").submit("Send the waiting updates again").status == 422
     receiver.answer_with(410)  # The webhook stops, so only a retry can deliver anything.
     page.submit("Retry from the oldest update")
     page = comes_to_show(sam, "The webhook is off. Last result: 410")
@@ -77,8 +78,9 @@ def check_pause_and_bounce(system, sam):
 def check_searches(sam):
     assert "Rater named The event you searched for" in find(sam, f" {PORTAL}  named-R-2 ").text
     assert re.search(f"That event arrived on {MOMENT}", find(sam, f"{PORTAL} named-R-2").text)
+    assert all("Contact details" in find(sam, words).text for words in (f"P-{FILE}", f"{ASSOCIATION}~P-{FILE}"))
     assert "for several records" in find(sam, f"{PORTAL} name").text
-    for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", f"P-{FILE}"):
+    for words in ("2026", PORTAL, f"{PORTAL} R-2", "other named-R-2", "<b>", "a " + "é" * 90, "a é b", "a~", "a~b~c"):
         text = find(sam, words).text
         assert NOTHING in text and "You can type" in text and "did not answer" not in text, (words, text)
 
@@ -112,6 +114,24 @@ def check_owners(system, sam):
             assert word_of(reply, "status") == expected and b"org.endorse" not in reply.payload, (owner, record, reply)
 
 
+def check_causes_agree(system, relay, sam):
+    """The Email page and the timeline name the same cause, and a full mailbox is no matter of operations."""
+    def both_say(words):
+        comes_to_show(sam, words)
+        wait_until(f"the Email page to say: {words}", lambda: words in sam.get("/staff/ops/mail").text)
+
+    relay.refuse_all("552 5.2.2 Quota exceeded (mailbox for user is full)")
+    name_rater(system, "R-4")
+    both_say("mailbox is full")
+    system.doors.ctl("clock", "advance", "4d")
+    sam.sign_in()
+    both_say("mailbox is full")
+    assert ("given-up", 9) in bad_morning.undelivered(system) and "mails-failed" not in system.conditions()
+    relay.refuse_all("550 5.4.5 Daily user sending limit exceeded")
+    name_rater(system, "R-5")
+    both_say("sending limit")
+
+
 def check_without_webhook_or_relay():
     """Neither is a failure, and neither is a delivery."""
     with System() as system:
@@ -139,6 +159,7 @@ def main():
         check_searches(sam)
         check_blindness(system, sam)
         check_owners(system, sam)
+        check_causes_agree(system, relay, sam)
 
 
 if __name__ == "__main__":

@@ -20,6 +20,7 @@ static const struct {
               {EFFECT_WAITING, "no address", NULL, "no email address"},
               {EFFECT_WAITING, "came back 554 5.4.7", NULL, "may be right"},
               {EFFECT_WAITING, "came back 554 5.2.2", NULL, "mailbox is full"},
+              {EFFECT_WAITING, "sender refused 550 5.7.1", NULL, "block list"},
               {EFFECT_GIVEN_UP, "452 4.2.2", NULL, "mailbox is full"},
               {EFFECT_GIVEN_UP, "letter refused 552", NULL, "size or content"},
               {EFFECT_WITHDRAWN, "outdated", NULL, "out of date"},

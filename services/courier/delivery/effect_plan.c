@@ -10,6 +10,7 @@
 #include "wf_arena.h"
 #include "wf_days.h"
 #include "wf_entry.h"
+#include "wf_mail_cause.h"
 #include "wf_mail_return.h"
 #include "wf_staff.h"
 
@@ -183,11 +184,13 @@ static wf_time returned_since(const struct effect *effect)
     return waits ? effect->begun : WF_NEVER;
 }
 
-/* Whether a coordinator has to correct the address.  Operations staff have no coordinator. */
+/* Whether a coordinator has to find another address.  Operations staff have no coordinator. */
 static bool is_misaddressed(const struct effect *effect)
 {
     const char *association = effect->mail.association;
-    return (effect->state == EFFECT_BOUNCED || effect->state == EFFECT_NO_ADDRESS) &&
+    bool is_full =
+        wf_mail_cause_of(effect_state_name(effect->state), effect->detail) == WF_CAUSE_FULL;
+    return (is_full || effect->state == EFFECT_BOUNCED || effect->state == EFFECT_NO_ADDRESS) &&
            association[0] && strcmp(association, STAFF_OPS) != 0 &&
            strcmp(association, STAFF_NETWORK) != 0;
 }

@@ -3,43 +3,21 @@
 
 #include "effect_codec.h"
 #include "mail_sender.h"
+#include "wf_mail_cause.h"
 
 #include <glib.h>
 
 #include "deliveries_texts.def"
 
-enum {
-    REFUSED = 1 << EFFECT_REFUSED,
-    FAILED = 1 << EFFECT_WAITING | 1 << EFFECT_GIVEN_UP | 1 << EFFECT_NO_ADDRESS,
-    WITHDRAWN = 1 << EFFECT_WITHDRAWN
-};
-
-/* The first row that fits the state and the last result counts. */
-static const struct cause {
-    unsigned states;
-    const char *result, *text;
-} causes[] = {
-    {REFUSED, "*tls*", TEXT_WHY_TLS},
-    {REFUSED, "53*", TEXT_WHY_LOGIN},
-    {REFUSED, "login*", TEXT_WHY_LOGIN},
-    {REFUSED, "*token*", TEXT_WHY_LOGIN},
-    {REFUSED, "*password*", TEXT_WHY_LOGIN},
-    {REFUSED, "* 5.4.5", TEXT_WHY_LIMIT},
-    {REFUSED, "* 5.1.90", TEXT_WHY_LIMIT},
-    {REFUSED, "4*", TEXT_WHY_REFUSED},
-    {REFUSED, "5*", TEXT_WHY_REFUSED},
-    {REFUSED, "*", TEXT_WHY_DOWN},
-    {FAILED, "person in doubt", TEXT_WHY_IN_DOUBT},
-    {FAILED, "no address", TEXT_WHY_NO_ADDRESS},
-    {FAILED, "no template", TEXT_WHY_UNWRITTEN},
-    {FAILED, "records not readable", TEXT_WHY_UNWRITTEN},
-    {FAILED, "no result", TEXT_WHY_UNCERTAIN},
-    {FAILED, "letter refused*", TEXT_WHY_UNFIT},
-    {FAILED, "sender refused*", TEXT_WHY_REFUSED},
-    {FAILED, "* ?.2.2", TEXT_WHY_FULL},
-    {FAILED, "came back*", TEXT_WHY_CAME_BACK},
-    {WITHDRAWN, "outdated", TEXT_WHY_OUTDATED},
-    {WITHDRAWN, "link expired", TEXT_WHY_EXPIRED},
+static const char *const causes[WF_CAUSE_COUNT] = {
+    [WF_CAUSE_RELAY_DOWN] = TEXT_WHY_DOWN,      [WF_CAUSE_TLS] = TEXT_WHY_TLS,
+    [WF_CAUSE_LOGIN] = TEXT_WHY_LOGIN,          [WF_CAUSE_LIMIT] = TEXT_WHY_LIMIT,
+    [WF_CAUSE_BLOCKED] = TEXT_WHY_BLOCKED,      [WF_CAUSE_FULL] = TEXT_WHY_FULL,
+    [WF_CAUSE_CAME_BACK] = TEXT_WHY_CAME_BACK,  [WF_CAUSE_UNFIT] = TEXT_WHY_UNFIT,
+    [WF_CAUSE_NO_RESULT] = TEXT_WHY_UNCERTAIN,  [WF_CAUSE_NO_ADDRESS] = TEXT_WHY_NO_ADDRESS,
+    [WF_CAUSE_IN_DOUBT] = TEXT_WHY_IN_DOUBT,    [WF_CAUSE_NO_TEMPLATE] = TEXT_WHY_UNWRITTEN,
+    [WF_CAUSE_UNREADABLE] = TEXT_WHY_UNWRITTEN, [WF_CAUSE_OUTDATED] = TEXT_WHY_OUTDATED,
+    [WF_CAUSE_EXPIRED] = TEXT_WHY_EXPIRED,
 };
 
 static const struct state {
@@ -62,12 +40,8 @@ static const struct state {
 
 static const char *own_cause(const struct effect *letter)
 {
-    for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
-        if (causes[i].states & 1u << letter->state &&
-            g_pattern_match_simple(causes[i].result, letter->detail))
-            return causes[i].text;
-    }
-    return states[letter->state].cause;
+    enum wf_mail_cause cause = wf_mail_cause_of(effect_state_name(letter->state), letter->detail);
+    return cause ? causes[cause] : states[letter->state].cause;
 }
 
 const char *mail_cause_of_all(struct courier *courier)

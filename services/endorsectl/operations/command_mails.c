@@ -325,8 +325,8 @@ static void say(const struct ctl *ctl, const struct outcome *outcome)
         (void)printf(", %zu passed over: the person was erased", outcome->passed_over);
     (void)puts("");
     if (outcome->is_refusing)
-        (void)printf("The mail server refuses our emails (%s). Check smtp_url, its login, and "
-                     "mail_from. They will then be sent automatically.\n",
+        (void)printf("The mail server refuses our emails (%s). Check its sending limit, smtp_url, "
+                     "its login, and mail_from. They will then be sent automatically.\n",
                      outcome->refusal);
     else
         print_pace(outcome->pace);

@@ -3,53 +3,51 @@
 
 #include "ops.h"
 #include "people/people.h"
+#include "wf_mail_cause.h"
 #include "wf_mail_condition.h"
 
+/* The first row that fits counts.  A row without a state, or without a cause, fits any. */
 static const struct cause {
-    const char *state, *text, *help;
-    const char *for_coordinator;
-    bool tries_again, is_ours; /* is_ours: operations can mend it */
+    const char *state;
+    enum wf_mail_cause cause;
+    bool is_ours; /* Operations can mend it. */
+    const char *text, *help, *for_coordinator;
 } causes[] = {
-    {"refused-us", TEXT_REFUSED_US, TEXT_REFUSED_US_HELP, TEXT_WAITS_FOR_SERVER, true, true},
-    {"given-up", TEXT_GIVEN_UP, TEXT_GIVEN_UP_HELP, TEXT_GIVEN_UP, false, true},
-    {"unfit", TEXT_UNFIT, TEXT_UNFIT_HELP, TEXT_UNFIT, false, true},
-    {"waiting", TEXT_DELAYED, TEXT_DELAYED_HELP, TEXT_WAITS_FOR_SERVER, true, true},
-    {"full", TEXT_MAILBOX_FULL, TEXT_DELAYED_HELP, TEXT_MAILBOX_FULL, true, false},
-    {"uncertain", TEXT_UNCERTAIN, TEXT_UNCERTAIN_HELP, TEXT_UNCERTAIN, false, false},
-    {"bounced", TEXT_BOUNCED, TEXT_ADDRESS_HELP, TEXT_BOUNCED, false, false},
-    {"no-address", TEXT_NO_ADDRESS, TEXT_ADDRESS_HELP, TEXT_NO_ADDRESS, false, false},
-    {"no-address-yet", TEXT_NO_ADDRESS_YET, TEXT_NO_ADDRESS_YET_HELP, TEXT_NO_ADDRESS_YET, true,
-     false},
-    {"unreadable", TEXT_UNREADABLE_PERSON, TEXT_UNREADABLE_PERSON_HELP, TEXT_UNREADABLE_PERSON,
-     true, true},
-    {"in-doubt", TEXT_IN_DOUBT, TEXT_IN_DOUBT_HELP, TEXT_IN_DOUBT, false, false},
+    {"refused-us", WF_CAUSE_LIMIT, true, TEXT_DAILY_LIMIT, TEXT_DAILY_LIMIT_HELP,
+     TEXT_WAITS_FOR_SERVER},
+    {"refused-us", WF_CAUSE_NONE, true, TEXT_REFUSED_US, TEXT_REFUSED_US_HELP,
+     TEXT_WAITS_FOR_SERVER},
+    {NULL, WF_CAUSE_BLOCKED, true, TEXT_BLOCKED, TEXT_BLOCKED_HELP, TEXT_BLOCKED},
+    {NULL, WF_CAUSE_UNFIT, true, TEXT_UNFIT, TEXT_UNFIT_HELP, TEXT_UNFIT},
+    {NULL, WF_CAUSE_NO_TEMPLATE, true, TEXT_UNFIT, TEXT_UNFIT_HELP, TEXT_UNFIT},
+    {"waiting", WF_CAUSE_UNREADABLE, true, TEXT_UNREADABLE_PERSON, TEXT_UNREADABLE_PERSON_HELP,
+     TEXT_UNREADABLE_PERSON},
+    {"waiting", WF_CAUSE_FULL, false, TEXT_MAILBOX_FULL, TEXT_DELAYED_HELP, TEXT_MAILBOX_FULL},
+    {NULL, WF_CAUSE_FULL, false, TEXT_MAILBOX_FULL, TEXT_ADDRESS_HELP, TEXT_MAILBOX_FULL},
+    {"waiting", WF_CAUSE_NO_ADDRESS, false, TEXT_NO_ADDRESS_YET, TEXT_NO_ADDRESS_YET_HELP,
+     TEXT_NO_ADDRESS_YET},
+    {NULL, WF_CAUSE_IN_DOUBT, false, TEXT_IN_DOUBT, TEXT_IN_DOUBT_HELP, TEXT_IN_DOUBT},
+    {"given-up", WF_CAUSE_NONE, true, TEXT_GIVEN_UP, TEXT_GIVEN_UP_HELP, TEXT_GIVEN_UP},
+    {"waiting", WF_CAUSE_NONE, true, TEXT_DELAYED, TEXT_DELAYED_HELP, TEXT_WAITS_FOR_SERVER},
+    {"uncertain", WF_CAUSE_NONE, false, TEXT_UNCERTAIN, TEXT_UNCERTAIN_HELP, TEXT_UNCERTAIN},
+    {"bounced", WF_CAUSE_NONE, false, TEXT_BOUNCED, TEXT_ADDRESS_HELP, TEXT_BOUNCED},
+    {"no-address", WF_CAUSE_NONE, false, TEXT_NO_ADDRESS, TEXT_ADDRESS_HELP, TEXT_NO_ADDRESS},
+    {NULL, WF_CAUSE_NONE, true, TEXT_REFUSED_US, TEXT_REFUSED_US_HELP, TEXT_WAITS_FOR_SERVER},
 };
-
-/* Some letters wait although no mail server was asked, so their state is not their cause. */
-static const char *state_of(const json_t *row)
-{
-    const char *state = wf_text_in(row, "state"), *code = wf_text_in(row, "code");
-    if (strcmp(code, "person in doubt") == 0)
-        return "in-doubt";
-    if (g_str_has_prefix(code, "letter refused") || strcmp(code, "no template") == 0)
-        return "unfit";
-    if (strcmp(state, "waiting") != 0)
-        return state;
-    if (g_str_has_suffix(code, ".2.2") && !g_str_has_prefix(code, "sender refused"))
-        return "full";
-    if (strcmp(code, "no address") == 0)
-        return "no-address-yet";
-    return strcmp(code, "records not readable") == 0 ? "unreadable" : state;
-}
 
 static const struct cause *cause_of(const json_t *row)
 {
-    const char *state = state_of(row);
-    for (size_t i = 0; i < G_N_ELEMENTS(causes); i++) {
-        if (strcmp(causes[i].state, state) == 0)
-            return &causes[i];
-    }
-    return causes;
+    enum wf_mail_cause cause = wf_mail_cause_of(wf_text_in(row, "state"), wf_text_in(row, "code"));
+    const struct cause *each = causes;
+    while ((each->state && !staff_is(row, "state", each->state)) ||
+           (each->cause && each->cause != cause))
+        each++;
+    return each;
+}
+
+static bool tries_again(const json_t *row)
+{
+    return staff_is(row, "state", "refused-us") || staff_is(row, "state", "waiting");
 }
 
 const struct wf_finding *ops_mail_trouble(const struct wf_health *health)
@@ -163,10 +161,10 @@ static void add_cause(struct page *page, json_t *found, json_t *model)
     wf_put_text(row, "raters", ops_unless_zero(page, wf_number_in(found, "raters")));
     wf_put_text(row, "text", cause->text);
     wf_put_text(row, "help", cause->help);
-    wf_put_flag(row, "tries_again", cause->tries_again);
+    wf_put_flag(row, "tries_again", tries_again(found));
     wf_put_flag(row, "is_ours", cause->is_ours);
-    wf_put_flag(row, "only_one", cause == causes);
-    if (cause->is_ours || cause->tries_again) {
+    wf_put_flag(row, "only_one", staff_is(found, "state", "refused-us"));
+    if (cause->is_ours || tries_again(found)) {
         wf_put_flag(model, "several", json_object_get(model, "ours"));
         wf_put_more(model, "ours", wf_number_in(found, "count"));
     }
@@ -209,10 +207,10 @@ void ops_mail(struct page *page)
 static bool has_own_line(const json_t *letter, GPtrArray *unreachable)
 {
     struct wf_address asker = {0};
-    const char *state = state_of(letter);
+    const char *state = wf_text_in(letter, "state");
     (void)wf_address_parse(wf_text_in(letter, "asker"), &asker);
     const char *person = strcmp(asker.kind, "standing") == 0 ? strchr(asker.id, '~') : NULL;
-    return person && unreachable &&
+    return person && unreachable && cause_of(letter)->cause != WF_CAUSE_IN_DOUBT &&
            (strcmp(state, "bounced") == 0 || strcmp(state, "no-address") == 0) &&
            g_ptr_array_find_with_equal_func(unreachable, person + 1, g_str_equal, NULL);
 }
@@ -268,7 +266,7 @@ static void add_failed_line(struct page *page, struct staff_todo todo)
     todo.since = page->web.now;
     json_object_foreach(found, key, cause)
     {
-        if (cause_of(cause)->tries_again)
+        if (tries_again(cause))
             continue;
         count += wf_number_in(cause, "count");
         todo.since = MIN(todo.since, wf_number_in(cause, "since"));

@@ -308,6 +308,7 @@ static GArray *read_missed(struct page *page)
     return list;
 }
 
+/* Says how many have arrived; NULL if none has. */
 static const char *count_arrivals(struct page *page, const GArray *list)
 {
     guint64 arrived = 0, total = 0;
@@ -325,6 +326,8 @@ static const char *count_arrivals(struct page *page, const GArray *list)
                 portal ? CLAMP(portal->delivered, missed->after, missed->last) - missed->after : 0;
         }
     } while (arrived < total && look < OPS_LOOKS);
+    if (total && !arrived)
+        return NULL;
     return page_say(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
                     {"total", wf_number(total)},
                     {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
@@ -371,6 +374,11 @@ void ops_portals_resend(struct page *page)
         return;
     }
     const char *result = list->len ? count_arrivals(page, list) : TEXT_NOTHING_TO_SEND;
-    staff_record_result(page, result);
-    page_done(page, staff_url(page, "/portals"), result);
+    staff_record_result(page, result ? result : TEXT_NO_UPDATE_WENT);
+    if (result) {
+        page_done(page, staff_url(page, "/portals"), result);
+        return;
+    }
+    page_problem(page, NULL, TEXT_NO_UPDATE_WENT);
+    ops_portals(page);
 }

@@ -61,15 +61,30 @@ static void find_event(struct timeline *timeline, char *portal, char *event)
     }
 }
 
+/* Without any event, the first kind stays, since emails and dead letters may still be found under it. */
+static void find_id(struct timeline *timeline, const char *kind, const char *id)
+{
+    if (!wf_id_is_valid(id))
+        return;
+    const char *record = page_format(timeline->page, "%s/%s", kind, id);
+    add(timeline, WF_INTAKE, record, "");
+    if (!timeline->record || json_array_size(timeline->rows))
+        timeline->record = record;
+}
+
 static void find_record(struct timeline *timeline)
 {
     g_auto(GStrv) words = g_strsplit(timeline->find, " ", 2);
-    if (!words[0] || !wf_id_is_valid(words[0]))
+    if (!words[0])
         return;
     if (!words[1]) {
-        timeline->record = page_format(timeline->page, "application/%s", words[0]);
-        add(timeline, WF_INTAKE, timeline->record, "");
-    } else if (strlen(g_strstrip(words[1])) <= WF_ID_MAX) {
+        /* `endorsectl mails list` names a renewer as ASSOCIATION~PERSON. */
+        const char *tilde = strchr(words[0], '~');
+        if (!tilde)
+            find_id(timeline, "application", words[0]);
+        if (!json_array_size(timeline->rows) && !page_is_waiting(timeline->page))
+            find_id(timeline, "person", tilde ? tilde + 1 : words[0]);
+    } else if (wf_id_is_valid(words[0]) && strlen(g_strstrip(words[1])) <= WF_ID_MAX) {
         find_event(timeline, words[0], words[1]);
     }
 }
