@@ -70,6 +70,9 @@ def check_pause_and_bounce(system, sam):
     name_rater(system, "gone-3")
     comes_to_show(sam, "request to rater 3 .* Not sent yet The queue is paused")
     assert "The queue is paused" in run(system, "show", FILE)[1]
+    for text in (run(system, "mails", "list")[1], sam.get("/staff/ops/mail").text):
+        assert "Email is paused" in text and "No email is stuck" not in text, text
+    assert "could lapse without a reminder" in sam.get("/staff/ops/queues/email/pause").text
     system.doors.ctl("queues", "resume", "courier")
     comes_to_show(sam, "request to rater 3 .* It bounced").submit("Retry this email")
     comes_to_show(sam, "request to rater 3 .* Replaced")

@@ -1,5 +1,6 @@
 /* endorsectl mails list and retry: emails that were not delivered.  They are known by ID, never by name or address. */
 #include "ctl_record.h"
+#include "ctl_rows.h"
 
 #include "wf_arena.h"
 #include "wf_mail_return.h"
@@ -136,8 +137,8 @@ static void print_pace(const json_t *pace)
                      wf_wait_words(wf_number_in(pace, "waitMs")));
 }
 
-static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks,
-                  const json_t *pace, bool is_filter)
+static void print(struct ctl *ctl, const json_t *rows, const json_t *weeks, const json_t *pace,
+                  bool is_filter)
 {
     static const char *const columns[] = {
         "time",        "since",       "state", "state", "code", "code", "template", "letter",
@@ -154,6 +155,9 @@ static void print(const struct ctl *ctl, const json_t *rows, const json_t *weeks
                         : "No undelivered email is listed. One that failed is listed for 30 days.",
               columns);
     print_pace(pace);
+    json_auto_t *courier = ctl_row_of(ctl, WF_COURIER, 0);
+    if (strcmp(wf_text_in(json_object_get(courier, "halt"), "mode"), "paused") == 0)
+        ctl_line(0, TEXT_MAILS_ARE_PAUSED);
     json_array_foreach(weeks, i, week)
     {
         const json_t *count = json_object_get(week, "count");

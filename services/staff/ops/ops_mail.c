@@ -151,6 +151,15 @@ static json_t *begin_model(struct page *page, const json_t *all)
                      wf_number_in(run, "underway") ? page_field(page, "run") : "");
 }
 
+/* A paused courier leaves new emails with the programs that wrote them, so its list lacks them. */
+static void put_outage(const struct wf_health *health, const char *if_trouble, json_t *model)
+{
+    if (staff_is(health->queues[WF_QUEUE_EMAIL].halt, "mode", "paused"))
+        wf_put_text(model, "outage", TEXT_MAIL_IS_PAUSED);
+    else if (ops_mail_trouble(health))
+        wf_put_text(model, "outage", if_trouble);
+}
+
 /* ---- for operations ---- */
 
 static void add_cause(struct page *page, json_t *found, json_t *model)
@@ -185,8 +194,7 @@ const char *ops_mail_part(struct page *page, const struct wf_health *health)
                 add_cause(page, found, model);
         }
     }
-    if (ops_mail_trouble(health))
-        wf_put_text(model, "outage", TEXT_OUTAGE_FOR_OPERATIONS);
+    put_outage(health, TEXT_OUTAGE_FOR_OPERATIONS, model);
     if (health->findings[WF_CONDITION_DESK_MAILS_FAILED].holds)
         ops_add_weeks(page, ask_exam_weeks(page), model);
     return page_render(page, "ops_mail.html", model);
@@ -239,9 +247,8 @@ static void add_outage(struct page *page, json_t *model)
     if (page_is_waiting(page))
         return;
     ops_look(page, &health);
-    if (ops_mail_trouble(&health))
-        wf_put_text(model, "outage",
-                    page_format(page, "%s %s", TEXT_NO_MAIL_LEAVES, TEXT_TODAY_NO_MAIL_MEANS));
+    put_outage(&health, page_format(page, "%s %s", TEXT_NO_MAIL_LEAVES, TEXT_TODAY_NO_MAIL_MEANS),
+               model);
 }
 
 void ops_undelivered(struct page *page)
