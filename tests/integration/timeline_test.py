@@ -8,6 +8,7 @@ import bad_morning
 from bad_morning import ASSOCIATION, PORTAL, person
 from owners import Owners, word_of
 from portals import cloud_event, day
+from remedy import remedy
 from system import System, wait_until
 from webhooks_test import Receiver, run
 from workspace import Workspace
@@ -135,6 +136,19 @@ def check_causes_agree(system, relay, sam):
     both_say("sending limit")
 
 
+def check_limit_is_named(system, relay, sam):
+    """Status, Health, and History name the limit too, and History has one line for it."""
+    with remedy("mail-daily-limit", system) as shown:
+        assert shown["detail"] == "550 5.4.5" and "mail-refused" in system.conditions(), shown
+        for text in (run(system, "status")[1], sam.get("/staff/ops").text):
+            assert re.search("daily sending limit.*mails_per_day.*the relay refuses us", text, re.DOTALL), text
+        wait_until("the incident", lambda: "daily sending limit" in sam.get("/staff/ops/history").text)
+        lasting = [row for row in rows(sam.get("/staff/ops/history")) if "No email went out" in row and "Not yet" in row]
+        assert len(lasting) == 1 and "daily sending limit" in lasting[0], lasting
+        relay.mend()
+        system.doors.ctl("clock", "advance", "1d")
+
+
 def check_without_webhook_or_relay():
     """Neither is a failure, and neither is a delivery."""
     with System() as system:
@@ -163,6 +177,7 @@ def main():
         check_blindness(system, sam)
         check_owners(system, sam)
         check_causes_agree(system, relay, sam)
+        check_limit_is_named(system, relay, sam)
 
 
 if __name__ == "__main__":

@@ -105,6 +105,19 @@ static bool is_in_a_row(const struct wf_health *health, const char *id)
                       wf_list_find(json_object_get(row, "earlier"), "id", id));
 }
 
+/* The general mail-refused comes with any condition that names its cause, and one line is enough. */
+static bool is_explained(const struct wf_health *health, enum wf_condition condition)
+{
+    if (condition != WF_CONDITION_MAIL_REFUSED)
+        return false;
+    for (enum wf_condition other = 0; other < WF_CONDITION_COUNT; other++) {
+        const char *id = wf_condition_row(other)->id;
+        if (other != condition && is_of_relay(id) && is_in_a_row(health, id))
+            return true;
+    }
+    return false;
+}
+
 /* Only details that name programs are kept, since others may name a record. */
 static void hold_conditions(struct sample *sample)
 {
@@ -112,7 +125,8 @@ static void hold_conditions(struct sample *sample)
     for (enum wf_condition condition = 0; condition < WF_CONDITION_COUNT; condition++) {
         const struct wf_finding *finding = &health->findings[condition];
         const char *id = wf_condition_row(condition)->id;
-        if (!(finding->holds || is_in_a_row(health, id)) || !is_recorded(health, condition))
+        if (!(finding->holds || is_in_a_row(health, id)) || !is_recorded(health, condition) ||
+            is_explained(health, condition))
             continue;
         hold(sample, id, g_str_has_prefix(id, "program-") ? finding->detail : "", finding->since);
     }

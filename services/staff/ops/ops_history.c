@@ -9,6 +9,7 @@ static const struct wf_value sentences[] = {{WF_INCIDENT_CRASH, TEXT_WAS_CRASH},
                                             {"paused", TEXT_WAS_PAUSED},
                                             {"program-silent", TEXT_WAS_SILENT},
                                             {"store-away", TEXT_WAS_STORE_AWAY},
+                                            {"mail-daily-limit", TEXT_WAS_MAIL_LIMIT},
                                             {"mail-refused", TEXT_WAS_MAIL_REFUSED},
                                             {"mail-unreachable", TEXT_WAS_MAIL_UNREACHABLE},
                                             {NULL, TEXT_WAS_CONDITION}};
