@@ -65,7 +65,7 @@ def the_night(system, relay, sam, answer):
     before = table(system)
     for _ in range(2):
         crash(system, "courier.0")
-    assert table(system) == before, (table(system), before)
+        assert table(system) == before, (table(system), before)
     pass_hours(system, 1)
     wait_until("late work", lambda: "The oldest work in Email has waited 1 hour" in sam.get("/staff/ops").text)
 
@@ -95,7 +95,8 @@ def the_morning(system, sam):
     assert "Not yet" not in page.text and page.headers["Refresh"], page
     still = page.follow("Stop refreshing").follow("Webhooks").follow("Last 30 days")
     assert f"most in 6 hours The highest bar is {before['Webhooks'][2]}," in still.text and not still.headers["Refresh"], still.text
-    assert sam.get(HISTORY + "?span=x&queue=exams").status == 200
+    blind = sam.get(HISTORY + "?span=x&queue=exams")
+    assert blind.status == 200 and "queue=exams" not in blind.html, blind
 
 
 def the_exam_leaves_no_trace():
