@@ -37,6 +37,7 @@ class Renewer:
         for part, (kind, data) in facts.items():
             if lacks is not None and part not in lacks:
                 self.send(kind, **data)
+        office.system.wait_quiet()  # A portal's event is accepted before any page shows it.
 
     def send(self, kind, /, **data):
         here = {} if kind.startswith(("person.", "renewal.activity")) else {"association": ASSOCIATION}
@@ -160,7 +161,6 @@ def slips_after_a_lapse(year):
 
 def renewers(office, slip, count):
     people = [Renewer(office, slip.due, slip.lacks) for _ in range(count)]
-    office.system.wait_quiet()
     for one in people if slip.before else ():
         slip.before(one)
     return people
@@ -320,7 +320,6 @@ def a_slip_does_not_swallow_the_opening(office):
     """Whoever arrives in the season hears of the renewal the next morning, also if a slip has opened it meanwhile."""
     slips = [slip for slip in slips_in_season(office.year) if slip.name in ("more time", "a sanction", "a leave", "a payment")]
     people = {Renewer(office): slip for slip in slips}
-    office.system.wait_quiet()
     for one, slip in people.items():
         slip.do(one)
         slip.undo(one)
