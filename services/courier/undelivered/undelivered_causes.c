@@ -182,7 +182,7 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
 {
     const Endorse__V1__MailCauses *asked = (const Endorse__V1__MailCauses *)payload;
     if (asked->unsent_of[0])
-        return effect_unsent_answer(wf_worker_store(worker), asked->unsent_of, reply, error);
+        return effect_unsent_answer(worker, asked->unsent_of, reply, error);
     const struct mail_run *run = find_run(service, asked->run);
     json_auto_t *causes = json_object(), *fates = json_object(), *letters = json_array();
     g_autoptr(GHashTable) listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);

@@ -26,13 +26,26 @@ bool effect_is_resent(const struct effect *effect)
            effect->asked > effect->requested;
 }
 
+/* NULL if staff need not hear of the letter. Every asker but the ratings logs its own bounces. */
+static const char *mark_of(const struct effect *effect)
+{
+    if (effect->state == EFFECT_WAITING || effect->state == EFFECT_REFUSED ||
+        effect->state == EFFECT_PACED)
+        return "waiting";
+    if (effect->state == EFFECT_BOUNCED && g_str_equal(effect->mail.asker.kind, "ratings"))
+        return "failed";
+    if (effect_is_resent(effect))
+        return "resent";
+    return is_unsent(effect) ? "unsent" : NULL;
+}
+
 void effect_unsent_plan(const char *id, const struct effect *before, const struct effect *after,
                         struct wf_plan *plan)
 {
     static const char *const shown[] = {"standing", "person", "application", "ratings", NULL};
     const struct effect_mail *mail = &after->mail;
-    bool is_same = is_unsent(before) == is_unsent(after) &&
-                   effect_is_resent(before) == effect_is_resent(after);
+    const char *mark = mark_of(after);
+    bool is_same = g_strcmp0(mark_of(before), mark) == 0;
     if (is_same || effect_is_of_desk(mail) || !g_strv_contains(shown, mail->asker.kind))
         return;
     g_autofree char *asker = g_strjoin("/", mail->asker.kind, mail->asker.id, NULL);
@@ -41,10 +54,10 @@ void effect_unsent_plan(const char *id, const struct effect *before, const struc
                                  (json_int_t)mail->link_request, "asked", (json_int_t)after->asked,
                                  "requested", (json_int_t)after->requested);
     struct wf_buffer value = {0};
-    if (effect_is_resent(after))
-        wf_put_flag(row, "resent", true);
-    if (is_unsent(after) || effect_is_resent(after))
+    if (mark) {
+        wf_put_flag(row, mark, true);
         wf_json_dump(row, &value);
+    }
     wf_plan_index(plan,
                   &(struct wf_index){.op = value.length ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
                                      .name = wf_bytes_of(name),
@@ -63,12 +76,13 @@ static void take_row(void *answer, struct wf_bytes id, struct wf_bytes value)
         (void)json_array_append(json_object_get(answer, "unsent"), row);
 }
 
-int effect_unsent_answer(struct wf_store *store, const char *asker, struct wf_buffer *reply,
+int effect_unsent_answer(struct wf_worker *worker, const char *asker, struct wf_buffer *reply,
                          struct wf_error *error)
 {
     g_autofree char *name = index_of(asker);
-    json_auto_t *answer = json_pack("{s:[] s:{}}", "unsent", "resent");
-    if (wf_store_hashes(store, NULL, name, take_row, answer, error))
+    json_auto_t *answer =
+        json_pack("{s:[] s:{} s:b}", "unsent", "resent", "is_paused", wf_worker_is_paused(worker));
+    if (wf_store_hashes(wf_worker_store(worker), NULL, name, take_row, answer, error))
         return -1;
     wf_json_dump(answer, reply);
     return 0;

@@ -1,4 +1,4 @@
-/* undelivered_of_person.h - the letters that ended without leaving, for the pages that list
+/* undelivered_of_person.h - the letters that have not left, for the pages that list
  * someone's emails.  See SPEC-delays.md, "Letters that were not sent". */
 #ifndef UNDELIVERED_OF_PERSON_H
 #define UNDELIVERED_OF_PERSON_H
@@ -10,9 +10,9 @@
 bool effect_is_resent(const struct effect *effect);
 void effect_unsent_plan(const char *id, const struct effect *before, const struct effect *after,
                         struct wf_plan *plan);
-/* Writes {"unsent": [{"letter", "request", "asked", "requested"}], "resent": {ID: true}} for an asker,
- * given as "<kind>/<id>". */
-int effect_unsent_answer(struct wf_store *store, const char *asker, struct wf_buffer *reply,
+/* Writes {"unsent": [{"letter", "request", "asked", "requested"}], "resent": {ID: true}, "is_paused"}
+ * for an asker, given as "<kind>/<id>". A row may have the flag "waiting" or "failed". */
+int effect_unsent_answer(struct wf_worker *worker, const char *asker, struct wf_buffer *reply,
                          struct wf_error *error) WF_MUST_CHECK;
 
 #endif

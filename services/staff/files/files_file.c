@@ -135,7 +135,7 @@ void files_file(struct page *page)
     const json_t *emails = json_object_get(file, "emails");
     wf_put_flag(file, "has_mail_trouble",
                 staff_find(emails, "failed", json_true()) ||
-                    staff_find(emails, "unsent", json_true()));
+                    staff_find(emails, "is_marked", json_true()));
     wf_put(file, "points", points_of(page, file));
     wf_put_flag(file, "has_points",
                 json_array_size(json_object_get(file, "points")) > 0 ||

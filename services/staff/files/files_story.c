@@ -80,6 +80,27 @@ static void add_rater(struct page *page, json_t *story, json_t *emails, const js
     wf_put_number(line, "request", wf_number_in(rater, "request"));
 }
 
+/* No log has a rater's reminders and new links, so they get a line only if they have not arrived.
+ * Such a letter, and not the request, may be why the rater counts as unreached. */
+static void add_later_letter(struct page *page, json_t *emails, const json_t *raters,
+                             const json_t *letter)
+{
+    const json_t *number = json_object_get(letter, "request");
+    const json_t *rater = staff_find(raters, "request", number);
+    bool is_reminder = staff_is(letter, "letter", "rating-reminder");
+    bool is_waiting = wf_flag_in(letter, "waiting");
+    if (!rater || !(is_reminder || staff_is(letter, "letter", "rating-link")) ||
+        wf_flag_in(rater, "is_answered"))
+        return;
+    json_t *request = staff_find(emails, "request", number);
+    if (request && !is_waiting && !wf_flag_in(request, "is_marked"))
+        wf_put_flag(request, "failed", false);
+    const char *text =
+        page_say(page, is_reminder ? TEXT_LETTER_RATER_REMINDER : TEXT_LETTER_RATER_LINK,
+                 {"person", wf_text_in(rater, "rater_name")});
+    files_mark_as(files_add_line(page, emails, wf_number_in(letter, "requested"), text), letter);
+}
+
 void files_add_story(struct page *page, json_t *file)
 {
     const json_t *answer = files_part(page, json_pack("{s:s}", "part", "log"));
@@ -104,7 +125,10 @@ void files_add_story(struct page *page, json_t *file)
     FOR_EACH_IN (rater, raters)
         add_rater(page, story, emails, rater);
     files_mark_unsent(page, file, emails, "application", wf_text_in(file, "id"));
-    files_mark_unsent(page, file, emails, "ratings", wf_text_in(file, "id"));
+    const json_t *to_raters =
+        files_mark_unsent(page, file, emails, "ratings", wf_text_in(file, "id"));
+    FOR_EACH_IN (letter, to_raters)
+        add_later_letter(page, emails, raters, letter);
     (void)files_add_line(
         page, story, start_of(page, file, "registered_on"),
         page_say(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));

@@ -12,7 +12,8 @@ static json_t *line_of(json_t *emails, const json_t *letter)
     FOR_EACH_IN (line, emails) {
         wf_time at = wf_number_in(line, "at"), took = wf_number_in(letter, "requested") - at;
         int64_t request = wf_number_in(line, "request");
-        if (!staff_is(line, "letter", wf_text_in(letter, "letter")) || wf_flag_in(line, "unsent") ||
+        if (!staff_is(line, "letter", wf_text_in(letter, "letter")) ||
+            wf_flag_in(line, "is_marked") ||
             (request && request != wf_number_in(letter, "request")))
             continue;
         if (at == wf_number_in(letter, "asked"))
@@ -39,8 +40,19 @@ static void mark_resent(json_t *emails, const json_t *resent)
     }
 }
 
-void files_mark_unsent(struct page *page, json_t *model, json_t *emails, const char *kind,
-                       const char *id)
+void files_mark_as(json_t *line, const json_t *letter)
+{
+    const char *mark = "unsent"; /* Rows of format 5 name no mark. */
+    if (wf_flag_in(letter, "waiting"))
+        mark = "is_queued";
+    else if (wf_flag_in(letter, "failed"))
+        mark = "failed";
+    wf_put_flag(line, mark, true);
+    wf_put_flag(line, "is_marked", true);
+}
+
+const json_t *files_mark_unsent(struct page *page, json_t *model, json_t *emails, const char *kind,
+                                const char *id)
 {
     Endorse__V1__MailCauses question = ENDORSE__V1__MAIL_CAUSES__INIT;
     question.unsent_of = (char *)page_format(page, "%s/%s", kind, id);
@@ -52,11 +64,12 @@ void files_mark_unsent(struct page *page, json_t *model, json_t *emails, const c
     const json_t *answer = page_query(page, &call)->json;
     const json_t *letters = json_object_get(answer, "unsent");
     mark_resent(emails, json_object_get(answer, "resent"));
-    if (!letters)
+    if (!letters || wf_flag_in(answer, "is_paused"))
         wf_put_flag(model, "unsent_unknown", true);
     FOR_EACH_IN (letter, letters) {
         json_t *line = line_of(emails, letter);
         if (line)
-            wf_put_flag(line, "unsent", true);
+            files_mark_as(line, letter);
     }
+    return letters;
 }

@@ -77,12 +77,32 @@ def a_bounce_outlasts_the_link(house, robin, case, reached):
     assert "No email reached" not in sees(robin.get(case.url)).text
 
 
+def the_letter_in_trouble_is_the_one_marked(house, robin):
+    house.relay.refuse_all("451 4.3.0 Try again later")
+    case = house.draft("Eve Example")
+    house.system.wait_quiet()
+    sees(robin.get(case.url), "request for a rating Waiting to be sent")
+    house.relay.mend()
+    wait_for_notice(house)
+    assert "Waiting to be sent" not in sees(robin.get(case.url)).text
+    house.relay.refuse_all(NO_MAILBOX)
+    house.pass_time("15d")
+    house.relay.mend()
+    robin.sign_in()
+    text = sees(robin.get(case.url), "reminder about the rating Did not arrive").text
+    assert "request for a rating Did not arrive" not in text, text
+    house.system.doors.ctl("queues", "pause", "courier", "--reason", "A new relay.")
+    sees(robin.get(case.url), "We cannot check right now")
+
+
 def main():
     with files_house() as house:
         robin = switch_on_own_pages(house.workspace, MASS)
         reached = a_retry_that_leaves_ends_the_marks(house, robin)
         a_retry_that_leaves_ends_the_task(house, robin)
         a_bounce_outlasts_the_link(house, robin, each_address_is_told_once(house, robin), reached)
+    with files_house() as house:  # After so many bounces, the next would be taken for an outage.
+        the_letter_in_trouble_is_the_one_marked(house, switch_on_own_pages(house.workspace, MASS))
 
 
 if __name__ == "__main__":

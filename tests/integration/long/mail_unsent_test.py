@@ -15,8 +15,8 @@ def act(season, person, link, button, **fields):
     season.system.wait_quiet()
 
 
-def unsent(season, path):
-    return re.findall(r'<div>(?:Email: )?([^<]*) <span class="tag bad">Not sent', sees(season.get(path)).html)
+def unsent(season, path, mark="Not sent"):
+    return re.findall(rf'<div>(?:Email: )?([^<]*) <span class="tag[^"]*">{mark}', sees(season.get(path)).html)
 
 
 def a_sent_letter_is_repeated(season, person):
@@ -33,11 +33,13 @@ def a_sent_letter_is_repeated(season, person):
 def a_dropped_letter_is_marked(season, filler, person):
     act(season, filler, "Record a sanction", "Record")
     act(season, person, "Record a sanction", "Record")
+    season.advance("1h")
     assert not unsent(season, f"/people/{person}"), "it still waits"
+    assert unsent(season, f"/people/{person}", "Waiting") == ["Endorsement inactive"]
     act(season, person, "Record a death", "Record", on=f"{season.year}-12-01")
     season.advance("25h")
     assert unsent(season, f"/people/{person}") == ["Endorsement inactive"]
-    assert not unsent(season, f"/people/{filler}")
+    assert not unsent(season, f"/people/{filler}", "(?:Not sent|Waiting)")
 
 
 def a_retry_ends_the_mark(season):
