@@ -17,17 +17,38 @@ enum {
 enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
 _Static_assert(WF_SEAL_EXTRA == NONCE + TAG, "the header states what libsodium adds");
 
+static void seal_with(const uint8_t key[static 32], const uint8_t nonce[static NONCE],
+                      const char *place, struct wf_bytes text, struct wf_buffer *sealed)
+{
+    wf_buffer_reserve(sealed, text.length + WF_SEAL_EXTRA);
+    uint8_t *to = memcpy(sealed->data + sealed->length, nonce, NONCE);
+    WF_ASSERT(crypto_aead_xchacha20poly1305_ietf_encrypt(to + NONCE, NULL, text.data, text.length,
+                                                         (const uint8_t *)place, strlen(place),
+                                                         NULL, nonce, key) == 0);
+    sealed->length += text.length + WF_SEAL_EXTRA;
+}
+
 void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes text,
              struct wf_buffer *sealed)
 {
+    uint8_t nonce[NONCE];
     WF_ASSERT(sodium_init() >= 0);
-    wf_buffer_reserve(sealed, text.length + WF_SEAL_EXTRA);
-    uint8_t *nonce = sealed->data + sealed->length;
     randombytes_buf(nonce, NONCE);
-    WF_ASSERT(crypto_aead_xchacha20poly1305_ietf_encrypt(nonce + NONCE, NULL, text.data,
-                                                         text.length, (const uint8_t *)place,
-                                                         strlen(place), NULL, nonce, key) == 0);
-    sealed->length += text.length + WF_SEAL_EXTRA;
+    seal_with(key, nonce, place, text, sealed);
+}
+
+void wf_seal_deterministic(const uint8_t key[static 32], const char *place, struct wf_bytes text,
+                           struct wf_buffer *sealed)
+{
+    uint8_t nonce[NONCE];
+    crypto_generichash_state hash;
+    WF_ASSERT(sodium_init() >= 0);
+    WF_ASSERT(crypto_generichash_init(&hash, key, 32, NONCE) == 0 &&
+              crypto_generichash_update(&hash, (const uint8_t *)place, strlen(place) + 1) == 0 &&
+              crypto_generichash_update(&hash, text.data, text.length) == 0 &&
+              crypto_generichash_final(&hash, nonce, NONCE) == 0);
+    sodium_memzero(&hash, sizeof hash);
+    seal_with(key, nonce, place, text, sealed);
 }
 
 bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes sealed,
@@ -50,7 +71,7 @@ void wf_seal_text(const uint8_t key[static 32], const char *place, const char *t
                   struct wf_buffer *sealed)
 {
     struct wf_buffer bytes = {0};
-    wf_seal(key, place, wf_bytes_of(text), &bytes);
+    wf_seal_deterministic(key, place, wf_bytes_of(text), &bytes);
     wf_buffer_text(sealed, WF_SEALED_PREFIX "/");
     size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
     wf_buffer_reserve(sealed, size);

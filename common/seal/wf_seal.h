@@ -12,11 +12,15 @@ enum { WF_SEAL_EXTRA = 40 }; /* sealing adds a 24-byte nonce and a 16-byte tag *
 /* Appends nonce || ciphertext || tag. */
 void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes text,
              struct wf_buffer *sealed);
+/* Like wf_seal(), but the same text gives the same bytes, so that a repeat is recognized. */
+void wf_seal_deterministic(const uint8_t key[static 32], const char *place, struct wf_bytes text,
+                           struct wf_buffer *sealed);
 /* Appends the text; false (and nothing appended) if it was made with another key or for another
  * place. */
 bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes sealed,
                struct wf_buffer *text);
-/* The same for a text that stays in a text field (wf_sealed_text.h).  It names no owner. */
+/* The same for a text that stays in a text field (wf_sealed_text.h).  It names no owner, and
+ * the same text gives the same bytes. */
 void wf_seal_text(const uint8_t key[static 32], const char *place, const char *text,
                   struct wf_buffer *sealed);
 bool wf_unseal_text(const uint8_t key[static 32], const char *place, const char *sealed,

@@ -229,7 +229,7 @@ groups:
       brings: [exam.part.recorded, exam.result.released, application.endorsed]
       example: {sittingOn: 2026-11-02, held: true}
     exam.retake.requested:
-      does: Asks to retake a failed part. Once it is accepted, schedule the exam for that day under a new `examId`.
+      does: Asks to retake a failed part. Once it is accepted, schedule the exam for that day under a new `examId`. Leave out `reason`, with which only the registrar can admit someone up to 30 days early.
       brings: [exam.retake.accepted]
       example: {part: 2, requestedOn: 2026-11-02, sittingOn: 2027-11-08}
     exam.appeal.requested:

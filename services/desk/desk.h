@@ -121,7 +121,9 @@ struct desk_seat {
     struct seat_state state;
     const struct wf_exam_form *form;
     const Endorse__V1__PaperText *text;  /* NULL while the seat is paused */
-    const Endorse__V1__SeatSheet *sheet; /* NULL: none */
+    const Endorse__V1__SeatSheet *sheet; /* NULL: none; its feedback and note are opened */
+    struct wf_buffer feedback, committee_note;
+    uint8_t text_key[32];
     struct wf_arena arena;
 };
 /* Loads the seat that the URL names.  Returns false, after sending an error page, if the seat is

@@ -3,6 +3,7 @@
 
 #include "page_merge.h"
 #include "wf_json.h"
+#include "wf_seal.h"
 
 enum deed {
 #define DEEDS(X)                                                                                   \
@@ -17,6 +18,7 @@ enum deed {
     X(RECUSE, "recuse", RECUSE)                                                                    \
     X(QUESTION, "question", QUESTION)                                                              \
     X(KNOWN, "known", KNOWN)                                                                       \
+    X(TIME, "time", TAKE_TIME)                                                                     \
     X(CORRECT, "correct", CORRECT)
 #define WF_X(symbol, word, act) DEED_##symbol,
     DEEDS(WF_X)
@@ -154,9 +156,18 @@ static bool is_word(const char *text)
            text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
 }
 
+static char *seal_words(struct page *page, const struct desk_seat *seat, const char *label,
+                        const char *text)
+{
+    struct wf_buffer sealed = {0};
+    if (text[0])
+        wf_seal_text(seat->text_key, label, text, &sealed);
+    return (char *)page_own_buffer(page, &sealed);
+}
+
 /* These forms lack the page kit's idempotency token, so each press of a button gets a new key: the
  * core handles repeats, and an act that was refused may be valid later. */
-static void act(struct page *page, const struct wf_exam_form *form, const struct desk_sheet *sheet)
+static void act(struct page *page, const struct desk_seat *seat, const struct desk_sheet *sheet)
 {
     struct desk_sheet_message message;
     Endorse__V1__SeatAct payload = ENDORSE__V1__SEAT_ACT__INIT;
@@ -170,7 +181,10 @@ static void act(struct page *page, const struct wf_exam_form *form, const struct
     payload.text_version = number_of(page_field(page, "text_version"));
     payload.sheet_version = number_of(page_field(page, "sheet_version"));
     if (sheet) {
-        desk_sheet_to_message(form, sheet, &message);
+        desk_sheet_to_message(seat->form, sheet, &message);
+        message.sheet.feedback = seal_words(page, seat, WF_READER_FEEDBACK_LABEL, sheet->feedback);
+        message.sheet.committee_note =
+            seal_words(page, seat, WF_COMMITTEE_NOTE_LABEL, sheet->committee_note);
         payload.sheet = &message.sheet;
     }
     page->sent =
@@ -240,7 +254,7 @@ static void act_on_sheet(struct page *page, const struct desk_seat *seat)
     desk_sheet_keep(seat->sheet, &sheet);
     desk_sheet_check(seat->form, &sheet, draft, &findings);
     if (!findings.count || seat->state.state != SEAT_OPENED)
-        act(page, seat->form, &sheet);
+        act(page, seat, &sheet);
     else if (deed_of(page) == DEED_AUTOSAVE)
         desk_send_plain(page, 422, findings.rows[0].text);
     else
@@ -254,7 +268,7 @@ static void act_as_stranger(struct page *page, const struct desk_seat *seat)
     struct desk_sheet sheet;
     desk_sheet_from_message(seat->form, seat->sheet, &sheet);
     sheet.writer_unknown = true;
-    act(page, seat->form, &sheet);
+    act(page, seat, &sheet);
 }
 
 static void act_on_seat(struct page *page)

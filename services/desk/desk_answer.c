@@ -40,6 +40,7 @@ static bool is_shown_back(const char *name)
 {
     return g_str_has_prefix(name, "score:") || g_str_has_prefix(name, "note:") ||
            g_str_has_prefix(name, "passage:") || strcmp(name, "remarks") == 0 ||
+           strcmp(name, "feedback") == 0 || strcmp(name, "committee_note") == 0 ||
            strcmp(name, "people") == 0 || strcmp(name, "workplaces") == 0;
 }
 
@@ -49,6 +50,10 @@ static const char *label_of(struct page *page, const char *name)
 {
     static const char trait[] = "trait";
     const char *id = strchr(name, ':');
+    if (strcmp(name, "feedback") == 0)
+        return TEXT_KEPT_FEEDBACK;
+    if (strcmp(name, "committee_note") == 0)
+        return TEXT_KEPT_COMMITTEE_NOTE;
     if (!id)
         return strcmp(name, "remarks") == 0 ? TEXT_KEPT_NOTES : TEXT_TITLE_DETAILS;
     if (*name == 'p')

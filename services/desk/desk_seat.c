@@ -51,15 +51,30 @@ static int open_text(struct desk *desk, const char *code, const struct wf_buffer
     return result;
 }
 
+/* Replaces a sealed member of the sheet with its text, which `plain` owns. */
+static bool open_words(const struct desk_seat *seat, const char *label, char **member,
+                       struct wf_buffer *plain)
+{
+    bool is_open = !**member || wf_unseal_text(seat->text_key, label, *member, plain);
+    *member = (char *)wf_buffer_string(plain);
+    return is_open;
+}
+
 static int open_sheet(struct desk *desk, const char *code, const struct wf_buffer *sealed,
                       struct desk_seat *seat, struct wf_error *error)
 {
     struct wf_buffer plain = {0};
     int result = seat_open_sheet(&desk->service, code, wf_buffer_bytes(sealed), &plain, error);
-    if (!result)
-        seat->sheet = (const Endorse__V1__SeatSheet *)wf_unpack(
-            &endorse__v1__seat_sheet__descriptor, wf_buffer_bytes(&plain), &seat->arena);
+    Endorse__V1__SeatSheet *sheet =
+        result ? NULL
+               : (Endorse__V1__SeatSheet *)wf_unpack(&endorse__v1__seat_sheet__descriptor,
+                                                     wf_buffer_bytes(&plain), &seat->arena);
     wf_buffer_wipe(&plain);
+    if (sheet &&
+        !(open_words(seat, WF_READER_FEEDBACK_LABEL, &sheet->feedback, &seat->feedback) &&
+          open_words(seat, WF_COMMITTEE_NOTE_LABEL, &sheet->committee_note, &seat->committee_note)))
+        return wf_fail(error, WF_BROKEN, "the feedback of this seat does not open");
+    seat->sheet = sheet;
     return result;
 }
 
@@ -74,6 +89,9 @@ static int read_papers(struct desk *desk, const char *code, struct desk_seat *se
     if (!result && (check_paper(&seat->state.text, &papers.text, error) ||
                     check_paper(&seat->state.sheet, &papers.sheet, error)))
         result = -1;
+    if (!result)
+        result =
+            seat_text_key(&desk->service, code, seat->state.text_version, seat->text_key, error);
     if (!result && !seat->state.paused)
         result = open_text(desk, code, &papers.text, seat, error);
     if (!result && seat->state.sheet.length)
@@ -126,6 +144,9 @@ bool desk_seat_load(struct page *page, struct desk_seat *seat)
 void desk_seat_free(struct desk_seat *seat)
 {
     explicit_bzero(&seat->state, sizeof seat->state);
+    explicit_bzero(seat->text_key, sizeof seat->text_key);
+    wf_buffer_wipe(&seat->feedback);
+    wf_buffer_wipe(&seat->committee_note);
     explicit_bzero(seat->arena.memory, seat->arena.used);
     wf_arena_fini(&seat->arena);
 }

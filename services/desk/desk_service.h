@@ -43,6 +43,9 @@ extern const size_t desk_handler_count;
 int seat_open_text(struct desk_service *service, const char *code, uint32_t version,
                    struct wf_bytes sealed, struct wf_buffer *text,
                    struct wf_error *error) WF_MUST_CHECK;
+/* The key of the seat's text, which also seals what the reader writes for others. */
+int seat_text_key(struct desk_service *service, const char *code, uint32_t version,
+                  uint8_t key[static 32], struct wf_error *error) WF_MUST_CHECK;
 /* Appends the packed SeatSheet. */
 int seat_open_sheet(struct desk_service *service, const char *code, struct wf_bytes sealed,
                     struct wf_buffer *sheet, struct wf_error *error) WF_MUST_CHECK;

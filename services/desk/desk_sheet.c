@@ -11,7 +11,7 @@ enum { RANGES_MAX = 400, MARKS_BYTES_MAX = 20000 };
 
 static void clear(struct desk_sheet *sheet)
 {
-    *sheet = (struct desk_sheet){.remarks = ""};
+    *sheet = (struct desk_sheet){.remarks = "", .feedback = "", .committee_note = ""};
     for (int i = 0; i < WF_EXAM_CRITERIA_MAX; i++) {
         sheet->points[i] = SEAT_NO_POINTS;
         sheet->notes[i] = "";
@@ -89,6 +89,12 @@ static bool is_about_the_page(const char *name)
     return false;
 }
 
+/* A blank text would count as feedback, and ask the chief reader to edit it. */
+static const char *unless_blank(const char *text)
+{
+    return text[strspn(text, " \t\r\n")] ? text : "";
+}
+
 static void take(const struct wf_exam_form *form, const char *name, const char *value,
                  struct desk_sheet *sheet, struct desk_findings *findings)
 {
@@ -97,6 +103,10 @@ static void take(const struct wf_exam_form *form, const char *name, const char *
         return;
     if (strcmp(name, "remarks") == 0) {
         sheet->remarks = value;
+    } else if (strcmp(name, "feedback") == 0) {
+        sheet->feedback = unless_blank(value);
+    } else if (strcmp(name, "committee_note") == 0) {
+        sheet->committee_note = unless_blank(value);
     } else if ((id = behind(name, "score:")) != NULL) {
         take_score(form, id, value, sheet, findings);
     } else if ((id = behind(name, "note:")) != NULL && wf_exam_criterion_find(form, id) >= 0) {
@@ -136,8 +146,11 @@ void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1_
         if (place >= 0)
             sheet->comments |= UINT64_C(1) << place;
     }
-    if (from)
+    if (from) {
         sheet->remarks = from->remarks;
+        sheet->feedback = from->feedback;
+        sheet->committee_note = from->committee_note;
+    }
     desk_sheet_keep(from, sheet);
 }
 
@@ -162,7 +175,8 @@ static void put_field(json_t *fields, const char *prefix, const char *id, json_t
 
 json_t *desk_sheet_fields(const struct wf_exam_form *form, const struct desk_sheet *sheet)
 {
-    json_t *fields = json_pack("{s:s s:[]}", "remarks", sheet->remarks, "comment");
+    json_t *fields = json_pack("{s:s s:s s:s s:[]}", "remarks", sheet->remarks, "feedback",
+                               sheet->feedback, "committee_note", sheet->committee_note, "comment");
     for (int32_t i = 0; i < form->criterion_count; i++) {
         put_field(
             fields, "score:", form->criteria[i].id,
@@ -217,6 +231,10 @@ void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *
     }
     if (strlen(sheet->remarks) > WF_EXAM_REMARKS_MAX)
         find(findings, "remarks", TEXT_NOTES_LONG);
+    if (strlen(sheet->feedback) > WF_READER_FEEDBACK_MAX)
+        find(findings, "feedback", TEXT_FEEDBACK_LONG);
+    if (strlen(sheet->committee_note) > WF_COMMITTEE_NOTE_MAX)
+        find(findings, "committee_note", TEXT_COMMITTEE_NOTE_LONG);
     if (!marks_fit(sheet))
         find(findings, "", TEXT_PASSAGE_LONG);
 }

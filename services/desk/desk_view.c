@@ -1,6 +1,7 @@
 /* The models of the pages: desk_view.def is all that they hold.  See SPEC.md, "Pages". */
 #include "desk_view.h"
 
+#include "adjudicate_core.h"
 #include "wf_exam_page.h"
 #include "wf_locale.h"
 #include "wf_member.h"
@@ -138,6 +139,7 @@ static json_t *criterion_model(const struct desk_view *view, int32_t place)
 {
     const struct wf_exam_criterion *criterion = &view->form->criteria[place];
     const char *finding = finding_of(view, criterion->id);
+    const struct seat_pass_rule *rule = &view->seat->pass_rule;
     json_t *row = wf_exam_criterion_model(view->form, place, view->sheet.points[place]);
     json_t *comments = comments_model(view->form, criterion->id, view->sheet.comments);
     wf_put_flag(row, "has_comments", json_array_size(comments) > 0);
@@ -151,6 +153,10 @@ static json_t *criterion_model(const struct desk_view *view, int32_t place)
         wf_put(row, "given", given);
     }
     wf_put_optional(row, "error", finding);
+    wf_put_number(row, "weight", rule->weights[place]);
+    wf_put_flag(row, "is_weighted", rule->weights[place] > 1);
+    wf_put_number(row, "floor", rule->floors[place]);
+    wf_put_flag(row, "has_floor", rule->floors[place] > criterion->least);
     return row;
 }
 
@@ -160,6 +166,27 @@ static json_t *criteria_model(const struct desk_view *view)
     for (int32_t i = 0; i < view->form->criterion_count; i++)
         wf_append(criteria, criterion_model(view, i));
     return criteria;
+}
+
+/* What this sheet alone would give.  A missing score counts as none so far. */
+static json_t *total_model(const struct desk_view *view)
+{
+    const struct seat_pass_rule *rule = &view->seat->pass_rule;
+    struct adjudicate_pack pack = {.criteria_count = view->form->criterion_count,
+                                   .total_most = rule->total_max,
+                                   .pass_percent = rule->pass_percent};
+    struct adjudicate_sheet sheet = {0};
+    if (!rule->total_max)
+        return json_false();
+    for (int32_t i = 0; i < pack.criteria_count; i++) {
+        pack.criteria[i].weight = rule->weights[i];
+        pack.criteria[i].floor = rule->floors[i];
+        sheet.criteria[i] = view->sheet.points[i] == SEAT_NO_POINTS ? 0 : view->sheet.points[i];
+    }
+    sheet.total = adjudicate_total(&pack, sheet.criteria);
+    return json_pack("{s:i s:i s:i s:b}", "sum", sheet.total, "max", rule->total_max, "pass_mark",
+                     (rule->pass_percent * rule->total_max + 99) / 100, "passes",
+                     adjudicate_passes(&pack, &sheet));
 }
 
 /* ---- the rest ---- */
@@ -242,6 +269,8 @@ static void add_problem(json_t *model, const struct desk_view *view)
         (void)snprintf(name, sizeof name, "%s_error", view->problem_field);
     wf_put_optional(model, name, view->problem);
     wf_put_optional(model, "remarks_error", finding_of(view, "remarks"));
+    wf_put_optional(model, "feedback_error", finding_of(view, "feedback"));
+    wf_put_optional(model, "committee_note_error", finding_of(view, "committee_note"));
 }
 
 json_t *desk_view_model(const struct desk_view *view)
@@ -257,6 +286,7 @@ json_t *desk_view_model(const struct desk_view *view)
     model_day(model, "respond_by", seat->state == SEAT_OFFERED ? seat->respond_by : WF_NO_DATE);
     model_day(model, "due", seat->due);
     wf_put_flag(model, "moved", seat->moved);
+    wf_put_flag(model, "took_time", seat->took_time);
     if (view->text)
         add_length(model, view);
     wf_put_flag(model, "ask_first",
@@ -271,6 +301,9 @@ json_t *desk_view_model(const struct desk_view *view)
     wf_put_flag(model, "has_comments", view->form->comment_count > 0);
     wf_put_flag(model, "chosen", view->sheet.comments != 0);
     wf_put_text(model, "remarks", view->sheet.remarks);
+    wf_put_text(model, "feedback", view->sheet.feedback);
+    wf_put_text(model, "committee_note", view->sheet.committee_note);
+    wf_put(model, "total", total_model(view));
     model_time(model, "saved", seat->saved_at);
     add_locked(model, seat);
     wf_put(model, "reasons", reasons_model(seat->state));

@@ -19,6 +19,7 @@ struct desk_sheet {
     const char *notes[WF_EXAM_CRITERIA_MAX];
     uint64_t comments; /* bits, by the form's order */
     const char *remarks;
+    const char *feedback, *committee_note;  /* the only texts that others read */
     struct desk_mark marks[DESK_MARKS_MAX]; /* by paragraph */
     bool writer_unknown;
 };
@@ -27,7 +28,7 @@ struct desk_finding {
     const char *field; /* ID of the form field; "" for the sheet as a whole */
     const char *text;
 };
-enum { DESK_FINDINGS_MAX = 2 * WF_EXAM_CRITERIA_MAX + 4 };
+enum { DESK_FINDINGS_MAX = 2 * WF_EXAM_CRITERIA_MAX + 8 };
 struct desk_findings {
     size_t count;
     struct desk_finding rows[DESK_FINDINGS_MAX];
@@ -71,7 +72,8 @@ void desk_sheet_keep(const Endorse__V1__SeatSheet *stored, struct desk_sheet *sh
 void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *sheet, bool draft,
                       struct desk_findings *findings);
 
-/* A sheet as a protobuf message.  It points into the desk_sheet and into itself. */
+/* A sheet as a protobuf message.  It points into the desk_sheet and into itself, and lacks the
+ * feedback and the committee's note, which must be sealed first. */
 struct desk_sheet_message {
     Endorse__V1__SeatSheet sheet;
     Endorse__V1__SheetScore scores[WF_EXAM_CRITERIA_MAX], *score_list[WF_EXAM_CRITERIA_MAX];

@@ -69,6 +69,23 @@ static int take_text(struct seat_event *event, uint32_t version, ProtobufCBinary
     return 0;
 }
 
+/* A rule about other criteria than the form's stays unknown, since its total would mislead. */
+static struct seat_pass_rule pass_rule_of(const struct wf_exam_form *form,
+                                          const Endorse__V1__PassRule *from)
+{
+    if (!from || from->pass_percent < 0 || from->n_criteria != (size_t)form->criterion_count)
+        return (struct seat_pass_rule){0};
+    struct seat_pass_rule rule = {.pass_percent = from->pass_percent, .total_max = from->total_max};
+    for (size_t i = 0; i < from->n_criteria; i++) {
+        int32_t index = wf_exam_criterion_find(form, from->criteria[i]->criterion);
+        if (index < 0)
+            return (struct seat_pass_rule){0};
+        rule.weights[index] = from->criteria[i]->weight;
+        rule.floors[index] = from->criteria[i]->floor;
+    }
+    return rule;
+}
+
 static int decode_offer(struct desk_service *service, const Endorse__V1__SeatOffered *from,
                         struct seat_event *event, struct wf_error *error)
 {
@@ -89,6 +106,7 @@ static int decode_offer(struct desk_service *service, const Endorse__V1__SeatOff
         return wf_fail(error, WF_INVALID, "the desk has no form %s", event->form);
     if (strlen(event->meta.self.id) > READER_CODE_MAX)
         return wf_fail(error, WF_INVALID, "the seat's code is too long");
+    event->pass_rule = pass_rule_of(form, from->pass_rule);
     return check_text(service, event, form, error);
 }
 
@@ -125,6 +143,8 @@ static void take_sheet(struct wf_payload_reader *reader, const Endorse__V1__Seat
     for (size_t i = 0; i < from->n_comments && i < WF_EXAM_COMMENTS_MAX; i++)
         PAYLOAD_ITEM(reader, sheet->comments[sheet->comment_count++], seat_sheet, from, comments,
                      i);
+    PAYLOAD_FIELD(reader, sheet->feedback, seat_sheet, from, feedback);
+    PAYLOAD_FIELD(reader, sheet->committee_note, seat_sheet, from, committee_note);
 }
 
 static int open_sheet(struct desk_service *service, ProtobufCBinaryData sealed,
@@ -175,6 +195,8 @@ static enum seat_event_kind kind_of(Endorse__V1__SeatActKind kind)
         return SEAT_EVENT_KNOWN;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_CORRECT:
         return SEAT_EVENT_CORRECT;
+    case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_TAKE_TIME:
+        return SEAT_EVENT_TIME;
     case ENDORSE__V1__SEAT_ACT_KIND__SEAT_ACT_UNSPECIFIED:
     case _ENDORSE__V1__SEAT_ACT_KIND_IS_INT_SIZE:
         break;

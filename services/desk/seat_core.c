@@ -58,6 +58,7 @@ static struct wf_verdict rule_offer(struct turn *turn)
     memcpy(seat->language, event->language, sizeof seat->language);
     seat->respond_by = event->respond_by;
     seat->due = event->due;
+    seat->pass_rule = event->pass_rule;
     seat->sheet_version = 1;
     seat->offered_at = turn->now;
     take_text(turn);
@@ -308,6 +309,18 @@ static struct wf_verdict rule_ask(struct turn *turn)
     memset(turn->after->answer, 0, sizeof turn->after->answer);
     turn->effects->report = true;
     return wf_applied();
+}
+
+/* For a reader who is late already, the week counts from today. */
+static struct wf_verdict rule_take_time(struct turn *turn)
+{
+    struct seat_state *seat = turn->after;
+    wf_date today = wf_time_to_utc_date(turn->now);
+    if (seat->took_time)
+        return wf_ignored();
+    seat->took_time = true;
+    seat->due = (seat->due > today ? seat->due : today) + SEAT_EXTRA_DAYS;
+    return go(turn, seat->state);
 }
 
 static struct wf_verdict rule_close(struct turn *turn)

@@ -3,7 +3,9 @@
 #ifndef SEAT_CORE_H
 #define SEAT_CORE_H
 
+#include "wf_exam_feedback.h"
 #include "wf_exam_form.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 enum {
@@ -11,7 +13,8 @@ enum {
     SEAT_SHEET_MAX = 48 * 1024, /* of a sealed sheet */
     SEAT_WORD_MAX = 40,
     SEAT_LANGUAGE_MAX = 35, /* a BCP 47 tag; same limit as the doors */
-    SEAT_NO_POINTS = -1
+    SEAT_NO_POINTS = -1,
+    SEAT_EXTRA_DAYS = 7
 };
 #define SEAT_WIPE_AGAIN WF_MINUTE
 
@@ -45,6 +48,13 @@ struct seat_paper {
     uint8_t sha256[32];
 };
 
+/* When one sheet passes, by the rules that exam fixed for this paper.  The lists follow the form's order. */
+struct seat_pass_rule {
+    int32_t pass_percent;
+    int32_t total_max; /* 0: not known, as for an offer of an earlier release */
+    int32_t weights[WF_EXAM_CRITERIA_MAX], floors[WF_EXAM_CRITERIA_MAX];
+};
+
 struct seat_state {
     enum seat_state_name state;
     char reader[WF_ID_MAX + 1];
@@ -55,7 +65,9 @@ struct seat_state {
     struct seat_paper text;  /* sealed */
     uint8_t text_sha256[32]; /* of the packed PaperText, as exam and intake have it */
     wf_date respond_by, due;
-    bool moved;               /* the deadlines have moved since the offer */
+    bool moved;     /* the deadlines have moved since the offer */
+    bool took_time; /* the reader has taken their extra week */
+    struct seat_pass_rule pass_rule;
     uint32_t sheet_version;   /* of the sheet that may be locked next, or that is locked */
     struct seat_paper sheet;  /* sealed */
     uint8_t sheet_sha256[32]; /* of the packed sheet; all zero until it is locked */
@@ -75,6 +87,8 @@ struct seat_sheet {
     } scores[WF_EXAM_CRITERIA_MAX];
     int32_t comment_count;
     char comments[WF_EXAM_COMMENTS_MAX][SEAT_WORD_MAX + 1];
+    char feedback[WF_SEALED_MAX(WF_READER_FEEDBACK_MAX) + 1];
+    char committee_note[WF_SEALED_MAX(WF_COMMITTEE_NOTE_MAX) + 1];
 };
 
 struct seat_event {
@@ -88,6 +102,7 @@ struct seat_event {
     uint8_t text_sha256[32];
     struct seat_paper text;
     wf_date respond_by, due; /* also for an extension */
+    struct seat_pass_rule pass_rule;
     /* For an allowed correction, and for saving or submitting a sheet: */
     uint32_t sheet_version;
     struct seat_paper sheet;

@@ -19,6 +19,9 @@ static const char *state_name(int state)
     return seat_state_text((enum seat_state_name)state);
 }
 
+#define CRITERION(at)                                                                              \
+    RECORD(30 + 2 * (at), INT, seat_state, pass_rule.weights[at]),                                 \
+        RECORD(31 + 2 * (at), INT, seat_state, pass_rule.floors[at])
 static const struct record_member head_rows[] = {
     RECORD_ENUM(1, seat_state, state, state_name, SEAT_STATE_COUNT),
     RECORD(2, TEXT, seat_state, reader),
@@ -43,6 +46,15 @@ static const struct record_member head_rows[] = {
     RECORD(21, LONG, seat_state, wipe_at),
     RECORD(22, BOOL, seat_state, moved),
     RECORD(23, TEXT, seat_state, answer),
+    RECORD(24, BOOL, seat_state, took_time),
+    RECORD(25, INT, seat_state, pass_rule.pass_percent),
+    RECORD(26, INT, seat_state, pass_rule.total_max),
+    CRITERION(0),
+    CRITERION(1),
+    CRITERION(2),
+    CRITERION(3),
+    CRITERION(4),
+    CRITERION(5),
 };
 
 void seat_write(const void *state, struct wf_fields *fields)

@@ -60,7 +60,18 @@ static void report_sheet(const struct seat_event *event, const struct seat_state
     message.n_comments = (size_t)event->entered.comment_count;
     message.sheet_sha256 = (ProtobufCBinaryData){.data = (uint8_t *)event->sheet_sha256,
                                                  .len = sizeof event->sheet_sha256};
+    message.feedback = (char *)event->entered.feedback;
+    message.committee_note = (char *)event->entered.committee_note;
     wf_plan_send(plan, WF_MESSAGE_SEAT_SUBMITTED, event->meta.self.id, &message.base);
+}
+
+static void report_time(const char *code, const struct seat_state *after, struct wf_plan *plan)
+{
+    char due[WF_DATE_TEXT];
+    Endorse__V1__SeatTimeTaken message = ENDORSE__V1__SEAT_TIME_TAKEN__INIT;
+    wf_date_format(after->due, due);
+    message.due_on = due;
+    wf_plan_send(plan, WF_MESSAGE_SEAT_TIME_TAKEN, code, &message.base);
 }
 
 static void report_words(const struct seat_event *event, struct wf_plan *plan)
@@ -96,6 +107,8 @@ static void report(const struct seat_event *event, const struct seat_state *afte
         wf_plan_send(plan, WF_MESSAGE_SEAT_OPENED, code, &opened.base);
     else if (event->kind == SEAT_EVENT_CORRECT)
         wf_plan_send(plan, WF_MESSAGE_SEAT_CORRECTION_REQUESTED, code, &asked.base);
+    else if (event->kind == SEAT_EVENT_TIME)
+        report_time(code, after, plan);
     else if (event->kind == SEAT_EVENT_SUBMIT)
         report_sheet(event, after, plan);
     else

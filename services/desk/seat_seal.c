@@ -67,13 +67,20 @@ void seat_forget_texts(struct desk_service *service, const char *code, uint32_t 
 
 /* ---- texts ---- */
 
+int seat_text_key(struct desk_service *service, const char *code, uint32_t version,
+                  uint8_t key[static KEY_SIZE], struct wf_error *error)
+{
+    char name[SECRET_NAME];
+    text_key_name(code, version, name);
+    return open_key(service, code, name, "key", (struct wf_bytes){0}, key, error);
+}
+
 int seat_open_text(struct desk_service *service, const char *code, uint32_t version,
                    struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error)
 {
-    char name[SECRET_NAME], place[24];
+    char place[24];
     uint8_t key[KEY_SIZE];
-    text_key_name(code, version, name);
-    if (open_key(service, code, name, "key", (struct wf_bytes){0}, key, error))
+    if (seat_text_key(service, code, version, key, error))
         return -1;
     (void)snprintf(place, sizeof place, "text/%u", version);
     bool opened = wf_unseal(key, place, sealed, text);

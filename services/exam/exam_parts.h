@@ -4,6 +4,8 @@
 #define EXAM_PARTS_H
 
 #include "adjudicate_core.h"
+#include "wf_exam_feedback.h"
+#include "wf_sealed_text.h"
 #include "wf_step.h"
 
 #include <string.h>
@@ -25,9 +27,11 @@ enum {
     EXAM_NIGHT_HOUR = 2,    /* UTC hour of the nightly planning */
     EXAM_REMINDER_HOUR = 9, /* of reminders, UTC */
     EXAM_REMINDERS_MAX = 3,
+    EXAM_DEADLINE_HOUR = 12,  /* UTC, after the named day, which has then ended everywhere */
     EXAM_LATE_APPEAL_DAYS = 7 /* for an appeal that intake accepted on the last day */
 };
 
+enum { EXAM_KNOWN_YES = 3 };    /* WRITER_KNOWN_YES */
 enum { EXAM_TOKEN_AUTHOR = 6 }; /* TOKEN_AUTHOR; exam_decoding.c asserts that they match */
 struct exam_token {
     int32_t kind; /* proto enum TokenKind */
@@ -36,6 +40,12 @@ struct exam_token {
 
 struct exam_comment {
     char code[EXAM_NAME_MAX + 1];
+};
+
+/* What a reader wrote for others, sealed under a key that exam does not have. */
+struct exam_words {
+    char feedback[WF_SEALED_MAX(WF_READER_FEEDBACK_MAX) + 1];
+    char committee_note[WF_SEALED_MAX(WF_COMMITTEE_NOTE_MAX) + 1];
 };
 
 struct exam_sheet {

@@ -167,8 +167,10 @@ int exam_seal_reason(void *service, const struct wf_event_meta *meta,
 /* Appends the reasons of the pins and of the committee's decision, oldest first; none once the text is gone. */
 int exam_list_reasons(const struct exam_service *service, const char *handle, json_t *list,
                       struct wf_error *error) WF_MUST_CHECK;
-/* Adds what only a paper's committee may see: the "ticket", with which intake decrypts the text for
- * them, and the "reason" of the current proposal. */
+/* Adds the "ticket", with which intake decrypts a paper's text and what was written about it. */
+int exam_add_ticket(const struct exam_service *service, const char *handle, json_t *answer,
+                    struct wf_error *error) WF_MUST_CHECK;
+/* Adds what a paper's committee may see: the ticket, and the "reason" of the current proposal. */
 int exam_open_to_committee(const struct exam_service *service, const char *handle,
                            const struct paper *paper, json_t *answer,
                            struct wf_error *error) WF_MUST_CHECK;

@@ -112,8 +112,14 @@ static const struct record_member seat_rows[] = {
     RECORD(24, LONG, seat, asked_at),
     RECORD(25, BOOL, seat, released),
     RECORD(26, BOOL, seat, is_left_out),
+    RECORD(27, LONG, seat, replace_at),
+    RECORD(28, LONG, seat, overdue_at),
 };
-static const struct record_member seat_sheet_rows[] = {SHEET(seat)};
+static const struct record_member seat_sheet_rows[] = {
+    RECORD(1, TEXT, seat, words.feedback),
+    RECORD(2, TEXT, seat, words.committee_note),
+    SHEET(seat),
+};
 
 void seat_write(const void *state, struct wf_fields *fields)
 {
@@ -205,17 +211,23 @@ static const struct record_member paper_rows[] = {
     RECORD(95, LONG, paper, waits_since[PAPER_WAITS_REDACTOR]),
     RECORD(96, LONG, paper, waits_since[PAPER_WAITS_HOLD]),
 };
+static const struct record_member feedback_rows[] = {
+    RECORD(1, INT, paper_feedback, round),    RECORD(2, INT, paper_feedback, version),
+    RECORD(3, BOOL, paper_feedback, is_done), RECORD(4, BOOL, paper_feedback, was_sent),
+    RECORD(5, LONG, paper_feedback, send_at), RECORD(6, TEXT, paper_feedback, text),
+};
 static const struct record_member token_rows[] = {
     RECORD(1, INT, exam_token, kind),
     RECORD(2, BYTES, exam_token, bytes),
 };
 static const struct record_member paper_seat_rows[] = {
-    RECORD(1, TEXT, paper_seat, code),      RECORD(2, TEXT, paper_seat, reader),
-    RECORD(3, INT, paper_seat, place),      RECORD(4, INT, paper_seat, round),
-    RECORD(5, INT, paper_seat, state),      RECORD(6, BOOL, paper_seat, counted),
-    RECORD(7, INT, paper_seat, known),      RECORD(8, BOOL, paper_seat, asking),
-    RECORD(9, BOOL, paper_seat, told_late), RECORD(10, BOOL, paper_seat, doubts),
-    RECORD(11, BOOL, paper_seat, avoids),   SHEET(paper_seat),
+    RECORD(1, TEXT, paper_seat, code),       RECORD(2, TEXT, paper_seat, reader),
+    RECORD(3, INT, paper_seat, place),       RECORD(4, INT, paper_seat, round),
+    RECORD(5, INT, paper_seat, state),       RECORD(6, BOOL, paper_seat, counted),
+    RECORD(7, INT, paper_seat, known),       RECORD(8, BOOL, paper_seat, asking),
+    RECORD(9, BOOL, paper_seat, told_late),  RECORD(10, BOOL, paper_seat, doubts),
+    RECORD(11, BOOL, paper_seat, avoids),    RECORD(12, BOOL, paper_seat, has_feedback),
+    RECORD(13, BOOL, paper_seat, is_source), SHEET(paper_seat),
 };
 static const struct record_member lent_rows[] = {
     RECORD(1, TEXT, paper_lent, code),
@@ -244,6 +256,8 @@ void paper_write(const void *state, struct wf_fields *fields)
     const struct paper *paper = state;
     record_write_field(RECORD_TABLE(paper_rows), "head", paper, fields);
     record_write_field(RECORD_TABLE(pack_rows), "pack", &paper->pack, fields);
+    if (paper->feedback.version)
+        record_write_field(RECORD_TABLE(feedback_rows), "feedback", &paper->feedback, fields);
     record_write_collections(paper_collections, PAPER_COLLECTIONS, paper, fields);
     wf_fields_sort(fields);
 }
@@ -254,7 +268,8 @@ int paper_read(const struct wf_fields *fields, void *state, struct wf_error *err
     if (fields->count == 0)
         return 0;
     if (read_field(fields, "head", RECORD_TABLE(paper_rows), paper, error) ||
-        read_field(fields, "pack", RECORD_TABLE(pack_rows), &paper->pack, error))
+        read_field(fields, "pack", RECORD_TABLE(pack_rows), &paper->pack, error) ||
+        read_field(fields, "feedback", RECORD_TABLE(feedback_rows), &paper->feedback, error))
         return -1;
     return record_read_collections(paper_collections, PAPER_COLLECTIONS, fields, paper, error);
 }

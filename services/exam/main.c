@@ -16,7 +16,7 @@ static const struct wf_setting settings[] = {
     {"respond_days", WF_SETTING_NUMBER, "5", 1, 90, "days a reader has to accept a seat"},
     {"due_days", WF_SETTING_NUMBER, "21", 1, 365, "days a reader has to lock their scores"},
     {"grace_days", WF_SETTING_NUMBER, "3", 0, 60,
-     "days after the due date before another reader takes over"},
+     "days after the due date before another reader may take over"},
     {"attestation_hours", WF_SETTING_NUMBER, "72", 0, 720,
      "longest wait for a reader to say whether they know the writer"},
     {"gate_hold_hours", WF_SETTING_NUMBER, "0", 0, 8760,

@@ -42,6 +42,8 @@ static const struct {
     {"in exam-eligible; sit", "miss"},
     {"failed two", "retake 2 2026-03-02 2027-03-02"},
     {"failed two", "appeal"},
+    {"failed two", "feedback"},
+    {"failed two; feedback", "feedback ex1 second"},
     {"in exam-eligible; sit; miss", "part"},
     {"in exam-eligible; sit; miss; part", "S: unpart"},
     {"failed two; retake; sit ex2 2027-03-02; S: unpart ex1 2; essay", "result ex1 itemized"},

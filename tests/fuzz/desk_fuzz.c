@@ -70,13 +70,12 @@ static size_t count_of(const char *page, const char *word)
 }
 
 /* Whatever was entered, the page has the tags that it always has. */
-static size_t tags_of(const struct desk_view *view)
+static size_t tags_of(const struct desk_view *view, const char *template)
 {
     struct wf_buffer html = {0};
     struct wf_error error = {0};
     json_t *model = desk_view_model(view);
-    WF_ASSERT(
-        !wf_template_render(wf_asset_bytes(desk_assets, "review.html"), model, &html, &error));
+    WF_ASSERT(!wf_template_render(wf_bytes_of(template), model, &html, &error));
     json_decref(model);
     wf_buffer_append(&html, "", 1);
     size_t tags = count_of((const char *)html.data, "<") -
@@ -85,6 +84,19 @@ static size_t tags_of(const struct desk_view *view)
                   count_of((const char *)html.data, "<strong>") * 2;
     wf_buffer_fini(&html);
     return tags;
+}
+
+static char *review_template(void)
+{
+    static const char *const parts[] = {"review.html", "feedback.html", "pass_rule.html"};
+    GString *whole = g_string_new("{{>review.html}}");
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+        struct wf_bytes part = wf_asset_bytes(desk_assets, parts[i]);
+        g_autofree char *tag = g_strconcat("{{>", parts[i], "}}", NULL);
+        g_autofree char *text = g_strndup((const char *)part.data, part.length);
+        g_string_replace(whole, tag, text, 0);
+    }
+    return g_string_free(whole, false);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -97,14 +109,18 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct desk_view view = {.code = "", .csrf = "", .form = form, .seat = &seat};
     (void)page_fields_read(post, (struct wf_bytes){data, size}, false);
     desk_sheet_from_message(form, NULL, &view.sheet);
-    size_t usual = tags_of(&view);
     desk_sheet_from_post(form, post, &sheet, &findings);
+    g_autofree char *template = review_template();
+    view.sheet.comments = sheet.comments;
+    view.sheet.feedback = sheet.feedback[0] ? "words" : "";
+    view.sheet.committee_note = sheet.committee_note[0] ? "words" : "";
+    size_t usual = tags_of(&view, template);
     desk_sheet_check(form, &sheet, true, &findings);
     WF_ASSERT(findings.count <= DESK_FINDINGS_MAX);
     if (!findings.count)
         goes_round(form, &sheet);
     view.sheet = sheet;
     view.findings = &findings;
-    WF_ASSERT(tags_of(&view) == usual);
+    WF_ASSERT(tags_of(&view, template) == usual);
     return 0;
 }

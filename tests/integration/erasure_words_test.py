@@ -36,8 +36,9 @@ PROTO = pathlib.Path(ROOT, "proto", "endorse", "v1")
 ROWS = [[cell.strip() for cell in row.split(",")] for row in re.findall(r"^WF_\w*FIELD\((.*?)\)", (PROTO / "fields.def").read_text(), re.M)]
 PERSONAL = {f"{row[0]}.{row[1]}" for row in ROWS if len(row) == 8 and row[-1] != "IMPERSONAL"}
 EVENTS = re.findall(r'"org\.endorse\.(\S+)\.v1",\s+\w+, (\w+),\s+WF_FROM_PORTAL, WF_INTAKE, "(\w+)"', (PROTO / "messages.def").read_text())
-# Only an older endorsectl sends this one, so operator_test.c looks for it.
-NOT_SENT = {"dead_act.reason"}
+# Only an older endorsectl sends the first, so operator_test.c looks for it.  The others need a finished paper, so
+# exam_feedback_test.py does.
+NOT_SENT = {"dead_act.reason", "feedback_edited.text", "feedback_edited.sealed_text"}
 OTHER = "VAIMH"  # she can have only one open application at each
 BASE = f"/staff/{ASSOCIATION}"
 SECRETS = """
@@ -222,6 +223,7 @@ def sit_the_exam(system, case):
     browser.open(code)
     criterion = next(iter(sheet())).removeprefix("score__")
     saved = browser.act(code, "save", **sheet(2), remarks=word("seat_sheet.remarks"),
+                        feedback=word("seat_sheet.feedback"), committee_note=word("seat_sheet.committee_note"),
                         **{"passage:1": word("sheet_mark.note"), f"note:{criterion}": word("sheet_score.remark")})
     assert saved.status in (204, 303), saved.text
     reader = system.doors.ctl("exam", "workload")[0]["reader"]

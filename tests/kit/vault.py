@@ -120,6 +120,17 @@ class Vault:
                     found.update(key for key in opened if key)
         return found | set(secrets.values())
 
+    def lines(self, journals):
+        return [self.journal.JournalLine.FromString(text) for texts in journals.values() for text in texts if len(text) > WRAPPED]
+
+    def wrapped_keys(self, handles, *places):
+        """The keys of texts that are stored by themselves, wrapped.  Much quicker than keys(), which looks inside each value."""
+        secrets = self.secrets()
+        whole = [text for values in places for texts in values.values() for text in texts if len(text) == WRAPPED]
+        papers = (unseal(secrets["essay-key"], f"{handle}/key", text) for handle in handles for text in whole)
+        return ({unseal(secrets["desk-key"], "key", text) for text in whole} - {None}
+                | {hmac.new(key, b"text", hashlib.sha256).digest() for key in papers if key})
+
     def opened(self, ciphers, keys):
         """Places that one of these keys opens, or one made of it as intake makes the text's of the paper's."""
         found = set()

@@ -277,6 +277,7 @@ static bool is_known_as(const char *name, const char *line)
     struct conflict_set paper = {.key = key}, reader = {.key = key};
     (void)snprintf(writer.card.name, sizeof writer.card.name, "%s", name);
     conflict_of_writer(&paper, &writer);
+    conflict_of_nicknames(&paper, &writer);
     conflict_of_acquaintances(&reader, line, PAPER_TOKENS);
     return meets(&paper, &reader);
 }
@@ -293,6 +294,30 @@ START_TEST(a_known_person_is_found_however_either_side_writes_the_name)
             ck_assert_msg(is_known_as(names[i], names[j]), "%s as %s", names[i], names[j]);
         ck_assert(!is_known_as(names[i], "Dr. Hugo M. de Quill, Ph.D.\nDr. Odile Ilvarez\n\n,"));
     }
+}
+END_TEST
+
+START_TEST(a_known_person_is_found_by_a_nickname)
+{
+    ck_assert(is_known_as("Robert Ilvarez", "Bob Ilvarez"));
+    ck_assert(is_known_as("Bob Ilvarez", "Dr. Robert M. Ilvarez"));
+    ck_assert(is_known_as("Elizabeth Ilvarez-Quill", "Liz Quill"));
+    ck_assert(is_known_as("ILVAREZ, Elizabeth", "Beth Ilvarez"));
+    ck_assert(!is_known_as("Robert Ilvarez", "Bob Quill\nLiz Ilvarez"));
+}
+END_TEST
+
+START_TEST(nicknames_displace_no_token)
+{
+    static const uint8_t key[32];
+    struct conflict_set paper = {.key = key};
+    (void)snprintf(writer.card.name, sizeof writer.card.name, "Elizabeth Ilvarez");
+    for (char id[8]; paper.count < PAPER_TOKENS - 1; conflict_of_id(&paper, id))
+        (void)snprintf(id, sizeof id, "p%d", (int)paper.count % 1000);
+    struct conflict_set before = paper;
+    conflict_of_nicknames(&paper, &writer);
+    ck_assert_int_eq(paper.count, PAPER_TOKENS);
+    ck_assert_mem_eq(paper.tokens, before.tokens, (PAPER_TOKENS - 1) * sizeof paper.tokens[0]);
 }
 END_TEST
 

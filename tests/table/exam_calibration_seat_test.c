@@ -188,7 +188,7 @@ START_LOOP_TEST(gone_is_told_to_the_pool_and_unseen_to_the_paper, 0, sizeof ends
     offer(true);
     if (ends[_i].before != SEAT_EVENT_COUNT)
         simple(ends[_i].before);
-    now += ends[_i].days * WF_DAY;
+    now += ends[_i].days * WF_DAY + 12 * WF_HOUR;
     simple(ends[_i].last);
     ck_assert_int_eq(effects.calibration, SEAT_CALIBRATION_GONE);
     ck_assert_int_eq(effects.desk, SEAT_DESK_CLOSED);
@@ -234,6 +234,8 @@ static void live(bool calibration, char *story, size_t size)
         event->scores.count = 1;
         (void)strcpy(event->scores.criterion[0], "trait1");
         step();
+        if (effects.pool == SEAT_POOL_OVERDUE) /* The pool has a spare reader. */
+            simple(SEAT_EVENT_REPLACE);
         length += (size_t)snprintf(
             story + length, size - length, "%d:%d desk %d notice %d due %lld\n", (int)verdict.step,
             verdict.reason, (int)effects.desk, effects.notice, (long long)seat.due_until);

@@ -62,6 +62,8 @@ static void fill(struct seat_event *event, enum seat_event_kind kind)
     event->scores.points[0] = 5;
     event->text.version = 2;
     event->delay.waiting = true;
+    event->due = BEGUN_DAY + 28;
+    event->days = 7;
 }
 
 static void play(const struct cell *cell, struct wf_buffer *then)
@@ -78,6 +80,7 @@ static void play(const struct cell *cell, struct wf_buffer *then)
     struct wf_verdict verdict =
         seat_step(&policy, &before, &event, (BEGUN_DAY + cell->day) * WF_DAY, &after, &effects);
     cell_verdict(then, verdict, codes, states[after.state]);
+    cell_effect(then, effects.pool == SEAT_POOL_OVERDUE, "ask the pool");
     ck_assert_msg(verdict.step != WF_APPLIED || seat_holds(&after, &broken), "line %d: %s",
                   cell->line, broken);
 }
@@ -182,8 +185,9 @@ END_TEST
 
 START_LOOP_TEST(a_reader_at_work_hears_that_the_seat_has_ended, 0, 5)
 {
-    static const enum seat_event_kind ends[] = {SEAT_EVENT_TICK, SEAT_EVENT_CLOSE, SEAT_EVENT_ASIDE,
-                                                SEAT_EVENT_WITHDRAW, SEAT_EVENT_CLOSE};
+    static const enum seat_event_kind ends[] = {SEAT_EVENT_REPLACE, SEAT_EVENT_CLOSE,
+                                                SEAT_EVENT_ASIDE, SEAT_EVENT_WITHDRAW,
+                                                SEAT_EVENT_CLOSE};
     enum { NOTICE_CLOSED = 6 };
     static struct seat_event ending;
     struct seat seat = {.state = SEAT_OPENED, .handle = "P1", .reader = "R1", .due_until = WF_DAY},

@@ -144,7 +144,7 @@ static const char *tell_paper(struct wf_buffer *did, struct wf_buffer *facts)
         [PAPER_SEND_HOLD] = "hold",     [PAPER_SEND_VOID] = "void",
         [PAPER_FORGET_KEY] = "forget",  [PAPER_EXCLUDE] = "exclude",
         [PAPER_QUEUE] = "queue",        [PAPER_UNQUEUE] = "unqueue",
-        [PAPER_TELL_DOUBT] = "doubt"};
+        [PAPER_TELL_DOUBT] = "doubt",   [PAPER_SEND_FEEDBACK] = "feedback"};
     static const char *const operators[] = {"cora", "rob", "audi"};
     const struct paper_state *paper = &state.paper;
     for (int32_t i = 0; i < effects.paper.count; i++) {

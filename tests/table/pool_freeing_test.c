@@ -276,12 +276,87 @@ START_TEST(a_silent_reader_gets_what_no_one_else_can_take)
 }
 END_TEST
 
-START_LOOP_TEST(a_silent_reader_gets_another_chance, 0, 2)
+START_LOOP_TEST(under_older_rules_a_silence_ends_after_30_days, 0, 2)
 {
+    rules.version = POOL_RULES_SILENT_LAST;
     card.window_days = 90;
     let_an_offer_end();
     pass_days(POOL_SILENT_DAYS - 1 + _i);
     ck_assert_int_eq(ask(1, ""), _i ? 0 : 1);
+}
+END_TEST
+
+static void report(enum pool_event_kind kind, int reader)
+{
+    event.kind = kind;
+    (void)snprintf(event.reader, sizeof event.reader, "R%d", reader);
+    strcpy(event.handle, "P0");
+    event.meta.from = wf_address_make(WF_EXAM, "seat", "S0");
+    settle();
+}
+
+enum { NO_ANSWER, OLD_DETAILS, NEW_DETAILS, A_DECLINE, ANSWER_KINDS };
+START_LOOP_TEST(a_silent_reader_stays_last_until_they_answer, 0, ANSWER_KINDS)
+{
+    card.window_days = 365;
+    let_an_offer_end();
+    pass_days(200);
+    if (_i == A_DECLINE) {
+        report(POOL_EVENT_DECLINED, 0);
+    } else if (_i != NO_ANSWER) {
+        event.answered_on = _i == NEW_DETAILS ? (wf_date)(now / WF_DAY) : FIRST_DAY;
+        give_card(0);
+    }
+    ck_assert_int_eq(ask(1, ""), _i >= NEW_DETAILS ? 0 : 1);
+}
+END_TEST
+
+START_TEST(an_offer_that_is_declined_after_its_last_day_was_not_missed)
+{
+    give_card(0);
+    ask(0, "");
+    pass_days(RESPOND + 1);
+    report(POOL_EVENT_DECLINED, 0);
+    ask(0, "");
+    ck_assert_int_eq(pool.readers[0].missed, 0);
+}
+END_TEST
+
+static bool is_replaced(int reader)
+{
+    report(POOL_EVENT_OVERDUE, reader);
+    return effects.replaces;
+}
+
+START_TEST(only_a_reader_who_answers_and_has_room_replaces_a_late_one)
+{
+    give_card(0);
+    ck_assert_int_eq(ask(0, ""), 0);
+    ck_assert(!is_replaced(0));
+    card.capacity = 0;
+    give_card(1);
+    ck_assert(!is_replaced(0));
+    card.capacity = 1;
+    give_card(1);
+    pool.readers[1].missed = 1;
+    ck_assert(!is_replaced(0));
+    pool.readers[1].missed = 0;
+    ck_assert(is_replaced(0));
+}
+END_TEST
+
+START_TEST(one_spare_reader_replaces_one_of_two_late_ones)
+{
+    for (int reader = 0; reader < 3; reader++)
+        give_card(reader);
+    ask(0, "");
+    pool.papers[0].slots[1] = pool.papers[0].slots[0];
+    int first = pool.papers[0].slots[0].reader, second = (first + 1) % 3;
+    pool.papers[0].slots[1].reader = second;
+    pool.papers[0].held[pool.papers[0].held_count++].reader = second;
+    ck_assert(is_replaced(first));
+    ck_assert(!is_replaced(second));
+    ck_assert_msg(is_replaced(first), "the same question gets another answer");
 }
 END_TEST
 

@@ -66,8 +66,11 @@ static void setup(void)
     memset(&seat.text, 0xab, sizeof seat.text);
     memset(&seat.sheet, 0xab, sizeof seat.sheet);
     problem_field = NULL;
-    findings = (struct desk_findings){
-        .count = 2, .rows = {{"trait1", "Please choose a score."}, {"remarks", "Too long."}}};
+    findings = (struct desk_findings){.count = 4,
+                                      .rows = {{"trait1", "Please choose a score."},
+                                               {"remarks", "Too long."},
+                                               {"feedback", "Too long."},
+                                               {"committee_note", "Too long."}}};
 }
 
 static void teardown(void)

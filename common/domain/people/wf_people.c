@@ -74,23 +74,6 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
 }
 
 /* The nonce is derived from the text under the person's key, so different texts never share one. */
-void wf_people_seal_deterministic(const uint8_t key[static 32], const char *place,
-                                  struct wf_bytes text, struct wf_buffer *sealed)
-{
-    enum { NONCE = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES };
-    struct wf_buffer named = {0};
-    wf_buffer_append(&named, place, strlen(place) + 1);
-    wf_buffer_append(&named, text.data, text.length);
-    wf_buffer_reserve(sealed, text.length + WF_SEAL_EXTRA);
-    uint8_t *nonce = sealed->data + sealed->length;
-    WF_ASSERT(crypto_generichash(nonce, NONCE, named.data, named.length, key, KEY_SIZE) == 0);
-    WF_ASSERT(crypto_aead_xchacha20poly1305_ietf_encrypt(nonce + NONCE, NULL, text.data,
-                                                         text.length, (const uint8_t *)place,
-                                                         strlen(place), NULL, nonce, key) == 0);
-    sealed->length += text.length + WF_SEAL_EXTRA;
-    wf_buffer_wipe(&named);
-}
-
 static bool says(const uint8_t *key, const char *place, struct wf_bytes sealed,
                  struct wf_bytes text)
 {
@@ -118,7 +101,7 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
     if (stored && says(key, place, stored->value, text))
         wf_buffer_append(sealed, stored->value.data, stored->value.length);
     else if (!result)
-        wf_people_seal_deterministic(key, place, text, sealed);
+        wf_seal_deterministic(key, place, text, sealed);
     explicit_bzero(key, sizeof key);
     wf_fields_fini(&load.fields);
     return result;

@@ -64,10 +64,6 @@ int wf_people_read_key(struct wf_store *intake, const uint8_t master_key[static 
 enum { WF_KEY_NAME = WF_ID_MAX + 16 };
 void wf_people_key_name(char name[static WF_KEY_NAME], const char *person_id);
 
-/* As wf_seal(), but the same text gives the same bytes. */
-void wf_people_seal_deterministic(const uint8_t key[static 32], const char *place,
-                                  struct wf_bytes text, struct wf_buffer *sealed);
-
 /* Appends a text sealed under the person's key for "<person id>/<what>" (intake only).  The same text
  * gives the same bytes, reusing the stored ones if it is unchanged, so a repeat is recognized without
  * keeping a guessable hash.  `fresh` is as in wf_people_key().  `record` has the person's fields; if it is NULL,

@@ -167,7 +167,7 @@ int wf_personal_seal(struct wf_store *intake, const uint8_t master_key[static 32
     int result = derive(intake, master_key, about, fresh, key, &cause);
     if (!result) {
         write_head(about, head);
-        wf_people_seal_deterministic(key, head, wf_bytes_of(text), &bytes);
+        wf_seal_deterministic(key, head, wf_bytes_of(text), &bytes);
         size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
         char *digits = g_malloc(size);
         wf_buffer_text(sealed, head);

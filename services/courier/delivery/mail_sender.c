@@ -208,17 +208,33 @@ static void answered(void *context, const char *id, uint32_t attempt,
 
 /* ---- one mail ---- */
 
+/* A sealed text that is too long for one argument continues in "sealed-more-1" and so on. */
+static void append_rest(const struct effect_mail *mail, GString *sealed)
+{
+    for (int number = 1;; number++) {
+        g_autofree char *name = g_strdup_printf("sealed-more-%d", number);
+        const char *more = effect_value(mail, name);
+        if (!more)
+            return;
+        g_string_append(sealed, more);
+    }
+}
+
 /* What a coordinator wrote to the recipient, and a former address, travel sealed under the recipient's key. */
 static int open_argument(struct courier *courier, const struct effect_mail *mail, const char *name,
                          const char *place, struct wf_buffer *words, struct wf_error *error)
 {
-    const char *sealed = effect_value(mail, name);
+    const char *first = effect_value(mail, name);
     struct wf_about about = {0};
+    if (!first)
+        return 0;
+    g_autoptr(GString) sealed = g_string_new(first);
+    if (strcmp(name, "sealed-words") == 0)
+        append_rest(mail, sealed);
     memcpy(about.person, mail->to_person, sizeof about.person);
     memcpy(about.association, mail->association, sizeof about.association);
-    return sealed ? wf_personal_open_words(courier->people, courier->person_key, &about, place,
-                                           sealed, words, error)
-                  : 0;
+    return wf_personal_open_words(courier->people, courier->person_key, &about, place, sealed->str,
+                                  words, error);
 }
 
 /* Each reviewer's words are a paragraph, and so is each of an advisor's comments. */

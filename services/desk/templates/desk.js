@@ -32,11 +32,14 @@
 
   function showProgress() {
     const words = document.querySelector(".overview").dataset;
+    let total = 0;
     for (const link of all(".overview a")) {
       const chosen = document.querySelector(`${link.hash} [type=radio]:checked`);
       link.classList.toggle("scored", Boolean(chosen));
       link.querySelector("b").textContent = chosen ? chosen.value : words.open;
+      total += chosen ? chosen.value * link.dataset.weight : 0;
     }
+    all("[data-total]").forEach((element) => { element.textContent = total; });
   }
 
   /* Beside the paper, a plain link would also move the place where one is reading. */

@@ -9,7 +9,15 @@
 
 enum { ROWS_MOST = 50, NEWS_MOST = 251 };
 /* The filters of the list of papers: each enum paper_wait, and then these. */
-enum { KIND_LATE = PAPER_WAIT_COUNT, KIND_SHORT, KIND_MINE, KIND_VOTE, KIND_OPEN, KIND_COUNT };
+enum {
+    KIND_LATE = PAPER_WAIT_COUNT,
+    KIND_SHORT,
+    KIND_MINE,
+    KIND_VOTE,
+    KIND_OPEN,
+    KIND_EDITED,
+    KIND_COUNT
+};
 
 struct viewing {
     const struct exam_service *service;
@@ -21,7 +29,7 @@ struct viewing {
 
 static const char *kind_word(int kind)
 {
-    static const char *const words[] = {"late", "short", "mine", "vote", "open"};
+    static const char *const words[] = {"late", "short", "mine", "vote", "open", "edited"};
     return kind < KIND_LATE ? office_wait_words[kind] : words[kind - KIND_LATE];
 }
 
@@ -35,7 +43,7 @@ static bool is_theirs(const struct board_paper *paper, const json_t *asked)
 
 static bool is_late(const struct viewing *viewing, const struct board_seat *seat)
 {
-    return seat->is_live && !seat->is_resting && viewing->now >= seat->until;
+    return seat->is_live && !seat->is_resting && viewing->now >= seat->late_at;
 }
 
 /* A copy of a paper that a committee has, with only the votes that still count; otherwise NULL. */
@@ -72,10 +80,12 @@ static unsigned kinds_of(const struct viewing *viewing, const struct board_paper
     unsigned kinds = office_waits(paper);
     if (kinds || paper->state != PAPER_RELEASED)
         kinds |= 1u << KIND_OPEN;
+    if (paper->is_feedback_done)
+        kinds |= 1u << KIND_EDITED;
     for (guint i = 0; i < paper->seats->len; i++) {
         const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
-        kinds |= (unsigned)is_late(viewing, seat) << KIND_LATE | (unsigned)seat->is_live
-                                                                     << KIND_OPEN;
+        kinds |= (unsigned)(is_late(viewing, seat) && !seat->is_overdue) << KIND_LATE;
+        kinds |= (unsigned)seat->is_live << KIND_OPEN;
     }
     if (!kinds || !is_theirs(paper, asked))
         return 0;
@@ -95,14 +105,15 @@ static bool is_shown(const struct board_paper *paper, const struct board_seat *s
 
 static json_t *seat_json(const struct viewing *viewing, const struct board_seat *seat)
 {
-    return json_pack(
-        "{s:s s:s s:s s:i s:b s:b s:b s:b s:b s:b s:b s:b s:b}", "code", seat->code, "reader",
-        seat->reader, "state", seat->is_live ? seat_state_name(seat->state) : "locked", "due",
-        (int)wf_time_to_utc_date(seat->until - 1), "isLive", seat->is_live, "isLate",
-        is_late(viewing, seat), "isAsking", seat->is_asking, "wantsCorrection",
-        seat->wants_correction, "knowsWriter", seat->is_asking && seat->knows_writer, "isFinal",
-        seat->is_final, "isResting", seat->is_resting, "isCalibration", seat->is_calibration,
-        "isReminded", seat->reminded_at / WF_DAY == viewing->now / WF_DAY);
+    return json_pack("{s:s s:s s:s s:i s:b s:b s:b s:b s:b s:b s:b s:b s:b s:b}", "code",
+                     seat->code, "reader", seat->reader, "state",
+                     seat->is_live ? seat_state_name(seat->state) : "locked", "due",
+                     (int)wf_time_to_utc_date(seat->until - 1), "isLive", seat->is_live, "isLate",
+                     is_late(viewing, seat), "isAsking", seat->is_asking, "wantsCorrection",
+                     seat->wants_correction, "knowsWriter", seat->is_asking && seat->knows_writer,
+                     "isFinal", seat->is_final, "isResting", seat->is_resting, "isCalibration",
+                     seat->is_calibration, "isOverdue", seat->is_overdue, "isReminded",
+                     seat->reminded_at / WF_DAY == viewing->now / WF_DAY);
 }
 
 static json_t *paper_json(const struct viewing *viewing, const struct board_paper *paper,
@@ -121,14 +132,14 @@ static json_t *paper_json(const struct viewing *viewing, const struct board_pape
         if (is_shown(paper, seat))
             wf_append(seats, seat_json(viewing, seat));
     }
-    return json_pack("{s:s s:s s:s s:s s:o s:o s:b s:b s:b s:b s:b s:b s:i s:i}", "handle",
-                     paper->handle, "examForm", paper->form, "language", paper->language,
-                     "category", category ? category->name : "", "is", is, "seats", seats,
-                     "isScored", paper->state == PAPER_RESOLVED, "isReleased",
-                     paper->state == PAPER_RELEASED, "mayCall", paper->may_call, "isSpent",
-                     paper->is_spent, "hasHalfPin", paper->has_half_pin, "hasLostSheet",
-                     paper->has_lost_sheet, "votes", whole ? whole->vote_count : 0, "quorum",
-                     viewing->service->policy.committee_members);
+    return json_pack(
+        "{s:s s:s s:s s:s s:o s:o s:b s:b s:b s:b s:b s:b s:b s:i s:i}", "handle", paper->handle,
+        "examForm", paper->form, "language", paper->language, "category",
+        category ? category->name : "", "is", is, "seats", seats, "isScored",
+        paper->state == PAPER_RESOLVED, "isReleased", paper->state == PAPER_RELEASED, "mayCall",
+        paper->may_call, "isSpent", paper->is_spent, "hasHalfPin", paper->has_half_pin,
+        "hasLostSheet", paper->has_lost_sheet, "takesFeedback", paper->takes_feedback, "votes",
+        whole ? whole->vote_count : 0, "quorum", viewing->service->policy.committee_members);
 }
 
 static bool is_read_by(const struct board_paper *paper, const char *reader)
@@ -240,17 +251,51 @@ static json_t *sheet_json(const struct paper *paper, const int32_t *points)
                      "passes", tried->result.passed);
 }
 
-static void add_sheets(json_t *answer, const struct paper *paper)
+static int load(const struct viewing *viewing, const struct wf_machine *machine, const char *id,
+                void *state, struct wf_error *error)
 {
-    json_t *sheets = json_array(), *voters = json_array();
+    struct wf_load stored = {.kind = machine->kind, .id = id};
+    int result = wf_store_load(viewing->service->store, &stored, 1, error);
+    wf_fields_sort(&stored.fields);
+    if (!result)
+        result = machine->read(&stored.fields, state, error);
+    wf_fields_fini(&stored.fields);
+    return result;
+}
+
+/* Appends `sheet`, which it takes, with the reader's sealed words.  Intake needs the reader's random
+ * name to find their real one in those words. */
+static int add_sheet(const struct viewing *viewing, const struct paper_seat *row, bool with_note,
+                     json_t *sheet, json_t *answer, struct wf_error *error)
+{
+    g_autofree struct seat *seat = g_new0(struct seat, 1);
+    int result = load(viewing, &seat_machine, row->code, seat, error);
+    wf_put_text(sheet, "reader", row->reader);
+    wf_put_text(sheet, "feedback", seat->words.feedback);
+    wf_put_text(sheet, "note", with_note ? seat->words.committee_note : "");
+    wf_append(json_object_get(answer, "sheets"), sheet);
+    return result;
+}
+
+static int add_sheets(const struct viewing *viewing, json_t *answer, const struct paper *paper,
+                      struct wf_error *error)
+{
+    wf_put(answer, "sheets", json_array());
     for (int32_t place = 1; place <= EXAM_PLACES; place++) {
-        int32_t seat = paper_seat_at(paper, place);
-        if (seat >= 0 && paper->seats[seat].known != ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES)
-            wf_append(sheets, sheet_json(paper, paper->seats[seat].sheet.points));
+        int32_t at = paper_seat_at(paper, place);
+        if (at >= 0 && paper->seats[at].known != EXAM_KNOWN_YES &&
+            add_sheet(viewing, &paper->seats[at], true,
+                      sheet_json(paper, paper->seats[at].sheet.points), answer, error))
+            return -1;
     }
+    return 0;
+}
+
+static void add_proposal(json_t *answer, const struct paper *paper)
+{
+    json_t *voters = json_array();
     for (int32_t i = 0; i < paper->vote_count; i++)
         wf_append(voters, json_string(paper->votes[i].id));
-    wf_put(answer, "sheets", sheets);
     wf_put(answer, "voters", voters);
     wf_put_number(answer, "proposal", paper->proposal.number);
     if (paper->proposal.stands)
@@ -265,11 +310,40 @@ static json_t *view_sheets(void *context, const json_t *asked, struct wf_error *
     json_auto_t *answer = view_one(context, asked, error);
     if (wf_flag_in(json_object_get(answer, "is"), kind_word(KIND_MINE))) {
         g_autofree struct paper *whole = with_current_votes(paper, asked);
-        add_sheets(answer, whole);
-        if (exam_open_to_committee(viewing->service, paper->handle, paper->whole, answer, error))
+        add_proposal(answer, whole);
+        if (add_sheets(viewing, answer, whole, error) ||
+            exam_open_to_committee(viewing->service, paper->handle, paper->whole, answer, error))
             return NULL;
     }
     return json_incref(answer);
+}
+
+/* Like view_one, and adds the sealed feedback if the asker may edit it.  It has no scores. */
+static json_t *view_feedback(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    const char *handle = wf_text_in(asked, "handle");
+    const char *marks = wf_text_in(json_object_get(asked, "members"), viewing->account);
+    json_auto_t *answer = view_one(context, asked, error);
+    g_autofree struct paper *paper = g_new0(struct paper, 1);
+    if (!answer || load(viewing, &paper_machine, handle, paper, error))
+        return NULL;
+    if (!viewing->is_chief || !paper_takes_feedback(paper) || paper_has_met(paper, marks))
+        return json_incref(answer);
+    wf_put(answer, "sheets", json_array());
+    for (const struct paper_seat *seat = paper->seats; seat < paper->seats + paper->seat_count;
+         seat++) {
+        if (seat->is_source && seat->known != EXAM_KNOWN_YES &&
+            add_sheet(viewing, seat, false, json_object(), answer, error))
+            return NULL;
+    }
+    wf_put_flag(answer, "mayEdit", true);
+    wf_put_flag(answer, "isDone", paper->feedback.is_done);
+    wf_put_flag(answer, "wasSent", paper->feedback.was_sent);
+    wf_put_flag(answer, "isDelayed", paper->feedback.send_at);
+    wf_put_number(answer, "version", paper->feedback.version);
+    wf_put_text(answer, "edited", paper->feedback.text);
+    return exam_add_ticket(viewing->service, handle, answer, error) ? NULL : json_incref(answer);
 }
 
 int office_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -279,6 +353,7 @@ int office_answer(void *service, struct wf_worker *worker, const ProtobufCMessag
     static const struct wf_view views[] = {{"list", view_list},
                                            {"one", view_one},
                                            {"sheets", view_sheets},
+                                           {"feedback", view_feedback},
                                            {"unattended", view_unattended},
                                            {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;

@@ -2,7 +2,11 @@
 
 #include "wf_mirror.h"
 
-enum { OFFICE_TOKEN = 1 /* its index among a paper's tokens */, CORRECTION_DAYS = 3 };
+enum {
+    OFFICE_TOKEN = 1 /* its index among a paper's tokens */,
+    CORRECTION_DAYS = 3,
+    OVERDUE_DAYS = 3
+};
 
 struct office_board {
     struct wf_mirror *paper_mirror, *seat_mirror;
@@ -48,7 +52,10 @@ static void take_paper(struct office_board *board, const char *handle, const str
     entry->pack = paper->pack;
     entry->is_forgotten = paper->forgotten;
     entry->round = paper->round;
-    entry->waits = paper_waits(paper);
+    entry->waits = paper_waits(paper) | (unsigned)paper_awaits_feedback(paper)
+                                            << PAPER_WAITS_FEEDBACK;
+    entry->takes_feedback = paper_takes_feedback(paper);
+    entry->is_feedback_done = entry->takes_feedback && paper->feedback.is_done;
     entry->may_call = paper_may_call(paper);
     entry->is_spent = paper->seat_count == PAPER_SEATS_MAX;
     entry->has_half_pin = entry->has_lost_sheet = false;
@@ -93,8 +100,10 @@ static void take_seat(struct office_board *board, const char *code, const struct
                              .is_final = seat_is_final(seat),
                              .is_resting = seat->paused_at || seat->notice.waiting,
                              .is_calibration = seat->calibration,
+                             .is_overdue = seat->overdue_at,
                              .round = seat->round,
                              .until = seat_until(seat),
+                             .late_at = seat_late_at(seat),
                              .reminded_at = seat->reminded_at};
     (void)g_strlcpy(row.code, code, sizeof row.code);
     memcpy(row.reader, seat->reader, sizeof row.reader);
@@ -158,9 +167,11 @@ void office_board_close(struct exam_service *service)
 unsigned office_waits(const struct board_paper *paper)
 {
     unsigned waits = paper->waits & ~(1u << PAPER_WAITS_CORRECTION);
-    for (guint i = 0; i < paper->seats->len; i++)
-        if (g_array_index(paper->seats, struct board_seat, i).is_asking)
-            waits |= 1u << PAPER_WAITS_CORRECTION;
+    for (guint i = 0; i < paper->seats->len; i++) {
+        const struct board_seat *seat = &g_array_index(paper->seats, struct board_seat, i);
+        waits |= (unsigned)seat->is_asking << PAPER_WAITS_CORRECTION;
+        waits |= (unsigned)seat->is_overdue << PAPER_WAITS_OVERDUE;
+    }
     return waits;
 }
 
@@ -195,5 +206,8 @@ void office_plan_seat(struct wf_plan *plan, const char *code, const struct seat 
 {
     wf_plan_watch(plan, WF_CONDITION_PAPER_CORRECTION, due_after(before->asked_at, CORRECTION_DAYS),
                   due_after(after->asked_at, CORRECTION_DAYS));
+    wf_plan_watch(plan, WF_CONDITION_PAPER_UNASSIGNABLE,
+                  due_after(before->overdue_at, OVERDUE_DAYS),
+                  due_after(after->overdue_at, OVERDUE_DAYS));
     wf_mirror_touch(plan, &seat_source, code);
 }

@@ -10,10 +10,10 @@
 struct board_seat {
     char code[EXAM_CODE + 1], reader[EXAM_ID_MAX + 1];
     enum seat_state_id state;
-    bool is_live, is_asking, is_final, is_resting, is_calibration;
+    bool is_live, is_asking, is_final, is_resting, is_calibration, is_overdue;
     bool wants_correction, knows_writer; /* why it is asking */
     uint32_t round;
-    wf_time until, reminded_at;
+    wf_time until, late_at, reminded_at;
 };
 struct board_paper {
     char handle[EXAM_ID_MAX + 1], form[EXAM_NAME_MAX + 1], language[EXAM_LANGUAGE_MAX + 1];
@@ -22,6 +22,7 @@ struct board_paper {
     uint32_t round;
     unsigned waits;
     bool may_call, is_spent, has_half_pin, has_lost_sheet, is_forgotten;
+    bool takes_feedback, is_feedback_done;
     struct adjudicate_pack pack;
     struct exam_token office, author;
     GArray *seats;       /* of struct board_seat: those that are live or locked */
@@ -37,7 +38,7 @@ void office_plan_seat(struct wf_plan *plan, const char *code, const struct seat 
 /* The papers by handle, valid until the next call.  NULL on failure. */
 GTree *office_board(struct exam_service *service, struct wf_error *error);
 void office_board_close(struct exam_service *service);
-/* A bit for each enum paper_wait, including a request for a correction that delays no release. */
+/* A bit for each enum paper_wait, including those that delay no release. */
 unsigned office_waits(const struct board_paper *paper);
 extern const char *const office_wait_words[PAPER_WAIT_COUNT];
 

@@ -117,6 +117,7 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Sea
     }
     event->kind = kinds[from->kind];
     event->known = (int32_t)from->known;
+    event->has_feedback = from->has_feedback;
     event->text_version = from->text_version;
     PAYLOAD_TEXT(reader, event->why, from, why);
     PAYLOAD_FIELD(reader, event->prompt, seat_act, from, prompt);
@@ -152,6 +153,19 @@ static void decode_voted(struct wf_payload_reader *reader, const Endorse__V1__Co
     PAYLOAD_FIELD(reader, event->seated, committee_voted, from, seated);
     exam_take_by(reader, from->seal, from->checked, &event->by);
     exam_take_scores(reader, from->scores, from->n_scores, &event->scores);
+}
+
+static void decode_feedback(struct wf_payload_reader *reader,
+                            const Endorse__V1__FeedbackEdited *from, struct paper_event *event)
+{
+    event->kind = PAPER_EVENT_FEEDBACK;
+    event->action = (enum paper_feedback_step)from->action;
+    event->feedback_version = from->version;
+    if (from->text[0])
+        exam_complain(reader, "text must come sealed");
+    PAYLOAD_FIELD(reader, event->feedback, feedback_edited, from, sealed_text);
+    PAYLOAD_FIELD(reader, event->marks, feedback_edited, from, marks);
+    exam_take_by(reader, from->seal, from->checked, &event->by);
 }
 
 static void decode_called(struct wf_payload_reader *reader,
@@ -251,6 +265,9 @@ int paper_decode(void *service, const ProtobufCMessage *payload, void *event,
         break;
     case WF_MESSAGE_COMMITTEE_VOTED:
         decode_voted(&reader, (const void *)payload, paper);
+        break;
+    case WF_MESSAGE_FEEDBACK_EDITED:
+        decode_feedback(&reader, (const void *)payload, paper);
         break;
     case WF_MESSAGE_COMMITTEE_CALLED:
         decode_called(&reader, (const void *)payload, paper);

@@ -19,17 +19,23 @@ bool paper_token_is_marked(const struct exam_token *token, const char *marks)
     return is_marked(hex, marks);
 }
 
+bool paper_has_met(const struct paper *paper, const char *marks)
+{
+    bool has_met = !marks[0];
+    for (int32_t i = 0; i < paper->seat_count; i++)
+        has_met |= is_marked(paper->seats[i].reader, marks);
+    for (int32_t i = 0; i < paper->lent_count; i++)
+        has_met |= is_marked(paper->lent[i].reader, marks);
+    for (int32_t i = 0; i < paper->excluded_count; i++)
+        has_met |= is_marked(paper->excluded[i].id, marks);
+    return has_met;
+}
+
 bool paper_bars(const struct paper *paper, const char *marks)
 {
-    bool bars = !marks[0];
+    bool bars = paper_has_met(paper, marks);
     for (int32_t i = 0; i < paper->token_count; i++)
         bars |= paper_token_is_marked(&paper->tokens[i], marks);
-    for (int32_t i = 0; i < paper->seat_count; i++)
-        bars |= is_marked(paper->seats[i].reader, marks);
-    for (int32_t i = 0; i < paper->lent_count; i++)
-        bars |= is_marked(paper->lent[i].reader, marks);
-    for (int32_t i = 0; i < paper->excluded_count; i++)
-        bars |= is_marked(paper->excluded[i].id, marks);
     return bars;
 }
 

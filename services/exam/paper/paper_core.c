@@ -3,8 +3,6 @@
 
 #include "wf_grid.h"
 
-enum { KNOWN_YES = 3 };
-
 struct paper_turn {
     const struct exam_policy *policy;
     const struct paper_event *event;
@@ -74,9 +72,8 @@ static wf_time end_of_keeping(const struct exam_policy *policy, const struct pap
                : since + (policy->keep_text_days + EXAM_LATE_APPEAL_DAYS) * WF_DAY;
 }
 
-wf_time paper_next_deadline(const void *policy, const void *state)
+static wf_time deadline_of_state(const struct exam_policy *policy, const struct paper *paper)
 {
-    const struct paper *paper = state;
     if (paper->suspended || paper_is_asked(paper))
         return WF_NEVER;
     if (paper->state == PAPER_HELD)
@@ -87,6 +84,18 @@ wf_time paper_next_deadline(const void *policy, const void *state)
         return WF_NEVER;
     wf_time hold = end_of_hold(policy, paper);
     return paper->gate_at && paper->gate_at + WF_MINUTE > hold ? paper->gate_at + WF_MINUTE : hold;
+}
+
+/* Feedback waits while an operator holds the paper, but not for an appeal. */
+static wf_time deadline_of_feedback(const struct paper *paper)
+{
+    return paper->feedback.send_at && !paper->suspended ? paper->feedback.send_at : WF_NEVER;
+}
+
+wf_time paper_next_deadline(const void *policy, const void *state)
+{
+    wf_time own = deadline_of_state(policy, state), feedback = deadline_of_feedback(state);
+    return feedback < own ? feedback : own;
 }
 
 /* ---- seats ---- */
@@ -263,7 +272,7 @@ static void set_knowing_aside(const struct paper_turn *turn)
 {
     for (int32_t place = 1; place <= EXAM_PLACES; place++) {
         int32_t at = paper_seat_at(turn->after, place);
-        if (at >= 0 && turn->after->seats[at].known == KNOWN_YES)
+        if (at >= 0 && turn->after->seats[at].known == EXAM_KNOWN_YES)
             set_aside(turn, &turn->after->seats[at], "knows-the-writer");
     }
 }
@@ -457,6 +466,7 @@ static struct wf_verdict rule_lock(const struct paper_turn *turn)
         return wf_ignored();
     turn->effects->needs = seat->state == PAPER_SEAT_OFFERED;
     seat->sheet = sheet;
+    seat->has_feedback = turn->event->has_feedback;
     seat->state = PAPER_SEAT_LOCKED;
     leave_out_if_avoided(turn, seat);
     advance(turn);
@@ -516,7 +526,7 @@ static struct wf_verdict rule_note(const struct paper_turn *turn)
     if (!seat)
         return wf_ignored();
     struct paper *paper = turn->after;
-    bool is_news = turn->event->known == KNOWN_YES && seat->known != KNOWN_YES;
+    bool is_news = turn->event->known == EXAM_KNOWN_YES && seat->known != EXAM_KNOWN_YES;
     seat->known = turn->event->known;
     if (!is_news || seat->avoids || seat->state != PAPER_SEAT_LOCKED ||
         seat->round != paper->round || paper->forgotten)
@@ -542,7 +552,7 @@ static struct wf_verdict rule_know(const struct paper_turn *turn)
     bool has_sheet = seat->state == PAPER_SEAT_LOCKED ||
                      (seat->state == PAPER_SEAT_OPENED && seat->sheet.version);
     seat->known = turn->event->known;
-    if (seat->known == KNOWN_YES && has_sheet && seat->round == turn->after->round) {
+    if (seat->known == EXAM_KNOWN_YES && has_sheet && seat->round == turn->after->round) {
         set_aside(turn, seat, "knows-the-writer");
         if (!seat->avoids)
             set_knowing_aside(turn);
@@ -794,6 +804,7 @@ static struct wf_verdict rule_pass_gate(const struct paper_turn *turn)
     paper->rereading = false;
     paper->state = PAPER_RELEASED;
     paper->released_at = turn->now;
+    paper_open_feedback(paper);
     turn->effects->released = true;
     turn->effects->needs = true; /* offer it for calibration */
     return wf_applied();
@@ -814,6 +825,20 @@ static struct wf_verdict rule_forget(const struct paper_turn *turn)
             paper_order(turn, paper->seats[i].code, PAPER_ORDER_COUNT, "");
     paper_order_lent(turn, PAPER_ORDER_WITHDRAW, "forgotten");
     turn->effects->drop_text = turn->effects->needs = true;
+    return wf_applied();
+}
+
+/* ---- feedback ---- */
+
+static struct wf_verdict rule_edit_feedback(const struct paper_turn *turn)
+{
+    return paper_edit_feedback(turn->after, turn->event, turn->now);
+}
+
+static struct wf_verdict send_feedback(const struct paper_turn *turn)
+{
+    turn->after->feedback.send_at = 0;
+    turn->after->feedback.was_sent = turn->effects->feedback = true;
     return wf_applied();
 }
 
@@ -896,6 +921,7 @@ static struct wf_verdict rule_void(const struct paper_turn *turn)
     }
     paper_order_lent(turn, PAPER_ORDER_CLOSE, "void");
     paper->state = PAPER_VOID;
+    paper_drop_feedback(paper);
     turn->effects->needs = turn->effects->drop_text = true;
     return wf_applied();
 }
@@ -978,6 +1004,8 @@ static struct wf_verdict rule_rescore(const struct paper_turn *turn)
         return wf_ignored();
     turn->after->rereading = true;
     turn->after->result = (struct paper_result){0};
+    paper_drop_feedback(turn->after);
+    turn->effects->feedback = turn->after->feedback.was_sent; /* the empty text withdraws it */
     return appeal(turn, true);
 }
 
@@ -1057,7 +1085,9 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     struct paper_effects done = {0};
     struct paper_turn turn = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
+    bool sends = turn.event->kind == PAPER_EVENT_TICK && now >= deadline_of_feedback(&next);
+    struct wf_verdict verdict =
+        sends ? send_feedback(&turn) : cells[turn.event->kind][next.state](&turn);
     if (verdict.step != WF_APPLIED)
         return verdict;
     if (next.state != PAPER_COMMITTEE) {

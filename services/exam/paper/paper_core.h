@@ -52,12 +52,14 @@ struct paper_seat {
     int32_t place;
     uint32_t round;
     enum paper_seat_state state;
-    bool counted;   /* it takes part in the result of its round */
-    bool asking;    /* its reader waits for a decision on a correction */
-    bool told_late; /* its reader asked, or knew the writer, after the release */
-    bool doubts;    /* the chief reader has not answered that yet */
-    bool avoids;    /* its reader has listed the writer among the people they know */
-    int32_t known;  /* proto enum WriterKnown; 0: not said yet */
+    bool counted;      /* it takes part in the result of its round */
+    bool asking;       /* its reader waits for a decision on a correction */
+    bool told_late;    /* its reader asked, or knew the writer, after the release */
+    bool doubts;       /* the chief reader has not answered that yet */
+    bool avoids;       /* its reader has listed the writer among the people they know */
+    bool has_feedback; /* its reader wrote some; the seat has the words */
+    bool is_source;    /* its sheet counted in the result that the paper's feedback is about */
+    int32_t known;     /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
 
@@ -102,6 +104,19 @@ struct paper_proposal {
     char reason[PAPER_REASON_MAX + 1];
 };
 
+/* The chief reader's text for the examinee.  See office/SPEC.md, "Written feedback". */
+struct paper_feedback {
+    uint32_t round;   /* whose result it is about; 0: there is none */
+    uint32_t version; /* changes with the text, and with the round */
+    bool is_done;     /* it was approved, or the chief reader chose to send none */
+    bool was_sent;    /* intake has a text of this paper */
+    wf_time send_at;  /* 0: nothing is about to go to intake */
+    char text[WF_SEALED_MAX(WF_EDITED_FEEDBACK_MAX) + 1];
+};
+/* In the order of the wire's FeedbackAction. */
+enum paper_feedback_step { PAPER_FEEDBACK_SAVE = 1, PAPER_FEEDBACK_SEND, PAPER_FEEDBACK_SKIP };
+#define PAPER_FEEDBACK_DELAY (30 * WF_MINUTE)
+
 struct paper {
     enum paper_state_id state;
     int32_t category, age_line;
@@ -144,6 +159,7 @@ struct paper {
     struct paper_operator excluded[PAPER_EXCLUDED_MAX];
     int32_t pin_count;
     struct paper_pin pins[PAPER_PINS_MAX];
+    struct paper_feedback feedback;
 };
 
 struct paper_slot {
@@ -177,6 +193,7 @@ struct paper_event {
     uint32_t text_version; /* of a text that identifies someone */
     char prompt[EXAM_NAME_MAX + 1];
     struct exam_sheet sheet;
+    bool has_feedback;
     struct exam_scores scores; /* also for a committee's result */
     /* For operators' acts: */
     struct exam_operator by;
@@ -187,6 +204,10 @@ struct paper_event {
     /* For a committee member's vote: */
     uint32_t proposal, quorum;
     char reason[PAPER_REASON_MAX + 1], marks[PAPER_MARKS_MAX + 1], seated[PAPER_MARKS_MAX + 1];
+    /* For the chief reader's feedback, with `marks`: */
+    enum paper_feedback_step action;
+    uint32_t feedback_version;
+    char feedback[WF_SEALED_MAX(WF_EDITED_FEEDBACK_MAX) + 1];
     /* For the release gate's answer: */
     uint32_t resolution;
     bool agrees;
@@ -221,6 +242,7 @@ struct paper_effects {
     bool waiting;    /* the status for intake changed */
     bool released;   /* ExamResolved */
     bool questioned; /* PaperQuestioned */
+    bool feedback;   /* FeedbackApproved */
     bool gate;       /* start the release gate's job */
     bool put_text, drop_text;
     char delayed[EXAM_CODE + 1]; /* the seat that is told of the delay; empty: none */
@@ -270,6 +292,8 @@ void paper_note_waits(const struct paper *before, struct paper *after, wf_time n
 /* paper_committee_core.c.  A member's marks are their conflict tokens and random names, as words
  * separated by spaces. */
 bool paper_token_is_marked(const struct exam_token *token, const char *marks);
+/* Whether someone with these marks had the paper as a reader, or was shown its writer. */
+bool paper_has_met(const struct paper *paper, const char *marks);
 /* Whether a committee member with these marks may neither see nor decide the paper. */
 bool paper_bars(const struct paper *paper, const char *marks);
 bool paper_has_vote(const struct paper *paper, const char *member);
@@ -280,7 +304,22 @@ struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *even
 enum paper_reason paper_take_points(const struct paper *paper, const struct exam_scores *scores,
                                     int32_t points[static ADJUDICATE_CRITERIA_MAX]);
 
+/* ---- paper_feedback_core.c ---- */
+/* Whether the seat's words may be shown to the chief reader. */
+bool paper_gives_feedback(const struct paper_seat *seat);
+/* Whether a chief reader can write feedback now, and whether the paper waits for that. */
+bool paper_takes_feedback(const struct paper *paper);
+bool paper_awaits_feedback(const struct paper *paper);
+/* Follows a release.  Feedback about an earlier round gives way, unless that round's result stands. */
+void paper_open_feedback(struct paper *paper);
+/* Forgets the text and its sources. */
+void paper_drop_feedback(struct paper *paper);
+struct wf_verdict paper_edit_feedback(struct paper *paper, const struct paper_event *event,
+                                      wf_time now);
+
 /* ---- paper_result_core.c ---- */
+/* Whether this round's result rests on the seat's sheet, or the committee that decided saw it. */
+bool paper_rests_on(const struct paper *paper, const struct paper_seat *seat);
 /* Adjudicates this round's locked sheets and marks the seats that count.
  * See exam/SPEC.md, "Rule packs". */
 void paper_compare(struct paper *paper, struct adjudicate_result *result);

@@ -258,10 +258,8 @@ static size_t fill_comments(const struct paper *paper, char **codes, size_t most
     size_t count = 0;
     for (int32_t i = 0; i < paper->seat_count; i++) {
         const struct paper_seat *seat = &paper->seats[i];
-        bool was_seen = paper->result.by_committee && seat->state == PAPER_SEAT_LOCKED &&
-                        !seat->avoids && seat->known != ENDORSE__V1__WRITER_KNOWN__WRITER_KNOWN_YES;
-        for (int32_t j = 0; (seat->counted || was_seen) && j < seat->sheet.comment_count; j++) {
-            bool again = seat->round != paper->round || count == most;
+        for (int32_t j = 0; paper_rests_on(paper, seat) && j < seat->sheet.comment_count; j++) {
+            bool again = count == most;
             for (size_t k = 0; k < count && !again; k++)
                 again = strcmp(codes[k], seat->sheet.comments[j].code) == 0;
             if (!again)
@@ -325,6 +323,11 @@ static void tell_intake(const struct outgoing *out)
         tell_waiting(out, paper_word(out->after));
     if (out->effects->released)
         resolve(out);
+    if (out->effects->feedback) {
+        Endorse__V1__FeedbackApproved approved = ENDORSE__V1__FEEDBACK_APPROVED__INIT;
+        approved.text = (char *)out->after->feedback.text;
+        wf_plan_send(out->plan, WF_MESSAGE_FEEDBACK_APPROVED, out->handle, &approved.base);
+    }
 }
 
 /* The entry for `exam list`: a status, never how many sheets are in. */

@@ -32,6 +32,13 @@ void paper_compare(struct paper *paper, struct adjudicate_result *result)
     }
 }
 
+bool paper_rests_on(const struct paper *paper, const struct paper_seat *seat)
+{
+    bool was_seen = paper->result.by_committee && seat->state == PAPER_SEAT_LOCKED &&
+                    !seat->avoids && seat->known != EXAM_KNOWN_YES;
+    return seat->round == paper->round && (seat->counted || was_seen);
+}
+
 int32_t paper_most(const struct adjudicate_pack *pack)
 {
     return pack->total_most * (pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1);

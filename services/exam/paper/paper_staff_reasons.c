@@ -107,6 +107,15 @@ int exam_list_reasons(const struct exam_service *service, const char *handle, js
     return result;
 }
 
+int exam_add_ticket(const struct exam_service *service, const char *handle, json_t *answer,
+                    struct wf_error *error)
+{
+    struct reasons reasons = {.handle = handle, .ticketed = answer};
+    int result = find_key(service, &reasons, error);
+    explicit_bzero(reasons.key, sizeof reasons.key);
+    return result;
+}
+
 int exam_open_to_committee(const struct exam_service *service, const char *handle,
                            const struct paper *paper, json_t *answer, struct wf_error *error)
 {

@@ -66,7 +66,7 @@ static void add_paper(struct problem *problem, int32_t at)
     for (int32_t i = 0; i < pool->reader_count; i++)
         if (pool_holds_place(paper, i) ||
             (is_looked_at && pool_passed_at(paper, i) < problem->recalled[at] &&
-             (problem->answering || !pool_is_silent(&pool->readers[i], problem->today)) &&
+             (problem->answering || !pool_is_silent(pool, &pool->readers[i], problem->today)) &&
              pool_may_read(pool, paper, i, problem->today)))
             list[count++] = (uint32_t)i;
     problem->listed += count;
@@ -189,7 +189,7 @@ static void admit_silent(struct problem *problem)
 {
     bool has_silent = false, has_empty = false;
     for (int32_t i = 0; i < problem->pool->reader_count; i++)
-        has_silent |= pool_is_silent(&problem->pool->readers[i], problem->today);
+        has_silent |= pool_is_silent(problem->pool, &problem->pool->readers[i], problem->today);
     for (uint32_t exam = 0; exam < problem->exam_count; exam++)
         has_empty |= empty_places(problem, exam) > 0;
     if (!has_silent || !has_empty)

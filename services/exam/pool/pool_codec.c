@@ -51,6 +51,7 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
     if (event->too_large)
         return;
     event->has_left = from->has_left;
+    PAYLOAD_DATE(reader, event->answered_on, from, answered_on);
     card->active = from->active;
     card->capacity = from->capacity > INT16_MAX ? INT16_MAX : (int32_t)from->capacity;
     card->window_days = from->window_days > INT16_MAX ? INT16_MAX : (int32_t)from->window_days;
@@ -129,6 +130,12 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Rea
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION:
         event->told = from->within ? POOL_TOLD_WITHIN : POOL_TOLD_OUTSIDE;
+        break;
+    case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE:
+        event->kind = POOL_EVENT_OVERDUE;
+        break;
+    case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_DECLINED:
+        event->kind = POOL_EVENT_DECLINED;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_NOTICE:
         decode_notice(reader, from, event);

@@ -177,11 +177,9 @@ static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
     if (pool->rules.version < POOL_RULES_FREEING || slot->opened)
         return;
     pass_over(paper, slot->reader, last_day);
-    if (turn->today <= last_day)
+    if (turn->today <= last_day || slot->is_declined)
         return;
     pool->readers[slot->reader].missed++;
-    /* The silence expires, because a reader who gets no offers could never end it by opening
-     * one. */
     if (pool->rules.version >= POOL_RULES_SILENT_LAST)
         pool->readers[slot->reader].silent_until = turn->today + POOL_SILENT_DAYS;
 }
@@ -746,6 +744,10 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
     memcpy(pool->readers[at].id, event->reader, sizeof event->reader);
     keep_avoiding(pool, at, &event->card);
     pool->readers[at].card = event->card;
+    /* A reader who gets no offers cannot open one, so saving their details is an answer too. */
+    if (event->answered_on > 0 &&
+        event->answered_on >= pool->readers[at].silent_until - POOL_SILENT_DAYS)
+        pool->readers[at].missed = 0;
     if (pool->seed_count == 0)
         pool_new_seed(turn);
     pool_changed(turn);
@@ -999,6 +1001,48 @@ static struct wf_verdict rule_notice(const struct pool_turn *turn)
     reader->noticed_on = turn->today;
     reader->noticed_due = event->due;
     turn->effects->notice = true;
+    return wf_applied();
+}
+
+/* ---- late readers, and those who decline ---- */
+
+/* The place that the event's reader holds at the event's paper, or NULL. */
+static struct pool_slot *reported_slot(const struct pool_turn *turn, int32_t at)
+{
+    int32_t reader = pool_reader_of(turn->pool, turn->event->reader);
+    for (int32_t place = 0; at >= 0 && reader != POOL_NOBODY && place < EXAM_PLACES; place++)
+        if (turn->pool->papers[at].slots[place].reader == reader)
+            return &turn->pool->papers[at].slots[place];
+    return NULL;
+}
+
+/* Both readers of a paper are often late on the same day, and one spare reader replaces only one. */
+static struct wf_verdict rule_judge_overdue(const struct pool_turn *turn)
+{
+    int32_t at = pool_paper_of(turn->pool, turn->event->handle);
+    struct pool_slot *slot = reported_slot(turn, at);
+    turn->effects->replaces =
+        !slot || slot->replaced_on == turn->today ||
+        pool_has_spare_reader(turn->pool, &turn->pool->papers[at], turn->today);
+    if (slot && turn->effects->replaces)
+        slot->replaced_on = turn->today;
+    return wf_applied();
+}
+
+/* The paper's report of the empty place can come before or after this. */
+static struct wf_verdict rule_note_declined(const struct pool_turn *turn)
+{
+    int32_t reader = pool_reader_of(turn->pool, turn->event->reader);
+    struct pool_slot *slot = reported_slot(turn, pool_paper_of(turn->pool, turn->event->handle));
+    if (reader == POOL_NOBODY)
+        return wf_ignored();
+    if (slot)
+        slot->is_declined = true;
+    if (turn->pool->readers[reader].missed) {
+        turn->pool->readers[reader].missed = 0;
+        pool_changed(turn);
+        pool_ask_plan(turn, false);
+    }
     return wf_applied();
 }
 

@@ -23,7 +23,7 @@ enum {
     POOL_LACKS_MAX = 64,
     POOL_SEEDS_MAX = 8, /* past seeds that are kept */
     POOL_SEED = 32,
-    POOL_SILENT_DAYS = 30, /* changing it needs a new version of the rules */
+    POOL_SILENT_DAYS = 30, /* how long a silence lasts under POOL_RULES_SILENT_LAST */
     POOL_CALIBRATIONS = 5,
     POOL_SHELF_MAX = 64,     /* papers that calibrate */
     POOL_SHELF_FORM_MAX = 8, /* of one category, form and language */
@@ -38,7 +38,8 @@ enum {
     POOL_RULES_FIRST,
     POOL_RULES_FREEING,
     POOL_RULES_SILENT_LAST,
-    POOL_RULES_NEWEST = POOL_RULES_SILENT_LAST
+    POOL_RULES_SILENT_UNTIL_ANSWER,
+    POOL_RULES_NEWEST = POOL_RULES_SILENT_UNTIL_ANSWER
 };
 struct pool_rules {
     int32_t version, respond_days, due_days;
@@ -113,7 +114,7 @@ struct pool_reader {
     struct pool_given given[POOL_DAYS_MAX];
     int32_t seats;        /* seats ever given */
     int32_t missed;       /* offers in a row that expired unopened */
-    wf_date silent_until; /* before this day, they come after the readers who answer */
+    wf_date silent_until; /* POOL_SILENT_DAYS after the last of those */
     struct pool_lent lent;
     bool owed;            /* a calibration was due and could not be given yet */
     int32_t calibrations; /* how many were ever judged */
@@ -132,6 +133,8 @@ struct pool_slot {
     bool opened;
     uint64_t choice; /* number of the choice that gave this place */
     wf_date on;
+    bool is_declined;    /* its reader answered the offer, so they did not miss it */
+    wf_date replaced_on; /* when its late reader was told to make way */
 };
 struct pool_held {
     int32_t reader;
@@ -217,6 +220,7 @@ struct pool_event {
     struct exam_delay delay;      /* for a late email */
     char reader[EXAM_ID_MAX + 1]; /* for a card, a notice, or a calibration */
     bool too_large, has_left;
+    wf_date answered_on; /* when the reader last saved their details, or WF_NO_DATE */
     struct pool_card card;
     /* For PaperNeeds, from the paper meta.from: */
     uint32_t round;
@@ -235,7 +239,7 @@ struct pool_event {
     /* For a notice to a reader: */
     int32_t notice;
     wf_date due, scores_due;
-    /* For a calibration's report: */
+    /* For a seat's report: */
     char handle[EXAM_ID_MAX + 1];
     enum pool_told told;
     /* For a plan: */
@@ -279,6 +283,7 @@ struct pool_effects {
     struct pool_lending lendings[POOL_LENDINGS_MAX];
     struct exam_delay delay;
     bool delayed[POOL_PAPERS_MAX]; /* the paper is told of the delay */
+    bool replaces;                 /* the answer to an overdue seat */
 };
 
 struct wf_verdict pool_step(const void *policy, const void *before, const void *event, wf_time now,
@@ -301,7 +306,9 @@ bool pool_may_read(const struct pool *pool, const struct pool_paper *paper, int3
 bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                         wf_date today);
 /* Whether the reader recently let an offer expire, and has opened no paper since. */
-bool pool_is_silent(const struct pool_reader *reader, wf_date today);
+bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, wf_date today);
+/* Whether readers who answer could fill all of the paper's empty places today, and one more. */
+bool pool_has_spare_reader(const struct pool *pool, const struct pool_paper *paper, wf_date today);
 bool pool_may_move(const struct pool *pool, const struct pool_slot *slot);
 /* POOL_WHY_NONE: the reader can keep their place. */
 enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *paper, int32_t reader,

@@ -19,7 +19,7 @@ static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
         holds += pool->papers[i].handle[0] && pool_holds_place(&pool->papers[i], who);
     return json_pack("{s:i s:i s:b s:b}", "given", pool_load(reader, today), "holds", holds,
                      "isRecalibrating", reader->recalibrating, "isSilent",
-                     pool_is_silent(reader, today));
+                     pool_is_silent(pool, reader, today));
 }
 
 /* The question names no paper, so the answer cannot depend on a conflict. */
@@ -49,7 +49,7 @@ static json_t *silent_readers(const struct pool *pool, wf_date today)
     json_t *silent = json_object();
     for (int32_t i = 0; pool && i < pool->reader_count && json_object_size(silent) < SILENT_MOST;
          i++)
-        if (pool->readers[i].card.active && pool_is_silent(&pool->readers[i], today))
+        if (pool->readers[i].card.active && pool_is_silent(pool, &pool->readers[i], today))
             wf_put_number(silent, pool->readers[i].id, pool->readers[i].silent_until);
     return silent;
 }

@@ -58,6 +58,14 @@ static void notify(const struct pool_event *event, struct wf_plan *plan)
     wf_plan_send(plan, WF_MESSAGE_READER_NOTICE, event->reader, &message.base);
 }
 
+static void answer_overdue(const struct pool_event *event, bool replaces, struct wf_plan *plan)
+{
+    Endorse__V1__SeatOrdered message = ENDORSE__V1__SEAT_ORDERED__INIT;
+    message.kind = replaces ? ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_REPLACE
+                            : ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_STAY;
+    wf_plan_send(plan, WF_MESSAGE_SEAT_ORDERED, event->meta.from.id, &message.base);
+}
+
 int pool_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
               const void *after, const void *effects, struct wf_plan *plan, struct wf_error *error)
 {
@@ -79,6 +87,8 @@ int pool_plan(void *service, const void *before, const void *event, struct wf_ve
                             &done->delay);
     if (done->notice)
         notify(event, plan);
+    if (((const struct pool_event *)event)->kind == POOL_EVENT_OVERDUE)
+        answer_overdue(event, done->replaces, plan);
     if (done->plan) {
         struct exam_job job = {.kind = EXAM_JOB_PLAN,
                                .repair = done->repair,

@@ -144,7 +144,9 @@ static bool reader_is_bounded(const struct pool *pool, const struct pool_reader 
         RECORD(21 + 5 * (at), INT, pool_paper, slots[at].reader),                                  \
         RECORD(22 + 5 * (at), BOOL, pool_paper, slots[at].opened),                                 \
         RECORD(23 + 5 * (at), LONG, pool_paper, slots[at].choice),                                 \
-        RECORD(24 + 5 * (at), INT, pool_paper, slots[at].on)
+        RECORD(24 + 5 * (at), INT, pool_paper, slots[at].on),                                      \
+        RECORD(50 + 2 * (at), BOOL, pool_paper, slots[at].is_declined),                            \
+        RECORD(51 + 2 * (at), INT, pool_paper, slots[at].replaced_on)
 static const struct record_member paper_rows[] = {
     RECORD(1, TEXT, pool_paper, handle),
     RECORD(2, INT, pool_paper, round),

@@ -159,9 +159,21 @@ bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int3
     return has(paper->held, paper->held_count, reader) || has_read(pool, who, paper);
 }
 
-bool pool_is_silent(const struct pool_reader *reader, wf_date today)
+bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, wf_date today)
 {
-    return reader->missed > 0 && today < reader->silent_until;
+    return reader->missed > 0 &&
+           (pool->rules.version >= POOL_RULES_SILENT_UNTIL_ANSWER || today < reader->silent_until);
+}
+
+bool pool_has_spare_reader(const struct pool *pool, const struct pool_paper *paper, wf_date today)
+{
+    int32_t spare = 0;
+    for (const struct pool_slot *slot = paper->slots; slot < paper->slots + EXAM_PLACES; slot++)
+        spare -= slot->wanted && (slot->reader == POOL_NOBODY || slot->replaced_on == today);
+    for (int32_t i = 0; i < pool->reader_count && spare <= 0; i++)
+        spare += pool_may_read(pool, paper, i, today) && pool_room(&pool->readers[i], today) > 0 &&
+                 !pool_is_silent(pool, &pool->readers[i], today);
+    return spare > 0;
 }
 
 /* Whether a plan may move this place to another reader.  Only version 0 of the rules does so,

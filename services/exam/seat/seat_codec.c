@@ -1,6 +1,8 @@
 /* Messages -> events of a seat. */
 #include "exam_service.h"
 
+enum { DAYS_MIN = 7 }; /* of more time, so that all of its reminders lie ahead */
+
 static void decode_wanted(struct wf_payload_reader *reader, const Endorse__V1__SeatWanted *from,
                           struct seat_event *event)
 {
@@ -33,6 +35,8 @@ static void decode_ordered(struct wf_payload_reader *reader, const Endorse__V1__
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_WITHDRAW] = SEAT_EVENT_WITHDRAW,
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_LATE] = SEAT_EVENT_LATE,
         [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_RESCORED] = SEAT_EVENT_RESCORED,
+        [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_REPLACE] = SEAT_EVENT_REPLACE,
+        [ENDORSE__V1__SEAT_ORDER_KIND__SEAT_ORDER_STAY] = SEAT_EVENT_STAY,
     };
     const Endorse__V1__SeatTextReplaced *text = from->text;
     if ((size_t)from->kind >= sizeof kinds / sizeof kinds[0] ||
@@ -49,6 +53,15 @@ static void decode_ordered(struct wf_payload_reader *reader, const Endorse__V1__
                        &event->text);
     else
         exam_complain(reader, "text is missing");
+}
+
+static void decode_submitted(struct wf_payload_reader *reader,
+                             const Endorse__V1__SeatSubmitted *from, struct seat_event *event)
+{
+    event->kind = SEAT_EVENT_SUBMITTED;
+    exam_take_sheet(reader, from, &event->sheet, &event->scores);
+    PAYLOAD_FIELD(reader, event->words.feedback, seat_sheet, from, feedback);
+    PAYLOAD_FIELD(reader, event->words.committee_note, seat_sheet, from, committee_note);
 }
 
 static void decode_of_desk(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
@@ -71,9 +84,12 @@ static void decode_of_desk(struct wf_payload_reader *reader, const ProtobufCMess
         PAYLOAD_FIELD(reader, event->why, seat_act, (const Endorse__V1__SeatRecused *)payload,
                       reason);
         return;
+    case WF_MESSAGE_SEAT_TIME_TAKEN:
+        event->kind = SEAT_EVENT_TIME_TAKEN;
+        PAYLOAD_DATE(reader, event->due, (const Endorse__V1__SeatTimeTaken *)payload, due_on);
+        return;
     case WF_MESSAGE_SEAT_SUBMITTED:
-        event->kind = SEAT_EVENT_SUBMITTED;
-        exam_take_sheet(reader, (const void *)payload, &event->sheet, &event->scores);
+        decode_submitted(reader, (const void *)payload, event);
         return;
     case WF_MESSAGE_SEAT_QUESTIONED:
         event->kind = SEAT_EVENT_QUESTIONED;
@@ -98,12 +114,16 @@ static void decode_directed(struct wf_payload_reader *reader, const Endorse__V1_
         [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_ALLOW] = SEAT_EVENT_ALLOW,
         [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_DECLINE] = SEAT_EVENT_KEEP,
         [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_RESCORE] = SEAT_EVENT_RESCORE,
+        [ENDORSE__V1__SEAT_DIRECTION__SEAT_DIRECTION_GIVE_TIME] = SEAT_EVENT_GIVE_TIME,
     };
     if (!from->direction || (size_t)from->direction >= sizeof kinds / sizeof kinds[0]) {
         exam_complain(reader, "direction is missing or unknown");
         return;
     }
     event->kind = kinds[from->direction];
+    event->days = (int32_t)from->days;
+    if (event->kind == SEAT_EVENT_GIVE_TIME && event->days < DAYS_MIN)
+        exam_complain(reader, "days must be at least 7");
     PAYLOAD_FIELD(reader, event->handle, seat_directed, from, handle);
     exam_take_by(reader, from->seal, from->checked, &event->by);
 }

@@ -3,7 +3,6 @@
 
 #include "wf_grid.h"
 
-enum { KNOWN_YES = 3 };
 /* The wire's ReaderNoticeKind. */
 enum {
     NOTICE_OFFERED = 1,
@@ -12,7 +11,8 @@ enum {
     NOTICE_UNLOCKED,
     NOTICE_ANSWERED,
     NOTICE_CLOSED,
-    NOTICE_OVERDUE
+    NOTICE_OVERDUE,
+    NOTICE_EXTENDED
 };
 
 const char *seat_state_name(int state)
@@ -63,6 +63,11 @@ wf_time seat_until(const struct seat *seat)
     return seat->state == SEAT_OFFERED ? seat->respond_until : seat->due_until;
 }
 
+wf_time seat_late_at(const struct seat *seat)
+{
+    return seat_until(seat) + EXAM_DEADLINE_HOUR * WF_HOUR;
+}
+
 enum { POINTS = 4 };
 
 /* When a reminder is due; WF_NEVER if it does not apply in this state. */
@@ -86,10 +91,15 @@ static wf_time next_reminder(const struct seat *seat)
     return first;
 }
 
+static wf_time end_of_grace(const struct exam_policy *policy, const struct seat *seat)
+{
+    return seat_late_at(seat) + (seat->state == SEAT_OFFERED ? 0 : policy->grace_days * WF_DAY);
+}
+
 static wf_time end_of(const struct exam_policy *policy, const struct seat *seat)
 {
-    return seat->state == SEAT_OFFERED ? seat->respond_until
-                                       : seat->due_until + policy->grace_days * WF_DAY;
+    wf_time end = end_of_grace(policy, seat);
+    return seat->replace_at > end ? seat->replace_at : end;
 }
 
 /* When the desk's copy of the text is deleted.  This counts from locking, because counting from the
@@ -156,6 +166,8 @@ static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state
     bool refuses =
         state == SEAT_RECUSED || (state == SEAT_DECLINED && strcmp(turn->event->why, "time") != 0);
     tell(turn, is_unseen(turn->after) && !refuses ? SEAT_TOLD_IT_UNSEEN : SEAT_TOLD_IT_GONE, why);
+    if (is_unseen(turn->after) && (state == SEAT_DECLINED || state == SEAT_RECUSED))
+        turn->effects->pool = SEAT_POOL_DECLINED;
     if (state == SEAT_TAKEN_OVER)
         notify_of_end(turn);
     turn->after->state = state;
@@ -185,6 +197,20 @@ static struct wf_verdict rule_offer(const struct turn *turn)
     return wf_applied();
 }
 
+/* A paper that was begun stays with its reader until the pool has another for it.
+ * See SPEC.md, "More time". */
+static struct wf_verdict run_out(const struct turn *turn)
+{
+    struct seat *seat = turn->after;
+    if (seat->state == SEAT_OFFERED)
+        return leave(turn, SEAT_EXPIRED, "expired");
+    if (seat->state == SEAT_ACCEPTED || seat->calibration)
+        return leave(turn, SEAT_TAKEN_OVER, "taken-over");
+    seat->replace_at = turn->now + WF_DAY;
+    turn->effects->pool = SEAT_POOL_OVERDUE;
+    return wf_applied();
+}
+
 static struct wf_verdict rule_pass_time(const struct turn *turn)
 {
     struct seat *seat = turn->after;
@@ -192,8 +218,7 @@ static struct wf_verdict rule_pass_time(const struct turn *turn)
     if (seat->paused_at || seat->notice.waiting)
         return wf_ignored();
     if (turn->now >= end_of(turn->policy, seat))
-        return leave(turn, seat->state == SEAT_OFFERED ? SEAT_EXPIRED : SEAT_TAKEN_OVER,
-                     seat->state == SEAT_OFFERED ? "expired" : "taken-over");
+        return run_out(turn);
     while (next_reminder(seat) <= turn->now) {
         for (int i = 0; i < POINTS; i++)
             if (reminder_at(seat, i) <= turn->now)
@@ -279,6 +304,7 @@ static struct wf_verdict rule_submit(const struct turn *turn)
     if (reason != SEAT_BECAUSE_NONE)
         return wf_refused(reason);
     seat->sheet = sheet;
+    seat->words = turn->event->words;
     seat->correction_wanted = false;
     seat->locked_at = turn->now;
     seat->judge_at = seat->calibration ? turn->now + turn->policy->attestation_hours * WF_HOUR : 0;
@@ -305,7 +331,7 @@ static struct wf_verdict rule_know(const struct turn *turn)
     tell(turn, SEAT_TOLD_IT_KNOWN, "");
     if (!seat->calibration || seat->state != SEAT_SUBMITTED)
         return wf_applied();
-    if (seat->known != KNOWN_YES)
+    if (seat->known != EXAM_KNOWN_YES)
         return seat->asked_at ? wf_applied() : judge(turn);
     tell_pool(turn, SEAT_CALIBRATION_GONE);
     return end(turn, SEAT_SET_ASIDE);
@@ -529,7 +555,7 @@ static struct wf_verdict rule_remind(const struct turn *turn)
     if (seat->reminded_at / WF_DAY == turn->now / WF_DAY)
         return wf_refused(SEAT_BECAUSE_REMINDED);
     seat->reminded_at = turn->now;
-    notify(turn, turn->now >= seat->due_until ? NOTICE_OVERDUE : NOTICE_REMINDER);
+    notify(turn, turn->now >= seat_late_at(seat) ? NOTICE_OVERDUE : NOTICE_REMINDER);
     return wf_applied();
 }
 
@@ -540,6 +566,60 @@ static struct wf_verdict rule_take_back(const struct turn *turn)
         return wf_refused(reason);
     turn->effects->notice = NOTICE_CLOSED;
     return leave(turn, SEAT_TAKEN_OVER, "taken-back");
+}
+
+/* ---- more time.  See SPEC.md, "More time" ---- */
+
+static void extend(struct seat *seat, wf_time longer)
+{
+    if (seat->state == SEAT_OFFERED)
+        seat->respond_until += longer;
+    seat->due_until += longer;
+    seat->reminders = 0;
+    seat->points_passed = 0;
+}
+
+/* The desk has counted the week, and already shows the new day. */
+static struct wf_verdict rule_take_time(const struct turn *turn)
+{
+    wf_time longer = (turn->event->due + 1) * WF_DAY - turn->after->due_until;
+    if (longer <= 0)
+        return wf_ignored();
+    extend(turn->after, longer);
+    return wf_applied();
+}
+
+static struct wf_verdict rule_give_time(const struct turn *turn)
+{
+    struct seat *seat = turn->after;
+    uint16_t reason = why_not_theirs(turn);
+    if (reason)
+        return wf_refused(reason);
+    wf_time lost = exam_end_of_day(turn->now, 0) - seat_until(seat);
+    extend(seat, (lost > 0 ? lost : 0) + turn->event->days * WF_DAY);
+    notify(turn, NOTICE_EXTENDED);
+    return wf_applied();
+}
+
+/* The seat may have got more time, or a pause, while the pool's answer was on its way. */
+static bool is_still_overdue(const struct turn *turn)
+{
+    const struct seat *seat = turn->after;
+    return !seat->paused_at && !seat->notice.waiting &&
+           turn->now >= end_of_grace(turn->policy, seat);
+}
+
+static struct wf_verdict rule_replace(const struct turn *turn)
+{
+    return is_still_overdue(turn) ? leave(turn, SEAT_TAKEN_OVER, "taken-over") : wf_ignored();
+}
+
+static struct wf_verdict rule_stay(const struct turn *turn)
+{
+    if (!is_still_overdue(turn) || turn->after->overdue_at)
+        return wf_ignored();
+    turn->after->overdue_at = turn->now;
+    return wf_applied();
 }
 
 /* ---- the grid ---- */
@@ -595,6 +675,8 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
     struct turn turn = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
     struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
+    if (next.overdue_at && (next.state != SEAT_OPENED || !is_still_overdue(&turn)))
+        next.overdue_at = 0;
     if (verdict.step == WF_APPLIED) {
         *(struct seat *)after = next;
         *(struct seat_effects *)effects = done;

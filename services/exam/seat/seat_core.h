@@ -41,7 +41,9 @@ struct seat {
     struct adjudicate_pack pack;
     uint32_t text_version;
     wf_time offered_at;
-    wf_time respond_until, due_until; /* first instants that are too late */
+    wf_time respond_until, due_until; /* midnight UTC after the named days */
+    wf_time replace_at;               /* when to ask the pool again for another reader */
+    wf_time overdue_at;               /* since when it stays only because there is none; or 0 */
     int32_t reminders;                /* sent */
     uint32_t points_passed;           /* bit per reminder point, sent or not */
     wf_time paused_at;                /* 0: not paused */
@@ -57,6 +59,7 @@ struct seat {
     bool is_left_out; /* no sheet of it counts, which its reader must not notice */
     int32_t known;    /* proto enum WriterKnown */
     struct exam_sheet sheet;
+    struct exam_words words;
 };
 
 struct seat_event {
@@ -75,6 +78,10 @@ struct seat_event {
     /* For a submitted sheet: */
     struct exam_scores scores;
     struct exam_sheet sheet; /* its points are not filled yet */
+    struct exam_words words;
+    /* For more time: */
+    wf_date due;  /* that the reader took */
+    int32_t days; /* that the chief reader gives */
     /* For declining, stepping back, closing, and setting aside: */
     char why[EXAM_WHY_MAX + 1];
     char prompt[EXAM_NAME_MAX + 1]; /* whose answer identifies someone */
@@ -106,6 +113,8 @@ enum seat_desk {
     SEAT_DESK_CORRECTION,
     SEAT_DESK_ANSWER /* the answer is in `why` */
 };
+/* What the pool hears of any seat. */
+enum seat_pool { SEAT_POOL_NOTHING = 0, SEAT_POOL_OVERDUE, SEAT_POOL_DECLINED };
 /* What the pool hears of a calibration. */
 enum seat_calibration {
     SEAT_CALIBRATION_NOTHING = 0,
@@ -119,6 +128,7 @@ struct seat_effects {
     enum seat_told told;
     int32_t notice; /* proto enum ReaderNoticeKind; 0: none */
     enum seat_calibration calibration;
+    enum seat_pool pool;
     char why[EXAM_WHY_MAX + 1];
 };
 
@@ -133,7 +143,9 @@ bool seat_is_live(const struct seat *seat);
 bool seat_is_asking(const struct seat *seat);
 /* Its sheet can no longer be unlocked. */
 bool seat_is_final(const struct seat *seat);
-/* The first instant that is too late to answer the offer, or else to lock the sheet. */
+/* Midnight UTC after the named day to answer the offer, or else to lock the sheet. */
 wf_time seat_until(const struct seat *seat);
+/* The first instant that is too late for that. */
+wf_time seat_late_at(const struct seat *seat);
 
 #endif

@@ -15,11 +15,35 @@ static void last_day(wf_time until, char text[static WF_DATE_TEXT])
     wf_date_format(wf_time_to_utc_date(until - 1), text);
 }
 
+struct pass_rule {
+    Endorse__V1__PassRule message;
+    Endorse__V1__CriterionRule criteria[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
+};
+
+static Endorse__V1__PassRule *pass_rule_of(const struct adjudicate_pack *pack,
+                                           struct pass_rule *rule)
+{
+    endorse__v1__pass_rule__init(&rule->message);
+    for (int32_t i = 0; i < pack->criteria_count; i++) {
+        endorse__v1__criterion_rule__init(&rule->criteria[i]);
+        rule->criteria[i].criterion = (char *)pack->criteria[i].name;
+        rule->criteria[i].weight = pack->criteria[i].weight;
+        rule->criteria[i].floor = pack->criteria[i].floor;
+        rule->rows[i] = &rule->criteria[i];
+    }
+    rule->message.pass_percent = pack->pass_percent;
+    rule->message.total_max = pack->total_most;
+    rule->message.criteria = rule->rows;
+    rule->message.n_criteria = (size_t)pack->criteria_count;
+    return &rule->message;
+}
+
 static void offer(const struct outgoing *out)
 {
     const struct exam_text *text = &out->event->text;
     char respond_by[WF_DATE_TEXT], due[WF_DATE_TEXT];
     Endorse__V1__SeatOffered message = ENDORSE__V1__SEAT_OFFERED__INIT;
+    struct pass_rule rule;
     last_day(out->after->respond_until, respond_by);
     last_day(out->after->due_until, due);
     message.reader = (char *)out->after->reader;
@@ -31,6 +55,7 @@ static void offer(const struct outgoing *out)
     message.sealed_key = exam_aside_key(out->plan);
     message.respond_by_on = respond_by;
     message.due_on = due;
+    message.pass_rule = pass_rule_of(&out->after->pack, &rule);
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_OFFERED, out->code, &message.base);
 }
 
@@ -128,6 +153,7 @@ static void tell_paper(const struct outgoing *out)
     if (out->effects->told == SEAT_TOLD_IT_SUBMITTED) {
         fill_sheet(out->after, &sheet, scores, rows, comments);
         message.sheet = &sheet;
+        message.has_feedback = out->after->words.feedback[0] != '\0';
     }
     wf_plan_send(out->plan, WF_MESSAGE_SEAT_TOLD, out->after->handle, &message.base);
 }
@@ -157,10 +183,16 @@ static void tell_pool(const struct outgoing *out)
         message.notice = &notice;
         wf_plan_send(out->plan, WF_MESSAGE_READER_TOLD, EXAM_POOL, &message.base);
     }
+    message.notice = NULL;
+    message.handle = (char *)out->after->handle;
+    if (out->effects->pool != SEAT_POOL_NOTHING) {
+        message.kind = out->effects->pool == SEAT_POOL_OVERDUE
+                           ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE
+                           : ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_DECLINED;
+        wf_plan_send(out->plan, WF_MESSAGE_READER_TOLD, EXAM_POOL, &message.base);
+    }
     if (out->effects->calibration != SEAT_CALIBRATION_NOTHING) {
         message.kind = calibrations[out->effects->calibration];
-        message.notice = NULL;
-        message.handle = (char *)out->after->handle;
         message.within = out->effects->calibration == SEAT_CALIBRATION_WITHIN;
         wf_plan_send(out->plan, WF_MESSAGE_READER_TOLD, EXAM_POOL, &message.base);
     }

@@ -162,6 +162,7 @@ static const struct record_member exam[] = {
     RECORD(38, TEXT, application_exam, venue.place),
     RECORD(39, TEXT, application_exam, sitting_form),
     RECORD(45, INT, application_exam, pass_percent),
+    RECORD(46, INT, application_exam, admitted_from),
 };
 static const struct record_member attempt[] = {
     RECORD(1, INT, application_attempt, number),
@@ -199,6 +200,12 @@ static const struct record_member absence[] = {
 static const struct record_member feedback[] = {
     RECORD(1, TEXT, application_feedback, paper),
     RECORD(2, INT, application_feedback, pass_percent),
+};
+static const struct record_member written_feedback[] = {
+    RECORD(1, TEXT, application_written_feedback, paper),
+    RECORD(2, BOOL, application_written_feedback, is_sent),
+    RECORD(3, BOOL, application_written_feedback, replaces),
+    RECORD(4, TEXT, application_written_feedback, text),
 };
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),
@@ -416,6 +423,9 @@ void application_write(const void *state, struct wf_fields *fields)
         record_write_field(RECORD_TABLE(exam), "exam", sitting, fields);
     if (application->feedback.paper[0])
         record_write_field(RECORD_TABLE(feedback), "feedback", &application->feedback, fields);
+    if (application->written_feedback.paper[0])
+        record_write_field(RECORD_TABLE(written_feedback), "written-feedback",
+                           &application->written_feedback, fields);
     if (application->exam_here.attempt > 0)
         record_write_field(RECORD_TABLE(exam), "exam-here", &application->exam_here, fields);
     (application_is_folded(state) ? record_fold_collections : record_write_collections)(
@@ -423,19 +433,17 @@ void application_write(const void *state, struct wf_fields *fields)
     wf_fields_sort(fields);
 }
 
-static int read_ruling(const struct wf_fields *fields, const char *name,
-                       struct application_ruling *into, struct wf_error *error)
+static int read_optional(const struct wf_fields *fields, const char *name,
+                         struct record_table table, void *into, struct wf_error *error)
 {
     const struct wf_field *field = wf_fields_find(fields, name);
-    return field ? record_read(RECORD_TABLE(ruling), field->value, into, error) : 0;
+    return field ? record_read(table, field->value, into, error) : 0;
 }
 
 int application_read(const struct wf_fields *fields, void *state, struct wf_error *error)
 {
     const struct wf_field *head_field = wf_fields_find(fields, "head");
     const struct wf_field *exam_field = wf_fields_find(fields, "exam");
-    const struct wf_field *read = wf_fields_find(fields, "feedback");
-    const struct wf_field *here = wf_fields_find(fields, "exam-here");
     struct application_state *application = state;
     if (fields->count == 0)
         return 0;
@@ -443,13 +451,14 @@ int application_read(const struct wf_fields *fields, void *state, struct wf_erro
         return wf_fail(error, WF_BROKEN, "application has fields but no head");
     if (record_read(RECORD_TABLE(head), head_field->value, state, error) < 0 ||
         record_read(RECORD_TABLE(exam), exam_field ? exam_field->value : (struct wf_bytes){0},
-                    &application->exam, error) < 0 ||
-        (read &&
-         record_read(RECORD_TABLE(feedback), read->value, &application->feedback, error) < 0) ||
-        (here && record_read(RECORD_TABLE(exam), here->value, &application->exam_here, error) < 0))
+                    &application->exam, error) < 0)
         return -1;
-    if (read_ruling(fields, "ruling", &application->ruling, error) < 0 ||
-        read_ruling(fields, "pending", &application->pending.ruling, error) < 0)
+    if (read_optional(fields, "feedback", RECORD_TABLE(feedback), &application->feedback, error) ||
+        read_optional(fields, "written-feedback", RECORD_TABLE(written_feedback),
+                      &application->written_feedback, error) ||
+        read_optional(fields, "exam-here", RECORD_TABLE(exam), &application->exam_here, error) ||
+        read_optional(fields, "ruling", RECORD_TABLE(ruling), &application->ruling, error) ||
+        read_optional(fields, "pending", RECORD_TABLE(ruling), &application->pending.ruling, error))
         return -1;
     return record_read_collections(collections, COLLECTIONS, fields, state, error);
 }

@@ -693,6 +693,7 @@ static struct wf_verdict take_event(struct application_work *work)
         application_tell_opposed(work);
         application_update_notices(work);
         application_update_exam_waits(work);
+        application_update_written_feedback(work);
     }
     verdict = application_follow_up(work, verdict);
     if (!is_tick || application_next_staff_timer(work->after) > work->now)

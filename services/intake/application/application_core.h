@@ -8,6 +8,7 @@
 #include "intake_outcome.h"
 #include "intake_policy.h"
 #include "sanction.h"
+#include "wf_exam_feedback.h"
 #include "wf_lists.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
@@ -153,10 +154,11 @@ struct application_exam {
     char form[EXAM_FORM + 1];         /* of the essays, which may be an earlier attempt's */
     char sitting_form[EXAM_FORM + 1]; /* chosen at scheduling; empty: the essays name it */
     wf_date retake_from, retake_on;
-    int32_t retake_parts; /* a bit for each part of the requested retake */
-    int32_t appeals;      /* a bit for each kind of appeal that was used */
-    uint32_t resolution;  /* counts the results of part two; 0: none yet */
-    wf_date resolved_on;  /* day of the latest result; WF_NO_DATE: not known */
+    wf_date admitted_from; /* an earlier day than retake_from that staff allowed; 0: none */
+    int32_t retake_parts;  /* a bit for each part of the requested retake */
+    int32_t appeals;       /* a bit for each kind of appeal that was used */
+    uint32_t resolution;   /* counts the results of part two; 0: none yet */
+    wf_date resolved_on;   /* day of the latest result; WF_NO_DATE: not known */
     int32_t score_hundredths, most;
     int32_t pass_percent; /* by which the paper was judged; 0: not known */
     int32_t criterion_count, comment_count;
@@ -222,6 +224,14 @@ struct application_feedback {
     int32_t criterion_count, comment_count;
     struct application_criterion criteria[EXAM_CRITERIA];
     struct application_comment comments[EXAM_COMMENTS];
+};
+
+/* The chief reader's text about the paper that got one last.  See SPEC-exam.md, "Written feedback". */
+struct application_written_feedback {
+    char paper[EXAM_HANDLE + 1];
+    bool is_sent;  /* to the examinee */
+    bool replaces; /* they have an earlier text about this paper */
+    char text[WF_SEALED_MAX(WF_EDITED_FEEDBACK_MAX) + 1];
 };
 
 /* Whether the exam was taken elsewhere and only recorded here.  It then has no ID and no scores. */
@@ -485,6 +495,7 @@ union application_content {
     struct application_retake {
         int32_t part;
         wf_date requested_on, sitting_on;
+        bool has_reason; /* for a sitting before the wait is over */
     } retake;
     struct application_appeal {
         char exam[WF_ID_MAX + 1];
@@ -500,6 +511,7 @@ union application_content {
         struct application_criterion criteria[EXAM_CRITERIA];
         struct application_comment comments[EXAM_COMMENTS];
     } paper_result;
+    struct application_written_feedback written_feedback;
 };
 
 struct application_event {
@@ -648,6 +660,7 @@ struct application_state {
     wf_date ratings_removed_on, removed_on;  /* when each was deleted; 0: still kept */
     struct application_exam exam;
     struct application_feedback feedback; /* of the earlier attempt that was read last */
+    struct application_written_feedback written_feedback;
     struct application_exam exam_here; /* as it was before a result from elsewhere was recorded */
     struct application_attempts attempts; /* those before the current one */
     /* The first day of the edition at registration.  Rules that later editions set only for new
@@ -727,6 +740,7 @@ enum application_mail_id {
     X(EXAM_AMENDED, "application-exam-amended")                                                    \
     X(EXAM_CALLED_OFF, "application-exam-called-off")                                              \
     X(EXAM_FEEDBACK, "exam-feedback")                                                              \
+    X(WRITTEN_FEEDBACK, "exam-written-feedback")                                                   \
     X(ENDORSED, "application-endorsed")                                                            \
     X(EMERGING, "application-emerging")                                                            \
     X(EMERGING_ENDED, "application-emerging-ended")                                                \

@@ -369,6 +369,7 @@ DECODING(retake, RetakeRequested)
     is->retake.part = from->part;
     PAYLOAD_DATE(reader, is->retake.requested_on, from, requested_on);
     PAYLOAD_DATE(reader, is->retake.sitting_on, from, sitting_on);
+    is->retake.has_reason = from->reason[0];
 }
 DECODING(appeal, AppealRequested)
 {
@@ -395,6 +396,12 @@ DECODING(paper_result, PaperResult)
         PAYLOAD_TEXT(reader, result->comments[i].code, from, comments[i]);
         result->comment_count++;
     }
+}
+
+DECODING(paper_feedback, PaperFeedback)
+{
+    PAYLOAD_TEXT(reader, is->written_feedback.paper, from, handle);
+    PAYLOAD_TEXT(reader, is->written_feedback.text, from, text);
 }
 
 /* Corrections: what is taken back, and why. */
@@ -527,6 +534,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_RETAKE_REQUESTED] = {APPLICATION_EVENT_EXAM_RETAKE, decode_retake},
     [WF_MESSAGE_APPEAL_REQUESTED] = {APPLICATION_EVENT_EXAM_APPEAL, decode_appeal},
     [WF_MESSAGE_SANDBOX_SCORED] = {APPLICATION_EVENT_PAPER_RESULT, decode_paper_result},
+    [WF_MESSAGE_PAPER_FEEDBACK] = {APPLICATION_EVENT_PAPER_FEEDBACK, decode_paper_feedback},
     [WF_MESSAGE_PAPER_RESULT] = {APPLICATION_EVENT_PAPER_RESULT, decode_paper_result},
     [WF_MESSAGE_APPLICATION_FEE_WITHDRAWN] = {APPLICATION_EVENT_FEE_WITHDRAWN,
                                               decode_fee_withdrawn},

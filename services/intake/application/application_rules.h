@@ -64,6 +64,10 @@ application_rule_f application_rule_exam_scheduled, application_rule_tick_exam,
 /* Runs after each step.  Stops the deadline while the examinee waits for a result, and notes when
  * each wait began. */
 void application_update_exam_waits(struct application_work *work);
+/* application_written_feedback_core.c */
+application_rule_f application_rule_paper_feedback;
+/* Mails the feedback once the examinee has its paper's result, and drops it with that paper. */
+void application_update_written_feedback(struct application_work *work);
 /* Queues the letter about a new reading of the essays.  `news` has bits of enum exam_news, and
  * `called_off` is the day of a retake that is no longer needed, or WF_NO_DATE. */
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);

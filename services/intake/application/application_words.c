@@ -324,6 +324,9 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
     case APPLICATION_EVENT_EXAM_APPEAL:
         wf_buffer_text(out, TEXT_EXAM_APPEAL);
         break;
+    case APPLICATION_EVENT_PAPER_FEEDBACK:
+        wf_buffer_text(out, TEXT_PAPER_FEEDBACK);
+        break;
     case APPLICATION_EVENT_PAPER_RESULT:
         wf_buffer_text(out, is->paper_result.resolution ? TEXT_PAPER_RESULT : TEXT_PAPER_NEWS);
         break;

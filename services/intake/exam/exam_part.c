@@ -46,6 +46,7 @@ static const struct intake_machine machines[] = {
 static const struct wf_handler handlers[] = {
     {WF_MESSAGE_CHECK_DONE, .seal = operator_seal_check},
     {WF_MESSAGE_CHECK_ENTERED, .seal = operator_seal_check},
+    {WF_MESSAGE_FEEDBACK_APPROVED, .seal = office_seal_for_applicant},
     {WF_MESSAGE_READER_AMENDED, .seal = operator_seal_act},
     {WF_MESSAGE_READER_DETAILS_SET, .seal = reader_knows_seal},
     {0},

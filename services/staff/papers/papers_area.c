@@ -8,6 +8,7 @@ static const struct kind {
      TEXT_CORRECTION_DETAIL},
     {"reader", TEXT_READER_TAB, TEXT_READER_ONE, TEXT_READER_MANY, TEXT_READER_DETAIL},
     {"late", TEXT_LATE_TAB, TEXT_LATE_ONE, TEXT_LATE_MANY, TEXT_LATE_DETAIL},
+    {"overdue", TEXT_OVERDUE_TAB, TEXT_OVERDUE_ONE, TEXT_OVERDUE_MANY, TEXT_OVERDUE_DETAIL},
     {"answer", TEXT_ANSWER_TAB, TEXT_ANSWER_ONE, TEXT_ANSWER_MANY, TEXT_ANSWER_DETAIL},
     {"short", TEXT_SHORT_TAB, TEXT_SHORT_ONE, TEXT_SHORT_MANY, TEXT_SHORT_DETAIL},
     {"committee", TEXT_COMMITTEE_TAB, TEXT_COMMITTEE_ONE, TEXT_COMMITTEE_MANY,
@@ -15,6 +16,8 @@ static const struct kind {
     {"gate", TEXT_GATE_TAB, TEXT_GATE_ONE, TEXT_GATE_MANY, TEXT_GATE_DETAIL},
     {"hold", TEXT_HOLD_TAB, TEXT_HOLD_ONE, TEXT_HOLD_MANY, TEXT_HOLD_DETAIL},
     {"redactor", TEXT_REDACTOR_TAB, TEXT_REDACTOR_ONE, TEXT_REDACTOR_MANY, TEXT_REDACTOR_DETAIL},
+    {"feedback", TEXT_FEEDBACK_TAB, TEXT_FEEDBACK_ONE, TEXT_FEEDBACK_MANY, TEXT_FEEDBACK_DETAIL},
+    {"edited", .tab = TEXT_EDITED_TAB}, /* It waits for nothing, so it has no line on Today. */
 };
 
 static int64_t count_of(const json_t *list, const char *kind)
@@ -44,7 +47,7 @@ static void add_line(struct page *page, const json_t *list, const struct kind *k
 {
     int64_t count = count_of(list, kind->word),
             news = wf_number_in(json_object_get(list, kind->word), "news");
-    if (count)
+    if (count && kind->one)
         staff_todo(page, &(struct staff_todo){.key = page_format(page, "papers/%s/%lld", kind->word,
                                                                  (long long)news),
                                               .title = wf_counted(count, kind->one, kind->many),
@@ -85,6 +88,7 @@ static const struct staff_route routes[] = {
     {STAFF_GET, "/A/papers/{}", STAFF_CHIEF_READER, papers_show},
     {STAFF_POST, "/A/papers/{}", STAFF_CHIEF_READER, papers_direct},
     {STAFF_POST, "/A/papers/{}/committee", STAFF_CHIEF_READER, papers_call},
+    STAFF_GET_AND_POST("/A/papers/{}/feedback", STAFF_CHIEF_READER, papers_feedback),
     {STAFF_GET, "/A/committee", STAFF_BLIND, committee_list},
     {STAFF_GET, "/A/committee/{}", STAFF_BLIND, committee_show},
     {STAFF_POST, "/A/committee/{}", STAFF_BLIND, committee_show},

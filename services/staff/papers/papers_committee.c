@@ -94,6 +94,15 @@ static void add_text(struct page *page, json_t *paper)
     wf_put(paper, "prompts", answered);
 }
 
+/* This must come before the sheets are sorted, since intake answers in their first order. */
+static void add_words(struct page *page, json_t *paper)
+{
+    const json_t *opened = json_object_get(papers_ask_words(page, paper, false), "sheets");
+    json_t *sheets = json_object_get(paper, "sheets");
+    for (size_t i = 0; i < json_array_size(opened); i++)
+        (void)json_object_update(json_array_get(sheets, i), json_array_get(opened, i));
+}
+
 void committee_show(struct page *page)
 {
     json_auto_t *paper = papers_ask_one(page, "sheets");
@@ -111,6 +120,7 @@ void committee_show(struct page *page)
     if (wf_flag_in(paper, "is_mine")) {
         (void)json_object_update_new(paper, json_deep_copy(form));
         add_text(page, paper);
+        add_words(page, paper);
         add_scores(page, paper);
     }
     page_show(page, "committee_paper.html", wf_text_in(paper, "paper"), json_incref(paper));

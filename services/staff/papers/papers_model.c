@@ -88,3 +88,22 @@ json_t *papers_ask_one(struct page *page, const char *view)
     wf_put_flag(paper, "narrow", true);
     return paper;
 }
+
+json_t *papers_ask_words(struct page *page, const json_t *paper, bool marks_names)
+{
+    return page_ask(page, WF_MESSAGE_PAPER_TEXT_READ, "intake",
+                    json_pack("{s:s s:s s:s s:O s:s s:b}", "view", "feedback", "handle", page->id,
+                              "ticket", wf_text_in(paper, "ticket"), "sheets",
+                              json_object_get(paper, "sheets"), "edited",
+                              wf_text_in(paper, "edited"), "marksNames", marks_names));
+}
+
+const json_t *papers_ask_form(struct page *page, const json_t *paper)
+{
+    struct page_call call = {
+        .message = WF_MESSAGE_PAPER_TEXT_READ,
+        .to = "intake",
+        .data = json_pack("{s:s s:s}", "view", "form", "form", wf_text_in(paper, "examForm")),
+        .is_optional = true};
+    return page_query(page, &call)->json;
+}

@@ -16,24 +16,14 @@ void papers_list(struct page *page)
     page_show(page, "papers_list.html", TEXT_PAPERS, list);
 }
 
-/* A form whose file was removed has only its name. */
-static const char *form_title(struct page *page, const char *name)
-{
-    struct page_call call = {.message = WF_MESSAGE_PAPER_TEXT_READ,
-                             .to = "intake",
-                             .data = json_pack("{s:s s:s}", "view", "form", "form", name),
-                             .is_optional = true};
-    const char *title = wf_text_in(page_query(page, &call)->json, "title");
-    return title[0] ? title : name;
-}
-
 void papers_show(struct page *page)
 {
     json_t *paper = papers_ask_one(page, "one");
     if (!paper)
         return;
     const char *language = wf_text_in(paper, "language");
-    wf_put_text(paper, "form_title", form_title(page, wf_text_in(paper, "examForm")));
+    const char *title = wf_text_in(papers_ask_form(page, paper), "title");
+    wf_put_text(paper, "form_title", title[0] ? title : wf_text_in(paper, "examForm"));
     wf_put_text(paper, "language_name", wf_label("language", language, language));
     page_show(page, "papers_paper.html", page_format(page, "%s", wf_text_in(paper, "paper")),
               paper);
@@ -55,13 +45,17 @@ void papers_direct(struct page *page)
                       [DIRECTION(TAKE_BACK)] = {"take-back", TEXT_TAKEN_BACK},
                       [DIRECTION(ALLOW)] = {"allow", TEXT_ALLOWED},
                       [DIRECTION(DECLINE)] = {"decline", TEXT_DECLINED},
-                      [DIRECTION(RESCORE)] = {"rescore", TEXT_RESCORED}};
+                      [DIRECTION(RESCORE)] = {"rescore", TEXT_RESCORED},
+                      [DIRECTION(GIVE_TIME)] = {"give-time", TEXT_TIME_GIVEN}};
     Endorse__V1__SeatDirected directed = ENDORSE__V1__SEAT_DIRECTED__INIT;
     const char *code = page_field(page, "code");
     directed.handle = (char *)page->id;
     for (unsigned i = 1; i < G_N_ELEMENTS(directions); i++)
         if (strcmp(directions[i].word, page_field(page, "do")) == 0)
             directed.direction = i;
+    if (directed.direction == DIRECTION(GIVE_TIME))
+        directed.days =
+            7 * (uint32_t)CLAMP(g_ascii_digit_value(page_field(page, "weeks")[0]), 1, 9);
     if (!directed.direction || !wf_id_is_valid(code))
         page_problem(page, NULL, TEXT_USE_BUTTONS);
     act(page,

@@ -50,6 +50,15 @@ static void read_sitting(struct staff_form *form, const struct staff_row *row)
 const struct staff_field sitting_field = {read_sitting, "date", .is_short = true};
 const struct staff_field venue_field = {staff_read_text, .input = "text"};
 
+/* The Record keeps it too. */
+static void read_early_reason(struct staff_form *form, const struct staff_row *row)
+{
+    staff_read_text(form, row);
+    if (page_field(form->page, row->name)[0])
+        form->reason = page_field(form->page, row->name);
+}
+static const struct staff_field early_reason_field = {read_early_reason, .input = "text"};
+
 static void read_score(struct staff_form *form, const struct staff_row *row)
 {
     const char *typed = staff_typed(form, row, WORD_MOST);

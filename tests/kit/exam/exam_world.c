@@ -230,6 +230,15 @@ static void tell_pool(struct exam_world *world, int at, const struct seat_effect
     send(world, WORLD_SEAT, at, WORLD_POOL, 0, told);
 }
 
+static void ask_pool(struct exam_world *world, int at, enum seat_pool what)
+{
+    struct pool_event *told = exam_world_event(WORLD_POOL);
+    told->kind = what == SEAT_POOL_OVERDUE ? POOL_EVENT_OVERDUE : POOL_EVENT_DECLINED;
+    memcpy(told->reader, world->seats[at].reader, sizeof told->reader);
+    memcpy(told->handle, world->seats[at].handle, sizeof told->handle);
+    send(world, WORLD_SEAT, at, WORLD_POOL, 0, told);
+}
+
 static void follow_desk(enum world_text *text, const struct seat_event *event, enum seat_desk told)
 {
     if (told == SEAT_DESK_CLOSED)
@@ -270,6 +279,8 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
     if ((event->kind == SEAT_EVENT_CLOSE || event->kind == SEAT_EVENT_ASIDE) &&
         !is_cause(event->why))
         world->broken = "a reader lost a paper without cause";
+    if (done->pool != SEAT_POOL_NOTHING)
+        ask_pool(world, at, done->pool);
     tell_pool(world, at, done);
     if (done->told == SEAT_TOLD_NOTHING)
         return;
@@ -289,6 +300,11 @@ static void after_pool(struct exam_world *world, const struct pool_event *event,
 {
     static const char *const whys[] = {"", "conflict", "unqualified", "moved", "left", "avoids"};
     const struct pool *pool = world->pool;
+    if (event->kind == POOL_EVENT_OVERDUE) {
+        struct seat_event *answer = exam_world_event(WORLD_SEAT);
+        answer->kind = done->replaces ? SEAT_EVENT_REPLACE : SEAT_EVENT_STAY;
+        send(world, WORLD_POOL, 0, WORLD_SEAT, seat_at(world, event->meta.from.id), answer);
+    }
     for (int32_t at = 0; at < pool->paper_count; at++) {
         const struct pool_paper *paper = &pool->papers[at];
         if (!done->chosen[at])
@@ -385,7 +401,8 @@ static struct wf_verdict give_once(struct exam_world *world, enum world_kind to,
 }
 
 /* The runtime's gates drop what comes again.  Should one not, there is still no second seat, order, choice or
- * result.  The pool may plan once more; a seat may pass a question on again, which its paper then drops. */
+ * result.  The pool may plan once more; a seat may pass a question on again, which its paper then drops; and the pool
+ * answers an overdue seat again. */
 static void give_again(struct exam_world *world, enum world_kind to, int at, void *event)
 {
     struct world_message **end = world->last;
@@ -393,7 +410,8 @@ static void give_again(struct exam_world *world, enum world_kind to, int at, voi
     (void)give_once(world, to, at, event);
     bool twice = world->released != released;
     for (struct world_message *sent = *end; sent; sent = sent->next)
-        twice = twice || (sent->to != WORLD_POOL && sent->from != WORLD_SEAT);
+        twice = twice || (sent->to != WORLD_POOL && sent->from != WORLD_SEAT &&
+                          (sent->from != WORLD_POOL || sent->to != WORLD_SEAT));
     if (twice && !world->broken)
         world->broken = "what came twice was acted on twice";
 }

@@ -94,6 +94,10 @@ static struct wf_bytes pack_told(struct wf_pool *pool, const struct pool_event *
                 : event->told == POOL_TOLD_OPENED
                     ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OPENED
                     : ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_GONE;
+    if (event->kind == POOL_EVENT_OVERDUE)
+        told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE;
+    if (event->kind == POOL_EVENT_DECLINED)
+        told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_DECLINED;
     told.within = event->told == POOL_TOLD_WITHIN;
     told.reader = (char *)(uintptr_t)event->reader;
     told.handle = (char *)(uintptr_t)event->handle;
@@ -130,6 +134,8 @@ static struct wf_bytes pack_event(struct wf_pool *pool, const struct pool_event 
         *message = WF_MESSAGE_TICK;
         return (struct wf_bytes){0};
     case POOL_EVENT_CALIBRATION:
+    case POOL_EVENT_OVERDUE:
+    case POOL_EVENT_DECLINED:
         *message = WF_MESSAGE_READER_TOLD;
         return pack_told(pool, event);
     case POOL_EVENT_NOTICE:

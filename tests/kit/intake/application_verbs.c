@@ -355,6 +355,7 @@ static void verb_retake(const struct words *words, struct application_event *eve
     event->is.retake.part = atoi(word_or(words, 1, "2"));
     event->is.retake.requested_on = date_or_none(word_or(words, 2, "2026-03-02"));
     event->is.retake.sitting_on = date_or_none(word_or(words, 3, "2027-03-02"));
+    event->is.retake.has_reason = words->count > 4;
 }
 /* appeal <exam> clerical|rescore */
 static void verb_appeal(const struct words *words, struct application_event *event)
@@ -378,6 +379,15 @@ static void verb_result(const struct words *words, struct application_event *eve
     if (strcmp(word_or(words, 2, ""), "itemized") == 0)
         result->criteria[result->criterion_count++] =
             (struct application_criterion){"trait1", 350, 5};
+}
+/* feedback <exam> <text>; "-" withdraws it */
+static void verb_feedback(const struct words *words, struct application_event *event)
+{
+    struct application_written_feedback *feedback = &event->is.written_feedback;
+    event->kind = APPLICATION_EVENT_PAPER_FEEDBACK;
+    (void)snprintf(feedback->paper, sizeof feedback->paper, "H%.20s", word_or(words, 1, "ex1"));
+    if (strcmp(word_or(words, 2, ""), "-") != 0)
+        (void)snprintf(feedback->text, sizeof feedback->text, "%.20s", word_or(words, 2, "first"));
 }
 /* report <request> <state> <not enough> <rater> <valid until> */
 static void verb_report(const struct words *words, struct application_event *event)
@@ -847,6 +857,7 @@ static const struct {
     {"retake", verb_retake, false},
     {"appeal", verb_appeal, false},
     {"result", verb_result, true},
+    {"feedback", verb_feedback, true},
     {"report", verb_report, true},
     {"member", verb_member, true},
     {"sanction", verb_sanction, true},

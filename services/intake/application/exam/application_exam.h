@@ -13,6 +13,17 @@ enum {
 /* After so many days, a missing part or a held result is late, and a paper or an appeal is slow.  Both are assumed. */
 enum { EXAM_LATE_DAYS = 14, EXAM_SLOW_DAYS = 42 };
 
+/* So many days before the wait is over, staff can admit someone to a retake. */
+enum { EXAM_EARLY_DAYS = 30 };
+
+/* The first day for a retake, or WF_NO_DATE.  An admission ends if a correction moves the wait too far. */
+static inline wf_date exam_first_retake_day(const struct application_exam *exam)
+{
+    bool is_admitted = exam->admitted_from && exam->admitted_from < exam->retake_from &&
+                       exam->admitted_from + EXAM_EARLY_DAYS >= exam->retake_from;
+    return is_admitted ? exam->admitted_from : exam->retake_from;
+}
+
 static inline bool exam_is_under_way(const struct application_exam *exam)
 {
     return exam->step == EXAM_SCHEDULED || exam->step == EXAM_SCORING;

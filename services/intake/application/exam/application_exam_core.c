@@ -105,7 +105,7 @@ static void call_off_request(struct application_work *work)
     if (exam->retake_on != WF_NO_DATE)
         application_mail(work, APPLICATION_MAIL_EXAM_CALLED_OFF, exam->retake_on);
     exam->retake_on = WF_NO_DATE;
-    exam->retake_parts = 0;
+    exam->retake_parts = exam->admitted_from = 0;
 }
 
 /* ---- the form of a sitting ---- */
@@ -183,7 +183,7 @@ static enum application_reason_id may_sit(const struct application_work *work,
         wish->on > application_today(work))
         return APPLICATION_REASON_APPEAL_OPEN;
     if (exam->step != EXAM_FAILED && exam->parts && exam->retake_from != WF_NO_DATE &&
-        wish->on < exam->retake_from)
+        wish->on < exam_first_retake_day(exam))
         return APPLICATION_REASON_RETAKE_EARLY;
     /* A sitting cannot precede the approval.  A retake is exempt: it has its own first day, and a
      * revoked endorsement may have moved `decided_on`. */
@@ -350,7 +350,7 @@ static void decide(struct application_work *work)
     exam->step = EXAM_FAILED;
     begin_waiting(work);
     /* A requested retake survives a correction, if its day is still allowed. */
-    if (exam->retake_on != WF_NO_DATE && exam->retake_on >= exam->retake_from)
+    if (exam->retake_on != WF_NO_DATE && exam->retake_on >= exam_first_retake_day(exam))
         exam->retake_parts = exam_parts_to_pass(exam);
     else
         call_off_request(work);
@@ -1384,7 +1384,10 @@ static enum application_reason_id may_retake(const struct application_work *work
         return APPLICATION_REASON_PART_PASSED;
     if (application_is_ahead(work, wish->requested_on))
         return APPLICATION_REASON_DATE_AHEAD;
-    if (!edition || wish->sitting_on < exam->retake_from)
+    if (wish->has_reason && !application_by_staff(work))
+        return APPLICATION_REASON_RETAKE_BY_STAFF;
+    if (!edition || wish->sitting_on + (wish->has_reason ? EXAM_EARLY_DAYS : 0) <
+                        (wish->has_reason ? exam->retake_from : exam_first_retake_day(exam)))
         return APPLICATION_REASON_RETAKE_EARLY;
     if (wish->requested_on + edition->exam_retake_notice_days > wish->sitting_on)
         return APPLICATION_REASON_RETAKE_NOTICE;
@@ -1404,6 +1407,8 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     if (is_news)
         exam->retake_parts = 0;
     exam->retake_on = wish->sitting_on;
+    if (wish->sitting_on < exam_first_retake_day(exam))
+        exam->admitted_from = wish->sitting_on;
     exam->retake_parts |= 1 << wish->part;
     application_tell(work, INTAKE_OUTCOME_EXAM_RETAKE, 0);
     if (is_news)

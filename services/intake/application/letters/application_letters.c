@@ -495,6 +495,20 @@ static void put_feedback(struct draft *draft)
     put_text(draft, "feedback-more");
 }
 
+/* A sealed text that is too long for one argument continues in "sealed-more-1" and so on. */
+static void put_written_feedback(struct draft *draft)
+{
+    const struct application_written_feedback *feedback = &draft->state->written_feedback;
+    size_t length = strlen(feedback->text);
+    for (size_t at = 0; at < length; at += VALUE_MAX) {
+        g_autofree char *name = g_strdup_printf("sealed-more-%zu", at / VALUE_MAX);
+        wf_put(draft->arguments, at ? name : "sealed-words",
+               json_stringn(feedback->text + at, MIN(length - at, VALUE_MAX)));
+    }
+    if (feedback->replaces)
+        put(draft, "replaces", TEXT_FEEDBACK_REPLACES);
+}
+
 static void put_retake(struct draft *draft, const char *next, const char *notice,
                        const char *locale)
 {
@@ -727,6 +741,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_EXAM_FEEDBACK:
         put_exam(draft, effect->index & EXAM_NEWS_APPEAL);
+        break;
+    case APPLICATION_MAIL_WRITTEN_FEEDBACK:
+        put_written_feedback(draft);
         break;
     case APPLICATION_MAIL_ENDORSED:
         put_designation(draft);

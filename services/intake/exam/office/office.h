@@ -28,6 +28,20 @@ int office_check_secrecy(const struct own *own, const char *form,
 /* Answers PAPER_TEXT_READ. */
 intake_answer_f office_text_answer;
 
+/* office_feedback.c.  Opens the "feedback" and the "note" of each of the "sheets", and the "edited"
+ * text.  Each becomes a list of {text, isName}, in which the names of the sheets' readers stand
+ * apart; with `hides_names`, a placeholder stands there instead. */
+json_t *office_open_feedback(struct intake *intake, const char *form,
+                             const uint8_t text_key[static 32], const json_t *asked,
+                             bool hides_names, struct wf_error *error);
+/* Appends the chief reader's text, sealed so that exam can keep it without reading it. */
+int office_seal_feedback(const struct intake *intake, const char *handle, const char *text,
+                         struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
+/* wf_handler.seal of FeedbackApproved: seals it anew, so that the courier can open it. */
+int office_seal_for_applicant(void *service, const struct wf_event_meta *meta,
+                              struct wf_bytes payload, struct wf_buffer *kept,
+                              struct wf_error *error);
+
 /* office_seal.c.  Appends the packed act, with the seal of the actor's account in its member "seal". */
 void office_sign(const struct intake *intake, const struct wf_staff_request *request,
                  struct wf_buffer *packed);

@@ -71,17 +71,43 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     return 0;
 }
 
+/* The actor's marks, which `marks` owns, for an act that rests on what the paper says.  NULL: refused. */
+static char *marks_of_actor(const struct own *own, const struct wf_staff_request *request,
+                            json_t *marks, struct wf_error *error)
+{
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    if (paper_load(own->intake, request->to.id, paper, error) ||
+        office_check_secrecy(own, paper->form, error) || office_mark_question(own, marks, error))
+        return NULL;
+    return (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));
+}
+
+static int pass_feedback(const struct own *own, const struct wf_staff_request *request,
+                         json_t *marks, struct wf_error *error)
+{
+    Endorse__V1__FeedbackEdited edited = *(const Endorse__V1__FeedbackEdited *)request->payload;
+    struct wf_staff_request marked = *request;
+    struct wf_buffer sealed = {0};
+    edited.marks = marks_of_actor(own, request, marks, error);
+    if (!edited.marks ||
+        office_seal_feedback(own->intake, request->to.id, edited.text, &sealed, error))
+        return -1;
+    edited.text = (char *)"";
+    edited.sealed_text = (char *)wf_buffer_string(&sealed);
+    marked.payload = &edited.base;
+    office_sign(own->intake, &marked, request->passed);
+    wf_buffer_fini(&sealed);
+    return 0;
+}
+
 static int pass_vote(const struct own *own, const struct wf_staff_request *request, json_t *marks,
                      struct wf_error *error)
 {
     Endorse__V1__CommitteeVoted vote = *(const Endorse__V1__CommitteeVoted *)request->payload;
     struct wf_staff_request marked = *request;
-    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (paper_load(own->intake, request->to.id, paper, error) ||
-        office_check_secrecy(own, paper->form, error) || office_mark_question(own, marks, error))
+    vote.marks = marks_of_actor(own, request, marks, error);
+    if (!vote.marks)
         return -1;
-    vote.marks =
-        (char *)wf_text_in(json_object_get(marks, "members"), wf_staff_account(request->actor));
     vote.seated = (char *)wf_text_in(marks, "seated");
     marked.payload = &vote.base;
     office_sign(own->intake, &marked, request->passed);
@@ -104,6 +130,8 @@ int office_pass_on(const struct own *own, struct wf_staff_request *request, stru
         return -1;
     if (request->message == WF_MESSAGE_COMMITTEE_VOTED)
         return pass_vote(own, request, marks, error);
+    if (request->message == WF_MESSAGE_FEEDBACK_EDITED)
+        return pass_feedback(own, request, marks, error);
     office_sign(own->intake, request, request->passed);
     return 0;
 }

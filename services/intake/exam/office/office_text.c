@@ -1,4 +1,4 @@
-/* The redacted text and the rubric, for the committee.  Exam decides who may read a paper, and
+/* The redacted text, the rubric, and what readers wrote.  Exam decides who may read them, and
  * gives them the text's wrapped key as a ticket.
  * See services/exam/office/SPEC.md, "The committee". */
 #include "office.h"
@@ -15,8 +15,9 @@
 #include "office_texts.def"
 
 struct viewing {
-    const struct intake *intake;
+    struct intake *intake;
     const char *place;
+    bool is_chief;
     struct own own;
 };
 
@@ -81,61 +82,81 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
                      criteria);
 }
 
-/* Decrypts the redacted text.  Returns NULL unless the ticket holds this text's key. */
-static Endorse__V1__PaperText *open_text(const struct intake *intake, const struct paper_text *text,
-                                         const char *ticket)
+/* Loads the paper of {handle}, and unwraps the key of its text from {ticket}. */
+static int admit(const struct viewing *viewing, const json_t *asked, struct paper_state *paper,
+                 struct wf_buffer *key, struct wf_error *error)
 {
-    struct wf_buffer key = {0}, plain = {0};
-    Endorse__V1__PaperText *opened = NULL;
+    const char *handle = wf_text_in(asked, "handle");
     size_t length = 0;
-    g_autofree uint8_t *wrapped = g_base64_decode(ticket, &length);
+    g_autofree uint8_t *wrapped = g_base64_decode(wf_text_in(asked, "ticket"), &length);
+    if (wf_id_is_valid(handle) && (paper_load(viewing->intake, handle, paper, error) ||
+                                   office_check_secrecy(&viewing->own, paper->form, error)))
+        return -1;
+    bool is_theirs =
+        paper->text.version && wf_office_serves(viewing->place, paper->association) &&
+        wf_unseal(viewing->intake->desk_key, "key", (struct wf_bytes){wrapped, length}, key) &&
+        key->length == PAPER_KEY;
+    return is_theirs ? 0 : wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
+}
+
+static json_t *open_answers(const struct paper_text *text, const uint8_t *key,
+                            struct wf_error *error)
+{
+    struct wf_buffer plain = {0};
+    Endorse__V1__PaperText *opened = NULL;
     g_autofree char *label = g_strdup_printf("text/%u", text->version);
-    if (wf_unseal(intake->desk_key, "key", (struct wf_bytes){wrapped, length}, &key) &&
-        key.length == PAPER_KEY &&
-        wf_unseal(key.data, label, (struct wf_bytes){text->sealed.bytes, text->sealed.length},
-                  &plain))
+    if (wf_unseal(key, label, (struct wf_bytes){text->sealed.bytes, text->sealed.length}, &plain))
         opened = endorse__v1__paper_text__unpack(NULL, plain.length, plain.data);
-    wf_buffer_wipe(&key);
     wf_buffer_wipe(&plain);
-    return opened;
+    if (!opened) {
+        (void)wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
+        return NULL;
+    }
+    json_t *answers = json_object();
+    for (size_t i = 0; i < opened->n_answers; i++)
+        wf_put_text(answers, opened->answers[i]->prompt, opened->answers[i]->text);
+    endorse__v1__paper_text__free_unpacked(opened, NULL);
+    return answers;
 }
 
 /* Answers {handle, ticket} with the redacted answers, by prompt. */
 static json_t *view_text(void *context, const json_t *asked, struct wf_error *error)
 {
-    const struct viewing *viewing = context;
-    const char *handle = wf_text_in(asked, "handle");
-    if (!wf_id_is_valid(handle)) {
-        (void)wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
-        return NULL;
-    }
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
-    if (paper_load(viewing->intake, handle, paper, error) ||
-        office_check_secrecy(&viewing->own, paper->form, error))
-        return NULL;
-    Endorse__V1__PaperText *text =
-        wf_office_serves(viewing->place, paper->association)
-            ? open_text(viewing->intake, &paper->text, wf_text_in(asked, "ticket"))
-            : NULL;
-    if (!text) {
-        (void)wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
-        return NULL;
-    }
-    json_t *answers = json_object();
-    for (size_t i = 0; i < text->n_answers; i++)
-        wf_put_text(answers, text->answers[i]->prompt, text->answers[i]->text);
-    endorse__v1__paper_text__free_unpacked(text, NULL);
+    struct wf_buffer key = {0};
+    json_t *answers = admit(context, asked, paper, &key, error)
+                          ? NULL
+                          : open_answers(&paper->text, key.data, error);
+    wf_buffer_wipe(&key);
     return answers;
+}
+
+/* Answers {handle, ticket, sheets, edited, marksNames} as office_open_feedback() does.  Only a chief
+ * reader may see readers' names. */
+static json_t *view_feedback(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
+    struct wf_buffer key = {0};
+    bool hides_names = !(viewing->is_chief && wf_flag_in(asked, "marksNames"));
+    json_t *opened = admit(viewing, asked, paper, &key, error)
+                         ? NULL
+                         : office_open_feedback(viewing->intake, paper->form, key.data, asked,
+                                                hides_names, error);
+    wf_buffer_wipe(&key);
+    return opened;
 }
 
 int office_text_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                        const char *id, const void *state, struct wf_buffer *reply,
                        struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"form", view_form}, {"text", view_text}, {0}};
+    static const struct wf_view views[] = {
+        {"form", view_form}, {"text", view_text}, {"feedback", view_feedback}, {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
-    struct viewing viewing = {service, .place = question->association};
+    struct viewing viewing = {service, .place = question->association,
+                              .is_chief = question->role & STAFF_CHIEF_READER};
     if (own_open(&viewing.own, service, question->account, viewing.place, error))
         return -1;
     int result = wf_view_answer(views, &viewing, question, reply, error);

@@ -43,6 +43,7 @@ static const struct record_member head[] = {
     RECORD(32, INT, paper_state, check),
     RECORD(33, BOOL, paper_state, unread),
     RECORD(34, BOOL, paper_state, read),
+    RECORD(35, BOOL, paper_state, has_nickname_tokens),
 };
 static const struct record_member prompt_rows[] = {
     RECORD(1, TEXT, paper_prompt, id),
@@ -325,6 +326,12 @@ static void decode_questioned(struct wf_payload_reader *reader, const ProtobufCM
         memcpy(event->is.prompt, "any", 4);
 }
 
+static void decode_feedback(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
+                            struct paper_event *event)
+{
+    PAYLOAD_TEXT(reader, event->is.feedback, (const Endorse__V1__FeedbackApproved *)payload, text);
+}
+
 static void decode_waiting(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                            struct paper_event *event)
 {
@@ -416,6 +423,7 @@ static const struct {
     [WF_MESSAGE_PAPER_KEY_FORGOTTEN] = {PAPER_EVENT_FORGOTTEN, decode_nothing},
     [WF_MESSAGE_EXAM_RESOLVED] = {PAPER_EVENT_RESULT, decode_resolved},
     [WF_MESSAGE_PAPER_QUESTIONED] = {PAPER_EVENT_QUESTIONED, decode_questioned},
+    [WF_MESSAGE_FEEDBACK_APPROVED] = {PAPER_EVENT_FEEDBACK, decode_feedback},
     [WF_MESSAGE_PAPER_WAITING] = {PAPER_EVENT_WAITING, decode_waiting},
     [WF_MESSAGE_REDACTION_CHECKED] = {PAPER_EVENT_CHECKED, decode_checked},
     [WF_MESSAGE_CHECK_DONE] = {PAPER_EVENT_CHECKED, decode_check_done},

@@ -118,6 +118,7 @@ static struct wf_verdict rule_received(struct work *work)
     after->person_count = event->is.received.person_count;
     memcpy(after->people, event->is.received.people, sizeof after->people);
     after->answers = event->is.received.answers;
+    after->has_nickname_tokens = true;
     enter(work, PAPER_GATHERING);
     after->awaited = (uint32_t)after->person_count + 1;
     after->due = work->now + PAPER_JOB_PATIENCE;
@@ -413,6 +414,13 @@ static struct wf_verdict rule_waiting(struct work *work)
     if (strcmp(work->after->waiting, "doubted") == 0 ||
         strcmp(work->after->waiting, "settled") == 0)
         push(work, PAPER_TELL_DOUBT, 0);
+    return wf_applied();
+}
+
+/* The application decides when the examinee gets it. */
+static struct wf_verdict rule_feedback(struct work *work)
+{
+    push(work, PAPER_SEND_FEEDBACK, 0);
     return wf_applied();
 }
 

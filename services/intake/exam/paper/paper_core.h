@@ -107,7 +107,9 @@ struct paper_state {
     enum wf_redaction_check check;  /* fixed once a text has gone to exam */
     bool unread;                    /* a person must read it, even if nothing was found */
     bool read;                      /* a person has read it */
-    char waiting[EXAM_CODE + 1];    /* exam's state name */
+    /* Papers of earlier releases have none, since a new token could leave out a locked sheet. */
+    bool has_nickname_tokens;
+    char waiting[EXAM_CODE + 1]; /* exam's state name */
     uint32_t resolution;
     bool passed;
     int32_t score_hundredths, most;
@@ -171,8 +173,9 @@ struct paper_event {
             struct paper_named_hit spans[PAPER_HITS];
         } checked;
         struct application_paper_result result;
-        char prompt[EXAM_CODE + 1];  /* QUESTIONED */
-        char waiting[EXAM_CODE + 1]; /* WAITING */
+        char prompt[EXAM_CODE + 1];                               /* QUESTIONED */
+        char waiting[EXAM_CODE + 1];                              /* WAITING */
+        char feedback[WF_SEALED_MAX(WF_EDITED_FEEDBACK_MAX) + 1]; /* sealed for the applicant */
         int32_t appeal;
         bool hold;
     } is;
@@ -188,6 +191,7 @@ enum paper_effect_id {
     PAPER_CHANGE_TOKENS,
     PAPER_TELL_RESULT,
     PAPER_TELL_DOUBT,
+    PAPER_SEND_FEEDBACK,
     PAPER_SEND_APPEAL, /* index: kind */
     PAPER_SEND_HOLD,   /* index: 1 held, 0 no longer */
     PAPER_SEND_VOID,

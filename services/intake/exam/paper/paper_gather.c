@@ -242,18 +242,28 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
         if (gather_person(gathering, state->people[i].id, false, error) < 0)
             return -1;
     }
-    return gather_readers(gathering, error) < 0 ? -1 : gather_portfolio(gathering, error);
+    if (gather_readers(gathering, error) < 0 || gather_portfolio(gathering, error) < 0)
+        return -1;
+    /* Nicknames are guesses, so they come last and get only the room that is left. */
+    if (state->has_nickname_tokens)
+        conflict_of_nicknames(&gathering->tokens,
+                              g_hash_table_lookup(gathering->records, state->person));
+    return 0;
 }
 
 /* ---- sealing and telling ---- */
 
 /* The desk's wrapping key is permanent, so the desk gets a derived key that opens only redacted texts.
  * Destroying the paper's key is then enough to destroy the answers. */
-static void make_text_key(const uint8_t key[static PAPER_KEY], uint8_t text_key[static PAPER_KEY])
+int paper_text_key(const struct intake *intake, const char *handle,
+                   uint8_t text_key[static PAPER_KEY], struct wf_error *error)
 {
-    static const char purpose[] = "text";
-    wf_hmac(key, (struct wf_bytes){.data = (const uint8_t *)purpose, .length = sizeof purpose - 1},
-            text_key);
+    uint8_t key[PAPER_KEY];
+    if (paper_key(wf_worker_store(intake->worker), intake->essay_key, handle, NULL, key, error) < 0)
+        return -1;
+    wf_hmac(key, wf_bytes_of("text"), text_key);
+    explicit_bzero(key, sizeof key);
+    return 0;
 }
 
 int paper_lay_aside(void *service, enum wf_message message, ProtobufCMessage *payload,
@@ -273,17 +283,13 @@ static int seal_text(const struct gathering *gathering, uint32_t version, struct
 {
     const struct intake *intake = gathering->intake;
     char place[32];
-    uint8_t key[PAPER_KEY];
     uint8_t text_key[PAPER_KEY];
-    if (paper_key(wf_worker_store(intake->worker), intake->essay_key, gathering->handle, NULL, key,
-                  error) < 0)
+    if (paper_text_key(intake, gathering->handle, text_key, error) < 0)
         return -1;
-    make_text_key(key, text_key);
     (void)snprintf(place, sizeof place, "text/%u", (unsigned)version);
     wf_seal(text_key, place, wf_buffer_bytes(&gathering->result.text), sealed);
     wf_seal(intake->desk_key, "key", (struct wf_bytes){.data = text_key, .length = sizeof text_key},
             sealed_key);
-    explicit_bzero(key, sizeof key);
     explicit_bzero(text_key, sizeof text_key);
     return 0;
 }

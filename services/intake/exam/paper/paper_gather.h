@@ -27,6 +27,10 @@ intake_owner_f paper_find_owner;
 int paper_load(const struct intake *intake, const char *handle, struct paper_state *state,
                struct wf_error *error) WF_MUST_CHECK;
 
+/* The key of the redacted text, and of what is written about it.  WF_NOT_FOUND: it was destroyed. */
+int paper_text_key(const struct intake *intake, const char *handle, uint8_t text_key[static 32],
+                   struct wf_error *error) WF_MUST_CHECK;
+
 /* Decrypts the original answers into the arena, which the caller wipes.  Returns NULL on failure. */
 struct wf_arena;
 const void *paper_open_answers(const struct intake *intake, const char *handle,

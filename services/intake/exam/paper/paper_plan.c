@@ -186,6 +186,15 @@ static void tell_doubt(struct planning *planning)
                  &message.base);
 }
 
+static void send_feedback(struct planning *planning)
+{
+    Endorse__V1__PaperFeedback message = ENDORSE__V1__PAPER_FEEDBACK__INIT;
+    message.handle = (char *)planning->handle;
+    message.text = (char *)planning->event->is.feedback;
+    wf_plan_send(planning->plan, WF_MESSAGE_PAPER_FEEDBACK, planning->after->application,
+                 &message.base);
+}
+
 /* ---- jobs and the redactors' queue ---- */
 
 static void perform(struct planning *planning, int kind)
@@ -252,6 +261,9 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
         break;
     case PAPER_TELL_DOUBT:
         tell_doubt(planning);
+        break;
+    case PAPER_SEND_FEEDBACK:
+        send_feedback(planning);
         break;
     case PAPER_SEND_APPEAL:
         send_appeal(planning, effect->index);

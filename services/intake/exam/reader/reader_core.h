@@ -41,6 +41,7 @@ enum reader_notice_id { /* the protocol's ReaderNoticeKind */
                         READER_NOTICE_ANSWERED,
                         READER_NOTICE_CLOSED,
                         READER_NOTICE_OVERDUE,
+                        READER_NOTICE_EXTENDED,
                         READER_NOTICE_LINK,    /* requested by the reader */
                         READER_NOTICE_WELCOME, /* this and the next: to a redactor */
                         READER_NOTICE_CHECK,

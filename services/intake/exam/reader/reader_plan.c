@@ -27,7 +27,7 @@ struct card {
         *qualification_list[READER_QUALIFICATIONS];
     Endorse__V1__DaySpan spans[READER_SPANS], *span_list[READER_SPANS];
     char *languages[READER_LANGUAGES];
-    char days[READER_QUALIFICATIONS + 2 * READER_SPANS][WF_DATE_TEXT];
+    char days[READER_QUALIFICATIONS + 2 * READER_SPANS + 1][WF_DATE_TEXT];
     int32_t day_count;
 };
 
@@ -76,6 +76,8 @@ static void send_card(struct wf_plan *plan, const char *reader, const struct rea
     card.message.reader = (char *)reader;
     card.message.has_left = after->erased || after->has_ended || after->is_registrar;
     card.message.active = reader_gets_papers(after);
+    if (after->answered_at)
+        card.message.answered_on = say_day(&card, wf_time_to_utc_date(after->answered_at));
     card.message.n_avoids = (size_t)after->avoid_count;
     card.message.avoids = paper_pack_tokens(after->avoids, after->avoid_count, &card.avoids);
     card.message.n_tokens = (size_t)after->token_count;
@@ -94,6 +96,7 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
                                             [READER_NOTICE_ANSWERED] = "exam-reader-answered",
                                             [READER_NOTICE_CLOSED] = "exam-reader-closed",
                                             [READER_NOTICE_OVERDUE] = "exam-reader-overdue",
+                                            [READER_NOTICE_EXTENDED] = "exam-reader-extended",
                                             [READER_NOTICE_LINK] = "exam-reader-link",
                                             [READER_NOTICE_WELCOME] = "exam-redactor-welcome",
                                             [READER_NOTICE_CHECK] = "exam-redactor-waiting",
@@ -107,11 +110,13 @@ static void send_mail(struct wf_plan *plan, const struct intake *intake, const c
     wf_date_format(effects->scores_due, scores_due);
     struct wf_value values[4] = {{"until_on", until}};
     size_t count = 1;
-    if (effects->notice <= READER_NOTICE_UNLOCKED || effects->notice == READER_NOTICE_OVERDUE)
+    if (effects->notice <= READER_NOTICE_UNLOCKED || effects->notice == READER_NOTICE_OVERDUE ||
+        effects->notice == READER_NOTICE_EXTENDED)
         values[count++] = (struct wf_value){"due_on", due};
-    if (effects->notice == READER_NOTICE_OFFERED || effects->notice == READER_NOTICE_REMINDER)
+    if (effects->notice == READER_NOTICE_OFFERED || effects->notice == READER_NOTICE_REMINDER ||
+        effects->notice == READER_NOTICE_EXTENDED)
         values[count++] = (struct wf_value){"scores_due_on", scores_due};
-    if (effects->notice == READER_NOTICE_REMINDER)
+    if (effects->notice == READER_NOTICE_REMINDER || effects->notice == READER_NOTICE_EXTENDED)
         values[count++] = (struct wf_value){"task", scores_due[0] ? TEXT_ANSWER : TEXT_SCORE};
     message.template_name = (char *)(uintptr_t)templates[effects->notice];
     message.to_person_id = (char *)after->person;

@@ -213,6 +213,30 @@ void conflict_of_writer(struct conflict_set *set, const struct paper_record *wri
     each_name(set, writer, as_acquaintance);
 }
 
+/* Adds a pair of wf_name_pairs() with each of these first names in place of its own. */
+static void add_renamed(struct conflict_set *set, const char *pair, char *const *first_names,
+                        size_t count)
+{
+    for (size_t i = 0; i < count && strchr(pair, ' '); i++) {
+        g_autofree char *renamed = g_strconcat(first_names[i], strchr(pair, ' '), NULL);
+        as_supervisor(set, renamed);
+    }
+}
+
+void conflict_of_nicknames(struct conflict_set *set, const struct paper_record *writer)
+{
+    const Endorse__V1__PersonProfileChanged *profile = writer->profile;
+    for (size_t n = 0; n <= profile->n_former_names; n++) {
+        g_auto(GStrv) pairs = wf_name_pairs(n ? profile->former_names[n - 1] : writer->card.name);
+        for (int i = 0; i < NAME_PAIRS && pairs[i]; i++) {
+            g_autofree char *given = g_strndup(pairs[i], strcspn(pairs[i], " "));
+            g_auto(GStrv) common = wf_name_nicknames(given);
+            add_renamed(set, pairs[i], profile->nicknames, profile->n_nicknames);
+            add_renamed(set, pairs[i], common, g_strv_length(common));
+        }
+    }
+}
+
 void conflict_of_supervisor(struct conflict_set *set, const char *name)
 {
     as_person(set, name);

@@ -13,6 +13,8 @@ struct conflict_set {
 };
 
 void conflict_of_writer(struct conflict_set *set, const struct paper_record *writer);
+/* Adds the writer's names with each nickname as the first name, as a reader may list them. */
+void conflict_of_nicknames(struct conflict_set *set, const struct paper_record *writer);
 /* Adds the ID and names of someone connected with the writer. */
 void conflict_of_companion(struct conflict_set *set, const struct paper_record *person);
 void conflict_of_id(struct conflict_set *set, const char *id);       /* of a person or an account */

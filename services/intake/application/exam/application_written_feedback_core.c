@@ -1,0 +1,55 @@
+/* When the examinee gets the chief reader's text.  See SPEC-exam.md, "Written feedback". */
+#include "application_rules.h"
+
+#include "application_exam.h"
+
+#include <string.h>
+
+enum result_state { NO_SUCH_PAPER, RESULT_UNRELEASED, RESULT_RELEASED };
+
+static enum result_state result_of(const struct application_state *state, const char *paper)
+{
+    const struct application_exam *exam = &state->exam;
+    if (exam->resolution && strcmp(exam->paper, paper) == 0)
+        return exam->is_two_untold ? RESULT_UNRELEASED : RESULT_RELEASED;
+    for (int32_t i = 0; i < state->attempts.count; i++) {
+        const struct application_attempt *attempt = &state->attempts.list[i];
+        if (strcmp(attempt->essays, paper) == 0 || strcmp(attempt->paper, paper) == 0)
+            return attempt_parts_open(attempt) ? RESULT_UNRELEASED : RESULT_RELEASED;
+    }
+    return NO_SUCH_PAPER;
+}
+
+struct wf_verdict application_rule_paper_feedback(struct application_work *work)
+{
+    struct application_written_feedback *kept = &work->after->written_feedback;
+    const struct application_written_feedback *given = &work->event->is.written_feedback;
+    bool is_same_paper = strcmp(kept->paper, given->paper) == 0;
+    if (work->after->removed_on || result_of(work->after, given->paper) == NO_SUCH_PAPER)
+        return wf_ignored();
+    /* A withdrawal cannot take back a letter, and an unchanged text needs no second one. */
+    if (given->text[0] ? is_same_paper && strcmp(kept->text, given->text) == 0
+                       : !is_same_paper || kept->is_sent)
+        return wf_ignored();
+    bool replaces = is_same_paper && (kept->is_sent || kept->replaces);
+    *kept = *given;
+    kept->replaces = replaces;
+    return wf_applied();
+}
+
+void application_update_written_feedback(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    struct application_written_feedback *kept = &after->written_feedback;
+    if (!kept->paper[0])
+        return;
+    enum result_state result = result_of(after, kept->paper);
+    bool is_open =
+        after->state == APPLICATION_EXAM_ELIGIBLE || after->state == APPLICATION_ENDORSED;
+    if (result == NO_SUCH_PAPER || after->removed_on) {
+        memset(kept, 0, sizeof *kept);
+    } else if (result == RESULT_RELEASED && is_open && kept->text[0] && !kept->is_sent) {
+        kept->is_sent = true;
+        application_mail(work, APPLICATION_MAIL_WRITTEN_FEEDBACK, WF_NO_DATE);
+    }
+}

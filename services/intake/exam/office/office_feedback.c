@@ -1,0 +1,161 @@
+/* Opens and seals what is written about a paper, which exam keeps but cannot read.  Only readers'
+ * names are looked for: marking the writer's would let a chief reader try names until one matches.
+ * See services/exam/office/SPEC.md, "Written feedback". */
+#include "office.h"
+
+#include "erasure_texts.h"
+#include "paper_gather.h"
+#include "paper_key.h"
+#include "reader_roll.h"
+#include "redact_fold.h"
+#include "wf_arena.h"
+#include "wf_exam_feedback.h"
+#include "wf_member.h"
+#include "wf_seal.h"
+#include "wf_wipe.h"
+
+#include "endorse/v1/exam.pb-c.h"
+
+struct opening {
+    const uint8_t *key;
+    bool hides_names;
+    struct redact_dictionary readers;
+    struct redact_allowed vignettes;
+};
+
+static int learn_readers(struct intake *intake, const json_t *sheets, struct opening *opening,
+                         struct wf_error *error)
+{
+    FOR_EACH_IN (sheet, sheets) {
+        const struct reader_entry *reader =
+            reader_roll_find(intake, wf_text_in(sheet, "reader"), error);
+        if (reader)
+            (void)redact_learn(&opening->readers, REDACT_PERSON, reader->card.name, true);
+        else if (error->code != WF_NOT_FOUND)
+            return -1;
+    }
+    return 0;
+}
+
+/* Hiding a name that the vignette has too would tell the committee that a reader has it. */
+static bool is_name(const struct opening *opening, const struct redact_span *span)
+{
+    return (span->kind == REDACT_PERSON || span->rule == REDACT_BY_MAIL) &&
+           span->rule != REDACT_BY_AS_WORD &&
+           !(opening->hides_names && span->rule == REDACT_BY_ALLOWED);
+}
+
+static void add_piece(json_t *pieces, const char *text, size_t length, bool is_marked)
+{
+    if (length)
+        wf_append(pieces, json_pack("{s:s% s:b}", "text", text, length, "isName", is_marked));
+}
+
+static json_t *pieces_of(const struct opening *opening, const char *text)
+{
+    const char *placeholder = redact_placeholder(REDACT_PERSON);
+    json_t *pieces = json_array();
+    struct redact_tokens cut = {0};
+    redact_cut(wf_bytes_of(text), &cut);
+    redact_look_up(wf_bytes_of(text), NULL, &cut);
+    g_autofree struct redact_span *spans = g_new0(struct redact_span, cut.count + 1);
+    uint32_t count = redact(&opening->readers, &opening->vignettes,
+                            &(struct redact_text){cut.tokens, cut.count}, spans);
+    size_t at = 0;
+    for (const struct redact_span *span = spans; span < spans + count; span++) {
+        if (!is_name(opening, span))
+            continue;
+        add_piece(pieces, text + at, span->begin - at, false);
+        if (opening->hides_names)
+            add_piece(pieces, placeholder, strlen(placeholder), false);
+        else
+            add_piece(pieces, text + span->begin, span->end - span->begin, true);
+        at = span->end;
+    }
+    add_piece(pieces, text + at, strlen(text + at), false);
+    redact_tokens_fini(&cut);
+    return pieces;
+}
+
+static json_t *open_words(const struct opening *opening, const char *label, const char *sealed)
+{
+    struct wf_buffer text = {0};
+    json_t *pieces = sealed[0] && wf_unseal_text(opening->key, label, sealed, &text)
+                         ? pieces_of(opening, wf_buffer_string(&text))
+                         : json_array();
+    wf_buffer_wipe(&text);
+    return pieces;
+}
+
+json_t *office_open_feedback(struct intake *intake, const char *form,
+                             const uint8_t text_key[static 32], const json_t *asked,
+                             bool hides_names, struct wf_error *error)
+{
+    const struct wf_exam_form *exam = wf_exam_form_named(intake->materials, form);
+    const json_t *sealed = json_object_get(asked, "sheets");
+    g_autofree struct opening *opening = g_new0(struct opening, 1);
+    opening->key = text_key;
+    opening->hides_names = hides_names;
+    for (int32_t i = 0; exam && i < exam->prompt_count; i++)
+        for (int32_t n = 0; n < exam->prompts[i].name_count; n++)
+            redact_allow(&opening->vignettes, exam->prompts[i].names[n]);
+    if (learn_readers(intake, sealed, opening, error))
+        return NULL;
+    json_t *sheets = json_array();
+    FOR_EACH_IN (sheet, sealed)
+        wf_append(
+            sheets,
+            json_pack("{s:o s:o}", "feedback",
+                      open_words(opening, WF_READER_FEEDBACK_LABEL, wf_text_in(sheet, "feedback")),
+                      "note",
+                      open_words(opening, WF_COMMITTEE_NOTE_LABEL, wf_text_in(sheet, "note"))));
+    return json_pack("{s:o s:o}", "sheets", sheets, "edited",
+                     open_words(opening, WF_EDITED_FEEDBACK_LABEL, wf_text_in(asked, "edited")));
+}
+
+int office_seal_feedback(const struct intake *intake, const char *handle, const char *text,
+                         struct wf_buffer *sealed, struct wf_error *error)
+{
+    uint8_t key[PAPER_KEY];
+    if (!text[0])
+        return 0;
+    if (paper_text_key(intake, handle, key, error))
+        return -1;
+    wf_seal_text(key, WF_EDITED_FEEDBACK_LABEL, text, sealed);
+    explicit_bzero(key, sizeof key);
+    return 0;
+}
+
+/* Appends nothing once the paper's key is destroyed. */
+static int open_approved(const struct intake *intake, const char *handle, const char *sealed,
+                         struct wf_buffer *text, struct wf_error *error)
+{
+    uint8_t key[PAPER_KEY];
+    if (paper_text_key(intake, handle, key, error))
+        return error->code == WF_NOT_FOUND ? 0 : -1;
+    bool is_open = !sealed[0] || wf_unseal_text(key, WF_EDITED_FEEDBACK_LABEL, sealed, text);
+    explicit_bzero(key, sizeof key);
+    return is_open ? 0 : wf_fail(error, WF_BROKEN, "the feedback of a paper does not open");
+}
+
+int office_seal_for_applicant(void *service, const struct wf_event_meta *meta,
+                              struct wf_bytes payload, struct wf_buffer *kept,
+                              struct wf_error *error)
+{
+    Endorse__V1__FeedbackApproved *given =
+        endorse__v1__feedback_approved__unpack(NULL, payload.length, payload.data);
+    Endorse__V1__FeedbackApproved resealed = ENDORSE__V1__FEEDBACK_APPROVED__INIT;
+    struct wf_buffer text = {0}, sealed = {0};
+    struct wf_about about = {0};
+    if (!given)
+        return wf_fail(error, WF_INVALID, "the feedback of a paper cannot be read");
+    bool has_failed = open_approved(service, meta->self.id, given->text, &text, error) ||
+                      paper_find_owner(service, meta->self.id, false, &about, error) ||
+                      erasure_seal(service, &about, wf_buffer_string(&text), &sealed, error);
+    resealed.text = (char *)wf_buffer_string(&sealed);
+    wf_pack(&resealed.base, kept);
+    endorse__v1__feedback_approved__free_unpacked(given, NULL);
+    wf_buffer_wipe(&text);
+    wf_buffer_fini(&sealed);
+    return has_failed ? -1 : 0;
+}

@@ -1,0 +1,152 @@
+/* links: wf_exam_service */
+/* Whose words the chief reader gets, and what becomes of their text.
+ * See services/exam/office/SPEC.md, "Written feedback". */
+#include "check_main.h"
+#include "paper_core.h"
+
+#include <stdio.h>
+
+static const struct exam_policy policy = {.keep_text_days = 400};
+static struct paper paper;
+static struct paper_event event;
+static struct paper_effects effects;
+static wf_time now;
+
+static bool applies(enum paper_event_kind kind)
+{
+    event.kind = kind;
+    effects = (struct paper_effects){0};
+    return paper_step(&policy, &paper, &event, now, &paper, &effects).step == WF_APPLIED;
+}
+
+static struct paper_seat *add_sheet(bool counts)
+{
+    struct paper_seat *seat = &paper.seats[paper.seat_count++];
+    *seat = (struct paper_seat){
+        .round = paper.round, .state = PAPER_SEAT_LOCKED, .counted = counts, .has_feedback = true};
+    (void)snprintf(seat->code, sizeof seat->code, "S%d", paper.seat_count % 100);
+    (void)snprintf(seat->reader, sizeof seat->reader, "R%d", paper.seat_count % 100);
+    return seat;
+}
+
+static void release(void)
+{
+    paper.state = PAPER_RESOLVED;
+    paper.result.decided = event.agrees = true;
+    paper.gate_at = now;
+    event.resolution = paper.resolution + 1;
+    ck_assert(applies(PAPER_EVENT_GATED));
+}
+
+static bool edits(enum paper_feedback_step action, const char *text)
+{
+    event.action = action;
+    event.feedback_version = paper.feedback.version;
+    (void)snprintf(event.feedback, sizeof event.feedback, "%s", text);
+    return applies(PAPER_EVENT_FEEDBACK);
+}
+
+static bool sends_after(wf_time wait)
+{
+    now += wait;
+    return applies(PAPER_EVENT_TICK) && effects.feedback;
+}
+
+static void setup(void)
+{
+    now = 20500 * WF_DAY;
+    paper = (struct paper){.round = 1, .state = PAPER_IN_REVIEW};
+    event = (struct paper_event){.by.roles = EXAM_CHIEF_READER, .marks = "R9"};
+    add_sheet(true);
+    add_sheet(true);
+}
+
+START_LOOP_TEST(only_the_sheets_that_counted_give_feedback, 0, 2)
+{
+    struct paper_seat *third = add_sheet(false), *left_out = add_sheet(false);
+    left_out->avoids = true;
+    paper.result.by_committee = _i;
+    ck_assert(!paper_awaits_feedback(&paper) && !edits(PAPER_FEEDBACK_SAVE, "early"));
+    release();
+    ck_assert(paper_awaits_feedback(&paper) && paper_gives_feedback(paper.seats));
+    ck_assert_int_eq(paper_gives_feedback(third), _i);
+    ck_assert(!paper_gives_feedback(left_out));
+    paper.seats[0].known = EXAM_KNOWN_YES;
+    ck_assert(!paper_gives_feedback(paper.seats));
+}
+END_TEST
+
+START_TEST(nothing_waits_if_no_reader_wrote_any)
+{
+    paper.seats[0].has_feedback = paper.seats[1].has_feedback = false;
+    release();
+    ck_assert(!paper_awaits_feedback(&paper) && !edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "own") && paper_awaits_feedback(&paper));
+    ck_assert(edits(PAPER_FEEDBACK_SKIP, "") && !paper_awaits_feedback(&paper));
+    ck_assert(!sends_after(WF_DAY));
+}
+END_TEST
+
+START_TEST(only_a_chief_reader_who_did_not_read_it_edits_the_newest_text)
+{
+    release();
+    strcpy(event.marks, "R9 R2");
+    ck_assert(!edits(PAPER_FEEDBACK_SAVE, "one"));
+    strcpy(event.marks, "R9");
+    event.by.roles = EXAM_COMMITTEE | EXAM_COORDINATOR;
+    ck_assert(!edits(PAPER_FEEDBACK_SAVE, "one"));
+    event.by.roles = EXAM_CHIEF_READER;
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one"));
+    event.action = PAPER_FEEDBACK_SEND; /* from a page that showed the text before */
+    ck_assert(!applies(PAPER_EVENT_FEEDBACK));
+}
+END_TEST
+
+START_TEST(an_approved_text_waits_and_goes_once_even_during_an_appeal)
+{
+    release();
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "two") && !sends_after(WF_DAY));
+    ck_assert(edits(PAPER_FEEDBACK_SEND, "") && !sends_after(PAPER_FEEDBACK_DELAY - 1));
+    event.rescore = true;
+    ck_assert(applies(PAPER_EVENT_APPEALED) && paper.round == 2);
+    ck_assert_int_eq(paper_next_deadline(&policy, &paper), now + 1);
+    ck_assert(sends_after(1) && !sends_after(WF_DAY) && !edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert_str_eq(paper.feedback.text, "two");
+}
+END_TEST
+
+START_LOOP_TEST(a_new_round_has_its_own_feedback_unless_the_earlier_result_stands, 0, 2)
+{
+    release();
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one"));
+    paper.round++;
+    const struct paper_seat *later = add_sheet(true);
+    paper.result.kept = _i;
+    release();
+    ck_assert_str_eq(paper.feedback.text, _i ? "one" : "");
+    ck_assert(paper_gives_feedback(paper.seats) == _i && paper_gives_feedback(later) != _i);
+}
+END_TEST
+
+START_TEST(scoring_again_withdraws_the_text)
+{
+    release();
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert(sends_after(WF_DAY));
+    paper.seats[0].told_late = true;
+    strcpy(event.meta.from.id, "S1");
+    ck_assert(applies(PAPER_EVENT_RESCORE) && effects.feedback && !paper.feedback.text[0]);
+    ck_assert(!paper_takes_feedback(&paper));
+}
+END_TEST
+
+START_TEST(a_void_paper_sends_nothing)
+{
+    release();
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert(applies(PAPER_EVENT_VOIDED) && !sends_after(WF_DAY) && !paper.feedback.text[0]);
+}
+END_TEST
+
+TEST_MAIN("feedback", .before_each = setup);
