@@ -45,6 +45,7 @@ def main():
         browser.picture("tablet-essay")
         tap(reader, ".jump")
         browser.picture("tablet-sheet")
+        assert reader.driver.execute_script(IN_VIEW, reader.find("input[name='score:trait4'][value='4']")), "the sheet lost its place"
         assert "Your total: 4 of 20." in reader.text() and not browser.violations(), browser.violations()
         reader.find("#feedback").send_keys("Say more about the child.")
         reader.saved_by_itself()

@@ -45,7 +45,7 @@ def silent(exams, pages, examiner, code):
     mark = exams.mark()
     reader.to_seat(code)
     spare = reader.second_tab()
-    exams.advance("20h")
+    exams.advance("13h")
     check_old_tabs(reader, code, "Accept", spare)
     successor, = exams.asked(1, before=mark)
     assert subjects(exams, examiner) == ["An exam paper is ready for you", "Reminder: an exam paper is waiting"]
@@ -84,12 +84,13 @@ def main():
         other.find("#remarks").send_keys(WORDS)
         other.press("Save the draft")
         to_noon(exams, 5)
+        exams.advance("12h")
         partner = pages.reader(silent(exams, pages, quiet, code)).enter()
         codes.append(partner.new_code())
         partner.read(codes[2], "4444")
         before = len(exams.mails(partner.examiner))
         told = exams.outcomes("college")
-        for span in ("12d", "2d", "2d", "60h"):  # from the morning of the 6th day to the 24th's evening
+        for span in ("12d", "2d", "2d", "60h"):  # from the 6th day to the last hours of the grace
             exams.advance(span)
         successor = pages.reader(stalled(exams, pages, stalling, codes[1])).enter()
         codes.append(successor.new_code())
