@@ -21,6 +21,7 @@
 #include "endorse/v1/events.pb-c.h"
 
 #include <glib.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "applicant_texts.def"
@@ -519,6 +520,8 @@ static void put_retake(struct draft *draft, const char *next, const char *notice
                          : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
                                                          : TEXT_RETAKE_BOTH),
            {"date", wf_day(locale, exam->retake_from)});
+    if (edition && abs(edition->exam_retake_wait_days - 365) < EXAM_EARLY_DAYS)
+        wf_buffer_format(&draft->text, " %s", wf_in(locale, TEXT_RETAKE_NEXT_YEAR));
     put_text(draft, next);
     if (edition && edition->exam_retake_notice_days > 0)
         put(draft, notice,
