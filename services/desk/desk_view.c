@@ -185,8 +185,7 @@ static json_t *total_model(const struct desk_view *view)
     }
     sheet.total = adjudicate_total(&pack, sheet.criteria);
     return json_pack("{s:i s:i s:i s:b}", "sum", sheet.total, "max", rule->total_max, "pass_mark",
-                     (rule->pass_percent * rule->total_max + 99) / 100, "passes",
-                     adjudicate_passes(&pack, &sheet));
+                     adjudicate_pass_mark(&pack), "passes", adjudicate_passes(&pack, &sheet));
 }
 
 /* ---- the rest ---- */

@@ -54,7 +54,7 @@ class Seat:
         return self.page().submit("Review and lock", **{f"score:trait{number}": str(points) for number in range(1, 5)}, **fields)
 
     def lock(self, points):
-        signature = f"Ask me, {self.reader.name}."
+        signature = f"Ask me, {self.reader.name}. Is this {self.exams.cases[0].name}?"
         review = self.review(points, feedback=padded(f"{FEEDBACK[self.number]}. {signature}", 6000), remarks=PRIVATE,
                              committee_note=padded(f"{NOTES[self.number]}. {signature}", 3000))
         assert "You have not written why" not in review.text
@@ -125,7 +125,7 @@ def the_committee_reads_the_reasons(office):
     assert not markers_in(office.chief.get(office.paper + "/feedback").html), "before the result"
     for member in members:
         page = member.get(path)
-        assert markers_in(page.html) == {*FEEDBACK, *NOTES} and "Ask me, [PERSON]." in page.text, page
+        assert markers_in(page.html) == {*FEEDBACK, *NOTES} and "Ask me, [PERSON]. Is this [NAME]" in page.text, page
         assert not any(part in page.html for name in NAMES for part in name.split())
     assert re.search(f"Sheet 1: 4 of 20, which does not pass For the committee: {NOTES[0]}", page.text), page
     page.submit("Propose", reason="It stays general.", **{f"trait{number}": "3" for number in range(1, 5)})
@@ -138,11 +138,12 @@ def the_chief_reader_edits(office, reader):
     editor = office.sees(BASE + "/today", "1 paper has feedback").follow("1 paper has feedback").follow("Edit the feedback")
     assert markers_in(editor.html) == set(FEEDBACK), editor
     assert marked_in(editor) == set(NAMES)
+    assert "Is this [NAME]" in editor.text and office.case.name.split()[1] not in editor.html, "a reader's guess names the writer"
     former = office.add("chief-reader", email=reader.address).get(editor.path)
     assert "Another chief reader must" in former.text and not markers_in(former.html), former
     assert "too long" in editor.submit("Save and preview").text
-    preview = editor.submit("Save and preview", text=f"{DRAFT} says Gretel to {office.case.name}.")
-    assert marked_in(preview) == {"Gretel"}, "a guess at the writer must not be confirmed"
+    preview = editor.submit("Save and preview", text=f"{DRAFT} says Gretel to {office.case.name}, at 617-555-0142.")
+    assert marked_in(preview) == {"Gretel", "617-555-0142"} and office.case.name in preview.text, "a guess at the writer must not be confirmed"
     assert preview.submit("Approve").status == 422
     assert "has changed" in editor.submit("Save and preview", text="From an older page.").text
     preview.submit("Approve", keep="yes").submit("Stop it")
@@ -153,6 +154,8 @@ def the_chief_reader_edits(office, reader):
 
 def it_goes_with_the_result(office, text):
     exams, path = office.exams, office.paper + "/feedback"
+    exams.advance("1h")
+    office.chief.get(path).submit("Stop it").submit("Approve")
     exams.advance("1h")
     before = office.chief.get(path).text
     assert not markers_in(office.all_mail() + office.copy()), "while the result is held"

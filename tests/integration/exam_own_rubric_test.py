@@ -56,7 +56,7 @@ class Readers:
     def score(self, *totals):
         for total in totals:
             desk, code = wait_until("an offer", self.find_offer)
-            assert "Feedback" not in desk.score(code, spread(total))
+            assert "You did not give any" in desk.score(code, spread(total))
             self.scored.add(code)
 
 

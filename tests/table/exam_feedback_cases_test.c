@@ -136,8 +136,18 @@ START_TEST(scoring_again_withdraws_the_text)
     ck_assert(sends_after(WF_DAY));
     paper.seats[0].told_late = true;
     strcpy(event.meta.from.id, "S1");
-    ck_assert(applies(PAPER_EVENT_RESCORE) && effects.feedback && !paper.feedback.text[0]);
+    ck_assert(applies(PAPER_EVENT_RESCORE) && effects.withdraws && !paper.feedback.text[0]);
     ck_assert(!paper_takes_feedback(&paper));
+}
+END_TEST
+
+START_LOOP_TEST(changing_or_dropping_an_approved_text_withdraws_it, 0, 2)
+{
+    release();
+    ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
+    ck_assert(sends_after(WF_DAY) && !effects.withdraws);
+    ck_assert(_i ? edits(PAPER_FEEDBACK_SAVE, "two") : edits(PAPER_FEEDBACK_SKIP, ""));
+    ck_assert(effects.withdraws && !effects.feedback && !sends_after(WF_DAY));
 }
 END_TEST
 

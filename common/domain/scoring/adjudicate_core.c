@@ -33,6 +33,11 @@ int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *crit
     return total;
 }
 
+int32_t adjudicate_pass_mark(const struct adjudicate_pack *pack)
+{
+    return (pack->pass_percent * pack->total_most + 99) / 100;
+}
+
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet)
 {
     bool passes = sheet->total * 100 >= pack->pass_percent * pack->total_most;

@@ -122,6 +122,8 @@ struct adjudicate_result {
 
 /* The sum of each criterion times its weight. */
 int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *criteria);
+/* The lowest total with which a sheet passes. */
+int32_t adjudicate_pass_mark(const struct adjudicate_pack *pack);
 /* Whether one sheet reaches the pass mark and every floor. */
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet);
 /* Combines the sheets, or says that a third reader or a committee is needed.  sheets: reader 1,

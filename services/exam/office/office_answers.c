@@ -297,6 +297,7 @@ static void add_proposal(json_t *answer, const struct paper *paper)
     for (int32_t i = 0; i < paper->vote_count; i++)
         wf_append(voters, json_string(paper->votes[i].id));
     wf_put(answer, "voters", voters);
+    wf_put_number(answer, "passMark", adjudicate_pass_mark(&paper->pack));
     wf_put_number(answer, "proposal", paper->proposal.number);
     if (paper->proposal.stands)
         wf_put(answer, "proposed", sheet_json(paper, paper->proposal.points));

@@ -832,6 +832,9 @@ static struct wf_verdict rule_forget(const struct paper_turn *turn)
 
 static struct wf_verdict rule_edit_feedback(const struct paper_turn *turn)
 {
+    const struct paper_feedback *feedback = &turn->after->feedback;
+    turn->effects->withdraws =
+        feedback->was_sent && feedback->is_done && turn->event->action != PAPER_FEEDBACK_SEND;
     return paper_edit_feedback(turn->after, turn->event, turn->now);
 }
 
@@ -1005,7 +1008,7 @@ static struct wf_verdict rule_rescore(const struct paper_turn *turn)
     turn->after->rereading = true;
     turn->after->result = (struct paper_result){0};
     paper_drop_feedback(turn->after);
-    turn->effects->feedback = turn->after->feedback.was_sent; /* the empty text withdraws it */
+    turn->effects->withdraws = turn->after->feedback.was_sent;
     return appeal(turn, true);
 }
 

@@ -243,6 +243,7 @@ struct paper_effects {
     bool released;   /* ExamResolved */
     bool questioned; /* PaperQuestioned */
     bool feedback;   /* FeedbackApproved */
+    bool withdraws;  /* the same without a text: intake drops what has not gone out */
     bool gate;       /* start the release gate's job */
     bool put_text, drop_text;
     char delayed[EXAM_CODE + 1]; /* the seat that is told of the delay; empty: none */

@@ -323,9 +323,9 @@ static void tell_intake(const struct outgoing *out)
         tell_waiting(out, paper_word(out->after));
     if (out->effects->released)
         resolve(out);
-    if (out->effects->feedback) {
+    if (out->effects->feedback || out->effects->withdraws) {
         Endorse__V1__FeedbackApproved approved = ENDORSE__V1__FEEDBACK_APPROVED__INIT;
-        approved.text = (char *)out->after->feedback.text;
+        approved.text = (char *)(out->effects->withdraws ? "" : out->after->feedback.text);
         wf_plan_send(out->plan, WF_MESSAGE_FEEDBACK_APPROVED, out->handle, &approved.base);
     }
 }

@@ -3,6 +3,7 @@
 #include "papers.h"
 
 #include "wf_exam_feedback.h"
+#include "wf_labels.h"
 
 #define ACTION(name) ENDORSE__V1__FEEDBACK_ACTION__FEEDBACK_##name
 
@@ -68,11 +69,11 @@ static bool act(struct page *page, const json_t *paper)
     } else if (strcmp(button, "stop") == 0) {
         edited.text = (char *)text_of(page, json_object_get(paper, "saved"));
         done = TEXT_FEEDBACK_STOPPED;
-        if (wf_flag_in(paper, "isDone") && !wf_flag_in(paper, "isDelayed"))
-            page_problem(page, NULL, TEXT_FEEDBACK_GONE);
     } else {
         edited.text = (char *)typed_text(page);
     }
+    if (edited.action != ACTION(SEND) && wf_flag_in(paper, "wasSent"))
+        done = page_join(page, done, " ", TEXT_FEEDBACK_WITHDRAWN);
     bool is_ok =
         page_act(page, &(struct page_call){.message = WF_MESSAGE_FEEDBACK_EDITED,
                                            .to = page_format(page, "exam/paper/%s", page->id),
@@ -96,6 +97,9 @@ void papers_feedback(struct page *page)
         if (!opened)
             return;
         add_words(page, paper, opened);
+        const char *language = wf_text_in(paper, "language");
+        if (!g_str_has_prefix(language, "en"))
+            wf_put_text(paper, "language_name", wf_label("language", language, language));
         if (page->web.is_post && act(page, paper))
             return;
         bool is_begun =

@@ -1,11 +1,14 @@
-/* Opens and seals what is written about a paper, which exam keeps but cannot read.  Only readers'
- * names are looked for: marking the writer's would let a chief reader try names until one matches.
+/* Opens and seals what is written about a paper, which exam keeps but cannot read.  The writer's
+ * details are removed only from readers' words: in the edited text, that would let a chief reader
+ * try names until one matches.
  * See services/exam/office/SPEC.md, "Written feedback". */
 #include "office.h"
 
 #include "erasure_texts.h"
 #include "paper_gather.h"
 #include "paper_key.h"
+#include "paper_record.h"
+#include "paper_redact.h"
 #include "reader_roll.h"
 #include "redact_fold.h"
 #include "wf_arena.h"
@@ -19,7 +22,7 @@
 struct opening {
     const uint8_t *key;
     bool hides_names;
-    struct redact_dictionary readers;
+    struct redact_dictionary readers, writer;
     struct redact_allowed vignettes;
 };
 
@@ -37,10 +40,50 @@ static int learn_readers(struct intake *intake, const json_t *sheets, struct ope
     return 0;
 }
 
+static int learn_writer(const struct intake *intake, const char *person, struct opening *opening,
+                        struct wf_error *error)
+{
+    g_autofree struct paper_record *writer = g_new(struct paper_record, 1);
+    if (paper_record_open(intake, person, writer, error) < 0)
+        return -1;
+    redact_learn_writer(&opening->writer, writer);
+    paper_record_close(writer);
+    return 0;
+}
+
+/* Returns `count` spans, which the caller frees. */
+static struct redact_span *find(const struct opening *opening,
+                                const struct redact_dictionary *dictionary, const char *text,
+                                uint32_t *count)
+{
+    struct redact_tokens cut = {0};
+    redact_cut(wf_bytes_of(text), &cut);
+    redact_look_up(wf_bytes_of(text), NULL, &cut);
+    struct redact_span *spans = g_new0(struct redact_span, cut.count + 1);
+    *count = redact(dictionary, &opening->vignettes, &(struct redact_text){cut.tokens, cut.count},
+                    spans);
+    redact_tokens_fini(&cut);
+    return spans;
+}
+
+/* Removing an uncertain word, such as "hope", would itself tell what the writer is called. */
+static void remove_writer(const struct opening *opening, GString *text)
+{
+    uint32_t count = 0;
+    g_autofree struct redact_span *spans = find(opening, &opening->writer, text->str, &count);
+    while (count > 0) {
+        const struct redact_span *span = &spans[--count];
+        if (!span->certain || span->kind == REDACT_OTHER)
+            continue;
+        g_string_erase(text, span->begin, span->end - span->begin);
+        g_string_insert(text, span->begin, redact_placeholder(span->kind));
+    }
+}
+
 /* Hiding a name that the vignette has too would tell the committee that a reader has it. */
 static bool is_name(const struct opening *opening, const struct redact_span *span)
 {
-    return (span->kind == REDACT_PERSON || span->rule == REDACT_BY_MAIL) &&
+    return (span->kind == REDACT_PERSON || span->kind == REDACT_CONTACT) &&
            span->rule != REDACT_BY_AS_WORD &&
            !(opening->hides_names && span->rule == REDACT_BY_ALLOWED);
 }
@@ -51,29 +94,33 @@ static void add_piece(json_t *pieces, const char *text, size_t length, bool is_m
         wf_append(pieces, json_pack("{s:s% s:b}", "text", text, length, "isName", is_marked));
 }
 
-static json_t *pieces_of(const struct opening *opening, const char *text)
+static void add_unmarked(const struct opening *opening, json_t *pieces, const char *text,
+                         size_t length, bool is_by_reader)
+{
+    g_autoptr(GString) piece = g_string_new_len(text, (gssize)length);
+    if (is_by_reader)
+        remove_writer(opening, piece);
+    add_piece(pieces, piece->str, piece->len, false);
+}
+
+static json_t *pieces_of(const struct opening *opening, const char *text, bool is_by_reader)
 {
     const char *placeholder = redact_placeholder(REDACT_PERSON);
     json_t *pieces = json_array();
-    struct redact_tokens cut = {0};
-    redact_cut(wf_bytes_of(text), &cut);
-    redact_look_up(wf_bytes_of(text), NULL, &cut);
-    g_autofree struct redact_span *spans = g_new0(struct redact_span, cut.count + 1);
-    uint32_t count = redact(&opening->readers, &opening->vignettes,
-                            &(struct redact_text){cut.tokens, cut.count}, spans);
+    uint32_t count = 0;
+    g_autofree struct redact_span *spans = find(opening, &opening->readers, text, &count);
     size_t at = 0;
     for (const struct redact_span *span = spans; span < spans + count; span++) {
         if (!is_name(opening, span))
             continue;
-        add_piece(pieces, text + at, span->begin - at, false);
+        add_unmarked(opening, pieces, text + at, span->begin - at, is_by_reader);
         if (opening->hides_names)
             add_piece(pieces, placeholder, strlen(placeholder), false);
         else
             add_piece(pieces, text + span->begin, span->end - span->begin, true);
         at = span->end;
     }
-    add_piece(pieces, text + at, strlen(text + at), false);
-    redact_tokens_fini(&cut);
+    add_unmarked(opening, pieces, text + at, strlen(text + at), is_by_reader);
     return pieces;
 }
 
@@ -81,17 +128,18 @@ static json_t *open_words(const struct opening *opening, const char *label, cons
 {
     struct wf_buffer text = {0};
     json_t *pieces = sealed[0] && wf_unseal_text(opening->key, label, sealed, &text)
-                         ? pieces_of(opening, wf_buffer_string(&text))
+                         ? pieces_of(opening, wf_buffer_string(&text),
+                                     strcmp(label, WF_EDITED_FEEDBACK_LABEL) != 0)
                          : json_array();
     wf_buffer_wipe(&text);
     return pieces;
 }
 
-json_t *office_open_feedback(struct intake *intake, const char *form,
+json_t *office_open_feedback(struct intake *intake, const struct paper_state *paper,
                              const uint8_t text_key[static 32], const json_t *asked,
                              bool hides_names, struct wf_error *error)
 {
-    const struct wf_exam_form *exam = wf_exam_form_named(intake->materials, form);
+    const struct wf_exam_form *exam = wf_exam_form_named(intake->materials, paper->form);
     const json_t *sealed = json_object_get(asked, "sheets");
     g_autofree struct opening *opening = g_new0(struct opening, 1);
     opening->key = text_key;
@@ -99,7 +147,8 @@ json_t *office_open_feedback(struct intake *intake, const char *form,
     for (int32_t i = 0; exam && i < exam->prompt_count; i++)
         for (int32_t n = 0; n < exam->prompts[i].name_count; n++)
             redact_allow(&opening->vignettes, exam->prompts[i].names[n]);
-    if (learn_readers(intake, sealed, opening, error))
+    if (learn_readers(intake, sealed, opening, error) ||
+        learn_writer(intake, paper->person, opening, error))
         return NULL;
     json_t *sheets = json_array();
     FOR_EACH_IN (sheet, sealed)

@@ -139,10 +139,10 @@ static json_t *view_feedback(void *context, const json_t *asked, struct wf_error
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
     struct wf_buffer key = {0};
     bool hides_names = !(viewing->is_chief && wf_flag_in(asked, "marksNames"));
-    json_t *opened = admit(viewing, asked, paper, &key, error)
-                         ? NULL
-                         : office_open_feedback(viewing->intake, paper->form, key.data, asked,
-                                                hides_names, error);
+    json_t *opened =
+        admit(viewing, asked, paper, &key, error)
+            ? NULL
+            : office_open_feedback(viewing->intake, paper, key.data, asked, hides_names, error);
     wf_buffer_wipe(&key);
     return opened;
 }
