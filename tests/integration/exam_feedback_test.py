@@ -18,6 +18,7 @@ NAMES = ("Norabel Whitquill", "Samwell Oyelark", "Gretel Palmquince")
 FEEDBACK, NOTES, PRIVATE = ("zebrafish", "marzipan", "tamarind"), ("kumquat", "pangolin", "hibiscus"), "nutmeg"
 DRAFT, APPROVED, CORRECTED = "persimmon", "saffron", "juniper"
 MARKERS = (*FEEDBACK, *NOTES, PRIVATE, DRAFT, APPROVED, CORRECTED)
+EMPLOYER = "Quillhaven Family Center"
 LABELS = ("feedback", "committee-note", "edited-feedback")
 
 
@@ -54,7 +55,7 @@ class Seat:
         return self.page().submit("Review and lock", **{f"score:trait{number}": str(points) for number in range(1, 5)}, **fields)
 
     def lock(self, points):
-        signature = f"Ask me, {self.reader.name}. Is this {self.exams.cases[0].name}?"
+        signature = f"Ask me, {self.reader.name}. Is this {self.exams.cases[0].name}, of {EMPLOYER.split()[0]}? Then {self.exams.cases[0].raters[0].name} knows."
         review = self.review(points, feedback=padded(f"{FEEDBACK[self.number]}. {signature}", 6000), remarks=PRIVATE,
                              committee_note=padded(f"{NOTES[self.number]}. {signature}", 3000))
         assert "You have not written why" not in review.text
@@ -68,6 +69,7 @@ class Office:
         self.exams, self.case, self.workspace = exams, exams.cases[0], Workspace(exams)
         self.chief, self.registrar = self.add("chief-reader"), self.add("registrar")
         exams.publish(self.case.event("exam.scheduled", {"examId": "EX-1", "sittingOn": exams.sitting_day(), "holdResults": True}))
+        exams.publish(self.case.event("person.profile.changed", {"employers": [EMPLOYER]}, f"person/{self.case.person}"))
         exams.sit(self.case)
         self.handle = exams.sealed()
         self.paper = f"{BASE}/papers/{self.handle}"
@@ -138,10 +140,12 @@ def the_chief_reader_edits(office, reader):
     editor = office.sees(BASE + "/today", "1 paper has feedback").follow("1 paper has feedback").follow("Edit the feedback")
     assert markers_in(editor.html) == set(FEEDBACK), editor
     assert marked_in(editor) == set(NAMES)
-    assert "Is this [NAME]" in editor.text and office.case.name.split()[1] not in editor.html, "a reader's guess names the writer"
+    assert re.search(r"Is this \[NAME\].*?, of \[EMPLOYER\]\? Then \[PERSON\]", editor.text), editor.text[:900]
+    assert office.case.name.split()[1] not in editor.html, "a reader's guess names the writer"
     former = office.add("chief-reader", email=reader.address).get(editor.path)
     assert "Another chief reader must" in former.text and not markers_in(former.html), former
     assert "too long" in editor.submit("Save and preview").text
+    assert "a word in brackets" in editor.submit("Save and preview", text="Well done, [NAME].").text
     preview = editor.submit("Save and preview", text=f"{DRAFT} says Gretel to {office.case.name}, at 617-555-0142.")
     assert marked_in(preview) == {"Gretel", "617-555-0142"} and office.case.name in preview.text, "a guess at the writer must not be confirmed"
     assert preview.submit("Approve").status == 422

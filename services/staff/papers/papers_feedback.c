@@ -15,6 +15,12 @@ static const char *text_of(struct page *page, const json_t *pieces)
     return text;
 }
 
+/* Intake puts "[NAME]" and the like in the place of the writer's details. */
+static bool has_placeholder(const char *text)
+{
+    return g_regex_match_simple("\\[(NAME|PERSON|EMPLOYER|PLACE|PROGRAMME|CONTACT)\\]", text, 0, 0);
+}
+
 static bool has_names(const json_t *pieces)
 {
     return ANY_IN(piece, pieces, wf_flag_in(piece, "isName"));
@@ -35,6 +41,7 @@ static void add_words(struct page *page, json_t *paper, const json_t *opened)
     FOR_EACH_IN (text, texts)
         all = page_join(page, all, "\n\n", wf_text_in(text, "whole"));
     wf_put(paper, "texts", json_incref(texts));
+    wf_put_flag(paper, "sources_have_gaps", has_placeholder(all));
     wf_put(paper, "saved", json_incref(edited));
     wf_put_flag(paper, "has_names", has_names(edited));
     wf_put_flag(paper, "sources_have_names",
@@ -49,6 +56,8 @@ static const char *typed_text(struct page *page)
         page_problem(page, "text", TEXT_FEEDBACK_LONG);
     else if (!text[strspn(text, " \r\n")])
         page_problem(page, "text", TEXT_NO_FEEDBACK);
+    else if (has_placeholder(text))
+        page_problem(page, "text", TEXT_FEEDBACK_HAS_GAPS);
     return text;
 }
 

@@ -7,8 +7,6 @@
 #include "erasure_texts.h"
 #include "paper_gather.h"
 #include "paper_key.h"
-#include "paper_record.h"
-#include "paper_redact.h"
 #include "reader_roll.h"
 #include "redact_fold.h"
 #include "wf_arena.h"
@@ -40,14 +38,20 @@ static int learn_readers(struct intake *intake, const json_t *sheets, struct ope
     return 0;
 }
 
-static int learn_writer(const struct intake *intake, const char *person, struct opening *opening,
-                        struct wf_error *error)
+/* In an essay, a person would notice "Harborlight" for the Harborlight Family Center.  No one checks
+ * readers' words, so here each name's first word counts as a part of it. */
+static int learn_writer(struct intake *intake, const struct paper_state *paper,
+                        struct redact_dictionary *writer, struct wf_error *error)
 {
-    g_autofree struct paper_record *writer = g_new(struct paper_record, 1);
-    if (paper_record_open(intake, person, writer, error) < 0)
+    if (paper_learn(intake, paper, writer, error))
         return -1;
-    redact_learn_writer(&opening->writer, writer);
-    paper_record_close(writer);
+    for (int32_t i = 0, count = writer->count; i < count && writer->count < REDACT_ENTRIES; i++) {
+        const struct redact_entry *whole = &writer->entries[i];
+        bool is_place = whole->kind == REDACT_EMPLOYER || whole->kind == REDACT_PROGRAMME;
+        if (is_place && whole->count > 1 && !(whole->small & 1))
+            writer->entries[writer->count++] = (struct redact_entry){
+                .kind = whole->kind, .count = 1, .part = true, .words = {whole->words[0]}};
+    }
     return 0;
 }
 
@@ -66,14 +70,21 @@ static struct redact_span *find(const struct opening *opening,
     return spans;
 }
 
-/* Removing an uncertain word, such as "hope", would itself tell what the writer is called. */
+/* Removing a word that can be guessed, as in "I [NAME] you pass", would itself tell the name. */
+static bool can_be_guessed(const struct redact_span *span)
+{
+    return span->rule == REDACT_BY_AS_WORD || span->rule == REDACT_BY_ALSO_WORD ||
+           span->rule == REDACT_BY_ALSO_TERM || span->rule == REDACT_BY_ALLOWED ||
+           span->rule == REDACT_BY_LOWER || span->rule == REDACT_BY_LONG;
+}
+
 static void remove_writer(const struct opening *opening, GString *text)
 {
     uint32_t count = 0;
     g_autofree struct redact_span *spans = find(opening, &opening->writer, text->str, &count);
     while (count > 0) {
         const struct redact_span *span = &spans[--count];
-        if (!span->certain || span->kind == REDACT_OTHER)
+        if (can_be_guessed(span))
             continue;
         g_string_erase(text, span->begin, span->end - span->begin);
         g_string_insert(text, span->begin, redact_placeholder(span->kind));
@@ -148,7 +159,7 @@ json_t *office_open_feedback(struct intake *intake, const struct paper_state *pa
         for (int32_t n = 0; n < exam->prompts[i].name_count; n++)
             redact_allow(&opening->vignettes, exam->prompts[i].names[n]);
     if (learn_readers(intake, sealed, opening, error) ||
-        learn_writer(intake, paper->person, opening, error))
+        learn_writer(intake, paper, &opening->writer, error))
         return NULL;
     json_t *sheets = json_array();
     FOR_EACH_IN (sheet, sealed)

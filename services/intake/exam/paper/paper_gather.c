@@ -251,6 +251,20 @@ static int gather_people(struct gathering *gathering, struct wf_error *error)
     return 0;
 }
 
+int paper_learn(struct intake *intake, const struct paper_state *state,
+                struct redact_dictionary *dictionary, struct wf_error *error)
+{
+    g_autofree struct gathering *gathering = g_new0(struct gathering, 1);
+    gathering->intake = intake;
+    gathering->state = state;
+    gathering->records = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, free_record);
+    int result = gather_people(gathering, error);
+    *dictionary = gathering->dictionary;
+    explicit_bzero(&gathering->dictionary, sizeof gathering->dictionary);
+    g_hash_table_unref(gathering->records);
+    return result;
+}
+
 /* ---- sealing and telling ---- */
 
 /* The desk's wrapping key is permanent, so the desk gets a derived key that opens only redacted texts.

@@ -31,6 +31,11 @@ int paper_load(const struct intake *intake, const char *handle, struct paper_sta
 int paper_text_key(const struct intake *intake, const char *handle, uint8_t text_key[static 32],
                    struct wf_error *error) WF_MUST_CHECK;
 
+/* Fills the dictionary with which the paper's answers are redacted. */
+struct redact_dictionary;
+int paper_learn(struct intake *intake, const struct paper_state *state,
+                struct redact_dictionary *dictionary, struct wf_error *error) WF_MUST_CHECK;
+
 /* Decrypts the original answers into the arena, which the caller wipes.  Returns NULL on failure. */
 struct wf_arena;
 const void *paper_open_answers(const struct intake *intake, const char *handle,
