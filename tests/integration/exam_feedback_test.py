@@ -27,7 +27,7 @@ def markers_in(text):
 
 
 def marked_in(page):
-    return set(re.findall("<mark>([^<]*)", page.html))
+    return set(re.findall("<mark[^>]*>([^<]*)", page.html))
 
 
 def padded(text, size):
