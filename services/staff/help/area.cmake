@@ -1,7 +1,7 @@
 # The guide and the pages that it links to become templates, which are embedded with the guide's pictures.
 set(help_pages deploy/manual/coordinators.md)
 foreach(page account leaving transfers undo)
-  list(APPEND help_pages services/renewal/docs/${page}.md)
+  list(APPEND help_pages deploy/manual/help/${page}.md)
 endforeach()
 list(TRANSFORM help_pages PREPEND ${CMAKE_SOURCE_DIR}/)
 list(TRANSFORM help_pages REPLACE ".*/(.*)[.]md" "${CMAKE_CURRENT_BINARY_DIR}/help_\\1.html" OUTPUT_VARIABLE help_templates)

@@ -1,4 +1,4 @@
-/* Help: the guide for coordinators and the rules that it links to, which the build makes from the docs (area.cmake). */
+/* Help: the guide for coordinators and the pages that it links to, which the build makes from the docs (area.cmake). */
 #include "staff_assets.h"
 #include "staff_page.h"
 
