@@ -239,7 +239,7 @@ groups:
 
   Imports:
     standing.imported:
-      does: Puts someone who is already endorsed on the registry. No emails or deadlines start until the import is released.
+      does: Puts someone who is already endorsed on the registry. No emails or deadlines start until the import is released. Someone whose last day to renew has just passed can come in with the `status` `IMPORTED_RENEWING`.
       brings: [standing.changed]
       example: {association: MassAIMH, category: FA, ageLine: IMH, endorsedOn: 2020-06-15, renewedUntilOn: 2026-12-31, importId: import-1}
     standing.import.released:

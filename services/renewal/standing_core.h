@@ -616,6 +616,7 @@ struct standing_event {
     bool is_audited;            /* GRANTED: the transfer left an open or failed audit behind */
     char mover[WF_ID_MAX + 1];  /* TRANSFERRED, GRANTED: who asked for the transfer, or "" */
     enum standing_status imported_as;                    /* IMPORTED */
+    bool is_renewing;                                    /* IMPORTED */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: to; GRANTED: from */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */

@@ -173,6 +173,8 @@ wf_date standing_hours_begin(const struct standing_work *work, wf_date due);
 standing_rule_f standing_extend, standing_withdraw_extension;
 /* The due date of the missed renewal, if there is one, or else of the running cycle. */
 wf_date standing_overdue_due(const struct standing *standing);
+/* It lapsed before its import, and no form has come since.  It neither renews by itself nor brings a reminder. */
+bool standing_is_imported_lapse(const struct standing_designation *one);
 
 /* ---- cycle/standing_lost_time_core.c ---- */
 /* Extends the renewal after a mistake that cost the person time. They get the days that were left

@@ -453,8 +453,8 @@ def check_what_a_reinstatement_rests_on(office):
     def undone(member, url):
         return member.get(url).submit("Undo the import", reason="The wrong file.")
 
-    def bring_back(member, base, name):
-        url = take(member, base, "endorsed", [*HEADINGS, "Status"], [*office.row(name)[:4], f"{office.year - 1}-12-31", "Lapsed"])
+    def bring_back(member, base, name, years=1):
+        url = take(member, base, "endorsed", [*HEADINGS, "Status"], [*office.row(name)[:4], f"{office.year - years}-12-31", "Lapsed"])
         if member is office.robin:  # the other stays on hold, and gets no letters
             member.get(url.replace("/undo", "/release")).submit("Release the import")
         return member.get(f"{base}/people").follow(name)
@@ -486,7 +486,7 @@ def check_what_a_reinstatement_rests_on(office):
     asks_about_an_old_payment(office, name, sam, base)
 
     name = "Percival Anew"
-    page = bring_back(office.robin, BASE, name).follow("Enter an application").submit("Open the file", category="FA-IMH", returning="yes")
+    page = bring_back(office.robin, BASE, name, years=2).follow("Enter an application").submit("Open the file", category="FA-IMH", returning="yes")
     file = page.path.removesuffix("/enter")
     bring(office, False, "memberships", [["Name", "Member through"], [name, f"{office.year + 2}-06-30"]])
     fee = take(office.robin, BASE, "payments", head, [name, "65", day, "Processing fee"])

@@ -47,6 +47,7 @@ static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
     earlier.endorsed = row->whose.replaces.endorsed;
     earlier.until = row->whose.replaces.until;
     earlier.standing = row->whose.replaces.standing;
+    earlier.is_renewing = true; /* it was active then, whatever the date */
     its.import_id = row->whose.replaces.import;
     if (!its.import_id || strcmp(its.import_id, terms->import_id) == 0)
         return;

@@ -203,6 +203,7 @@ struct import_row { /* texts live as long as the list and its table */
     struct import_whose whose;
     bool says_died;   /* a cell or a heading may say that the person has died */
     bool says_lapsed; /* the list itself says lapsed, as opposed to an answer */
+    bool is_renewing; /* an answer keeps it active, although its last day to renew has passed */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
     bool is_endorsed; /* the person holds some endorsement here */

@@ -298,6 +298,8 @@ void import_note_same_records(struct import_list *list);
 /* ---- import_words.c ---- */
 /* A new text of lower-case words, with a space on both sides of each: "E-mail (work)" -> " e mail work ". */
 char *import_words(const char *text);
+/* The same without everyday phrases whose words would alarm, such as "left a message". */
+char *import_words_without_idioms(const char *text);
 /* The position, from 1, of the words without their spaces in "one|twowords|three"; 0 if absent. */
 unsigned import_rank(const char *words, const char *phrases);
 /* Whether any of "one|two words" is among the words.  "renew*" is any word that begins so. */

@@ -200,6 +200,13 @@ wf_date wf_policy_grace_end(const struct wf_edition *edition, wf_date due)
     return end - due > days + 1 ? due + days : end;
 }
 
+/* The 90 days are assumed: that long, a season's last forms may still be on the desk. */
+wf_date wf_policy_renewing_until(const struct wf_edition *edition, wf_date due)
+{
+    enum { RENEWING_DAYS = 90 };
+    return wf_policy_grace_end(edition, due) + RENEWING_DAYS;
+}
+
 wf_date wf_policy_listed_until(const struct wf_edition *edition, wf_date due)
 {
     return edition->grace_listed ? wf_policy_grace_end(edition, due) : due;

@@ -326,6 +326,8 @@ uint16_t wf_policy_first_free(const struct wf_edition *edition, wf_date submitte
 wf_date wf_policy_window_opens(const struct wf_edition *edition, wf_date due);
 /* The last day of a late renewal; `due` without grace. */
 wf_date wf_policy_grace_end(const struct wf_edition *edition, wf_date due);
+/* The last day on which an import may bring someone in as still renewing for `due`. */
+wf_date wf_policy_renewing_until(const struct wf_edition *edition, wf_date due);
 /* The last day on which the name stands on the registry without a renewal. */
 wf_date wf_policy_listed_until(const struct wf_edition *edition, wf_date due);
 /* Whether one can apply for the category on that age line. */

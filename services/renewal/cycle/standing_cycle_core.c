@@ -103,7 +103,8 @@ static bool may_renew(const struct standing_work *work, const struct standing_de
 {
     wf_date opens = standing_opens(work, one->term.due);
     if (one->overdue) /* after the next due date, that renewal is missed too */
-        return work->today <= standing_next_due(work, one->term.due);
+        return work->today <= standing_next_due(work, one->term.due) &&
+               !standing_is_imported_lapse(one);
     return work->after->phase != STANDING_CURRENT || one->term.renewal_on != 0 ||
            (opens != 0 && work->today >= opens);
 }

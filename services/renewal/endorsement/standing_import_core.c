@@ -27,9 +27,34 @@ static enum standing_reason refusal(const struct standing_work *work,
     if (event->imported_as == STANDING_IS_EMERITUS &&
         !wf_policy_edition(work->association, work->today)->emeritus)
         return STANDING_BECAUSE_EMERITUS_NOT_OFFERED;
-    return !event->imported_as && work->today > standing_last_day(work, event->until)
-               ? STANDING_BECAUSE_IMPORT_OVER
-               : STANDING_BECAUSE_NONE;
+    wf_date last_day = standing_last_day(work, event->until);
+    if (event->is_renewing)
+        last_day = standing_later(
+            last_day, wf_policy_renewing_until(standing_edition(work->association, event->until),
+                                               event->until));
+    return !event->imported_as && work->today > last_day ? STANDING_BECAUSE_IMPORT_OVER
+                                                         : STANDING_BECAUSE_NONE;
+}
+
+bool standing_is_imported_lapse(const struct standing_designation *one)
+{
+    return one->overdue && one->imported_as && one->last.due == 0 && one->term.renewal_on == 0;
+}
+
+/* Makes an imported lapse the miss of the latest renewal, which late facts or an extension can still
+ * complete. A standing remembers one earlier cycle, so another designation's must not be lost.
+ * After a sanction, the way back is a reinstatement. */
+static void arrive_overdue(struct standing_work *work, struct standing_designation *one)
+{
+    struct standing *after = work->after;
+    wf_date due = one->term.due;
+    if (one->status != STANDING_IS_LAPSED || after->sanction_count != 0 || due >= work->today ||
+        work->today > standing_due_after(work->association, due) ||
+        (after->cycle.due != 0 && after->cycle.due <= due) ||
+        (after->last.due != 0 && after->last.due != due))
+        return;
+    one->overdue = true;
+    after->last.due = due;
 }
 
 /* Imports a lapsed or emeritus endorsement. The list does not say when it ended, so that is the day
@@ -116,6 +141,7 @@ struct wf_verdict standing_import(struct standing_work *work)
         after->leave_until = after->return_on = 0;
     standing_report(work, one);
     standing_cycle_settle(work);
+    arrive_overdue(work, one);
     if (after->phase == STANDING_NONE || after->phase == STANDING_LAPSED ||
         after->phase == STANDING_EMERITUS)
         standing_rest(work);

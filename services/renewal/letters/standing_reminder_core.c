@@ -82,7 +82,8 @@ wf_date standing_owed_due(const struct standing_work *work)
     const struct standing *standing = work->after;
     const struct standing_designation *late =
         FIRST(one, designations, standing,
-              one->overdue && work->today <= standing_last_day(work, one->term.due));
+              one->overdue && !standing_is_imported_lapse(one) &&
+                  work->today <= standing_last_day(work, one->term.due));
     if (late != NULL && standing->phase != STANDING_RETURNING &&
         standing->phase != STANDING_SANCTIONED)
         return late->term.due;

@@ -285,6 +285,8 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_IMPORTED:
         if (strcmp(word, "lapsed") == 0 || strcmp(word, "emeritus") == 0)
             event->imported_as = word[0] == 'l' ? STANDING_IS_LAPSED : STANDING_IS_EMERITUS;
+        else if (strcmp(word, "renewing") == 0)
+            event->is_renewing = true;
         else if (strcmp(word, "spare") == 0)
             event->spares_changed = true;
         else

@@ -237,12 +237,20 @@ static const char *find_comma(const char *name)
     return comma;
 }
 
+#define PARTICLES "de|del|la|las|los|da|dos|van|von|der|den|al|el|bin"
+
+/* Particles do not count, so "Van der Sample" is one word.  "Al" is more often a first name. */
 static bool has_one_word_before(const char *name, const char *comma)
 {
-    return !memchr(name, ' ', (size_t)(comma - name));
+    for (const char *space; (space = memchr(name, ' ', (size_t)(comma - name))); name = space + 1) {
+        g_autofree char *word = g_ascii_strdown(name, space - name);
+        if (!import_rank(word, PARTICLES) || strcmp(word, "al") == 0)
+            return false;
+    }
+    return true;
 }
 
-/* "Van Sample, Ana" could be a name and a title.  If most others have the last name first, so has this one. */
+/* "Mock Sample, Ana" could be a name and a title.  If most others have the last name first, so has this one. */
 void import_names_survey(struct import_reading *reading)
 {
     size_t names = 0, sure = 0;
@@ -376,7 +384,7 @@ static bool may_have_note(const char *name)
         if (is_generation(&word) || word.capitals + word.smalls < 2)
             continue;
         count++;
-        long_ones += !import_rank(word.key, "de|del|la|las|los|da|dos|van|von|der|den|al|el|bin");
+        long_ones += !import_rank(word.key, PARTICLES);
         bool stands_out = word.capitals
                               ? !word.smalls && !strchr(*one, '.')
                               : !one[1] && g_ascii_islower(word.start[strspn(word.start, "\"'")]);

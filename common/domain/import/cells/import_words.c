@@ -224,3 +224,29 @@ const char *import_topic_name(enum import_topic topic)
                                                            TEXT_TOPIC_PEER};
     return topics[topic];
 }
+
+char *import_words_without_idioms(const char *text)
+{
+    static const char *const idioms[] = {"board member", "left voicemail", "left message",
+                                         "left a voicemail", "left a message"};
+    static const char *const days[] = {"monday", "tuesday", "wednesday", "thursday", "friday"};
+    g_autofree char *all = import_words(text);
+    GString *words = g_string_new(all);
+    g_autoptr(GString) idiom = g_string_new(NULL);
+    for (size_t i = 0; i < G_N_ELEMENTS(idioms); i++) {
+        g_string_printf(idiom, " %s ", idioms[i]);
+        (void)g_string_replace(words, idiom->str, " ", 0);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(days) && strstr(words->str, " off "); i++) {
+        g_auto(GStrv) forms = g_strsplit(" off on #s | off #s | #s off ", "|", 0);
+        for (char **form = forms; *form; form++) {
+            g_string_assign(idiom, *form);
+            (void)g_string_replace(idiom, "#", days[i], 1);
+            (void)g_string_replace(words, idiom->str, " ", 0);
+        }
+    }
+    /* "Moved offices to Ohio" may be a move to another association. */
+    if (!strstr(words->str, " to "))
+        (void)g_string_replace(words, " moved offices ", " ", 0);
+    return g_string_free(words, FALSE);
+}

@@ -55,12 +55,7 @@ static const char *const weighty_in[IMPORT_KIND_COUNT] = {
 
 bool import_needs_question(const char *text, enum import_kind kind)
 {
-    static const char *const idioms[] = {" board member ", " left voicemail ", " left message ",
-                                         " left a voicemail ", " left a message "};
-    g_autofree char *words = import_words(text);
-    for (size_t i = 0; i < G_N_ELEMENTS(idioms); i++)
-        if (strstr(words, idioms[i]))
-            memset(strstr(words, idioms[i]), ' ', strlen(idioms[i]));
+    g_autofree char *words = import_words_without_idioms(text);
     bool is = strpbrk(text, "$@") || import_has_any(words, weighty) ||
               (*weighty_in[kind] && import_has_any(words, weighty_in[kind])) ||
               (kind == IMPORT_PAYMENTS && (import_names_fee(words) || import_names_other(words)));

@@ -468,7 +468,7 @@ static void judge_endorsement(const struct import_source *source, struct import_
     }
     if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
         import_leave_out(row, TEXT_OUT_NO_EMERITUS);
-    if (policy && row->standing == IMPORT_ACTIVE && row->until < today &&
+    if (policy && row->standing == IMPORT_ACTIVE && !row->is_renewing && row->until < today &&
         wf_policy_grace_end(wf_policy_edition(policy, row->until), row->until) < today)
         import_leave_out(row, TEXT_OUT_OVER);
     if (row->until < YEAR_2000)

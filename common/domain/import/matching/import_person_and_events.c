@@ -463,6 +463,8 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
         standing->status = row->standing == IMPORT_EMERITUS
                                ? ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS
                                : ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED;
+    else if (row->is_renewing)
+        standing->status = ENDORSE__V1__IMPORTED_STATUS__IMPORTED_RENEWING;
 }
 
 /* A verification can only extend a membership, so shortening one is sent as an expiration. */

@@ -296,23 +296,37 @@ static bool read_until(const struct import_reading *reading, struct import_row *
 
 /* ---- the days of an endorsement ---- */
 
+#define RECENT "just passed"
+
 /* If the grace period is over, asks whether to import the row as lapsed, since renewal would refuse
- * it as active. Returns whether that applies. */
+ * it as active. If it has just ended, the person may be still renewing. Returns whether that
+ * applies. */
 static bool ask_if_over(const struct import_reading *reading, struct import_row *row,
                         const char *until)
 {
     const struct import_answers *answers = reading->answers;
-    const char *about = "too late to renew";
-    if (!answers->policy || (answers->passed && !import_answer_for(reading, "day-passed", about)) ||
-        wf_policy_grace_end(wf_policy_edition(answers->policy, row->until), row->until) >=
-            answers->today)
+    struct import_question question = {.code = "day-passed",
+                                       .about = "too late to renew",
+                                       .choices = {{"lapsed", TEXT_AS_LAPSED}}};
+    if (!answers->policy)
         return false;
-    if (import_choose(reading, row,
-                      &(struct import_question){
-                          .code = "day-passed",
-                          .about = about,
-                          .text = import_say(reading->list, TEXT_TOO_LATE, {"date", until}),
-                          .choices = {{"lapsed", TEXT_AS_LAPSED}}}))
+    const struct wf_edition *edition = wf_policy_edition(answers->policy, row->until);
+    bool is_recent = wf_policy_renewing_until(edition, row->until) >= answers->today;
+    /* Scripts answer "too late to renew" for every such row, so that answer still reaches a recent one. */
+    if (is_recent && (import_answer_for(reading, question.code, RECENT) ||
+                      !import_answer_for(reading, question.code, question.about)))
+        question = (struct import_question){
+            .code = question.code,
+            .about = RECENT,
+            .choices = {{"renewing", TEXT_AS_RENEWING}, {"lapsed", TEXT_AS_LAPSED}}};
+    if ((answers->passed && !import_answer_for(reading, question.code, question.about)) ||
+        wf_policy_grace_end(edition, row->until) >= answers->today)
+        return false;
+    question.text =
+        import_say(reading->list, is_recent ? TEXT_JUST_PASSED : TEXT_TOO_LATE, {"date", until});
+    const char *answer = import_choose(reading, row, &question);
+    row->is_renewing = g_strcmp0(answer, "renewing") == 0;
+    if (answer && !row->is_renewing)
         row->standing = IMPORT_LAPSED;
     return true;
 }

@@ -69,7 +69,10 @@ static const struct {
 bool import_has_warning_word(const char *text, enum import_kind kind)
 {
     g_autofree char *words = import_words(text);
-    return import_has_any(words, kinds[kind].alarms);
+    if (!import_has_any(words, kinds[kind].alarms))
+        return false;
+    g_autofree char *rest = import_words_without_idioms(text);
+    return import_has_any(rest, kinds[kind].alarms);
 }
 
 bool import_is_outdated(const char *name)
@@ -375,7 +378,7 @@ static bool is_alarming(const struct import_row *row, enum import_kind kind, enu
     g_autofree char *words = import_words(text);
     if (watch == FLAG)
         return words[1] ? !import_rank(words, NO) : strcmp(text, "-") != 0;
-    if (import_has_any(words, kinds[kind].alarms))
+    if (import_has_any(words, kinds[kind].alarms) && import_has_warning_word(text, kind))
         return !row->standing || (int)verdict_of(text, kind) != (int)row->standing;
     return watch == STATUS && !is_good_anywhere(text) && !strpbrk(text, "123456789");
 }
