@@ -253,7 +253,11 @@ def an_import_warns_of_a_record_without_a_name(office):
 
 def an_old_list_does_not_bring_back_someone_who_moved_and_was_erased(office):
     one = Record(office, "Hana Hawthorn")
-    office.get(f"/people/{one.id}/transfer").submit("Transfer", toAssociation="VAIMH", reason=WHY)
+    assert "there is none to transfer to" in office.get(f"/people/{one.id}/transfer").text
+    office.workspace.add("coordinator", "VAIMH", "Vic Colleague")
+    form = office.get(f"/people/{one.id}/transfer")
+    assert [option.attributes["value"] for option in form.all("select")[0].options] == ["", "VAIMH"], "only it has staff or a portal"
+    form.submit("Transfer", toAssociation="VAIMH", reason=WHY)
     one.send("person.erasure.requested", requestedOn=f"{office.year}-10-09")
     rows = ["ID", *HEADINGS], [one.id, *office.row(one.name)]
     with tempfile.NamedTemporaryFile(suffix=".csv", buffering=0) as file:

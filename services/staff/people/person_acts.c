@@ -347,9 +347,11 @@ static json_t *facts_of(struct page *page, json_t *person)
     people_propose_from_notices(page, person, facts);
     wf_put_text(facts, "currency", staff_edition(page)->currency);
     people_ends_facts(page, facts, person);
-    wf_put_flag(facts, "has_no_undo",
-                g_strcmp0(page->second_id, "undo-transfer") == 0 &&
-                    !wf_text_in(facts, "moved_from")[0]);
+    const json_t *targets = json_object_get(facts, "targets");
+    wf_put_flag(facts, "has_no_form",
+                (targets && !json_array_size(targets)) ||
+                    (g_strcmp0(page->second_id, "undo-transfer") == 0 &&
+                     !wf_text_in(facts, "moved_from")[0]));
     return facts;
 }
 

@@ -63,16 +63,24 @@ static json_t *languages(const struct staff_form *form, const struct staff_row *
     return choices;
 }
 
-static json_t *associations(const struct staff_form *form, const struct staff_row *row)
+/* A transfer publishes a registry and sends letters in the new association's name, so that must have
+ * staff or a portal here. */
+static json_t *transfer_targets(struct page *page)
 {
-    const struct wf_policy_book *book = form->page->book;
+    const json_t *served = page_ask(page, WF_MESSAGE_SERVED_ASKED, "intake", json_object());
     json_t *choices = json_array();
-    (void)row;
-    for (int32_t i = 0; i < book->count; i++) {
-        if (strcmp(book->associations[i].id, form->page->association) != 0)
-            staff_add_choice(choices, book->associations[i].id, book->associations[i].name);
+    for (int32_t i = 0; i < page->book->count; i++) {
+        const struct wf_association *one = &page->book->associations[i];
+        if (wf_flag_in(served, one->id) && strcmp(one->id, page->association) != 0)
+            staff_add_choice(choices, one->id, one->name);
     }
     return choices;
+}
+
+static json_t *associations(const struct staff_form *form, const struct staff_row *row)
+{
+    (void)row;
+    return json_deep_copy(json_object_get(form->facts, "targets"));
 }
 
 static json_t *offered(const struct staff_form *form, const struct staff_row *row)
@@ -146,6 +154,8 @@ static void add_unsettled(struct page *page, json_t *model, const json_t *renewa
 void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
 {
     const json_t *held = json_object_get(person, "endorsements");
+    if (g_strcmp0(page->second_id, "transfer") == 0)
+        wf_put(facts, "targets", transfer_targets(page));
     wf_put_text(facts, "held", page_field(page, "held"));
     wf_put_text(facts, "held_from", page_field(page, "from"));
     wf_put_flag(facts, "has_moved",

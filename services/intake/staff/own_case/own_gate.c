@@ -356,7 +356,8 @@ static bool needs_no_judgement(const struct wf_staff_request *request)
     return message == WF_MESSAGE_TEAM_ASKED || message == WF_MESSAGE_NAMES_ASKED ||
            message == WF_MESSAGE_RESULT_ASKED || message == WF_MESSAGE_DEED_ENTERED ||
            message == WF_MESSAGE_BULK_PART || message == WF_MESSAGE_BULK_BEGUN ||
-           message == WF_MESSAGE_PORTAL_LIST || message == WF_MESSAGE_PORTAL_REVOKE;
+           message == WF_MESSAGE_PORTAL_LIST || message == WF_MESSAGE_PORTAL_REVOKE ||
+           message == WF_MESSAGE_SERVED_ASKED;
 }
 
 /* Which associations a portal serves, and what it may read, is set in the terminal only. */
