@@ -83,9 +83,9 @@ def check_outage(exams):
     exams.relay.mend()
     exams.advance("10m")
     codes = {code for reader in exams.readers for code in sign_in_late(exams, reader, offered_on)}
-    exams.advance(f"{RESPOND_DAYS}d")
+    exams.advance(f"{RESPOND_DAYS + 1}d")  # The last day is not over in Boston yet.
     assert {exams.word(handle) for handle in exams.papers()} == {"review"}
-    exams.advance("1d")
+    exams.advance("10h")
     wait_until("the offers expire", lambda: len(copied(exams, "desk", b"seat.closed")) == len(codes))
     check_border(exams, codes)
     wait_until("the replay agrees", lambda: exams.doors.run("exam", "replay") == 0)
