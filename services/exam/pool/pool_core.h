@@ -305,7 +305,7 @@ bool pool_may_read(const struct pool *pool, const struct pool_paper *paper, int3
 /* Like pool_may_read, but also true for a reader who is recalibrating. */
 bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper, int32_t reader,
                         wf_date today);
-/* Whether the reader recently let an offer expire, and has opened no paper since. */
+/* Whether the reader let an offer expire, and has not answered since. */
 bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, wf_date today);
 /* Whether readers who answer could fill all of the paper's empty places today, and one more. */
 bool pool_has_spare_reader(const struct pool *pool, const struct pool_paper *paper, wf_date today);

@@ -1,6 +1,6 @@
 /* Opens and seals what is written about a paper, which exam keeps but cannot read.  The writer's
- * details are removed only from readers' words: in the edited text, that would let a chief reader
- * try names until one matches.
+ * details are removed from readers' words.  They stay in the chief reader's own text, because a
+ * chief reader could otherwise type names until one vanished.
  * See services/exam/office/SPEC.md, "Written feedback". */
 #include "office.h"
 
