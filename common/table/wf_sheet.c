@@ -138,25 +138,36 @@ static lxw_error write_cells(const struct wf_sheet *sheet, lxw_workbook *book, l
     return result;
 }
 
-static lxw_error write_book(const struct wf_sheet *sheet, const char *path)
+static lxw_error write_page(const struct wf_sheet *sheet, lxw_workbook *book)
 {
-    lxw_workbook *book = workbook_new(path);
-    WF_ASSERT(book);
     bool is_named = workbook_validate_sheet_name(book, sheet->title) == LXW_NO_ERROR;
     lxw_worksheet *page = workbook_add_worksheet(book, is_named ? sheet->title : NULL);
-    WF_ASSERT(page);
+    if (!page)
+        return LXW_ERROR_CREATING_TMPFILE;
     for (uint16_t i = 0; i < sheet->columns && i < COLUMNS_FITTED; i++)
         (void)worksheet_set_column(page, i, i, (double)(sheet->widths[i] + WIDTH_MARGIN), NULL);
     worksheet_freeze_panes(page, 1, 0);
     if (sheet->row > 0 && sheet->columns > 0)
         (void)worksheet_autofilter(page, 0, 0, sheet->row - 1, (lxw_col_t)(sheet->columns - 1));
-    lxw_error written = write_cells(sheet, book, page);
+    return write_cells(sheet, book, page);
+}
+
+static lxw_error write_book(const struct wf_sheet *const *sheets, size_t count, const char *path)
+{
+    /* A workbook of everything can have millions of cells, so its rows are written as they come. */
+    lxw_workbook_options options = {.constant_memory = count > 1};
+    lxw_workbook *book = workbook_new_opt(path, &options);
+    lxw_error written = LXW_NO_ERROR;
+    WF_ASSERT(book);
+    for (size_t i = 0; i < count && written == LXW_NO_ERROR; i++)
+        written = write_page(sheets[i], book);
     lxw_error closed = workbook_close(book);
     return written != LXW_NO_ERROR ? written : closed;
 }
 
 /* libxlsxwriter writes only to a path, so it is given the path of a file in memory. */
-static int write_xlsx(const struct wf_sheet *sheet, struct wf_buffer *file, struct wf_error *error)
+int wf_sheet_write_book(const struct wf_sheet *const *sheets, size_t count, struct wf_buffer *file,
+                        struct wf_error *error)
 {
     char path[40], block[16 * 1024];
     ssize_t length = 0;
@@ -164,7 +175,7 @@ static int write_xlsx(const struct wf_sheet *sheet, struct wf_buffer *file, stru
     if (memory < 0)
         return wf_fail(error, WF_BROKEN, "there is no room for a spreadsheet");
     (void)snprintf(path, sizeof path, "/proc/self/fd/%d", memory);
-    lxw_error result = write_book(sheet, path);
+    lxw_error result = write_book(sheets, count, path);
     while (result == LXW_NO_ERROR && (length = read(memory, block, sizeof block)) > 0)
         wf_buffer_append(file, block, (size_t)length);
     (void)close(memory);
@@ -175,7 +186,7 @@ int wf_sheet_write(const struct wf_sheet *sheet, enum wf_sheet_format format,
                    struct wf_buffer *file, struct wf_error *error)
 {
     if (format == WF_SHEET_XLSX)
-        return write_xlsx(sheet, file, error);
+        return wf_sheet_write_book(&sheet, 1, file, error);
     write_csv(sheet, file);
     return 0;
 }

@@ -25,6 +25,9 @@ void wf_sheet_end_row(struct wf_sheet *sheet);
 /* Appends the file.  WF_BROKEN: the list exceeds what xlsx holds, or there is no room for temporary files. */
 int wf_sheet_write(const struct wf_sheet *sheet, enum wf_sheet_format format,
                    struct wf_buffer *file, struct wf_error *error) WF_MUST_CHECK;
+/* The same for an xlsx file with several sheets, whose titles must differ. */
+int wf_sheet_write_book(const struct wf_sheet *const *sheets, size_t count, struct wf_buffer *file,
+                        struct wf_error *error) WF_MUST_CHECK;
 const char *wf_sheet_media_type(enum wf_sheet_format format);
 
 #endif

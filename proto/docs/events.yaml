@@ -342,6 +342,9 @@ groups:
       does: Starts the return from a lapse, leave, or lifted sanction. If the association asks for new ratings or a review, register an application with `returning` instead.
       brings: *judged
       example: {association: VAIMH, requestedOn: 2026-11-02}
+    standing.listing.chosen:
+      does: Takes the person out of the association's public lists and searches, or lists them again. Their entry still opens by its number or link, and they renew as before. No email is sent.
+      example: {association: MassAIMH, choice: REGISTRY_UNLISTED}
     standing.retired:
       does: Gives the person emeritus status, if the association offers it.
       brings: *judged
@@ -461,7 +464,12 @@ fields:
   refundedOn: The day of the refund.
   region: The state or province.
   registeredOn: The day of the registration.
-  renewedUntilOn: The last day through which the endorsement is renewed.
+  renewedUntilOn: The last day through which the endorsement is renewed. It may be left out for someone who is not active.
+  RegistryChosen.choice: Whether the registry lists the person.
+  StandingImported.unlisted: Keeps the person out of public lists and searches from the start. Leaving it out never lists someone again.
+  leaveUntilOn: The last day of the leave, with `IMPORTED_ON_LEAVE`.
+  reinstatedOn: If the endorsement had a break, the day since which it is active again.
+  forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here.
   reportedOn: The day the sanction takes effect.
   requestedOn: The day of the request.
   requirement: The code of the requirement to waive.

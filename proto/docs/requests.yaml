@@ -751,6 +751,7 @@ shapes:
     state          current|open|grace|lapsed|leave|sanctioned|lifted|returning|emeritus|none|erased The state. It is also `lapsed` after a transfer to another association, or after an Undo of one to this.
     text           string            The state as a sentence.
     categories     CategoryRenewal[] What each category needs.
+    unlisted?      boolean           True if the person is not listed on the registry. Keep them out of your own public lists too.
     reinstatement? Reinstatement     What an inactive person needs to return.
     account?       Account           What they were charged and have paid there. The fees of an application are on the application.
   Account: |
@@ -760,7 +761,7 @@ shapes:
     surplusMinor integer        The cents that pay nothing until the coordinator says so. If you took them, they are yours to refund.
     entries      AccountEntry[] The statement, the oldest first.
   AccountEntry: |
-    item         earlier|renewal|late-fee|reinstatement|waiver|payment|surcharge|returned|refund|given-back|gift What it is. See [Fees](/docs/guide#fees).
+    item         earlier|renewal|late-fee|reinstatement|waiver|payment|surcharge|returned|refund|given-back|gift|earlier-renewal What it is. See [Fees](/docs/guide#fees).
     on?          date    Its day. The opening line has none.
     renewalDue?  date    The due date of the renewal that it is about.
     paymentId?   string  The payment that it is about.

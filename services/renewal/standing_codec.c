@@ -115,6 +115,7 @@ static enum standing_status imported_as(Endorse__V1__ImportedStatus status)
 {
     return status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED     ? STANDING_IS_LAPSED
            : status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS ? STANDING_IS_EMERITUS
+           : status == ENDORSE__V1__IMPORTED_STATUS__IMPORTED_ON_LEAVE ? STANDING_IS_ON_LEAVE
                                                                        : STANDING_IS_NOTHING;
 }
 
@@ -217,6 +218,7 @@ static void read_granted(struct wf_payload_reader *reader,
     event->began_earlier = from->began_earlier;
     event->gives_rsc = from->gives_rsc;
     event->is_audited = from->is_audited;
+    event->is_unlisted = from->is_unlisted;
     event->is_return = from->is_return;
     event->is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&

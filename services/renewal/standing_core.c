@@ -64,7 +64,17 @@ static struct wf_verdict standing_erase(struct standing_work *work)
     return wf_applied();
 }
 
-/* ---- the inactive registry ---- */
+/* ---- the registry ---- */
+
+static struct wf_verdict standing_choose_listing(struct standing_work *work)
+{
+    struct standing *after = work->after;
+    if (after->is_unlisted == work->event->is_unlisted && !after->is_unlisted_by_import)
+        return wf_ignored();
+    after->is_unlisted = work->event->is_unlisted;
+    after->is_unlisted_by_import = false;
+    return wf_applied();
+}
 
 /* Someone who still has an active endorsement is not listed as inactive. Their inactive one could
  * only be a lapse, so the listing would reveal the reason. */

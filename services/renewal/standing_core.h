@@ -170,7 +170,9 @@ struct standing_designation {
     wf_date lapsed_since;   /* a lapse that one of those replaced by its earlier date; 0: none */
     wf_date renewed_before; /* a due date that was met just before the import; 0: none */
     wf_date imported_on;    /* 0: it was earned here */
-    enum standing_status imported_as; /* LAPSED or EMERITUS; NOTHING: it came as active */
+    enum standing_status
+        imported_as;     /* LAPSED, ON_LEAVE, or EMERITUS; NOTHING: it came as active */
+    wf_date assumed_due; /* the due date that the rules gave, since its import had none; or 0 */
     /* The status that a sanction or a death on record forced on it at the import. */
     enum standing_status imported_into;
     uint32_t imported_beside; /* hash_of_shared_facts() at its import; 0: none */
@@ -242,6 +244,7 @@ struct standing_payment {
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
     bool is_untold;         /* the receipt or returned-check notice is still unsent */
+    bool is_for_earlier;    /* it paid a renewal from before the import, and pays nothing here */
     wf_time confirmed_at;   /* the `at` of the recent act whose letter is its receipt; 0: none */
     struct wf_former former;
 };
@@ -485,11 +488,13 @@ struct standing {
     bool recounts;       /* the hours of an attested renewal changed; look again at asks_at */
     bool is_wait_told;   /* the last letter about the renewal said that it waits for the office */
     bool is_indexed;     /* the registry knows which designations are inactive */
-    wf_time asks_at;     /* when to send the letter about missing items; 0: none */
-    wf_time reminds_at;  /* when a coordinator's reminder leaves; 0: none is held */
-    wf_time late_reminder_at; /* when the reminder of a late renewal is due; 0: none is */
-    wf_time bounced_at;       /* when the last letter left, if it came back; or else 0 */
-    wf_time had_bounced_at;   /* the same, before the newest letter was asked for */
+    bool is_unlisted;    /* in no public list or search */
+    bool is_unlisted_by_import; /* and no one has chosen that since, so an Undo may end it */
+    wf_time asks_at;            /* when to send the letter about missing items; 0: none */
+    wf_time reminds_at;         /* when a coordinator's reminder leaves; 0: none is held */
+    wf_time late_reminder_at;   /* when the reminder of a late renewal is due; 0: none is */
+    wf_time bounced_at;         /* when the last letter left, if it came back; or else 0 */
+    wf_time had_bounced_at;     /* the same, before the newest letter was asked for */
     wf_date reminded_on, reminded_by_hand_on; /* the last reminder, and the last of a coordinator */
     /* the last letter that asked for the renewal, other than a scheduled reminder */
     wf_date asked_on;
@@ -594,7 +599,7 @@ struct standing_event {
     bool needs_statement;       /* GRANTED: if one is owed, it stops an asked grant */
     wf_date extended_until;     /* GRANTED: the other standing's extension */
     wf_date moved_on;           /* GRANTED: the date of the transfer */
-    wf_date since;              /* GRANTED: a transfer's first day without a break */
+    wf_date since;              /* GRANTED, IMPORTED: the first day without a break */
     wf_date former_until;       /* PAPER: the membership on record before it */
     wf_date due_before;         /* GRANTED: what was due before the transfer that it undoes */
     bool began_earlier;         /* GRANTED: copied from the transferred designation */
@@ -617,6 +622,9 @@ struct standing_event {
     char mover[WF_ID_MAX + 1];  /* TRANSFERRED, GRANTED: who asked for the transfer, or "" */
     enum standing_status imported_as;                    /* IMPORTED */
     bool is_renewing;                                    /* IMPORTED */
+    wf_date leave_until;                                 /* IMPORTED */
+    bool is_unlisted;                                    /* LISTING, IMPORTED, GRANTED */
+    bool is_for_earlier;                                 /* FEE */
     enum standing_change change;                         /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: to; GRANTED: from */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
@@ -806,7 +814,11 @@ bool standing_signature_waits(const struct standing *standing, wf_date due);
 bool standing_is_paused(const struct standing_policy *policy, const struct standing *standing);
 /* Whether the designation's renewal was complete, and is open again. */
 bool standing_is_reopened(const struct standing_designation *one);
-/* Whether the inactive registry lists a designation. */
+/* Whether the day on which the designation became inactive is unknown, and `since` is only that of its import. */
+bool standing_is_undated(const struct standing_designation *one);
+/* Whether the designation's due date is only assumed, since it was imported as inactive without one. */
+bool standing_has_assumed_due(const struct standing_designation *one);
+/* Whether the inactive registry lists a designation, unless the person is unlisted. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
 /* Whether the person died, or nothing is left of what they held since staff recorded an ending. */
 bool standing_has_ended(const struct standing *standing);

@@ -114,6 +114,8 @@ static const struct record_member head[] = {
     RECORD(288, INT, standing, paper.former.forms),
     RECORD(289, BOOL, standing, is_wait_told),
     RECORD(290, LONG, standing, late_reminder_at),
+    RECORD(291, BOOL, standing, is_unlisted),
+    RECORD(292, BOOL, standing, is_unlisted_by_import),
     CYCLE(INT, due, 4, 20, 71),
     CYCLE(INT, ethics_on, 6, 21, 72),
     CYCLE(INT, reminders, 7, 27, 78),
@@ -206,6 +208,7 @@ static const struct record_member designation[] = {
     RECORD(108, BOOL, standing_designation, reopened.precedes_failure),
     RECORD(112, INT, standing_designation, joined_form_due),
     RECORD(118, INT, standing_designation, lost_on),
+    RECORD(119, INT, standing_designation, assumed_due),
     TERM(INT, due, 5, 13, 30, 35, 78),
     TERM(INT, renewal_on, 8, 15, 32, 37, 80),
     TERM(INT, hours_from, 11, 14, 31, 36, 79),
@@ -241,6 +244,7 @@ static const struct record_member payment[] = {
     RECORD(19, BOOL, standing_payment, is_refund_undated),
     RECORD(20, BOOL, standing_payment, is_untold),
     RECORD(21, LONG, standing_payment, confirmed_at),
+    RECORD(22, BOOL, standing_payment, is_for_earlier),
 };
 static const struct record_member charge[] = {
     RECORD(1, INT, standing_charge, kind),

@@ -211,6 +211,7 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.edition = (char *)one->edition;
         message.renewed_until_on = DATE_TEXT(due);
         message.undoes_transfer = is_undo;
+        message.is_unlisted = before->is_unlisted || event->is_unlisted;
         message.due_before_on = DATE_TEXT(is_undo && due == 0 ? was->term.brought : 0);
         wf_date moved = 0, extended = 0;
         if (!is_joined && !is_undo && one->moved.on != 0) {

@@ -634,6 +634,8 @@ void standing_tell(struct standing_work *work, enum standing_template template,
 /* Enters a state that has no renewal cycle. */
 void standing_rest_in(struct standing_work *work, enum standing_phase phase);
 bool standing_has_overdue(const struct standing *standing);
+/* For an import, a transfer, or a join, none of which ever lists someone again. */
+void standing_unlist(struct standing *standing, bool is_by_import);
 bool standing_can_return(const struct standing_designation *one);
 /* Whether someone in this state can return. */
 bool standing_is_out(enum standing_phase phase);

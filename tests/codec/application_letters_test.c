@@ -152,6 +152,7 @@ static void write_letter(const struct application_effect *effect, struct wf_buff
                                   {"signature", "Pat Example"},
                                   {"application-link", "https://portal.example/MA-1"},
                                   {"registry-link", entry},
+                                  {"public-registry", "public registry"},
                                   {"questions-link", designation ? questions : ""},
                                   {"code-text", "(The Code of Ethics)"}};
     char names[32][WF_PLACEHOLDER_MAX + 1], days[32][WF_LOCALE_DATE];

@@ -116,7 +116,7 @@ def check_payments_of_earlier_years(office):
         office.endorse(office.row(name))
         office.robin.get(f"{office.person(name).path}/{act}").submit("Record", on=f"{office.year}-10-01", reason="A letter came.")
         sees(office.trial(HEADINGS, office.row(name)), "with another status")
-        sees(asks_about_an_old_payment(office, name), "Yes, add it to their account", status=422)
+        sees(asks_about_an_old_payment(office, name), "The next one: add it to their account", status=422)
     name, year = "Tess Bygone", office.year
     office.endorse(office.row(name))
     head = ["Name", "Amount", "Paid on", "Purpose"]
@@ -129,7 +129,7 @@ def check_payments_of_earlier_years(office):
     office.get(f"/people/{person}/transfer").submit("Transfer", toAssociation="VAIMH", reason="Moved.")
     form = office.workspace.add("coordinator", "VAIMH", "Vic Colleague").get(f"/staff/VAIMH/people/{person}/payment")
     asked = sees(form.submit("Save", amount="5", on=f"{year - 1}-12-19"), "may be for an earlier renewal", status=422)
-    (answer,) = [box.attributes["value"] for box in asked.all("input") if box.attributes["name"] == "meant"]
+    answer, _ = [box.attributes["value"] for box in asked.all("input") if box.attributes["name"] == "meant"]
     sees(asked.submit("Save", meant=[answer], on=f"{year - 2}-12-19"), "may be for an earlier renewal", status=422)
     sees(asked.submit("Save", meant=[answer]), "The payment is saved", "$5")
 

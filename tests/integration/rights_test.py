@@ -70,7 +70,7 @@ def a_copy_has_all_that_is_theirs_and_nothing_else(house, robin, vera, case):
     robin.get(base + "/sanction").submit("sanction", reason="The Marrowgate board wrote.")
     robin.get(base + "/undo-sanction").submit("Undo", reason="Wrong person.")
     early = vera.get(f"/staff/{VIRGINIA}/people/{case.person}/payment").submit("Save", amount="77.31", reference="CHK-5150")
-    early.submit("Save", meant=[box.attributes["value"] for box in early.all("input") if box.attributes["name"] == "meant"])
+    early.submit("Save", meant=[box.attributes["value"] for box in early.all("input") if box.attributes["name"] == "meant"][:1])
     offer = robin.get(base).follow("Download what we hold")
     readable, data = offer.follow("Download to read"), offer.follow("JSON")
     assert all("attachment" in page.headers["Content-Disposition"] for page in (readable, data))

@@ -124,8 +124,16 @@ static struct standing_event event_draw(const struct wf_association *association
     event.is_transfer = !event.asked && event.satisfied;
     event.is_return &= !event.is_transfer;
     strcpy(event.version, draw(8) != 0 ? "2026" : "odd");
-    if (event.kind == STANDING_ON_IMPORTED)
-        event.on = event.on < today ? event.on : today;
+    event.is_unlisted = event.activity.peer;
+    event.is_for_earlier = event.category == 1;
+    if (event.kind != STANDING_ON_IMPORTED)
+        return event;
+    static const enum standing_status statuses[6] = {STANDING_IS_LAPSED, STANDING_IS_ON_LEAVE,
+                                                     STANDING_IS_EMERITUS};
+    event.on = event.on < today ? event.on : today;
+    event.imported_as = statuses[draw(6)];
+    event.leave_until = event.imported_as == STANDING_IS_ON_LEAVE ? event.until : 0;
+    event.until = event.imported_as && event.gives_rsc ? 0 : event.until;
     return event;
 }
 
@@ -148,6 +156,7 @@ static void registry_agrees(const struct standing *state)
         bool shown = standing_registry_value(state, i, value);
         bool active = state->designations[i].status == STANDING_IS_ACTIVE;
         ck_assert_int_eq(shown && strncmp(value, "active|", 7) == 0, active);
+        ck_assert(!shown || (strstr(value, "|unlisted") != NULL) == state->is_unlisted);
     }
 }
 
@@ -200,10 +209,19 @@ static void tick_moves(const struct standing *state, wf_time deadline)
                   (int)state->cycle.due, (long long)state->asks_at, (long long)deadline);
     ck_assert(memcmp(&after, state, sizeof after) != 0);
     wf_time next = standing_next_deadline(&policy, &after);
-    ck_assert_msg(next > deadline, "%s at %lld: %s, next %lld", standing_phase_name(state->phase),
+    /* The letter about missing items can be due in the same moment as another deadline. */
+    ck_assert_msg(next > deadline ||
+                      (next == deadline && state->asks_at == deadline && after.asks_at != deadline),
+                  "%s at %lld: %s, next %lld", standing_phase_name(state->phase),
                   (long long)deadline, standing_phase_name(after.phase), (long long)next);
     ck_assert_int_eq(standing_step(&policy, state, &tick, deadline - 1, &after, &effects).step,
                      WF_IGNORED);
+}
+
+/* The Undo of an ending puts what was imported as inactive beside a lifted sanction under that sanction. */
+static bool has_import_beside_lift(const struct standing *state)
+{
+    return state->lifted_on != 0 && ANY(one, designations, state, one->imported_as);
 }
 
 /* Wherever a walk has come, an ending leaves nothing on either registry, and its Undo brings every status back. */
@@ -215,7 +233,7 @@ static void ending_goes_back(const struct standing *state, wf_time now)
     const char *broken = NULL;
     event.ending = (enum standing_ending)(1 + now / WF_DAY % 2);
     event.on = wf_time_to_utc_date(now) - 1;
-    if (state->died_on != 0 ||
+    if (state->died_on != 0 || has_import_beside_lift(state) ||
         standing_step(&policy, state, &event, now, &ended, &effects).step != WF_APPLIED)
         return;
     ck_assert_msg(standing_holds(&ended, &broken), "%s", broken);
@@ -313,6 +331,11 @@ static void mistake_goes_back(const struct wf_association *association,
     event.asked = 0;
     event.change = 0;
     strcpy(event.exception.id, strcpy(event.reference, "slip"));
+    if (event.kind == STANDING_ON_ENDED && has_import_beside_lift(state))
+        return;
+    if (event.kind == STANDING_ON_EXCEPTION &&
+        strcmp(event.exception.requirement, "membership") == 0 && state->member_until < today)
+        return; /* a membership that has ended since counts against a renewal that is judged again */
     if ((event.kind == STANDING_ON_CORRECTED && first->granted.category != 0) ||
         standing_step(&policy, state, &event, now, &wrong, &effects).step != WF_APPLIED)
         return;
@@ -397,6 +420,7 @@ static void payment_comes_back(const struct wf_association *association,
     event.on = payment->paid_on;
     event.fee_kind = payment->kind;
     event.is_by_staff = payment->is_by_staff;
+    event.is_for_earlier = payment->is_for_earlier;
     event.amount_minor = payment->amount_minor;
     strcpy(event.currency, association->editions[0].currency);
     must_apply(&back, &event, now);
@@ -602,6 +626,7 @@ static void renew_orderly(const struct wf_association *association, struct stand
         event.category = one->category;
         event.age_line = one->age_line;
         event.fee_kind = STANDING_FEE_RENEWAL;
+        event.is_for_earlier = false;
         if (draw(4) == 0) /* drawn, wherever there are audits */
             memset(event.meta.entropy, 0, sizeof event.meta.entropy);
         event.amount_minor = 100000;

@@ -24,7 +24,7 @@ static void add_day(GString *said, const char *before, wf_date day)
 
 static void add_row(GString *said, const struct import_row *row, enum import_kind kind)
 {
-    static const char *const standings[] = {"", "lapsed", "inactive", "emeritus"};
+    static const char *const standings[] = {"", "lapsed", "inactive", "emeritus", "on leave"};
     static const char *const purposes[] = {
         "", "renewal", "late", "reinstatement", "application", "registration", "processing"};
     const char *parts[] = {row->name,
@@ -42,6 +42,9 @@ static void add_row(GString *said, const struct import_row *row, enum import_kin
     add_day(said, "", row->endorsed);
     add_day(said, "", kind >= IMPORT_PAYMENTS ? row->on : row->until);
     add_day(said, "member ", row->member_until);
+    add_day(said, "leave ", row->leave_until);
+    add_day(said, "back ", row->reinstated);
+    g_string_append(said, row->is_unlisted ? " unlisted" : "");
     if (row->hundredths)
         g_string_append_printf(said, " %d", row->hundredths);
 }
@@ -1260,6 +1263,65 @@ START_LOOP_TEST(a_time_of_day_is_read, 0, G_N_ELEMENTS(clocks))
     bool is_sure = false;
     ck_assert_int_eq(import_clock_read(clocks[_i].text, &is_sure), clocks[_i].minutes);
     ck_assert_int_eq(is_sure, clocks[_i].is_sure);
+}
+END_TEST
+
+#define UNLISTED READ " unlisted"
+#define CONSENT(heading, first, second)                                                            \
+    HEAD "," heading "\nB,IFS" DAYS "," first "\nC,IFS" DAYS "," second
+#define WITH_STATUS(status, until, leave)                                                          \
+    HEAD ",Status,Leave until\nB,IFS,2019-05-20," until "," status "," leave
+static const struct {
+    const char *association, *csv, *reading, *read;
+} switches[] = {
+    {"MassAIMH", CONSENT("OK to list on registry?", "Yes", "No"), NULL,
+     "2 B IFS" READ "; 3 C IFS" UNLISTED},
+    {"MassAIMH", CONSENT("List on website (yes/no)", "", "N"), NULL,
+     "2 B IFS" READ "; 3 C IFS" UNLISTED},
+    {"MassAIMH", CONSENT("Do not list", "", "x"), NULL, "2 B IFS" READ "; 3 C IFS" UNLISTED},
+    {"MassAIMH", CONSENT("Registry opt-out", "FALSE", "TRUE"), NULL,
+     "2 B IFS" READ "; 3 C IFS" UNLISTED},
+    {"MassAIMH", CONSENT("Listed", "Y", ""), NULL, "2 B IFS" READ "; 3 ? Listed: empty"},
+    {"MassAIMH", CONSENT("Listed", "Y", ""), "Listed: empty=unlisted", "*; 3 C IFS" UNLISTED},
+    {"MassAIMH", CONSENT("Listed", "x", "first name only"), NULL,
+     "2 ? Listed: x; 3 ? Listed: first name only"},
+    {"MassAIMH", CONSENT("Do not list", "", "x"), "status-unclear/Do not list: x=leave-out",
+     "*; 3 - left out*"},
+    {"MassAIMH", CONSENT("Mailing list", "Yes", "No"), NULL, "2 ? *; 3 ? *"},
+    {"MassAIMH", CONSENT("Consent", "Yes", "No"), NULL, "2 B IFS" READ "; 3 ? Consent: No*"},
+    {"MassAIMH", CONSENT("Notes", "Keep her off the site", "Consent: No"), NULL,
+     "2 ? Notes: Keep*; 3 ? Notes: Consent*"},
+    {"MassAIMH", CONSENT("Notes", "", "Do not list"), "Notes: Do not list=unlisted",
+     "*; 3 C IFS" UNLISTED "*"},
+    /* One row speaks for all of a person's. */
+    {"MassAIMH", HEAD ",Email,Listed\nB,IFS" DAYS ",b@x.example,Yes\nB,IFA" DAYS ",b@x.example,No",
+     NULL, "2 *IFS" UNLISTED "; 3 *IFA" UNLISTED},
+    {"MassAIMH",
+     HEAD ",Email,Notes\nB,IFS" DAYS ",b@x.example,\nB,IFA" DAYS ",b@x.example,Keep private", NULL,
+     "2 ? Notes: Keep private; 3 ? Notes: Keep private*"},
+    /* No date is made up, and none is asked for that the coordinator may not know. */
+    {"MassAIMH", WITH_STATUS("Lapsed", "", ""), NULL, "2 B IFS lapsed 2019-05-20"},
+    {"MassAIMH", WITH_STATUS("Lapsed", "n/a", ""), NULL, "2 B IFS lapsed 2019-05-20"},
+    {"MassAIMH", HEAD "\nB,IFS,2019-05-20,LAPSED", NULL, "2 B IFS lapsed 2019-05-20"},
+    {"MassAIMH", WITH_STATUS("Active", "", ""), NULL, "2 ? day-missing"},
+    {"MassAIMH", WITH_STATUS("On leave", "2026-12-31", ""), NULL, "2 ? Status: On leave"},
+    {"VAIMH", WITH_STATUS("On leave", "2026-12-31", ""), NULL, "2 ? day-missing"},
+    {"VAIMH", WITH_STATUS("LOA", "", "2027-06-30"), NULL,
+     "2 B IFS on leave 2019-05-20 leave 2027-06-30"},
+    {"VAIMH", WITH_STATUS("On leave", "", "2026-06-30"), NULL, "2 ? day-implausible"},
+    {"VAIMH", WITH_STATUS("On leave", "", "2030-06-30"), NULL, "2 ? day-implausible"},
+    {"VAIMH", WITH_STATUS("Active", "2026-12-31", "2027-06-30"), NULL, "2 ? Leave until: #-#-#"},
+    {"VAIMH", WITH_STATUS("Active", "2026-12-31", "2025-06-30"), NULL, "2 B IFS" READ},
+    {"VAIMH", CONSENT("Reinstated on", "2024-03-01", "2027-03-01"), NULL,
+     "2 B IFS" READ " back 2024-03-01; 3 ? day-implausible"},
+};
+
+START_LOOP_TEST(a_list_says_who_is_unlisted_lapsed_or_on_leave, 0, G_N_ELEMENTS(switches))
+{
+    g_autoptr(GString) said = read_list(switches[_i].association, IMPORT_ENDORSEMENTS,
+                                        switches[_i].csv, switches[_i].reading);
+    ck_assert_msg(g_pattern_match_simple(switches[_i].read, said->str), "%s\n%s", switches[_i].csv,
+                  said->str);
 }
 END_TEST
 

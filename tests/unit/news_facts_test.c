@@ -177,7 +177,8 @@ static const char not_dates[] =
     "waiver way-back why words amount exam fee registrar review-weeks "
     "credit credit-used owed unused undecided sitting-time sitting-place conditions more "
     "minutes checked checked-es payments payments-es hours-needed hours-needed-es "
-    "replaces sealed-more-1 sealed-more-2 sealed-more-3 sealed-more-4 sealed-more-5 ";
+    "replaces sealed-more-1 sealed-more-2 sealed-more-3 sealed-more-4 sealed-more-5 "
+    "unlisted undated-leave ";
 
 START_TEST(every_date_of_every_template_has_a_class)
 {

@@ -190,6 +190,7 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
     begun.kind = (char *)head->kind;
     begun.title = (char *)head->title;
     begun.import_id = (char *)(head->import ? head->import : "");
+    begun.layout = (char *)(head->layout ? head->layout : "");
     begun.unanswered = (uint32_t)head->unanswered;
     return port->send(port->context, WF_MESSAGE_BULK_BEGUN, to, &begun.base);
 }

@@ -44,6 +44,7 @@ size_t wf_bulk_items(const struct wf_bulk *bulk);
 
 struct wf_bulk_head {
     const char *id, *association, *kind, *title, *import;
+    const char *layout; /* of an import, or NULL */
     size_t unanswered;  /* rows of an import that have a question, and so are not among the items */
     bool needs_no_item; /* an Undo ends its import even if it takes nothing back */
 };

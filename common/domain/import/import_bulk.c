@@ -46,6 +46,9 @@ static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
     struct import_act act;
     earlier.endorsed = row->whose.replaces.endorsed;
     earlier.until = row->whose.replaces.until;
+    earlier.leave_until = row->whose.replaces.leave_until;
+    earlier.reinstated = row->whose.replaces.reinstated;
+    earlier.is_unlisted = false;
     earlier.standing = row->whose.replaces.standing;
     earlier.is_renewing = true; /* it was active then, whatever the date */
     its.import_id = row->whose.replaces.import;

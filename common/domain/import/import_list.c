@@ -176,13 +176,16 @@ const char *import_choose(const struct import_reading *reading, struct import_ro
                           const struct import_question *question)
 {
     const char *answer = import_answer_for(reading, scope_of(question), question->about);
+    answer = answer ? answer : import_recall(reading, question);
     if (g_strcmp0(answer, IMPORT_LEAVE_OUT) == 0) {
         import_leave_out(row, TEXT_OUT_ASKED);
         return NULL;
     }
     for (size_t i = 0; answer && i < IMPORT_CHOICES_MAX; i++) {
-        if (g_strcmp0(answer, question->choices[i].name) == 0)
-            return answer;
+        if (g_strcmp0(answer, question->choices[i].name) != 0)
+            continue;
+        import_remember(reading, question, answer, question->choices[i].value);
+        return answer;
     }
     g_autoptr(GString) option = g_string_new(NULL);
     g_string_printf(option, "%s\" (or ", question->choices[0].name);
@@ -464,6 +467,7 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
     import_ids_survey(&reading);
     import_status_survey(&reading);
     import_notes_survey(&reading);
+    import_listing_survey(&reading);
     import_remark_columns(&reading);
     if (answers->kind == IMPORT_PAYMENTS)
         import_payments_survey(&reading);
@@ -491,6 +495,8 @@ void import_list_free(struct import_list *list)
     (void)g_array_free(list->questions, TRUE);
     g_ptr_array_unref(list->remarks);
     g_hash_table_unref(list->remarked);
+    json_decref(g_steal_pointer(&list->layout));
+    json_decref(g_steal_pointer(&list->recalled));
     g_string_chunk_free(list->texts);
     list->rows = list->questions = NULL;
     list->remarks = NULL;

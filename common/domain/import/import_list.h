@@ -10,6 +10,7 @@
 #include "wf_time.h"
 
 #include <glib.h>
+#include <jansson.h>
 
 enum import_kind {
     IMPORT_ENDORSEMENTS,
@@ -32,7 +33,13 @@ enum import_topic {
 };
 
 /* What the list says of an endorsement.  Rows of other standings are left out or asked about. */
-enum import_standing { IMPORT_ACTIVE = 0, IMPORT_LAPSED, IMPORT_INACTIVE, IMPORT_EMERITUS };
+enum import_standing {
+    IMPORT_ACTIVE = 0,
+    IMPORT_LAPSED,
+    IMPORT_INACTIVE,
+    IMPORT_EMERITUS,
+    IMPORT_ON_LEAVE
+};
 
 /* What the list says that a payment is for.  Payments for other things are left out or asked about. */
 enum import_purpose {
@@ -78,7 +85,11 @@ enum import_purpose {
     X(STREET_2, "address-2")                                                                       \
     X(CITY, "city")                                                                                \
     X(STATE, "state")                                                                              \
-    X(ZIP, "zip")
+    X(ZIP, "zip")                                                                                  \
+    X(LISTED, "listed")                                                                            \
+    X(UNLISTED, "unlisted")                                                                        \
+    X(LEAVE_UNTIL, "leave-until")                                                                  \
+    X(REINSTATED, "reinstated-on")
 enum import_column {
 #define IMPORT_X(symbol, meaning) IMPORT_##symbol,
     IMPORT_COLUMNS(IMPORT_X)
@@ -95,7 +106,9 @@ struct import_answers {
     const char *sheet;     /* by name */
     const char *file_name; /* NULL: the name is not checked, as for scripts */
     bool is_on_page; /* the workspace: notes are skipped unasked, and unknown payers asked about */
-    const int32_t *places;      /* of each column, or -1: replaces what the headings say */
+    const int32_t *places; /* of each column, or -1: replaces what the headings say */
+    const json_t
+        *layouts; /* of earlier imports, newest first (import_layout.c); NULL for scripts */
     const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
     const GPtrArray *sharings;  /* "34=one" or "34=two": like `shared`, for one row */
     wf_date today;              /* by the installation's clock */
@@ -142,6 +155,7 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool takes_address;        /* an answer chose the row's email address over the record's */
     bool takes_membership;     /* a row of endorsed people extends the membership too */
     bool takes_contact;        /* the row's phone number or mailing address is sent */
+    bool takes_listing;        /* the row unlists someone who is endorsed and listed already */
     bool shortens_membership;
     wf_date bought;     /* when a membership began, if too late for a missed renewal; else 0 */
     wf_date hours_from; /* earlier hours count for no open renewal; 0: not known */
@@ -149,7 +163,7 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     struct import_missed missed;
     struct { /* the endorsement that the row corrects, from a list not yet released */
         const char *import;
-        wf_date endorsed, until;
+        wf_date endorsed, until, leave_until, reinstated;
         enum import_standing standing;
     } replaces;
 };
@@ -169,8 +183,14 @@ struct import_row { /* texts live as long as the list and its table */
     bool is_apart;    /* a namesake in an earlier row has the name's ID, so use `mark` */
     bool is_said_new; /* an answer says that the person is not on record */
     int32_t category, age_line;
-    wf_date endorsed, until;
+    wf_date endorsed,
+        until; /* `until` is 0 if the endorsement is not active, and the list has no date */
+    wf_date leave_until, reinstated; /* 0: none */
     enum import_standing standing;
+    bool is_unlisted; /* false: the list says nothing that keeps the person off the registry */
+    unsigned
+        listing_question; /* the place + 1 of an open question about that, until they are sorted */
+    bool is_for_earlier;  /* a payment for a renewal that was complete before the import */
     wf_date member_until; /* 0: none */
     struct { /* The days that other columns give for the membership's beginning, or 0. */
         wf_date first, last;
@@ -215,7 +235,7 @@ struct import_row { /* texts live as long as the list and its table */
     const char *note; /* about a row that comes in, or NULL */
     unsigned questions;
 };
-enum { IMPORT_CHOICES_MAX = 5 };
+enum { IMPORT_CHOICES_MAX = 7 };
 #define IMPORT_LEAVE_OUT "leave-out"
 #define IMPORT_COMMENT "Cell comment" /* the heading under which cell comments count as notes */
 struct import_question {
@@ -253,6 +273,8 @@ struct import_list {
     bool is_of_meeting; /* Zoom's report, which may have no column for the day */
     GPtrArray *remarks; /* struct import_remark */
     GHashTable *remarked;
+    json_t *layout; /* how this list is read, and how the last one with its headings was */
+    json_t *recalled;
     GStringChunk *texts;
 };
 
@@ -299,6 +321,9 @@ const char *import_indexed_answer(GHashTable *index, unsigned row);
 char *import_rows_named(const GArray *numbers);
 /* The remark with its rows. */
 const char *import_remark_said(struct import_list *list, const struct import_remark *remark);
+
+/* import_layout.c: a new text for `layouts` of a later import. */
+char *import_layout_text(const struct import_list *list);
 
 /* import_columns.c */
 const char *import_column_meaning(enum import_column column);

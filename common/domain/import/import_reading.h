@@ -40,8 +40,10 @@ struct import_reading {
     struct import_unused unused[WF_TABLE_COLUMNS_MAX];
     size_t preferred[IMPORT_COLUMN_COUNT]; /* the place + 1 of a column that an answer puts first */
     GHashTable *harmless; /* lower-case headings whose notes an answer calls irrelevant */
-    bool needs_mark[2];   /* whether an empty cell under Status [0] or Paid [1] is a question */
-    const char *section;  /* the heading that the row stands under, or NULL */
+    bool is_in_cents;
+    bool has_consent;    /* a cell says that someone may be listed, so an empty one may mean no */
+    bool needs_mark[2];  /* whether an empty cell under Status [0] or Paid [1] is a question */
+    const char *section; /* the heading that the row stands under, or NULL */
     /* The sheet's name, the title above the headings, and the last footnote; each NULL if
      * harmless. */
     const char *sheet, *title, *footnote;
@@ -121,6 +123,36 @@ bool import_has_only(const char *words, const char *keys, const char *harmless);
 int import_columns_find(struct wf_table *table, const struct import_answers *answers,
                         struct import_list *list, struct wf_error *error) WF_MUST_CHECK;
 
+/* ---- import_layout.c ---- */
+/* Whether an earlier import had this row of the table as its headings. */
+bool import_layout_knows(const struct wf_table *table, const struct import_answers *answers,
+                         size_t row);
+/* Once the header is found and its columns are guessed: takes the columns that were chosen, now or last time. */
+void import_layout_begin(const struct wf_table *table, const struct import_answers *answers,
+                         struct import_list *list);
+/* The last list's answer, if the question is about the layout and has no answer now; else NULL. */
+const char *import_recall(const struct import_reading *reading,
+                          const struct import_question *question);
+/* The answer that was given, or else that one. */
+const char *import_answer_or_last(const struct import_reading *reading,
+                                  const struct import_question *question);
+/* Keeps such an answer for the next list.  If it was recalled, states it as an assumption with this label. */
+void import_remember(const struct import_reading *reading, const struct import_question *question,
+                     const char *answer, const char *label);
+
+/* ---- import_listing.c ---- */
+/* IMPORT_LISTED or IMPORT_UNLISTED for a heading such as "OK to list?" or "Do not list"; else -1. */
+int import_listing_heading(const char *words);
+void import_listing_survey(struct import_reading *reading);
+void import_listing_read(const struct import_reading *reading, struct import_row *row);
+#define IMPORT_AS_UNLISTED "unlisted" /* the answer that keeps a row's person off the registry */
+/* Takes the answer to a question that offers IMPORT_AS_UNLISTED.  NULL: it was just asked, or the row is left out. */
+void import_listing_take(const struct import_reading *reading, struct import_row *row,
+                         const char *about, const char *answer);
+/* Gives a row the choice of another row of the same person, or its open question. */
+void import_listing_share(struct import_list *list, struct import_row *row,
+                          const struct import_row *other);
+
 /* ---- import_names.c ---- */
 void import_names_survey(struct import_reading *reading);
 /* Sets the row's name, and returns what the cell adds to it, such as "(deceased)", or NULL. */
@@ -173,6 +205,13 @@ bool import_confirm(const struct import_reading *reading, struct import_row *row
 /* "Under "Notes", the list says ..." */
 const char *import_column_says(const struct import_reading *reading, const char *heading,
                                const char *text);
+/* Adds the answers that give a row of endorsed people another standing, or keep its person off the registry. */
+void import_offer_standings(const struct import_reading *reading, struct import_question *question);
+/* Applies the answer to such a question, or NULL from import_choose(). */
+void import_take_standing(const struct import_reading *reading, struct import_row *row,
+                          const char *about, const char *answer);
+/* The longest leave that the association allows, in months; 0: it offers none. */
+int32_t import_leave_months(const struct import_reading *reading);
 /* Whether the text is a status that says no more than the row does already. */
 bool import_status_agrees(const char *text, const struct import_row *row, enum import_kind kind);
 /* Whether import_status_read() asks about this cell itself, or knows it as a good status. */

@@ -37,8 +37,10 @@ static bool read_change(const char *line, struct wf_fee_change *change)
                    read_number(words[WITHDRAWN_ON], INT32_MAX, &change->withdrawn_on) &&
                    g_strlcpy(change->currency, words[CURRENCY], sizeof change->currency) <
                        sizeof change->currency;
-    for (size_t i = AMOUNTS; is_read && words[i]; i++)
-        is_read = read_amount(words[i], change);
+    for (size_t i = AMOUNTS; is_read && words[i]; i++) {
+        change->covers_season = strcmp(words[i], WF_FEES_SEASON) == 0;
+        is_read = change->covers_season || read_amount(words[i], change);
+    }
     return is_read;
 }
 

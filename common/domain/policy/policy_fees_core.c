@@ -18,11 +18,14 @@ static int64_t fee_of_files(const struct wf_edition *edition, enum wf_fee_kind k
 struct wf_fee wf_fee_of(const struct wf_fee_case *at, enum wf_fee_kind kind, int category)
 {
     struct wf_fee fee = {.minor = fee_of_files(at->edition, kind, category)};
-    for (int32_t i = 0; i < at->fees->count && at->fees->changes[i].from <= at->began; i++) {
+    for (int32_t i = 0; i < at->fees->count; i++) {
         const struct wf_fee_change *change = &at->fees->changes[i];
         const int32_t *amounts = change->minor[kind];
         int32_t minor = amounts[category] != WF_FEE_KEPT ? amounts[category] : amounts[0];
-        if (minor == WF_FEE_KEPT || change->set_on >= at->today ||
+        bool applies = change->covers_season && (kind == WF_FEE_RENEWAL || kind == WF_FEE_LATE)
+                           ? change->set_on <= at->today
+                           : change->from <= at->began && change->set_on < at->today;
+        if (minor == WF_FEE_KEPT || !applies ||
             strcmp(change->currency, at->edition->currency) != 0)
             continue;
         bool is_withdrawn = change->withdrawn_on != 0 && change->withdrawn_on < at->today;

@@ -2,7 +2,10 @@
  *
  * Whatever is set or withdrawn on a day counts from the next.  So an answer depends only on acts of earlier days,
  * which every program has had time to read, and a replay gets the answer of its own day.  The rules are in
- * services/intake/staff/branding/SPEC.md. */
+ * services/intake/staff/branding/SPEC.md.
+ *
+ * A change that `covers_season` was set before anyone was charged for a renewal.  No answer depends on the old renewal
+ * and late fees then, so its own count at once, and for renewals that are open already. */
 #ifndef WF_FEES_H
 #define WF_FEES_H
 
@@ -35,8 +38,9 @@ static inline bool wf_fee_has_categories(enum wf_fee_kind kind)
 }
 
 /* Intake's hash index, in the partition of the association whose ID follows.  Each value is a change as a line:
- * "NUMBER FROM SET_ON WITHDRAWN_ON CURRENCY KIND/CATEGORY=MINOR ...".  Stored. */
+ * "NUMBER FROM SET_ON WITHDRAWN_ON CURRENCY KIND/CATEGORY=MINOR ...", and then "season" if it covers that.  Stored. */
 #define WF_FEES_INDEX "face:fees:"
+#define WF_FEES_SEASON "season"
 /* Adds the change of such a line, unless its number is there already.  False: the line cannot be read. */
 bool wf_fees_take(struct wf_fees *fees, const char *line);
 

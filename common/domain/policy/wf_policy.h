@@ -244,6 +244,7 @@ enum { WF_FEE_CHANGES_MAX = 64, WF_FEE_KEPT = -1 };
 struct wf_fee_change {
     int32_t number;                     /* from 1, in the order in which they were set */
     wf_date from, set_on, withdrawn_on; /* 0: not withdrawn */
+    bool covers_season;                 /* see wf_fees.h */
     char currency[4];
     int32_t minor[WF_FEE_KINDS][WF_CATEGORIES]; /* or WF_FEE_KEPT; category 0 stands for all */
 };

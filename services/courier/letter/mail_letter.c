@@ -302,7 +302,9 @@ static void write_values(const struct courier *courier, const struct mail_letter
     bool shows_inactive = look->branding.inactive_list == WF_INACTIVE_LIST_SHOWN;
     wf_buffer_text(&out[VALUE_REGISTRY],
                    wf_in(look->locale, shows_inactive ? TEXT_ACTIVE_REGISTRY : TEXT_REGISTRY));
-    if (shows_inactive)
+    if (!effect_value(mail, "unlisted"))
+        wf_buffer_text(&out[VALUE_PUBLIC_REGISTRY], wf_in(look->locale, TEXT_PUBLIC_REGISTRY));
+    if (shows_inactive && !effect_value(mail, "unlisted"))
         wf_buffer_text(&out[VALUE_INACTIVE_REGISTRY], wf_in(look->locale, TEXT_INACTIVE_REGISTRY));
     write_entry_link(courier, mail, effect_value(mail, "entry"), &out[VALUE_ENTRY_LINK]);
     if (effect_value(mail, "reads-draft"))
@@ -511,6 +513,9 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
     write_notes(courier, letter, filled->values[VALUE_CONTACT].value, &filled->body);
     mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
                          &filled->body);
+    /* A note keeps an association's own wording true too. */
+    if (effect_value(&filled->mail, "unlisted"))
+        wf_buffer_format(&filled->body, "\n%s\n", wf_in(look->locale, TEXT_UNLISTED));
     return filled;
 }
 

@@ -99,7 +99,8 @@ static void put_facts(json_t *object, const struct import_row *row, enum import_
         wf_put_text(object, "endorsement", wf_category_code(row->category));
         wf_put_text(object, "ageLine", row->age_line == 2 ? "ECMH" : "IMH");
         wf_put_text(object, "endorsedOn", on);
-        wf_put_text(object, "renewedUntil", until);
+        wf_put_optional(object, "renewedUntil", row->until ? until : "");
+        wf_put(object, "unlisted", row->is_unlisted ? json_true() : NULL);
         return;
     }
     if (kind != IMPORT_PAYMENTS)

@@ -74,8 +74,9 @@ void serve_entry(struct page *page)
         add_category(page, model, &entry->row);
     if (registry_shown(entry) == WF_SHOWN_ACTIVE) {
         title = page_format(page, "%s, %s", entry->name, wf_text_in(model, "label"));
-        page->frame.picture = page_format(page, "%s/badge.png", wf_text_in(model, "url"));
-        page->frame.is_unlisted = false;
+        page->frame.is_unlisted = entry->row.is_unlisted;
+        if (!entry->row.is_unlisted)
+            page->frame.picture = page_format(page, "%s/badge.png", wf_text_in(model, "url"));
         add_sharing(model, entry);
     }
     /* Scripts take 404 to mean "not on the registry". */

@@ -68,6 +68,10 @@ void serve_follow(struct page *page)
     if (!entry)
         return;
     json_t *model = registry_about(page, entry);
+    if (entry->row.is_unlisted) {
+        gateway_show_message(page, 404, TEXT_FOLLOW, TEXT_NO_FOLLOWING, NULL);
+        return;
+    }
     unsigned status = page->web.is_post ? ask_to_watch(page, model, entry) : 200;
     add_delay(page, model, status);
     page_show_status(page, status, "follow.html", TEXT_FOLLOW, json_incref(model));

@@ -53,7 +53,7 @@ static struct registry_listing agreed(const struct registry_page *page,
     struct registry_listing listing =
         *registry_preferences_listing(page->preferences, entry->handle);
     listing.shows_number &= page->namesakes_by == WF_NAMESAKES_BY_NUMBER;
-    if (page->namesakes_by != WF_NAMESAKES_BY_PLACE)
+    if (page->namesakes_by != WF_NAMESAKES_BY_PLACE || entry->row.is_unlisted)
         listing.place[0] = '\0';
     return listing;
 }
@@ -395,7 +395,9 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
     wf_put_text(model, "place", listing.place);
     wf_put_flag(model, "shows_number", listing.shows_number);
     wf_put_flag(model, "has_namesake", registry_has_namesake(entry));
-    wf_put_flag(model, "may_choose", page->namesakes_by != WF_NAMESAKES_BY_DATE);
+    wf_put_flag(model, "is_listed", !entry->row.is_unlisted);
+    wf_put_flag(model, "may_choose",
+                page->namesakes_by != WF_NAMESAKES_BY_DATE && !entry->row.is_unlisted);
     wf_put_flag(model, "by_place", page->namesakes_by == WF_NAMESAKES_BY_PLACE);
     wf_put(model, "issuer", json_sprintf("/v1/registry/%s/issuer", entry->row.association));
     wf_put(model, "url",

@@ -156,7 +156,7 @@ bool registry_preferences_link_ended(struct gateway *gateway, const struct wf_li
 
 /* ---- comparing ---- */
 
-/* If a report is lost, the difference is still there at the next try. */
+/* If a report is lost, the difference is still there at the next try.  Without `told`, the watch is stopped. */
 static void report(struct page *page)
 {
     const struct registry_watch *watch = page_stashed(page);
@@ -164,7 +164,8 @@ static void report(struct page *page)
     seen.number = watch->link.request;
     seen.shown = watch->told;
     (void)page_act(page,
-                   &(struct page_call){.message = WF_MESSAGE_WATCH_SEEN,
+                   &(struct page_call){.message = watch->told ? WF_MESSAGE_WATCH_SEEN
+                                                              : WF_MESSAGE_WATCH_STOPPED,
                                        .to = page_format(page, "intake/watcher/%s", watch->link.id),
                                        .payload = &seen.base});
 }
@@ -173,11 +174,13 @@ static bool report_change(struct gateway *gateway, struct registry_watch *watch)
 {
     struct registry_list *list =
         registry_feed_list(&gateway->registry, gateway->policies, watch->association);
-    if (!list || !watch->told || gateway->monotonic < watch->retry_at)
+    if (!list || gateway->monotonic < watch->retry_at)
         return false;
     struct registry_watch seen = *watch;
-    seen.told = registry_shown(registry_list_find(list, watch->handle));
-    if (seen.told == watch->told)
+    const struct registry_entry *entry = registry_list_find(list, watch->handle);
+    bool is_unlisted = entry && entry->row.is_unlisted;
+    seen.told = is_unlisted ? 0 : registry_shown(entry);
+    if (!is_unlisted && (!watch->told || seen.told == watch->told))
         return false;
     watch->retry_at = gateway->monotonic + GATEWAY_ASK_MS;
     struct page *work = page_create(&gateway->site, report);

@@ -54,7 +54,8 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
         !part(&value, '|', since, sizeof since) || !part(&value, '\0', due, sizeof due))
         return false;
     char *mark = strchr(due, '|');
-    row->is_inactive = mark && strcmp(mark, "|inactive") == 0;
+    row->is_inactive = mark && g_str_has_prefix(mark, "|inactive");
+    row->is_unlisted = mark && g_str_has_suffix(mark, "|unlisted");
     if (mark && g_str_has_prefix(mark, "|joined:"))
         (void)g_strlcpy(row->joined, mark + strlen("|joined:"), sizeof row->joined);
     if (mark)

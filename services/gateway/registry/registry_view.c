@@ -16,7 +16,7 @@ struct entries {
 struct slice {
     struct entries entries; /* owned; by person, category and line */
     size_t wanting;         /* of them that want a name */
-    size_t ended;
+    size_t by_link_only;
     wf_date first_due; /* of the active ones; 0: none */
 };
 
@@ -126,6 +126,11 @@ static bool has_ended(const struct registry_row *row)
     return strcmp(row->status, "ended") == 0;
 }
 
+static bool is_by_link_only(const struct registry_row *row)
+{
+    return has_ended(row) || row->is_unlisted;
+}
+
 static void make_known(struct registry_list *list, struct registry_entry *entry)
 {
     struct registry_entry *other =
@@ -155,10 +160,10 @@ static void make_unknown(struct registry_list *list, struct registry_entry *entr
     (void)g_hash_table_remove(list->by_digits, number);
 }
 
-/* Puts a named entry into lists and searches, unless it has ended. */
+/* Puts a named entry into lists and searches, unless it has ended or is unlisted. */
 static void show(struct registry_list *list, struct registry_entry *entry)
 {
-    entry->place = has_ended(&entry->row) ? REGISTRY_BY_LINK_ONLY : REGISTRY_TO_SORT;
+    entry->place = is_by_link_only(&entry->row) ? REGISTRY_BY_LINK_ONLY : REGISTRY_TO_SORT;
     if (entry->place == REGISTRY_BY_LINK_ONLY)
         return;
     entry->name_id = wf_names_add(list->names, entry->name, entry);
@@ -211,7 +216,8 @@ static void stay(struct registry_list *list, struct registry_entry *entry, struc
     entry->is_spared = entry->has_died && strcmp(row.status, "inactive") == 0;
     if (entry->is_spared)
         (void)g_strlcpy(row.status, "ended", sizeof row.status);
-    bool moves = entry->place != REGISTRY_NAMELESS && strcmp(entry->row.status, row.status) != 0;
+    bool moves = entry->place != REGISTRY_NAMELESS && (strcmp(entry->row.status, row.status) != 0 ||
+                                                       entry->row.is_unlisted != row.is_unlisted);
     if (moves)
         hide(list, entry);
     entry->row = row;
@@ -221,12 +227,12 @@ static void stay(struct registry_list *list, struct registry_entry *entry, struc
 
 static void sum_up(struct slice *slice)
 {
-    slice->ended = 0;
+    slice->by_link_only = 0;
     slice->first_due = 0;
     for (size_t i = 0; i < slice->entries.count; i++) {
         const struct registry_entry *entry = slice->entries.rows[i];
-        slice->ended += has_ended(&entry->row);
-        if (is_active(entry) && entry->row.due != WF_NO_DATE &&
+        slice->by_link_only += is_by_link_only(&entry->row);
+        if (is_active(entry) && !entry->row.is_unlisted && entry->row.due != WF_NO_DATE &&
             (!slice->first_due || entry->row.due < slice->first_due))
             slice->first_due = entry->row.due;
     }
@@ -268,7 +274,7 @@ size_t registry_list_count(const struct registry_list *list)
 {
     size_t all = 0;
     for (unsigned i = 0; i < WF_PARTITIONS; i++)
-        all += list->slices[i].entries.count - list->slices[i].ended;
+        all += list->slices[i].entries.count - list->slices[i].by_link_only;
     return all;
 }
 
@@ -659,7 +665,8 @@ bool registry_has_namesake(const struct registry_entry *entry)
 {
     for (const struct registry_entry *other = entry->alike; other && other != entry;
          other = other->alike) {
-        if (strcmp(other->row.person, entry->row.person) != 0 && !other->row.joined[0])
+        if (strcmp(other->row.person, entry->row.person) != 0 && !other->row.joined[0] &&
+            !other->row.is_unlisted)
             return true;
     }
     return false;

@@ -32,6 +32,7 @@ struct registry_row {
     char status[REGISTRY_STATUS_MAX + 1]; /* "active", "inactive", or "ended" */
     wf_date since, due;                   /* ended: `due` is the first day off the registry */
     bool is_inactive;                     /* ended, and the inactive registry would name it */
+    bool is_unlisted;                     /* it opens only by its link or number */
     char joined[WF_ID_MAX + 1]; /* ended, because it went to this record of the same person */
 };
 /* Member "<association>~<person>~<CATEGORY>~<LINE>" and value "<status>|<since>|<due>" of the
@@ -74,7 +75,8 @@ void registry_list_destroy(struct registry_list **list);
  * are removed.  Duplicate rows count once. */
 void registry_list_put(struct registry_list *list, unsigned partition,
                        const struct registry_row *rows, size_t count);
-size_t registry_list_count(const struct registry_list *list); /* named or not, but not ended */
+size_t registry_list_count(
+    const struct registry_list *list); /* named or not, but neither ended nor unlisted */
 
 /* ---- names ---- */
 /* Up to `most` entries that want a name, borrowed until the next put. */
@@ -97,7 +99,7 @@ const struct registry_entry *registry_list_find(struct registry_list *list, cons
 bool registry_is_own_handle(const struct registry_entry *entry, const char *handle);
 /* `entry` may be NULL. */
 enum wf_shown registry_shown(const struct registry_entry *entry);
-/* Does someone else have the same name?  People whose endorsement has ended count too. */
+/* Does someone else have the same name?  People whose endorsement has ended count too, but no one who is unlisted. */
 bool registry_has_namesake(const struct registry_entry *entry);
 /* Is anyone listed past the due date of their renewal? */
 bool registry_list_has_overdue(const struct registry_list *list, wf_date today);

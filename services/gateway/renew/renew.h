@@ -21,7 +21,8 @@ struct renewal {
     const json_t *edited;            /* the one of them that the form is for, or NULL */
     unsigned status;                 /* of the page, if not the usual one */
     bool has_new_language;           /* gateway_share_language() */
-    bool has_applied;                /* for reinstatement, so `standing` is empty */
+    bool is_unlisted;
+    bool has_applied; /* for reinstatement, so `standing` is empty */
 };
 
 /* ---- renew_routes.c ---- */

@@ -208,6 +208,7 @@ static bool read_standing(struct renewal *renewal)
         renewal->standing = answer ? answer->json : NULL;
         call.delay = call.number; /* The tries take over a second in all. */
     } while (answer && lags(renewal) && ++call.number < CATCH_UP_TRIES);
+    renewal->is_unlisted = wf_flag_in(renewal->standing, "unlisted");
     mind_application(renewal);
     return answer != NULL;
 }
@@ -286,11 +287,12 @@ json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t
 
 /* ---- signing and sending ---- */
 
-/* Takes the data, which is that of a portal's event without its association and date. */
+/* Takes the data, which is that of a portal's event without its association and, if it is `dated`, its date. */
 static void add_fact(const struct renewal *renewal, json_t *facts, enum wf_message message,
                      const char *dated, json_t *data)
 {
-    wf_put(data, dated, json_date(renewal->today));
+    if (dated)
+        wf_put(data, dated, json_date(renewal->today));
     wf_put_text(data, "association", renewal->association->id);
     wf_append(facts, json_pack("{s:i s:o}", "message", (int)message, "data", data));
 }
@@ -427,4 +429,31 @@ void serve_renew(struct page *page)
     else if (is_sent)
         renew_lead_back(&renewal, ""); /* sent twice, or too late: the page says which */
     renew_show_overview(&renewal);
+}
+
+/* ---- being listed on the registry ---- */
+
+static void choose_listing(struct renewal *renewal, bool is_unlisted)
+{
+    json_t *facts = page_keep(renewal->page, json_array());
+    add_fact(renewal, facts, WF_MESSAGE_REGISTRY_CHOSEN, NULL,
+             json_pack("{s:s}", "choice", is_unlisted ? "REGISTRY_UNLISTED" : "REGISTRY_LISTED"));
+    if (send_facts(renewal, facts))
+        page_done(renewal->page, page_format(renewal->page, "%s/listing?done=1", renewal->path),
+                  NULL);
+}
+
+void serve_renew_listing(struct page *page)
+{
+    struct renewal renewal;
+    if (!renew_open(page, &renewal)) {
+        renew_show_overview(&renewal);
+        return;
+    }
+    if (page->web.is_post)
+        choose_listing(&renewal, strcmp(page_field(page, "choice"), "listed") != 0);
+    wf_put_text(renewal.visit.model, "name", wf_text_in(renewal.person, "name"));
+    wf_put_flag(renewal.visit.model, "is_unlisted", renewal.is_unlisted);
+    wf_put_flag(renewal.visit.model, "is_saved", page_field(page, "done")[0] != '\0');
+    renew_show(&renewal, "renew_listing.html", TEXT_RENEW_LISTING);
 }

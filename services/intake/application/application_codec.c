@@ -100,6 +100,7 @@ static const struct record_member head[] = {
     RECORD(114, LONG, application_state, noted_at),
     RECORD(115, TEXT, application_state, continues_as),
     RECORD(116, INT, application_state, grant.held_since),
+    RECORD(165, BOOL, application_state, grant.is_unlisted),
     RECORD(117, INT, application_state, grant.held_until),
     RECORD(118, BOOL, application_state, takes_later_checks),
     RECORD(119, LONG, application_state, registered_at),

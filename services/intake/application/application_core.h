@@ -458,6 +458,7 @@ union application_content {
         uint32_t asked;
         struct application_sanction stopped_by; /* SANCTION_NONE: the grant took effect */
         wf_date held_since, held_until;         /* of an endorsement already held; 0: none */
+        bool is_unlisted;
     } answer;
     struct application_mail {
         int32_t state;
@@ -584,6 +585,7 @@ struct application_grant {
     wf_time emerging_ends;
     wf_date decided_on;
     wf_date held_since, held_until; /* of an endorsement already held; 0: none */
+    bool is_unlisted;               /* on the registry, when the standing answered */
 };
 
 /* Whether `spans` is current enough to show that the applicant of a return is still endorsed.

@@ -293,6 +293,7 @@ static void fill_sanction(struct wf_payload_reader *reader, const Endorse__V1__S
 DECODING(grant_answered, GrantAnswered)
 {
     is->answer.asked = from->asked;
+    is->answer.is_unlisted = from->is_unlisted;
     fill_sanction(reader, from->stopped_by, &is->answer.stopped_by);
     if (!from->held_since_on[0])
         return;

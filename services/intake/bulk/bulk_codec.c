@@ -23,6 +23,7 @@ static const struct record_member head[] = {
     RECORD(12, LONG, bulk, begun_at),
     RECORD(13, LONG, bulk, touched_at),
     RECORD(14, INT, bulk, head.unanswered),
+    RECORD(15, TEXT, bulk, head.layout),
 };
 
 static void write_state(const void *state, struct wf_fields *fields)
@@ -61,6 +62,7 @@ int bulk_decode(void *service, const ProtobufCMessage *payload, void *event, str
         PAYLOAD_FIELD(&reader, to->head.kind, bulk_begun, begun, kind);
         PAYLOAD_FIELD(&reader, to->head.title, bulk_begun, begun, title);
         PAYLOAD_FIELD(&reader, to->head.import, bulk_begun, begun, import_id);
+        PAYLOAD_FIELD(&reader, to->head.layout, bulk_begun, begun, layout);
     } else if (to->meta.message == WF_MESSAGE_BULK_PROGRESS) {
         to->kind = BULK_EVENT_PROGRESS;
         to->number = (int32_t)progress->number;

@@ -32,6 +32,7 @@ struct bulk_head {
     char association[32], kind[16], title[101], import[WF_ID_MAX + 1];
     int32_t parts, items; /* no parts: it was abandoned before it began */
     int32_t unanswered;   /* rows of an import that are not among its items */
+    char layout[701];     /* of an import: how it read its file */
 };
 struct bulk {
     enum bulk_state_id state;

@@ -79,25 +79,54 @@ static int by_beginning(const void *left, const void *right, void *bulks)
     return ahead ? (ahead > 0) - (ahead < 0) : strcmp(one, other);
 }
 
-/* "list": a slice of them, oldest first */
-static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
+/* A new array of the IDs of those that the asker may see. */
+static GPtrArray *oldest_first(const struct viewing *viewing, const json_t *asked)
 {
-    const struct viewing *viewing = context;
     GHashTable *bulks = viewing->intake->bulk->bulks->bulks;
-    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    GPtrArray *ids = g_ptr_array_new();
     GHashTableIter all;
     void *id = NULL;
-    (void)error;
     for (g_hash_table_iter_init(&all, bulks); g_hash_table_iter_next(&all, &id, NULL);) {
         if (find(viewing, asked, id))
             g_ptr_array_add(ids, id);
     }
     g_ptr_array_sort_with_data(ids, by_beginning, bulks);
+    return ids;
+}
+
+/* "list": a slice of them, oldest first */
+static json_t *view_list(void *context, const json_t *asked, struct wf_error *error)
+{
+    const struct viewing *viewing = context;
+    GHashTable *bulks = viewing->intake->bulk->bulks->bulks;
+    g_autoptr(GPtrArray) ids = oldest_first(viewing, asked);
+    (void)error;
     struct wf_slice slice = wf_slice_of(asked, ids->len, LISTED_AT_ONCE,
                                         ids->len ? wf_slice_mark(0, ids->pdata[0]) : 0);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, head_json(ids->pdata[i], g_hash_table_lookup(bulks, ids->pdata[i])));
     return slice.answer;
+}
+
+/* "layouts" {kind}: {rows}, the layouts of the latest imports of that kind, newest first.  An import that was undone
+ * may have been misread, so it is left out. */
+static json_t *view_layouts(void *context, const json_t *asked, struct wf_error *error)
+{
+    enum { LAYOUTS_MAX = 12 };
+    const struct viewing *viewing = context;
+    g_autoptr(GPtrArray) ids = oldest_first(viewing, asked);
+    json_auto_t *undone = json_object();
+    json_t *rows = json_array();
+    (void)error;
+    for (guint i = ids->len; i-- > 0 && json_array_size(rows) < LAYOUTS_MAX;) {
+        const struct bulk_head *head = &find(viewing, asked, ids->pdata[i])->head;
+        if (strcmp(head->kind, "undo") == 0)
+            wf_put_flag(undone, head->import, true);
+        if (head->layout[0] && strcmp(head->kind, wf_text_in(asked, "kind")) == 0 &&
+            !wf_flag_in(undone, head->import))
+            wf_append(rows, json_string(head->layout));
+    }
+    return json_pack("{s:o}", "rows", rows);
 }
 
 /* "one" {bulk}: how far it is; empty if there is none */
@@ -270,8 +299,9 @@ int bulk_views_answer(void *service, struct wf_worker *worker, const ProtobufCMe
                       const char *id, const void *state, struct wf_buffer *reply,
                       struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"list", view_list}, {"one", view_one}, {"items", view_parts}, {"shared", view_parts}, {0}};
+    static const struct wf_view views[] = {{"list", view_list},       {"one", view_one},
+                                           {"layouts", view_layouts}, {"items", view_parts},
+                                           {"shared", view_parts},    {0}};
     struct viewing viewing = {service, (const void *)payload};
     struct intake *intake = service;
     (void)id, (void)state;

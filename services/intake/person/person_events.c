@@ -541,6 +541,7 @@ static const struct decoding decodings[WF_MESSAGE_COUNT] = {
     [WF_MESSAGE_AUDIT_WITHDRAWN] = {decode_staff_act, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_DEATH_RECORDED] = {decode_death, PERSON_EVENT_DEATH},
     [WF_MESSAGE_RETIRED] = {decode_fact, PERSON_EVENT_STANDING_FACT},
+    [WF_MESSAGE_REGISTRY_CHOSEN] = {decode_fact, PERSON_EVENT_STANDING_FACT},
     [WF_MESSAGE_ENDORSEMENT_WITHDRAWN] = {decode_verified_withdrawn,
                                           PERSON_EVENT_VERIFIED_WITHDRAWN},
     [WF_MESSAGE_ACTIVITY_WITHDRAWN] = {decode_activity_withdrawn, PERSON_EVENT_ACTIVITY_WITHDRAWN},

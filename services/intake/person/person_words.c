@@ -111,6 +111,7 @@ static void say_fact(const struct person_event *told, struct wf_buffer *out)
         [WF_MESSAGE_AUDIT_ORDERED] = TEXT_AUDIT_ORDERED,
         [WF_MESSAGE_AUDIT_WITHDRAWN] = TEXT_AUDIT_WITHDRAWN,
         [WF_MESSAGE_RETIRED] = TEXT_RETIRED,
+        [WF_MESSAGE_REGISTRY_CHOSEN] = TEXT_REGISTRY_CHOSEN,
     };
     if (texts[told->meta.message])
         wf_say(out, texts[told->meta.message], {"association", told->is.fact.association});

@@ -257,6 +257,8 @@ struct wf_verdict standing_grant(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
+    if (event->is_unlisted)
+        standing_unlist(after, false);
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
         return undo_transfer_when_active(work, one);
     /* The designation's approval was withdrawn just as it was transferred, so it stays away. */

@@ -9,11 +9,43 @@ bool standing_is_unreleased(const struct standing *standing)
     return ANY(one, designations, standing, one->unreleased && !standing_is_taken_out(one));
 }
 
+bool standing_is_undated(const struct standing_designation *one)
+{
+    return one->imported_as && one->status == one->imported_as && one->since == one->imported_on &&
+           (one->status == STANDING_IS_ON_LEAVE || one->term.due >= one->imported_on);
+}
+
+bool standing_has_assumed_due(const struct standing_designation *one)
+{
+    return one->assumed_due != 0 && one->term.due == one->assumed_due &&
+           one->status != STANDING_IS_ACTIVE;
+}
+
 static bool is_same(const struct standing_designation *one, const struct standing_event *event)
 {
+    bool has_same_due = event->until == 0
+                            ? one->assumed_due != 0
+                            : !standing_has_assumed_due(one) &&
+                                  (one->term.due == event->until || one->last.due == event->until);
+    bool corrects_leave = one->unreleased && one->status == STANDING_IS_ON_LEAVE &&
+                          one->leave_until != event->leave_until;
     return one->imported_on != 0 && one->endorsed_on == event->on &&
-           one->imported_as == event->imported_as &&
-           (one->term.due == event->until || one->last.due == event->until);
+           one->imported_as == event->imported_as && has_same_due && !corrects_leave;
+}
+
+/* The leave's first day is unknown, so its length is judged from today. */
+static enum standing_reason leave_refusal(const struct standing_work *work)
+{
+    int32_t months = wf_policy_edition(work->association, work->today)->leave_months_max;
+    wf_date until = work->event->leave_until;
+    if (months == 0)
+        return STANDING_BECAUSE_LEAVE_NOT_OFFERED;
+    if (work->after->phase == STANDING_SANCTIONED || standing_is_after_sanction(work->after))
+        return STANDING_BECAUSE_INACTIVE;
+    if (until <= work->today)
+        return STANDING_BECAUSE_IMPORT_LEAVE_OVER;
+    return until > wf_date_add_months(work->today, months) ? STANDING_BECAUSE_LEAVE_TOO_LONG
+                                                           : STANDING_BECAUSE_NONE;
 }
 
 static enum standing_reason refusal(const struct standing_work *work,
@@ -22,18 +54,23 @@ static enum standing_reason refusal(const struct standing_work *work,
     const struct standing_event *event = work->event;
     if (one != NULL && one->status != STANDING_IS_NOTHING && !one->unreleased)
         return STANDING_BECAUSE_IMPORT_KNOWN;
-    if (event->on > work->today || event->on > event->until)
+    if (event->until == 0 && !event->imported_as)
+        return STANDING_BECAUSE_IMPORT_UNDATED;
+    wf_date latest = standing_later(event->on, event->since);
+    if (latest > work->today || (event->until != 0 && latest > event->until))
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
     if (event->imported_as == STANDING_IS_EMERITUS &&
         !wf_policy_edition(work->association, work->today)->emeritus)
         return STANDING_BECAUSE_EMERITUS_NOT_OFFERED;
+    if (event->imported_as)
+        return event->imported_as == STANDING_IS_ON_LEAVE ? leave_refusal(work)
+                                                          : STANDING_BECAUSE_NONE;
     wf_date last_day = standing_last_day(work, event->until);
     if (event->is_renewing)
         last_day = standing_later(
             last_day, wf_policy_renewing_until(standing_edition(work->association, event->until),
                                                event->until));
-    return !event->imported_as && work->today > last_day ? STANDING_BECAUSE_IMPORT_OVER
-                                                         : STANDING_BECAUSE_NONE;
+    return work->today > last_day ? STANDING_BECAUSE_IMPORT_OVER : STANDING_BECAUSE_NONE;
 }
 
 bool standing_is_imported_lapse(const struct standing_designation *one)
@@ -57,14 +94,18 @@ static void arrive_overdue(struct standing_work *work, struct standing_designati
     after->last.due = due;
 }
 
-/* Imports a lapsed or emeritus endorsement. The list does not say when it ended, so that is the day
- * after "renewed until", or today if that is earlier. */
+/* Imports an endorsement that is not active. The list does not say since when, so the rules assume
+ * the day after "renewed until", or today if that is earlier. A leave counts from today. */
 static void arrive_ended(struct standing_work *work, struct standing_designation *one)
 {
     one->status = one->imported_as = work->event->imported_as;
     one->since = one->term.due < work->today ? one->term.due + 1 : work->today;
     if (one->status == STANDING_IS_EMERITUS)
         one->retired_on = one->since;
+    if (one->status == STANDING_IS_ON_LEAVE) {
+        one->leave_on = one->since = work->today;
+        one->leave_until = work->event->leave_until;
+    }
 }
 
 /* A hash of the facts that serve all of a person's endorsements; 0 if there are none. An import
@@ -114,19 +155,24 @@ struct wf_verdict standing_import(struct standing_work *work)
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
     struct standing_designation *one = STANDING_LIKE(after, event);
+    bool unlists = event->is_unlisted && !after->is_unlisted;
+    if (unlists)
+        standing_unlist(after, true);
     if (one != NULL && one->status != STANDING_IS_NOTHING && is_same(one, event))
-        return wf_ignored();
+        return unlists ? wf_applied() : wf_ignored();
     enum standing_reason reason = refusal(work, one);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (one == NULL)
         one = &after->designations[after->designation_count++];
     const struct standing_approval also = one->also;
-    standing_begin(one, event, event->on);
+    standing_begin(one, event, standing_later(event->on, event->since));
     one->applied_on = event->on;
     one->imported_on = work->today;
     one->unreleased = one->is_due_given = true;
-    one->term = standing_first_term(work, event->until);
+    if (event->until == 0)
+        one->assumed_due = standing_due_after(work->association, work->today - 1);
+    one->term = standing_first_term(work, standing_later(event->until, one->assumed_due));
     memcpy(one->application, event->reference, sizeof one->application);
     one->also = also;
     if (event->imported_as)
@@ -143,7 +189,7 @@ struct wf_verdict standing_import(struct standing_work *work)
     standing_cycle_settle(work);
     arrive_overdue(work, one);
     if (after->phase == STANDING_NONE || after->phase == STANDING_LAPSED ||
-        after->phase == STANDING_EMERITUS)
+        after->phase == STANDING_EMERITUS || after->phase == STANDING_LEAVE)
         standing_rest(work);
     one->imported_beside = event->spares_changed ? hash_of_shared_facts(after) : 0;
     if (event->spares_changed && (after->died_on != 0 || one->status == STANDING_IS_SANCTIONED))
@@ -210,6 +256,19 @@ static void take_release_time(struct standing_work *work, const struct standing_
         *cycle = longer;
 }
 
+/* A leave that ends soon after the release gets as much time as a renewal, and its reminder at once. */
+static void give_leave_time(struct standing_work *work, unsigned released)
+{
+    struct standing *after = work->after;
+    unsigned on_leave = standing_holding(after, STANDING_BIT(ON_LEAVE));
+    if (after->phase != STANDING_LEAVE || (on_leave & released) == 0 ||
+        after->leave_until > work->today + STANDING_LEAVE_DAYS)
+        return;
+    standing_end_leave_on(after, work->today + STANDING_LEAVE_DAYS);
+    after->reminded_of = after->leave_until;
+    standing_tell(work, STANDING_MAIL_LEAVE_ENDING, on_leave, 0);
+}
+
 /* Starts letters and deadlines, and leaves at least STANDING_FAIR_DAYS to renew. */
 struct wf_verdict standing_release(struct standing_work *work)
 {
@@ -224,6 +283,7 @@ struct wf_verdict standing_release(struct standing_work *work)
             standing_tell_sanctioned(work, one);
         one->unreleased = false;
     }
+    give_leave_time(work, its);
     give_release_time(work);
     standing_try(work);
     return wf_applied();
@@ -262,6 +322,8 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
     if (!is_known)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
     standing_recompute_phase(work);
+    if (after->is_unlisted_by_import && standing_holding(after, ~STANDING_BIT(NOTHING)) == 0)
+        after->is_unlisted = after->is_unlisted_by_import = false;
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(after)) {
         give_release_time(work);

@@ -20,6 +20,7 @@ struct standing_line {
 /* How a payment was spent. */
 struct standing_use {
     int64_t left, surcharge, gift;
+    int64_t earlier;    /* paid a renewal from before the import */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
     bool is_held;       /* what is left pays nothing until the coordinator says so */
     wf_date due;        /* of the first renewal that it paid; 0: it paid none */

@@ -216,6 +216,10 @@ void standing_settle(const struct standing *standing, wf_date out_since,
     struct settling all = {.account = account, .lot_count = 1, .lots = {{&earlier, &brought, 0}}};
     for (int32_t i = 0; i < standing->payment_count; i++) {
         const struct standing_payment *payment = &standing->payments[i];
+        if (payment->is_for_earlier) {
+            account->uses[i] = (struct standing_use){.earlier = standing_held(payment)};
+            continue;
+        }
         int64_t gift = least(payment->gift_minor, standing_held(payment));
         account->uses[i] =
             (struct standing_use){.left = standing_held(payment) - gift, .gift = gift};

@@ -69,7 +69,8 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
     const struct standing *standing = at->standing;
     const struct standing_payment *payment = &standing->payments[place];
     wf_date last = standing->last.due;
-    if (account->uses[place].due != 0 || payment->kind == STANDING_FEE_REINSTATEMENT)
+    if (account->uses[place].due != 0 || payment->is_for_earlier ||
+        payment->kind == STANDING_FEE_REINSTATEMENT)
         return account->uses[place].due;
     bool is_of_last = standing_missed_due(at) != 0 || standing->cycle.due == 0
                           ? last != 0 && payment->paid_on <= standing_last_day(VIEW_OF(at), last)

@@ -68,8 +68,9 @@ static bool make_room(struct standing_work *work)
     const struct standing_line *line = standing_line_of(&account, use->due);
     if (use->left > 0 || (line != NULL && line->is_open))
         return false;
-    standing_opening_line(after)->fee_minor -=
-        standing_held(&after->payments[0]) + use->given_back - use->surcharge - use->gift;
+    standing_opening_line(after)->fee_minor -= standing_held(&after->payments[0]) +
+                                               use->given_back - use->surcharge - use->gift -
+                                               use->earlier;
     DROP(&after->payments[0], payments, after);
     return true;
 }
@@ -146,6 +147,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     payment.kind = event->fee_kind;
     payment.former = event->paid_as;
     payment.is_by_staff = event->is_by_staff;
+    payment.is_for_earlier = event->is_for_earlier;
     payment.is_untold = event->is_by_staff && !event->is_imported;
     const struct standing_payment *same = WITH_ID(payments, after, event->reference);
     if (same != NULL) {
@@ -176,7 +178,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     if (payment.is_untold)
         standing_schedule_missing_letter(work);
     standing_try(work);
-    if (payment.kind != STANDING_FEE_REINSTATEMENT)
+    if (payment.kind != STANDING_FEE_REINSTATEMENT && !payment.is_for_earlier)
         ask_for_unpaid_fee(work);
     return wf_applied();
 }

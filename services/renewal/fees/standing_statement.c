@@ -35,6 +35,7 @@ static void add_payment(struct standing_statement *statement, const struct stand
 {
     wf_date refunded_on = MAX(one->refunded_on, one->paid_on);
     const struct standing_row rows[] = {
+        {"earlier-renewal", one->paid_on, .charged = use->earlier},
         {"payment", one->paid_on, .paid = one->amount_minor},
         {"surcharge", one->paid_on, .charged = use->surcharge},
         {"returned", one->returned_on, .paid = one->returned_on != 0 ? -one->amount_minor : 0},

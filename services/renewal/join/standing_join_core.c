@@ -574,6 +574,8 @@ static struct wf_verdict take_over(struct standing_work *work)
     settle_last(work, theirs);
     take_audit(after, theirs);
     after->gives_rsc |= theirs->gives_rsc;
+    if (theirs->is_unlisted)
+        standing_unlist(after, theirs->is_unlisted_by_import);
     if (theirs->asks_at != 0) /* its letter about missing items had not left yet */
         standing_schedule_missing_letter(work);
     after->member_until = standing_later(after->member_until, theirs->member_until);

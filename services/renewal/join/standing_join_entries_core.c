@@ -86,6 +86,7 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
             if (twin->check[0] == '\0')
                 memcpy(twin->check, payment->check, sizeof twin->check);
             twin->is_freed |= payment->is_freed;
+            twin->is_for_earlier |= payment->is_for_earlier;
             twin->gift_minor = wf_most(twin->gift_minor, payment->gift_minor);
             twin->decided_on = standing_later(twin->decided_on, payment->decided_on);
         }
@@ -107,7 +108,7 @@ static void dedupe_opening_line(struct standing_work *work, const struct standin
         for (int32_t i = 0; i < records[side]->payment_count; i++) {
             const struct standing_payment *one = &records[side]->payments[i];
             if ((side ? twins->theirs : twins->own)[i] && one->paid_on <= opening->last_day)
-                used[side] += standing_held(one) - account.uses[i].left;
+                used[side] += standing_held(one) - account.uses[i].left - account.uses[i].earlier;
         }
     }
     opening->fee_minor -= used[0] < used[1] ? used[0] : used[1];
@@ -132,7 +133,8 @@ static void take_payments(struct standing_work *work, const struct standing *the
         for (unsigned number = 2; find_payment(after, NULL, payment.id); number++)
             wf_id_numbered(theirs->payments[i].id, number, payment.id);
         /* A join cannot be refused, so a payment that finds no room goes into the opening line. */
-        if (!twins.theirs[i] && standing_keep_payment(work, &payment) < 0)
+        if (!twins.theirs[i] && standing_keep_payment(work, &payment) < 0 &&
+            !payment.is_for_earlier)
             standing_opening_line(after)->fee_minor -= standing_held(&payment);
     }
 }

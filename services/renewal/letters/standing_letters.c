@@ -16,7 +16,7 @@
 #include "standing_letter_texts.def"
 #include "standing_texts.def"
 
-enum { ARGUMENTS_MAX = 16 };
+enum { ARGUMENTS_MAX = 20 };
 
 struct letter {
     const struct standing_case *at;
@@ -332,6 +332,16 @@ static void put_since(struct letter *letter)
     put_date(letter, "since_on", letter->mail->due);
 }
 
+/* The first day of an imported leave is unknown. */
+static void fill_leave(struct letter *letter)
+{
+    put_since(letter);
+    put_date(letter, "until_on", letter->mail->until);
+    if (letter->mail->due == 0)
+        put_text(letter, "undated-leave", TEXT_UNDATED_LEAVE);
+    put_items(letter, NULL);
+}
+
 static void fill_ended(struct letter *letter)
 {
     static const char *const causes[] = {[STANDING_ENDED_BY_RESIGNATION] = TEXT_CAUSE_RESIGNATION,
@@ -483,6 +493,8 @@ static void fill(struct letter *letter)
     }
     if (mail->template == STANDING_MAIL_LATE || mail->template == STANDING_MAIL_LAPSED)
         put_still_held(letter);
+    if (letter->at->standing->is_unlisted)
+        put_text(letter, "unlisted", "yes");
     if (mail->corrects != 0)
         put_date(letter, mail->template == STANDING_MAIL_EXTENDED ? "lapsed_on" : "withdrawn-until",
                  mail->corrects);

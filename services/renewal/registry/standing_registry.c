@@ -13,6 +13,11 @@ void standing_registry_member(const struct standing *standing, int32_t designati
                    wf_age_line_code(one->age_line));
 }
 
+static const char *listing_mark(const struct standing *standing)
+{
+    return standing->is_unlisted ? "|unlisted" : "";
+}
+
 bool standing_registry_value(const struct standing *standing, int32_t designation,
                              char value[static STANDING_VALUE_TEXT])
 {
@@ -23,7 +28,8 @@ bool standing_registry_value(const struct standing *standing, int32_t designatio
         return false;
     wf_date_format(one->since, since);
     wf_date_format(standing_held_until(standing, designation), due);
-    (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s", since, due);
+    (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s%s", since, due,
+                   listing_mark(standing));
     return true;
 }
 
@@ -63,12 +69,17 @@ bool standing_registry_ending(const struct standing *before, const struct standi
                    : new->active_since != 0 ? new->active_since
                                             : new->endorsed_on,
                    since);
-    wf_date_format(was_active ? new->since : gone_since(new), ended);
-    (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s", since, ended,
-                   is_inactive ? "|inactive" : "");
+    wf_date gone = was_active ? new->since : gone_since(new);
+    bool is_undated =
+        standing_is_undated(new) ||
+        (!was_active && new->imported_as == STANDING_IS_ON_LEAVE &&gone == new->imported_on);
+    wf_date_format(is_undated ? WF_NO_DATE : gone, ended);
+    (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s%s", since, ended,
+                   is_inactive ? "|inactive" : "", listing_mark(after));
     bool is_corrected = is_inactive && new->imported_as &&new->unreleased &&
                         (old->since != new->since || old->endorsed_on != new->endorsed_on);
     is_corrected |= old->since != new->since &&new->ended.by != STANDING_ENDED_BY_NOTHING;
     return was_active || is_corrected || standing_is_unindexed(before) ||
+           before->is_unlisted != after->is_unlisted ||
            is_inactive != standing_is_inactive(before, designation);
 }

@@ -51,6 +51,7 @@ void standing_tell_applications(const struct standing_case *at, const struct sta
     answer.renewal_due_on = DATE_TEXT(
         held ? standing_held_until(at->standing, PLACE_OF(held, designations, at->standing)) : 0);
     answer.asked = event->asked;
+    answer.is_unlisted = at->standing->is_unlisted;
     answer.stopped_by = is_stopped ? &is.message : NULL;
     if (is_stopped || is_listed)
         wf_plan_send(plan, WF_MESSAGE_GRANT_ANSWERED, event->reference, &answer.base);

@@ -40,9 +40,10 @@ void standing_end_leave_on(struct standing *standing, wf_date until)
 void standing_tell_leave(struct standing_work *work)
 {
     unsigned on_leave = standing_holding(work->after, STANDING_BIT(ON_LEAVE));
-    if (on_leave != 0)
-        standing_tell(work, STANDING_MAIL_LEAVE, on_leave,
-                      work->after->designations[__builtin_ctz(on_leave)].since);
+    if (on_leave == 0)
+        return;
+    const struct standing_designation *one = &work->after->designations[__builtin_ctz(on_leave)];
+    standing_tell(work, STANDING_MAIL_LEAVE, on_leave, standing_is_undated(one) ? 0 : one->since);
 }
 
 bool standing_leave_ran_out(const struct standing *standing, const struct standing_designation *one)

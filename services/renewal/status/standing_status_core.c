@@ -129,6 +129,13 @@ void standing_recompute_phase(struct standing_work *work)
         standing_rest(work);
 }
 
+void standing_unlist(struct standing *standing, bool is_by_import)
+{
+    standing->is_unlisted_by_import =
+        is_by_import && (!standing->is_unlisted || standing->is_unlisted_by_import);
+    standing->is_unlisted = true;
+}
+
 bool standing_has_overdue(const struct standing *standing)
 {
     return ANY(one, designations, standing, one->overdue);

@@ -467,7 +467,7 @@ static void put_effect(json_t *answer, const struct roster *roster, const struct
     wf_put_text(answer, "missing", wf_text_in(shown, "missing"));
 }
 
-/* "fees" {rows: [{person, id, kind, amount, on}]}: {rows}, with {isTaken, text} for each fee, as renewal
+/* "fees" {rows: [{person, id, kind, amount, on, isForEarlier}]}: {rows}, with {isTaken, text} for each fee, as renewal
  * would answer staff.  One that is taken has the {due} date that it is for, what is {left} of it, whether it {completes} a
  * renewal or return, and what is then {owed}, {missing}, and their {credit}.  {paidBefore} is the amount of a payment that
  * it may repeat.  A dry run cannot tell, since it ends at the person's record. */
@@ -489,6 +489,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             .is_by_staff = true,
             .fee_kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
             .amount_minor = wf_number_in(row, "amount"),
+            .is_for_earlier = wf_flag_in(row, "isForEarlier"),
             .on = (wf_date)wf_number_in(row, "on")};
         (void)g_strlcpy(fee.reference, wf_text_in(row, "id"), sizeof fee.reference);
         (void)g_strlcpy(fee.currency, wf_text_in(asked, "currency"), sizeof fee.currency);

@@ -157,6 +157,10 @@ static void note_money(const struct standing_case *at, struct standing_summary *
     int64_t of_return = standing_return_debt(VIEW_OF(at));
     summary->lacks_return_fee = of_return > 0;
     summary->has_debt = account.debt > of_return;
+    summary->is_charged =
+        summary->completed_on != 0 || ANY(line, lines, &account,
+                                          line->charge.kind == STANDING_CHARGE_RENEWAL &&
+                                              !(line->is_open && standing_is_unreleased(standing)));
     if (standing->fee_note.on != 0 && at->today - standing->fee_note.on <= NOTE_DAYS)
         summary->fee_noted_on = standing->fee_note.on;
 }
@@ -208,7 +212,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .has_lapsed =
             ANY(one, designations, standing,
                 one->status == STANDING_IS_LAPSED && !(owed != 0 && standing_is_open(one, owed))),
-        .is_inactive = is_inactive,
+        .is_inactive = is_inactive && !standing->is_unlisted,
+        .is_unlisted = standing->is_unlisted,
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
         .reopened_on = LATEST(one, designations, standing,

@@ -53,9 +53,11 @@ struct standing_summary {
     wf_date paid_return_on; /* of a return that is paid for and has waited; 0: there is none */
     bool has_lapsed;        /* one is beyond a late renewal, whatever the others do */
     bool is_inactive, is_unindexed; /* for the inactive registry */
-    wf_date doubted_since;          /* a signature waits for the coordinator; 0: none does */
-    wf_date noticed_since;          /* a notice waits for the coordinator; 0: none does */
-    wf_date reopened_on;            /* the renewal that they owe had been complete; 0: it had not */
+    bool is_unlisted;
+    bool is_charged;       /* they have renewed here, or have been asked for the fee of a renewal */
+    wf_date doubted_since; /* a signature waits for the coordinator; 0: none does */
+    wf_date noticed_since; /* a notice waits for the coordinator; 0: none does */
+    wf_date reopened_on;   /* the renewal that they owe had been complete; 0: it had not */
     /* When a renewal that counted for a transfer recently lost something that it needed; or 0. */
     wf_date unsettled_on;
     int64_t left_minor;   /* money that waits for a decision */

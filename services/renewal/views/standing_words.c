@@ -56,6 +56,7 @@ void standing_say_event_in(const struct wf_edition *edition, const struct standi
            : what->kind == STANDING_ON_MAIL && what->is_late              ? TEXT_MAIL_LATE
            : what->kind == STANDING_ON_MAIL && what->is_bounced           ? TEXT_MAIL_BOUNCED
            : strcmp(what->exception.requirement, STANDING_DEBT_CODE) == 0 ? TEXT_DEBT_WAIVED
+           : what->kind == STANDING_ON_LISTING && what->is_unlisted       ? TEXT_UNLISTED
            : what->is_gift                                                ? TEXT_GIFT
                                                                           : texts[what->kind],
            {"category", wf_category_title(edition, what->category, what->age_line)},
@@ -114,6 +115,19 @@ static bool has_moved_away(const struct standing *standing)
            standing->phase == STANDING_LAPSED && standing->joined_to[0] == '\0';
 }
 
+/* The text for a state whose first day is only that of an import; or NULL. */
+static const char *undated_text(const struct standing *standing)
+{
+    static const char *const texts[STANDING_STATE_COUNT] = {[STANDING_LAPSED] = TEXT_CAME_LAPSED,
+                                                            [STANDING_LEAVE] = TEXT_CAME_ON_LEAVE,
+                                                            [STANDING_EMERITUS] =
+                                                                TEXT_CAME_EMERITUS};
+    return ANY(one, designations, standing,
+               standing_is_undated(one) && one->since == state_since(standing))
+               ? texts[standing->phase]
+               : NULL;
+}
+
 /* The story has no clock, so it judges on the day that the state began. */
 static void say_state(const struct standing_case *at, struct wf_buffer *out)
 {
@@ -143,6 +157,8 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
         text = TEXT_WAS_SENT_BACK;
     wf_date window = opens != 0 ? standing_opens(VIEW_OF(at), standing->cycle.due) : 0;
     wf_date missed = standing->phase == STANDING_LAPSED ? standing_owed_due(VIEW_OF(at)) : 0;
+    if (undated_text(standing) != NULL)
+        text = undated_text(standing);
     if (window != 0 && window <= at->today)
         text = TEXT_HAS_BEGUN;
     if (standing->phase == STANDING_CURRENT && standing->audit == STANDING_AUDIT_FAILED)

@@ -2,6 +2,7 @@
 #include "association_pages.h"
 
 #include "import_list.h"
+#include "people/people.h"
 #include "staff_form.h"
 #include "wf_branding_data.h"
 #include "wf_fees.h"
@@ -130,10 +131,13 @@ static json_t *change_model(struct page *page, const json_t *kept,
                                          "amount", money(page, change->currency, minor)));
         }
     }
-    return json_pack("{si ss so ss sb so so*}", "number", change->number, "from",
-                     staff_day(page, change->from), "amounts", amounts, "first_due",
-                     is_for_renewals ? staff_day(page, first_due_from(page, change->from)) : "",
-                     "has_begun", change->from <= page->today, "set",
+    return json_pack("{sb si ss so ss sb so so*}", "covers_season", change->covers_season, "number",
+                     change->number, "from", staff_day(page, change->from), "amounts", amounts,
+                     "first_due",
+                     is_for_renewals && !change->covers_season
+                         ? staff_day(page, first_due_from(page, change->from))
+                         : "",
+                     "has_begun", change->covers_season || change->from <= page->today, "set",
                      deed_model(page, json_object_get(row, "set")), "withdrawn",
                      deed_model(page, json_object_get(row, "withdrawn")));
 }
@@ -188,6 +192,19 @@ static void read_amounts(struct staff_form *form, const struct staff_row *row)
     wf_put(form->data, row->name, amounts);
 }
 
+/* Follows the rows of the amounts and the first day. */
+static void read_season(struct staff_form *form, const struct staff_row *row)
+{
+    const json_t *amounts = json_object_get(form->data, "amounts");
+    wf_date from = 0;
+    if (wf_flag_in(form->facts, "is_uncharged") &&
+        wf_date_parse(wf_text_in(form->data, "fromOn"), &from) && from <= form->page->today + 1 &&
+        ANY_IN(one, amounts,
+               wf_number_in(one, "kind") == WF_FEE_RENEWAL ||
+                   wf_number_in(one, "kind") == WF_FEE_LATE))
+        wf_put_flag(form->data, row->name, true);
+}
+
 static void read_prose(struct staff_form *form, const struct staff_row *row)
 {
     const size_t most = sizeof((struct wf_paying *)0)->text - 1;
@@ -211,6 +228,7 @@ static void read_link(struct staff_form *form, const struct staff_row *row)
 
 static const struct staff_field count_field = {.read = read_count};
 static const struct staff_field amounts_field = {.read = read_amounts};
+static const struct staff_field season_field = {.read = read_season};
 static const struct staff_field prose_field = {.read = read_prose};
 static const struct staff_field link_field = {read_link, .input = "url"};
 
@@ -251,9 +269,11 @@ void fees_form(struct page *page)
 {
     g_autofree struct wf_fees *fees = g_new0(struct wf_fees, 1);
     json_t *kept = fees_ask(page, fees);
-    if (!kept)
+    const json_t *renewals = strcmp(page->id, "change") == 0 ? people_summary(page) : NULL;
+    if (!kept || page_is_waiting(page))
         return;
     struct staff_form form = {page, facts_of(page, kept, fees), .send = send_act};
+    wf_put_flag(form.facts, "is_uncharged", renewals && people_count(renewals, "charged") == 0);
     bool lacks_change = strcmp(page->id, "withdraw") == 0 && !json_object_get(form.facts, "change");
     if (lacks_change || !staff_form_open(&form, rows, page->id))
         page_not_found(page);

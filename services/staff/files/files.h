@@ -54,6 +54,8 @@ json_t *files_endorsements(struct page *page, const char *chosen);
 /* With its ages, if both age lines have the same title. */
 const char *files_title(struct page *page, int category, int line);
 const char *files_stage_name(const json_t *row);
+/* What someone did, for a dressed step of the log that has "did". */
+const char *files_say_act(struct page *page, const json_t *entry);
 /* Whom a row waits for, in a few words. */
 const char *files_say_wait(struct page *page, const json_t *row);
 

@@ -187,9 +187,8 @@ void files_add_lapses(struct page *page, json_t *model, const char *person)
     json_t *lapses = staff_put_list(model, "lapses"), *holds = staff_put_list(model, "holds");
     FOR_EACH_IN (one, held) {
         if (people_int(one, "status") == PEOPLE_STATUS(LAPSED))
-            wf_append(lapses,
-                      json_pack("{s:s s:s s:s}", "lapsed", people_title(page, one), "lapsed_on",
-                                people_day(page, one, "since"), "lapsed_id", person));
+            wf_append(lapses, json_pack("{s:s s:s s:s}", "lapsed", people_title(page, one),
+                                        "lapsed_on", people_since(page, one), "lapsed_id", person));
         if (people_is_active(one))
             wf_append(holds, json_pack("{s:s s:s s:s}", "held", people_title(page, one), "kind",
                                        people_kind_of(page, one), "holder", person));

@@ -19,7 +19,7 @@ static wf_time start_of(const struct page *page, const json_t *object, const cha
     return wf_policy_midnight(page->book, page->policy, (wf_date)wf_number_in(object, name));
 }
 
-static void add_act(struct page *page, json_t *story, const json_t *entry)
+const char *files_say_act(struct page *page, const json_t *entry)
 {
     const char *person = wf_text_in(entry, "person");
     const char *text =
@@ -27,11 +27,16 @@ static void add_act(struct page *page, json_t *story, const json_t *entry)
     if (staff_is(entry, "did", "reviewer-withdrawn") &&
         strcmp(files_person(page, wf_text_in(entry, "by")), files_person(page, person)) == 0)
         text = TEXT_STORY_HANDED_BACK;
-    json_t *line = files_add_line(page, story, wf_number_in(entry, "at"),
-                                  page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
-                                           {"who", files_person(page, wf_text_in(entry, "by"))},
-                                           {"person", person[0] ? files_person(page, person) : ""},
-                                           {"decision", wf_text_in(entry, "verdict")}));
+    return page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
+                    {"who", files_person(page, wf_text_in(entry, "by"))},
+                    {"person", person[0] ? files_person(page, person) : ""},
+                    {"decision", wf_text_in(entry, "verdict")});
+}
+
+static void add_act(struct page *page, json_t *story, const json_t *entry)
+{
+    json_t *line =
+        files_add_line(page, story, wf_number_in(entry, "at"), files_say_act(page, entry));
     wf_put_optional(line, "note", wf_text_in(entry, "note"));
     wf_put_optional(line, "why", wf_text_in(entry, "why"));
     wf_put_optional(line, "words", wf_text_in(entry, "words"));

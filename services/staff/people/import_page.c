@@ -291,5 +291,5 @@ void import_page(struct page *page)
         show_trial(page, trial, form_model(page, trial), undo_until);
     else
         people_download_file(page, trial->step == TRIAL_REPORT ? "trial" : "leftovers",
-                             wf_buffer_bytes(&trial->download));
+                             trial->format, wf_buffer_bytes(&trial->download));
 }

@@ -16,7 +16,12 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
     const char *locale = trial->answers.policy->locale;
     bool is_range = trial->answers.kind == IMPORT_HOURS && row->until != row->on;
     const char *reading = import_say(
-        &trial->list, is_range ? TEXT_READ_HOURS_RANGE : readings[trial->answers.kind],
+        &trial->list,
+        is_range                       ? TEXT_READ_HOURS_RANGE
+        : row->leave_until             ? TEXT_READ_ON_LEAVE
+        : row->category && !row->until ? TEXT_READ_UNDATED
+                                       : readings[trial->answers.kind],
+        {"leave", wf_day(locale, row->leave_until)},
         {"endorsement",
          row->category > 0 ? wf_category_title(edition, row->category, row->age_line) : ""},
         {"since", wf_day(locale, row->endorsed)}, {"until", wf_day(locale, row->until)},

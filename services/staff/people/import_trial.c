@@ -276,7 +276,9 @@ static void record(struct page *page, void *context)
 static void import_rows(struct trial *trial)
 {
     struct wf_bulk *bulk = import_bulk_of(&trial->list, &trial->terms);
-    struct wf_bulk_head head = {.kind = import_kind_name(trial->terms.kind),
+    g_autofree char *layout = import_layout_text(&trial->list);
+    struct wf_bulk_head head = {.layout = layout,
+                                .kind = import_kind_name(trial->terms.kind),
                                 .title = import_kind_title(trial->terms.kind),
                                 .import = trial->import_id};
     for (size_t i = 0; i < trial->list.rows->len; i++) {
@@ -295,6 +297,10 @@ static void work_on(struct page_work *thread, void *context)
 {
     struct trial *trial = context;
     struct wf_bulk_port port = staff_work_port(&trial->work, thread);
+    trial->answers.layouts =
+        json_object_get(port.ask(port.context, WF_MESSAGE_BULKS_READ, "layouts",
+                                 json_pack("{s:s}", "kind", import_kind_name(trial->answers.kind))),
+                        "rows");
     (void)read_file(trial->file, trial);
     if (trial->table)
         name_import(trial);

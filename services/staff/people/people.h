@@ -62,6 +62,9 @@ const char *people_title(struct page *page, const json_t *endorsement);
 const char *people_kind(struct page *page, int32_t category, int32_t age_line); /* "FS-IMH" */
 const char *people_kind_of(struct page *page, const json_t *endorsement);
 bool people_is_active(const json_t *endorsement);
+/* "" and 0 where an import gave no date. */
+const char *people_since(struct page *page, const json_t *endorsement);
+wf_date people_due(const json_t *endorsement);
 /* {"category", "ageLine"} of such a code, both 0 if it is none. */
 json_t *people_kind_read(struct page *page, const char *code);
 const char *people_status(const json_t *endorsement);
@@ -83,7 +86,8 @@ const char *people_shares(struct page *page, const int64_t counts[static 3],
 void people_download(struct page *page, const char *name, struct wf_sheet **sheet);
 /* The same for a sheet that is written already; without bytes, that has failed. */
 enum wf_sheet_format people_format(struct page *page);
-void people_download_file(struct page *page, const char *name, struct wf_bytes file);
+void people_download_file(struct page *page, const char *name, enum wf_sheet_format format,
+                          struct wf_bytes file);
 
 /* people_lists.c: adds a row of our own cells, separated by "|". */
 void people_sheet_row(struct wf_sheet *sheet, const char *cells);
@@ -96,6 +100,8 @@ void people_deadline_ask(struct page *page, const char *list, json_t *asked);
 
 /* account/person_account.c: adds the statement.  The model has its "files" and "payments" already. */
 void person_add_account(struct page *page, json_t *model, const json_t *person);
+/* The name of an entry of an account; NULL for a payment and for its return. */
+const char *person_account_item(const char *item);
 /* person_story.c: adds the history.  It comes last, since the model says what can be undone. */
 void person_add_story(struct page *page, json_t *model, const json_t *person);
 
@@ -124,7 +130,8 @@ page_f inactive_page;
 void inactive_today(struct page *page, const json_t *summary);
 page_f person_copy_page, person_copy_download, person_erase_page, person_undo_erasure,
     person_erasures_today;
-page_f lists_page, lists_download, figures_page, figures_explained_page, figures_list_page;
+page_f lists_page, lists_download, workbook_download, figures_page, figures_explained_page,
+    figures_list_page;
 page_f import_page, import_sample, import_act_page;
 
 /* ---- person_ends.c ---- */

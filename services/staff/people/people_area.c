@@ -26,6 +26,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/inactive-registry", STAFF_COORDINATOR, inactive_page},
     {STAFF_GET, "/A/lists", READERS, lists_page},
     {STAFF_GET, "/A/lists/{}", READERS, lists_download},
+    {STAFF_GET, "/A/everything", STAFF_COORDINATOR, workbook_download},
     {STAFF_GET, "/A/figures", READERS, figures_page},
     {STAFF_GET, "/A/figures-explained", READERS, figures_explained_page},
     {STAFF_GET, "/A/figures/{}", READERS, figures_list_page},

@@ -60,6 +60,16 @@ const char *people_kind_of(struct page *page, const json_t *endorsement)
                        people_int(endorsement, "ageLine"));
 }
 
+const char *people_since(struct page *page, const json_t *endorsement)
+{
+    return wf_flag_in(endorsement, "isUndated") ? "" : people_day(page, endorsement, "since");
+}
+
+wf_date people_due(const json_t *endorsement)
+{
+    return wf_flag_in(endorsement, "isDueAssumed") ? 0 : people_int(endorsement, "dueOn");
+}
+
 bool people_is_active(const json_t *endorsement)
 {
     return people_int(endorsement, "status") == PEOPLE_STATUS(ACTIVE);
@@ -128,6 +138,7 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"lapsed", TEXT_LAPSED},
                                             {"complete", TEXT_COMPLETE},
                                             {"inactive", TEXT_INACTIVE},
+                                            {"unlisted", TEXT_UNLISTED},
                                             {"held", TEXT_HELD},
                                             {"to-confirm", TEXT_TO_CONFIRM},
                                             {"noticed", TEXT_NOTICED},
@@ -173,7 +184,7 @@ static json_t *endorsement_model(struct page *page, const json_t *endorsement)
                      "reopened", wf_text_in(endorsement, "reopened"), "endorsement",
                      people_title(page, endorsement), "kind", people_kind_of(page, endorsement),
                      "status", people_status(endorsement), "is_active",
-                     people_is_active(endorsement), "since", people_day(page, endorsement, "since"),
+                     people_is_active(endorsement), "since", people_since(page, endorsement),
                      "until", people_day(page, endorsement, "heldUntil"), "form_on",
                      people_day(page, endorsement, "formOn"));
 }
@@ -253,9 +264,9 @@ enum wf_sheet_format people_format(struct page *page)
     return strcmp(page_field(page, "format"), "csv") == 0 ? WF_SHEET_CSV : WF_SHEET_XLSX;
 }
 
-void people_download_file(struct page *page, const char *name, struct wf_bytes file)
+void people_download_file(struct page *page, const char *name, enum wf_sheet_format format,
+                          struct wf_bytes file)
 {
-    enum wf_sheet_format format = people_format(page);
     if (file.length == 0) {
         page_problem(page, NULL, TEXT_NO_SHEET);
         page_show(page, "people_lists.html", TEXT_LISTS, json_object());
@@ -273,7 +284,7 @@ void people_download(struct page *page, const char *name, struct wf_sheet **shee
     struct wf_buffer file = {0};
     if (wf_sheet_write(*sheet, people_format(page), &file, &(struct wf_error){0}))
         wf_buffer_clear(&file);
-    people_download_file(page, name, wf_buffer_bytes(&file));
+    people_download_file(page, name, people_format(page), wf_buffer_bytes(&file));
     wf_buffer_fini(&file);
     wf_sheet_free(sheet);
 }

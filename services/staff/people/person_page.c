@@ -215,6 +215,7 @@ static void add_offers(struct page *page, json_t *model, const json_t *person)
     bool is_open = is_active && people_int(person, "opensOn") <= page->today;
     wf_put_flag(model, page_format(page, "in_%s", wf_text_in(person, "state")), true);
     wf_put_flag(model, "has_standing", json_array_size(endorsements) > 0);
+    wf_put_flag(model, "is_unlisted", wf_flag_in(person, "unlisted"));
     wf_put_flag(model, "is_owing", wf_flag_in(person, "isOwing"));
     wf_put_flag(model, "is_audited", wf_flag_in(person, "isAudited"));
     wf_put_flag(model, "is_overdue", people_is_overdue(person));
@@ -484,7 +485,7 @@ static void add_overridden(struct page *page, const json_t *person, const json_t
             holds(joined, holds(person, NULL) ? one : NULL))
             wf_append(lines,
                       json_pack("{s:s s:s s:s}", "endorsement", people_title(page, one), "status",
-                                people_status(one), "since", people_day(page, one, "since")));
+                                people_status(one), "since", people_since(page, one)));
     }
 }
 

@@ -249,8 +249,12 @@ static void ask_meant(struct staff_form *form, const json_t *person, wf_date on)
     struct page *page = form->page;
     const char *answer = staff_iso(page, on);
     bool is_answered = g_str_has_suffix(page_field(page, "meant"), answer);
+    bool is_earlier = is_answered && g_str_has_prefix(page_field(page, "meant"), "earlier-");
     wf_put(form->facts, "meant",
-           json_pack("{s:s s:b}", "answer", answer, "is_answered", is_answered));
+           json_pack("{s:s s:b s:b}", "answer", answer, "is_later", is_answered && !is_earlier,
+                     "is_earlier", is_earlier));
+    if (is_earlier)
+        wf_put_flag(form->data, "forEarlier", true);
     if (!is_answered)
         page_problem(page, "meant",
                      page_say(page, TEXT_MAY_BE_EARLIER,

@@ -231,7 +231,10 @@ static void read_own(struct reading *reading, char *word)
         strcpy(event->target, word);
         break;
     case STANDING_ON_FEE:
-        strcpy(event->reference, word);
+        if (strcmp(word, "for-earlier") == 0)
+            event->is_for_earlier = true;
+        else
+            strcpy(event->reference, word);
         break;
     case STANDING_ON_AUDIT:
     case STANDING_ON_SIGNATURE_DECIDED:
@@ -285,6 +288,10 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_IMPORTED:
         if (strcmp(word, "lapsed") == 0 || strcmp(word, "emeritus") == 0)
             event->imported_as = word[0] == 'l' ? STANDING_IS_LAPSED : STANDING_IS_EMERITUS;
+        else if (strcmp(word, "on-leave") == 0)
+            event->imported_as = STANDING_IS_ON_LEAVE, event->leave_until = day(follow(reading));
+        else if (strcmp(word, "undated") == 0)
+            event->until = 0;
         else if (strcmp(word, "renewing") == 0)
             event->is_renewing = true;
         else if (strcmp(word, "spare") == 0)
@@ -347,6 +354,7 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_LINK_WANTED:
     case STANDING_ON_ADDRESS_REPLACED:
     case STANDING_ON_SANCTION_ASKED:
+    case STANDING_ON_LISTING:
     case STANDING_ON_PAPER:
     case STANDING_EVENT_COUNT:
         ck_abort_msg("unknown word '%s'", word);
@@ -383,6 +391,7 @@ static const struct {
              {"say", STANDING_ON_NOTICE},
              {"deny", STANDING_ON_NOTICE_REFUSED},
              {"paper", STANDING_ON_PAPER},
+             {"list", STANDING_ON_LISTING},
              {"no-form", STANDING_ON_FORM_WITHDRAWN},
              {"join", STANDING_ON_JOINED},
              {"no-grant", STANDING_ON_GRANT_WITHDRAWN},
@@ -447,6 +456,8 @@ static struct standing_event read_event(const char *text, const char *today)
             event.is_undone = true;
         else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)
             event.is_checked = true;
+        else if (strcmp(word, "unlisted") == 0)
+            event.is_unlisted = true;
         else if (strcmp(word, "by-staff") == 0)
             event.is_by_staff = true;
         else if (strcmp(word, "by-portal") == 0)

@@ -373,21 +373,45 @@ static bool is_american(const struct import_reading *reading)
 }
 
 /* A date that can be read only one way settles the order for all, unless another contradicts it. */
+static const struct import_question order_question = {
+    .code = "month-or-day-first", .about = "dates", .text = TEXT_WHICH_FIRST};
+static const struct wf_value orders[] = {
+    [IMPORT_MONTH_FIRST] = {"month-first", TEXT_MONTH_IS_FIRST},
+    [IMPORT_DAY_FIRST] = {"day-first", TEXT_DAY_IS_FIRST}};
+
+/* The order for a list whose cells show none: that of the last list with these headings, or else the country's. */
+static int assumed_order(const struct import_reading *reading)
+{
+    int usual = is_american(reading) ? IMPORT_MONTH_FIRST : IMPORT_DATES_UNKNOWN;
+    const char *recalled = import_recall(reading, &order_question);
+    if (!recalled)
+        return import_answer_for(reading, order_question.code, order_question.about)
+                   ? IMPORT_DATES_UNKNOWN
+                   : usual;
+    int order = strcmp(recalled, orders[IMPORT_DAY_FIRST].name) == 0 ? IMPORT_DAY_FIRST
+                                                                     : IMPORT_MONTH_FIRST;
+    import_remember(reading, &order_question, recalled,
+                    order == usual ? NULL : orders[order].value);
+    return order;
+}
+
 void import_days_survey(struct import_reading *reading)
 {
     static const enum import_column columns[] = {
-        IMPORT_ENDORSED, IMPORT_DATE,         IMPORT_UNTIL,  IMPORT_ENDORSED_2,
-        IMPORT_UNTIL_2,  IMPORT_MEMBER_UNTIL, IMPORT_RENEWED};
+        IMPORT_ENDORSED,     IMPORT_DATE,    IMPORT_UNTIL,       IMPORT_ENDORSED_2, IMPORT_UNTIL_2,
+        IMPORT_MEMBER_UNTIL, IMPORT_RENEWED, IMPORT_LEAVE_UNTIL, IMPORT_REINSTATED};
     bool seen[3] = {false};
     for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++)
         for (size_t i = 0; i < G_N_ELEMENTS(columns); i++)
             seen[import_day_order(import_cell(reading, row, columns[i]))] = true;
-    if (!seen[IMPORT_DAY_FIRST] && is_american(reading))
-        seen[IMPORT_MONTH_FIRST] = true;
     reading->dates = reading->answers->dates;
     if (reading->dates == IMPORT_DATES_UNKNOWN &&
         seen[IMPORT_MONTH_FIRST] != seen[IMPORT_DAY_FIRST])
         reading->dates = seen[IMPORT_MONTH_FIRST] ? IMPORT_MONTH_FIRST : IMPORT_DAY_FIRST;
+    if (reading->dates != IMPORT_DATES_UNKNOWN)
+        import_remember(reading, &order_question, orders[reading->dates].name, NULL);
+    else if (!seen[IMPORT_DAY_FIRST])
+        reading->dates = assumed_order(reading);
 }
 
 static const char *date_name(const struct import_reading *reading, enum import_column column)
@@ -395,6 +419,8 @@ static const char *date_name(const struct import_reading *reading, enum import_c
     bool is_end = column == IMPORT_UNTIL || column == IMPORT_UNTIL_2;
     if (column == IMPORT_MEMBER_UNTIL)
         return TEXT_MEMBERSHIP_DATE;
+    if (column == IMPORT_LEAVE_UNTIL || column == IMPORT_REINSTATED)
+        return column == IMPORT_LEAVE_UNTIL ? TEXT_LEAVE_DATE : TEXT_REINSTATED_DATE;
     if (column == IMPORT_RENEWED)
         return TEXT_RENEWED_DATE;
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)

@@ -35,7 +35,8 @@ static const struct {
                              BIT(AGE_LINE) | BIT(UNTIL) | BIT(STATUS) | BIT(CATEGORY_2) |
                                  BIT(ENDORSED_2) | BIT(UNTIL_2) | BIT(MEMBER_UNTIL) | BIT(RENEWED) |
                                  BIT(PHONE) | BIT(STREET) | BIT(STREET_2) | BIT(CITY) | BIT(STATE) |
-                                 BIT(ZIP)},
+                                 BIT(ZIP) | BIT(LISTED) | BIT(UNLISTED) | BIT(LEAVE_UNTIL) |
+                                 BIT(REINSTATED)},
     [IMPORT_MEMBERSHIPS] = {BIT(UNTIL), BIT(STATUS) | BIT(PAID)},
     [IMPORT_PAYMENTS] = {BIT(DATE) | BIT(AMOUNT), BIT(STATUS) | BIT(PAID) | BIT(REFUND) |
                                                       BIT(CURRENCY) | BIT(PURPOSE) | BIT(TITLE) |
@@ -200,6 +201,8 @@ static struct match by_words(const char *heading, enum import_kind kind, bool is
         return (struct match){IMPORT_TITLE, EXACT};
     if (strchr(heading, '#') && import_rank(words, "member|membership"))
         return (struct match){IMPORT_ID, CLOSE};
+    if (kind == IMPORT_ENDORSEMENTS && import_listing_heading(words) >= 0)
+        return (struct match){import_listing_heading(words), CLOSE};
     struct match match = best_rule(words, kind);
     if (is_export && match.column == IMPORT_RENEWED)
         return (struct match){-1, 0};
@@ -430,8 +433,9 @@ static int choose_header(const struct wf_table *table, const struct import_answe
 {
     const char *chosen = import_answer(answers->readings, IMPORT_HEADINGS);
     (void)find_header(table, answers, list);
-    for (size_t row = 0; chosen && row < wf_table_rows(table); row++) {
-        if (wf_table_row_number(table, row) != g_ascii_strtoull(chosen, NULL, 10))
+    for (size_t row = 0; row < wf_table_rows(table) && (chosen || row < LOOKED_AT); row++) {
+        if (chosen ? wf_table_row_number(table, row) != g_ascii_strtoull(chosen, NULL, 10)
+                   : !import_layout_knows(table, answers, row))
             continue;
         list->header = row;
         (void)name_columns(table, answers, list);
@@ -446,10 +450,7 @@ int import_columns_find(struct wf_table *table, const struct import_answers *ans
     int result = check_answers(answers, error) || choose_sheet(table, answers, list, error);
     result |= choose_header(table, answers, list, error) != 0;
     find_all_by_cells(table, answers, list);
-    if (answers->places) {
-        memcpy(list->columns, answers->places, sizeof list->columns);
-        list->undecided = 0;
-    }
+    import_layout_begin(table, answers, list);
     enum import_column missing = import_column_missing(list, answers->kind);
     if (result || missing == IMPORT_COLUMN_COUNT)
         return -result;

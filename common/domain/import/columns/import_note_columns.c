@@ -177,23 +177,14 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
     if (row->is_left_out ||
         (!import_answer_for(reading, NOTE, about) && is_answered(reading, heading, about)))
         return;
-    static const struct wf_value standings[] = {[IMPORT_LAPSED] = {"lapsed", TEXT_AS_LAPSED},
-                                                [IMPORT_INACTIVE] = {"inactive", TEXT_AS_INACTIVE},
-                                                [IMPORT_EMERITUS] = {"emeritus", TEXT_AS_EMERITUS}};
     struct import_question question = {
         .code = NOTE,
         .about = about,
         .text = import_say(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
-    const struct wf_association *policy = reading->answers->policy;
-    bool has_emeritus = !policy || wf_policy_edition(policy, reading->answers->today)->emeritus;
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
-        memcpy(question.choices + 2, standings + IMPORT_LAPSED,
-               (has_emeritus ? IMPORT_EMERITUS : IMPORT_INACTIVE) * sizeof *standings);
-    const char *answer = import_choose(reading, row, &question);
-    for (size_t i = IMPORT_LAPSED; answer && i < G_N_ELEMENTS(standings); i++)
-        row->standing =
-            strcmp(answer, standings[i].name) == 0 ? (enum import_standing)i : row->standing;
+        import_offer_standings(reading, &question);
+    import_take_standing(reading, row, about, import_choose(reading, row, &question));
 }
 
 /* Whether a payment's cell is explained as its purpose. Outside a notes column, "Renewal" may mean

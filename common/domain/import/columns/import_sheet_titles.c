@@ -43,7 +43,7 @@ static const char weighty[] =
     "discount*|scholarship*|comp|comped|waive*|free|half|rest|partial*|installment*|short|refund*|"
     "donors|pago|debe|list|listed|listing|unlist*|delist*|dnl|registry|directory|publish*|"
     "unpublish*|public|publicly|private*|privacy|confidential*|anonym*|hide|hidden|remov*|delet*|"
-    "upgrad*|now|changed|mistake*|wrong|bad|missed|pd|ck|chk|"
+    "consent*|permission|safety|site|upgrad*|now|changed|mistake*|wrong|bad|missed|pd|ck|chk|"
     "exclud*|omit*|off|website|opt|opts|opted|opting|optout*|no|non|not|never|t|dont|wont|false";
 static const char *const weighty_in[IMPORT_KIND_COUNT] = {
     "", "",

@@ -190,10 +190,14 @@ static void survey_joining(enum import_kind kind, const char *words, struct impo
 static void take_answer(struct import_reading *reading, size_t place, const char *heading,
                         enum form form, enum import_column rival)
 {
-    if (rival != IMPORT_COLUMN_COUNT &&
-        g_strcmp0(import_answer_for(reading, "column-unclear", about_of(reading, heading, form)),
-                  "use") == 0)
-        reading->preferred[rival] = place + 1;
+    const struct import_question question = {
+        .code = "column-unclear", .about = about_of(reading, heading, form), .text = TEXT_TWO_FIT};
+    if (rival == IMPORT_COLUMN_COUNT ||
+        g_strcmp0(import_answer_or_last(reading, &question), "use") != 0)
+        return;
+    reading->preferred[rival] = place + 1;
+    import_remember(reading, &question, "use",
+                    import_say(reading->list, TEXT_USE_COLUMN, {"column", heading}));
 }
 
 /* The workspace's own downloads say how far each renewal is, which follows from the record. */

@@ -407,27 +407,42 @@ const char *import_title(const struct import_source *source, const struct import
         (int)wf_number_in(endorsement, "category"), (int)wf_number_in(endorsement, "ageLine"));
 }
 
+static enum import_standing standing_of(const json_t *one)
+{
+    int64_t status = wf_number_in(one, "status");
+    return status == STATUS(EMERITUS)             ? IMPORT_EMERITUS
+           : status == STATUS(LAPSED)             ? IMPORT_LAPSED
+           : status == STATUS(INACTIVE_VOLUNTARY) ? IMPORT_ON_LEAVE
+                                                  : IMPORT_ACTIVE;
+}
+
+static wf_date until_of(const json_t *one)
+{
+    return wf_flag_in(one, "isDueAssumed") ? 0 : (wf_date)wf_number_in(one, "heldUntil");
+}
+
 /* Whether the endorsement on record has the row's status. An active row also fits a released
  * endorsement that has ended since: the list is merely older. */
 static bool has_status(const struct import_row *row, const json_t *one)
 {
-    int64_t status = wf_number_in(one, "status");
-    if (row->standing != IMPORT_ACTIVE)
-        return status == (row->standing == IMPORT_EMERITUS ? STATUS(EMERITUS) : STATUS(LAPSED));
-    return !wf_flag_in(one, "isReplaceable") ||
-           (status != STATUS(LAPSED) && status != STATUS(EMERITUS));
+    bool is_same =
+        standing_of(one) == (row->standing == IMPORT_INACTIVE ? IMPORT_LAPSED : row->standing);
+    if (!wf_flag_in(one, "isReplaceable"))
+        return is_same || row->standing == IMPORT_ACTIVE;
+    return is_same && wf_number_in(one, "leaveEndsOn") == row->leave_until;
 }
 
 static void note_replaced(struct import_list *list, struct import_row *row, const json_t *one)
 {
-    int64_t status = wf_number_in(one, "status");
     row->whose.replaces.import =
         g_string_chunk_insert_const(list->texts, wf_text_in(one, "importId"));
     row->whose.replaces.endorsed = (wf_date)wf_number_in(one, "endorsedOn");
-    row->whose.replaces.until = (wf_date)wf_number_in(one, "heldUntil");
-    row->whose.replaces.standing = status == STATUS(EMERITUS) ? IMPORT_EMERITUS
-                                   : status == STATUS(LAPSED) ? IMPORT_LAPSED
-                                                              : IMPORT_ACTIVE;
+    row->whose.replaces.until = until_of(one);
+    row->whose.replaces.standing = standing_of(one);
+    row->whose.replaces.leave_until = (wf_date)wf_number_in(one, "leaveEndsOn");
+    if (wf_number_in(one, "status") == STATUS(ACTIVE) &&
+        wf_number_in(one, "since") > row->whose.replaces.endorsed)
+        row->whose.replaces.reinstated = (wf_date)wf_number_in(one, "since");
 }
 
 static void judge_endorsement(const struct import_source *source, struct import_list *list,
@@ -443,7 +458,7 @@ static void judge_endorsement(const struct import_source *source, struct import_
         if (wf_number_in(one, "category") != row->category ||
             wf_number_in(one, "ageLine") != row->age_line)
             continue;
-        int64_t until = wf_number_in(one, "heldUntil");
+        wf_date until = until_of(one);
         bool is_same = wf_number_in(one, "endorsedOn") == row->endorsed;
         row->has_ended =
             row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE);
@@ -460,18 +475,18 @@ static void judge_endorsement(const struct import_source *source, struct import_
             import_leave_out(row, TEXT_OUT_KNOWN);
         if (row->is_held)
             return;
-        if (strcmp(row->why, TEXT_OUT_KNOWN) == 0)
+        if (strcmp(row->why, TEXT_OUT_KNOWN) == 0 && until)
             row->whose.hint = import_say(
                 list, TEXT_HAS_DAYS,
                 {"date", wf_day(import_locale(source), (wf_date)wf_number_in(one, "endorsedOn"))},
-                {"until", wf_day(import_locale(source), (wf_date)until)});
+                {"until", wf_day(import_locale(source), until)});
     }
     if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
         import_leave_out(row, TEXT_OUT_NO_EMERITUS);
     if (policy && row->standing == IMPORT_ACTIVE && !row->is_renewing && row->until < today &&
         wf_policy_grace_end(wf_policy_edition(policy, row->until), row->until) < today)
         import_leave_out(row, TEXT_OUT_OVER);
-    if (row->until < YEAR_2000)
+    if (row->until != 0 && row->until < YEAR_2000)
         import_leave_out(row, TEXT_OUT_TOO_OLD);
     if (strcmp(row->why, TEXT_OUT_OVER) == 0)
         row->whose.hint = TEXT_COULD_BE_LAPSED;
@@ -541,9 +556,9 @@ static const char *ending_of(const struct import_row *row, const json_t *one)
                                                                        : TEXT_DID_TRANSFER;
     if (!brings_back || status == STATUS(INACTIVE_SANCTION))
         return NULL;
-    if (status == STATUS(INACTIVE_VOLUNTARY))
-        return TEXT_DID_LEAVE;
     /* Until the release, a list may correct the status that a list brought. */
+    if (status == STATUS(INACTIVE_VOLUNTARY))
+        return row->whose.replaces.import ? NULL : TEXT_DID_LEAVE;
     if (status == STATUS(EMERITUS))
         return row->whose.replaces.import ? NULL : TEXT_DID_EMERITUS;
     if (status == STATUS(LAPSED))
@@ -565,8 +580,8 @@ static void note_ending(const struct import_source *source, const struct import_
             import_say(list, TEXT_AFTER_DEATH, {"person", import_row_person(list, row)});
     else if (last)
         row->whose.ending = import_say(
-            list, TEXT_AFTER_ENDING, {"person", import_row_person(list, row)},
-            {"ended", ending_of(row, last)},
+            list, wf_flag_in(last, "isUndated") ? TEXT_AFTER_UNDATED_ENDING : TEXT_AFTER_ENDING,
+            {"person", import_row_person(list, row)}, {"ended", ending_of(row, last)},
             {"date", wf_day(import_locale(source), (wf_date)wf_number_in(last, "since"))},
             {"endorsement", import_title(source, answers, last)},
             {"effect", row->standing == IMPORT_ACTIVE ? TEXT_WOULD_BE_LISTED : TEXT_WOULD_OUTLAST});
@@ -594,6 +609,8 @@ static void note_standing(const struct import_source *source, const struct impor
     if (!row->whose.has)
         row->whose.has = "";
     row->is_endorsed = titles->len > 0;
+    row->whose.takes_listing =
+        row->is_unlisted && row->is_endorsed && !wf_flag_in(standing, "unlisted");
 }
 
 json_t *import_ask_by_id(const struct import_source *source, enum wf_message owner,
@@ -668,12 +685,17 @@ void import_add_notes(struct import_list *list)
     static const char *const standings[] = {[IMPORT_ACTIVE] = "",
                                             [IMPORT_LAPSED] = TEXT_COMES_LAPSED,
                                             [IMPORT_INACTIVE] = TEXT_COMES_INACTIVE,
-                                            [IMPORT_EMERITUS] = TEXT_COMES_EMERITUS};
+                                            [IMPORT_EMERITUS] = TEXT_COMES_EMERITUS,
+                                            [IMPORT_ON_LEAVE] = TEXT_COMES_ON_LEAVE};
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         bool differs = row->is_held && row->has_ended;
         if ((row->is_outdated || differs) && !import_brings_more(row))
             import_leave_out(row, differs ? TEXT_OUT_OTHER_STATUS : TEXT_OUT_HERE);
+        if (row->is_unlisted && !row->questions && (!row->is_left_out || row->whose.takes_listing))
+            import_remark(list, row->number,
+                          row->is_left_out ? TEXT_STAYS_LISTED : TEXT_COMES_UNLISTED);
+        import_add_note(list, row, row->is_unlisted ? TEXT_COMES_UNLISTED : "");
         if (row->is_left_out && row->whose.takes_address && !row->whose.hint)
             row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
         import_add_note(list, row,

@@ -220,8 +220,8 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
         wf_date endorsed = row->whose.replaces.endorsed, until = row->whose.replaces.until;
         if (row->whose.replaces.import && (endorsed != row->endorsed || until != row->until))
             import_add_note(at->list, row,
-                            import_say(at->list, TEXT_REPLACES_DAYS, {"date", day(at, endorsed)},
-                                       {"until", day(at, until)}));
+                            import_say(at->list, until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
+                                       {"date", day(at, endorsed)}, {"until", day(at, until)}));
     }
 }
 
@@ -1186,9 +1186,13 @@ static void ask_earlier(const struct import_reading *reading)
     g_autoptr(GPtrArray) ready = import_ready_rows(reading->list);
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
-        if (row->whose.renewal_doubt)
-            (void)import_confirm(reading, row, "which-renewal", row->whose.doubt_about,
-                                 row->whose.renewal_doubt);
+        const struct import_question question = {
+            .code = "which-renewal",
+            .about = row->whose.doubt_about,
+            .text = row->whose.renewal_doubt,
+            .choices = {{"earlier", TEXT_FOR_EARLIER}, {"import", TEXT_FOR_NEXT}}};
+        row->is_for_earlier =
+            question.text && g_strcmp0(import_choose(reading, row, &question), "earlier") == 0;
     }
 }
 
@@ -1221,9 +1225,9 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
         if (row->whose.application)
             continue;
         g_ptr_array_add(paying, row);
-        wf_append(rows,
-                  json_pack("{s:s s:s s:i s:i s:i}", "person", row->id, "id", row->whose.entry,
-                            "kind", row->whose.fee_kind, "amount", row->hundredths, "on", row->on));
+        wf_append(rows, json_pack("{s:b s:s s:s s:i s:i s:i}", "isForEarlier", row->is_for_earlier,
+                                  "person", row->id, "id", row->whose.entry, "kind",
+                                  row->whose.fee_kind, "amount", row->hundredths, "on", row->on));
     }
     json_auto_t *all =
         import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "fees",
@@ -1240,6 +1244,8 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
                                          : TEXT_OUT_HERE);
         else if (!is_no_repeat(&reading, on_record, row, tried))
             wf_put_number(repeated, row->id, spared + row->hundredths);
+        else if (row->is_for_earlier)
+            row->whose.pays = TEXT_PAYS_EARLIER;
         else if (credit > 0)
             note_balance(source, list, row, TEXT_LEAVES_CREDIT, credit);
         else if (i + 1 == paying->len || by_person(paying->pdata + i, paying->pdata + i + 1))

@@ -438,12 +438,21 @@ bool import_has_part(const struct import_row *row, enum import_part part)
         return row->whose.takes_address || (!row->is_known && *row->email);
     if (part == IMPORT_PART_CONTACT)
         return row->whose.takes_contact;
+    if (part == IMPORT_PART_LISTING)
+        return row->whose.takes_listing;
     return part == IMPORT_PART_FACT || row->whose.takes_membership;
 }
 
 bool import_brings_more(const struct import_row *row)
 {
-    return row->whose.takes_address || row->whose.takes_contact || row->whose.takes_membership;
+    return row->whose.takes_address || row->whose.takes_contact || row->whose.takes_membership ||
+           row->whose.takes_listing;
+}
+
+static char *day_or_none(wf_date day, char text[static WF_DATE_TEXT])
+{
+    wf_date_format(day ? day : WF_NO_DATE, text);
+    return text;
 }
 
 static void fill_standing(struct import_act *act, const struct import_row *row,
@@ -457,12 +466,16 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
     standing->category = (Endorse__V1__Category)row->category;
     standing->age_line = (Endorse__V1__AgeLine)row->age_line;
     standing->endorsed_on = act->on;
-    standing->renewed_until_on = act->until;
+    standing->renewed_until_on = day_or_none(row->until, act->until);
+    standing->leave_until_on = day_or_none(row->leave_until, act->leave_until);
+    standing->reinstated_on = day_or_none(row->reinstated, act->reinstated);
+    standing->unlisted = row->is_unlisted;
     standing->import_id = (char *)terms->import_id;
     if (row->standing != IMPORT_ACTIVE)
-        standing->status = row->standing == IMPORT_EMERITUS
-                               ? ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS
-                               : ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED;
+        standing->status =
+            row->standing == IMPORT_EMERITUS   ? ENDORSE__V1__IMPORTED_STATUS__IMPORTED_EMERITUS
+            : row->standing == IMPORT_ON_LEAVE ? ENDORSE__V1__IMPORTED_STATUS__IMPORTED_ON_LEAVE
+                                               : ENDORSE__V1__IMPORTED_STATUS__IMPORTED_LAPSED;
     else if (row->is_renewing)
         standing->status = ENDORSE__V1__IMPORTED_STATUS__IMPORTED_RENEWING;
 }
@@ -507,6 +520,7 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->amount_minor = row->hundredths;
     fee->currency = (char *)terms->currency;
     fee->paid_on = act->on;
+    fee->for_earlier = row->is_for_earlier;
 }
 
 /* Truncates the title and blanks its control characters, so that it cannot get the hours
@@ -581,6 +595,11 @@ void import_act_fill(struct import_act *act, const struct import_row *row, enum 
         act->payload.contact.association = (char *)terms->association;
         act->payload.contact.phone = (char *)row->phone;
         act->payload.contact.postal = (char *)row->postal;
+    } else if (part == IMPORT_PART_LISTING) {
+        endorse__v1__registry_chosen__init(&act->payload.listing);
+        act->message = WF_MESSAGE_REGISTRY_CHOSEN;
+        act->payload.listing.association = (char *)terms->association;
+        act->payload.listing.choice = ENDORSE__V1__REGISTRY_CHOICE__REGISTRY_UNLISTED;
     } else if (part == IMPORT_PART_MEMBERSHIP) {
         wf_date_format(row->member_until, act->until);
         fill_membership(act, row, terms);

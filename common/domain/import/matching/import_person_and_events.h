@@ -103,6 +103,7 @@ enum import_part {
     IMPORT_PART_NAME,
     IMPORT_PART_ADDRESS,
     IMPORT_PART_CONTACT,
+    IMPORT_PART_LISTING,
     IMPORT_PART_MEMBERSHIP,
     IMPORT_PART_FACT,
     IMPORT_PARTS
@@ -131,12 +132,14 @@ struct import_act {
         Endorse__V1__PersonAddressChanged address;
         Endorse__V1__PersonContactChanged contact;
         Endorse__V1__StandingImported standing;
+        Endorse__V1__RegistryChosen listing;
         Endorse__V1__MembershipVerified membership;
         Endorse__V1__MembershipExpired expiration;
         Endorse__V1__FeePaid fee;
         Endorse__V1__ActivityAdded hours;
     } payload;
     char on[WF_DATE_TEXT], until[WF_DATE_TEXT], id[WF_ID_MAX + 1];
+    char leave_until[WF_DATE_TEXT], reinstated[WF_DATE_TEXT];
     char title[WF_MOST_activity_added_title + 1];
 };
 void import_act_fill(struct import_act *act, const struct import_row *row, enum import_part part,

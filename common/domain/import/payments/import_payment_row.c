@@ -62,7 +62,7 @@ static int32_t amount_of(const struct import_reading *reading, const char *text)
     g_autoptr(GString) rest = g_string_new(text);
     (void)g_string_replace(rest, currency, "", 1);
     (void)g_string_replace(rest, strcmp(currency, "AUD") == 0 ? "A$" : "US$", "", 1);
-    if (g_strcmp0(import_answer_for(reading, "unit-unclear", IMPORT_AMOUNTS_UNIT), "cents") == 0)
+    if (reading->is_in_cents)
         return whole_cents(g_strstrip(rest->str));
     return strpbrk(rest->str, "USA") ? 0 : import_hundredths(rest->str);
 }
@@ -135,6 +135,11 @@ static void add_payback(struct import_reading *reading, size_t row)
 /* PayPal lists a refund as a row of its own, and may still call the payment completed. */
 void import_payments_survey(struct import_reading *reading)
 {
+    const struct import_question unit = {
+        .code = "unit-unclear", .about = IMPORT_AMOUNTS_UNIT, .text = TEXT_WHICH_MONEY};
+    reading->is_in_cents = g_strcmp0(import_answer_or_last(reading, &unit), "cents") == 0;
+    if (reading->is_in_cents)
+        import_remember(reading, &unit, "cents", TEXT_ARE_CENTS);
     const struct wf_table *table = reading->table;
     size_t header = reading->list->header;
     reading->reference = -1;

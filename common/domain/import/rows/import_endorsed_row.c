@@ -271,6 +271,25 @@ static void check_until(const struct import_reading *reading, struct import_row 
         row->until = lasts.least;
 }
 
+/* Whether an endorsement that is not active comes in without a date.  Only a script's --renewed-until or an answer about
+ * this very text gives it one, since a date for the active rows would be untrue of it. */
+static bool is_undated(const struct import_reading *reading, struct import_row *row,
+                       enum import_column column)
+{
+    const char *text = import_cell(reading, row->place, column),
+               *heading = import_heading(reading, column);
+    if (strpbrk(text, "0123456789") ||
+        (!*text && reading->answers->until && !reading->answers->is_on_page) ||
+        import_answer_for(reading, "no-such-day", import_form(reading, heading, text)))
+        return false;
+    unsigned before = row->questions;
+    if (import_is_status(text, IMPORT_ENDORSEMENTS))
+        import_status_judge(reading, row, heading, text);
+    else if (row->standing != IMPORT_ACTIVE && *text)
+        import_note_read(reading, row, heading, text);
+    return row->standing != IMPORT_ACTIVE || row->questions != before;
+}
+
 /* Reads or derives the renewal date. Returns false if the row has no date to go by. A last renewal
  * on or before the day of the endorsement is ignored. */
 static bool read_until(const struct import_reading *reading, struct import_row *row,
@@ -288,6 +307,9 @@ static bool read_until(const struct import_reading *reading, struct import_row *
     if (!has_until &&
         (row->questions != before || (is_known && work_out_until(reading, row, renewed))))
         return true;
+    row->until = 0;
+    if (is_undated(reading, row, column))
+        return false;
     import_day_cell(reading, row, column, &row->until);
     if (has_until && is_known && row->questions == before && !row->is_left_out)
         check_until(reading, row, renewed);
@@ -342,7 +364,7 @@ static void judge_days(const struct import_reading *reading, struct import_row *
         return; /* the open questions come first */
     if (row->endorsed > reading->answers->today)
         import_ask_cell(reading, row, source->endorsed, "day-implausible", leave, TEXT_IN_FUTURE);
-    else if (row->until <= row->endorsed)
+    else if (row->until != 0 && row->until <= row->endorsed)
         import_ask_cell(reading, row, source->until, "days-reversed", leave,
                         import_say(reading->list, TEXT_REVERSED, {"date", until}));
     else if (row->says_lapsed && row->standing == IMPORT_LAPSED &&
@@ -410,6 +432,49 @@ static void judge_offered(const struct import_reading *reading, struct import_ro
                          import_say(reading->list, TEXT_NOT_OFFERED, {"endorsement", title}));
 }
 
+/* ---- a leave, and a break ---- */
+
+/* A leave that is still running under a row that is otherwise active is a question. */
+static void judge_leave_cell(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_filled(reading, row, IMPORT_LEAVE_UNTIL);
+    wf_date day = 0, other = 0;
+    enum import_day read = import_day_read(text, reading->dates, &day, &other);
+    if (*text && row->standing == IMPORT_ACTIVE &&
+        (read == IMPORT_DAY_WRONG ||
+         MAX(day, read == IMPORT_DAY_EITHER ? other : 0) >= reading->answers->today))
+        import_status_judge(reading, row, import_heading(reading, IMPORT_LEAVE_UNTIL), text);
+}
+
+static void read_leave(const struct import_reading *reading, struct import_row *row)
+{
+    wf_date today = reading->answers->today,
+            latest = wf_date_add_months(today, import_leave_months(reading));
+    unsigned before = row->questions;
+    bool is_given = *import_filled(reading, row, IMPORT_LEAVE_UNTIL) != '\0';
+    if (is_given)
+        import_day_cell(reading, row, IMPORT_LEAVE_UNTIL, &row->leave_until);
+    if (row->questions == before && (row->leave_until <= today || row->leave_until > latest))
+        import_ask_cell(
+            reading, row, IMPORT_LEAVE_UNTIL, is_given ? "day-implausible" : "day-missing",
+            import_correct_or_skip(reading, row),
+            import_say(reading->list, is_given ? TEXT_LEAVE_UNFIT : TEXT_WHICH_LEAVE_END,
+                       {"latest", wf_day(import_locale_of(reading), latest)}));
+}
+
+static void read_reinstated(const struct import_reading *reading, struct import_row *row)
+{
+    unsigned before = row->questions;
+    import_day_cell(reading, row, IMPORT_REINSTATED, &row->reinstated);
+    if (row->questions == before && row->reinstated > MIN(reading->answers->today, row->until))
+        import_ask_cell(reading, row, IMPORT_REINSTATED, "day-implausible",
+                        import_correct_or_skip(reading, row), TEXT_REINSTATED_LATE);
+    if (row->reinstated <= row->endorsed)
+        row->reinstated = 0;
+}
+
+/* ---- the row ---- */
+
 /* Adds a row for each endorsement in the cell, all with the same number. */
 static void add_endorsements(struct import_reading *reading, struct import_row row,
                              struct source source)
@@ -422,6 +487,11 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
     judge_days(reading, &row, &source, has_until);
     if (row.questions == asked)
         judge_cycle(reading, &row);
+    if (row.standing == IMPORT_ON_LEAVE)
+        read_leave(reading, &row);
+    if (row.standing == IMPORT_ACTIVE && row.until &&
+        *import_filled(reading, &row, IMPORT_REINSTATED))
+        read_reinstated(reading, &row);
     if (named.count > 1)
         import_remark(reading->list, row.number, TEXT_SAME_DATES);
     for (size_t i = 0; i < (row.is_left_out ? 1 : MAX(named.count, 1)); i++) {
@@ -449,6 +519,8 @@ void import_endorsed_read(struct import_reading *reading, struct import_row *row
 {
     bool has_second = import_filled(reading, row, IMPORT_CATEGORY_2)[0] != '\0';
     import_status_read(reading, row);
+    judge_leave_cell(reading, row);
+    import_listing_read(reading, row);
     judge_contact(reading, row);
     judge_address(reading, row);
     if (*import_filled(reading, row, IMPORT_MEMBER_UNTIL))

@@ -125,7 +125,9 @@ static void read_point(const struct import_reading *reading, struct import_row *
     int32_t part = row->hundredths % 100;
     if ((*point != '.' && *point != ',') || strspn(point + 1, "0123456789") != 2 || part == 0 ||
         part >= 60 ||
-        (!import_answer_for(reading, "unit-unclear", about) && (part % 5 != 0 || part % 25 == 0)))
+        (!import_answer_or_last(
+             reading, &(struct import_question){.code = "unit-unclear", .about = about}) &&
+         (part % 5 != 0 || part % 25 == 0)))
         return;
     const char *answer =
         import_choose(reading, row,

@@ -114,7 +114,7 @@ static char *held_key(const struct person *person, const struct import_row *row)
 static bool is_repeat(const struct import_row *one, const struct import_row *other)
 {
     return one->endorsed == other->endorsed && one->until == other->until &&
-           one->standing == other->standing;
+           one->standing == other->standing && one->leave_until == other->leave_until;
 }
 
 /* Whether a line with only a name can be this person: nothing may differ, and if the name has
@@ -324,6 +324,23 @@ static int by_row(const void *left, const void *right)
     return (one->row > other->row) - (one->row < other->row); /* GLib's sort is stable */
 }
 
+/* Being listed is a choice about the person, so one row's choice or doubt holds for all of theirs. */
+static void share_listings(struct import_list *list, const GPtrArray *whose)
+{
+    g_autoptr(GHashTable) choices = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; i < list->rows->len; i++) {
+        struct import_row *row = import_row_at(list, i);
+        const struct import_row *known = g_hash_table_lookup(choices, whose->pdata[i]);
+        if (whose->pdata[i] && (row->is_unlisted || (row->listing_question && !known)))
+            (void)g_hash_table_insert(choices, whose->pdata[i], row);
+    }
+    for (guint i = 0; i < list->rows->len; i++) {
+        const struct import_row *other = g_hash_table_lookup(choices, whose->pdata[i]);
+        if (other)
+            import_listing_share(list, import_row_at(list, i), other);
+    }
+}
+
 void import_namesakes_judge(const struct import_reading *reading)
 {
     struct import_list *list = reading->list;
@@ -346,6 +363,7 @@ void import_namesakes_judge(const struct import_reading *reading)
             unite(list, row, whose->pdata[i]);
         row->is_said_new = g_strcmp0(import_indexed_answer(said, row->number), "new") == 0;
     }
+    share_listings(list, whose);
     g_array_sort(list->questions, by_row);
 }
 

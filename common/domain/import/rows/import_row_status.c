@@ -9,7 +9,7 @@
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
-enum verdict { FINE = IMPORT_ACTIVE, LAPSED, INACTIVE, EMERITUS, OUT, UNSURE };
+enum verdict { FINE = IMPORT_ACTIVE, LAPSED, INACTIVE, EMERITUS, ON_LEAVE, OUT, UNSURE };
 
 #define YES "yes|y|x|true|1|ok"
 #define DEATHS                                                                                     \
@@ -23,6 +23,7 @@ static const struct {
         {{YES
           "|active|current|endorsed|goodstanding|ingoodstanding|renewed|valid|reinstated|uptodate",
           "lapsed|expired", "inactive", "emeritus|emerita|emeritusstatus",
+          "onleave|leave|leaveofabsence|onleaveofabsence|loa",
           "deceased|died|passedaway|sanctioned|suspended|revoked|pending|applicant|applicants|"
           "applied|"
           "inprogress|inprocess|inreview|underreview|deferred|denied|withdrawn|resigned|"
@@ -37,7 +38,7 @@ static const struct {
          "import|remove|rip|dec d|fallecida|fallecido|do not list|gave up|dropped|not yet"},
     [IMPORT_MEMBERSHIPS] = {{YES "|active|activeinrenewalperiod|current|graced|member|paid|"
                                  "goodstanding|ingoodstanding|renewed",
-                             "lapsed|lapsedinrenewalperiod|expired|inactive", "", "",
+                             "lapsed|lapsedinrenewalperiod|expired|inactive", "", "", "",
                              NO "|deceased|suspended|canceled|cancelled|resigned|pending|"
                                 "pendingnew|prospect|nonmember|unpaid|notpaid"},
                             "inactive|lapsed|expired|deceased|died|passed "
@@ -48,7 +49,7 @@ static const struct {
         {{YES
           "|paid|completed|complete|succeeded|success|successful|settled|cleared|received|captured|"
           "approved|deposited|posted|processed|paidinfull|fullypaid",
-          "", "", "",
+          "", "", "", "",
           NO "|failed|denied|declined|refunded|reversed|canceled|cancelled|void|voided|unpaid|"
              "notpaid|pending|"
              "returned|bounced|expired|incomplete|uncaptured|blocked|disputed|chargeback|open|due|"
@@ -60,7 +61,7 @@ static const struct {
          "promised|update to|not received|withdrawal|donation|duplicate|deceased|do not import"},
     [IMPORT_HOURS] =
         {{YES "|attended|completed|complete|approved|verified|present|checkedin|passed", "", "", "",
-          NO "|noshow|absent|didnotattend|canceled|cancelled|waitlisted|denied|rejected"},
+          "", NO "|noshow|absent|didnotattend|canceled|cancelled|waitlisted|denied|rejected"},
          "no show|absent|not attend|left "
          "early|canceled|cancelled|pending|waitlist|waitlisted|denied|rejected|waiting room|"
          "incomplete|not approved|duplicate|deceased|do not import"},
@@ -138,8 +139,9 @@ static enum watch watch_of(const char *heading, enum import_kind kind)
 static void choose_watches(struct import_reading *reading)
 {
     static const enum import_column read_elsewhere[] = {
-        IMPORT_NAME, IMPORT_FIRST,  IMPORT_LAST, IMPORT_CATEGORY, IMPORT_CATEGORY_2, IMPORT_STATUS,
-        IMPORT_PAID, IMPORT_REFUND, IMPORT_DATE, IMPORT_ENDORSED, IMPORT_UNTIL};
+        IMPORT_NAME,   IMPORT_FIRST,  IMPORT_LAST,     IMPORT_CATEGORY,   IMPORT_CATEGORY_2,
+        IMPORT_STATUS, IMPORT_PAID,   IMPORT_REFUND,   IMPORT_DATE,       IMPORT_ENDORSED,
+        IMPORT_UNTIL,  IMPORT_LISTED, IMPORT_UNLISTED, IMPORT_LEAVE_UNTIL};
     const struct import_list *list = reading->list;
     for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++)
         reading->watches[place] = (uint8_t)watch_of(
@@ -222,6 +224,37 @@ static void offer(struct import_question *question, const char *answer, const ch
     question->choices[place] = (struct wf_value){answer, label};
 }
 
+int32_t import_leave_months(const struct import_reading *reading)
+{
+    const struct import_answers *answers = reading->answers;
+    return answers->policy ? wf_policy_edition(answers->policy, answers->today)->leave_months_max
+                           : 0;
+}
+
+void import_offer_standings(const struct import_reading *reading, struct import_question *question)
+{
+    const struct wf_association *policy = reading->answers->policy;
+    offer(question, "lapsed", TEXT_AS_LAPSED);
+    offer(question, "inactive", TEXT_AS_INACTIVE);
+    if (!policy || wf_policy_edition(policy, reading->answers->today)->emeritus)
+        offer(question, "emeritus", TEXT_AS_EMERITUS);
+    g_autofree char *words = import_words(question->about);
+    if (import_leave_months(reading) > 0 &&
+        import_has_any(words, "leave|loa|fmla|sabbatical|break|hiatus|maternity|parental|medical|"
+                              "hold|paus*|away|inactive|back"))
+        offer(question, "on-leave", TEXT_AS_ON_LEAVE);
+    offer(question, IMPORT_AS_UNLISTED, TEXT_AS_UNLISTED);
+}
+
+void import_take_standing(const struct import_reading *reading, struct import_row *row,
+                          const char *about, const char *answer)
+{
+    enum verdict verdict = answer ? verdict_of(answer, IMPORT_ENDORSEMENTS) : UNSURE;
+    if (verdict > FINE && verdict < OUT)
+        row->standing = (enum import_standing)verdict;
+    import_listing_take(reading, row, about, answer);
+}
+
 /* Offers "deceased" or "sanctioned" as an answer where the row suggests it. An import records
  * neither, but "lapsed" would be untrue. */
 static void offer_death_or_sanction(const struct import_reading *reading,
@@ -243,10 +276,7 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
                                        .scope = scope,
                                        .about = about,
                                        .text = text,
-                                       .choices = {{"active", unchanged},
-                                                   {"lapsed", TEXT_AS_LAPSED},
-                                                   {"inactive", TEXT_AS_INACTIVE}}};
-    const struct wf_association *policy = reading->answers->policy;
+                                       .choices = {{"active", unchanged}}};
     if (reading->answers->kind != IMPORT_ENDORSEMENTS) {
         (void)import_choose(reading, row,
                             &(struct import_question){.code = question.code,
@@ -256,16 +286,15 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
                                                       .choices = {{"import", TEXT_DO_IMPORT}}});
         return;
     }
-    if (!policy || wf_policy_edition(policy, reading->answers->today)->emeritus)
-        offer(&question, "emeritus", TEXT_AS_EMERITUS);
+    import_offer_standings(reading, &question);
     offer_death_or_sanction(reading, row, &question);
     const char *answer = import_choose(reading, row, &question);
     if (g_strcmp0(answer, "deceased") == 0)
         import_leave_out(row, TEXT_OUT_DECEASED);
     else if (g_strcmp0(answer, "sanctioned") == 0)
         import_add_note(reading->list, row, TEXT_RECORD_SANCTION);
-    else if (answer && strcmp(answer, "active") != 0)
-        row->standing = (enum import_standing)verdict_of(answer, IMPORT_ENDORSEMENTS);
+    else
+        import_take_standing(reading, row, about, answer);
 }
 
 static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
@@ -296,6 +325,8 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
         import_answer_for(reading, "status-unclear", about) && !strpbrk(text, "0123456789")
             ? UNSURE
             : verdict_of(text, kind);
+    if (verdict == ON_LEAVE && import_leave_months(reading) == 0)
+        verdict = UNSURE;
     bool contradicts =
         reading->is_said_active || (row->standing && (int)row->standing != (int)verdict);
     if (verdict == FINE ||

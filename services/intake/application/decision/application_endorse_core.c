@@ -105,6 +105,7 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
     after->grant.is_awaited = false;
     after->grant.held_since = answer->held_since;
     after->grant.held_until = answer->held_until;
+    after->grant.is_unlisted = answer->is_unlisted;
     if (answer->stopped_by.state == SANCTION_NONE) {
         announce(work);
         return wf_applied();

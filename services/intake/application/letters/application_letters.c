@@ -98,6 +98,10 @@ static void put_designation(struct draft *draft)
     wf_buffer_format(&draft->text, "%s-%s", wf_category_code(registration->category),
                      wf_age_line_code(registration->age_line));
     put_text(draft, "designation");
+    if (draft->state->grant.is_unlisted) {
+        wf_buffer_text(&draft->text, "yes");
+        put_text(draft, "unlisted");
+    }
 }
 
 /* Only if the application takes ratings, and its category still has a page of questions. */

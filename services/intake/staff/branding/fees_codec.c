@@ -32,6 +32,7 @@ static const struct record_member change[] = {
     RECORD(7, INT, fees_change, withdrawn.on),
     RECORD(8, TEXT, fees_change, withdrawn.actor),
     RECORD(9, TEXT, fees_change, withdrawn.reason),
+    RECORD(10, BOOL, fees_change, covers_season),
 };
 static const struct record_collection changes[] = {
     RECORD_COLLECTION("change", fees_state, count, changes, WF_FEE_CHANGES_MAX, change, NULL),
@@ -55,8 +56,9 @@ void fees_write(const void *state, struct wf_fields *fields)
 char *fees_line(const struct fees_state *fees, int32_t place)
 {
     const struct fees_change *one = &fees->changes[place];
-    return g_strdup_printf("%d %d %d %d %s%s", place + 1, one->from, one->set.on, one->withdrawn.on,
-                           one->currency, one->amounts);
+    return g_strdup_printf("%d %d %d %d %s%s%s", place + 1, one->from, one->set.on,
+                           one->withdrawn.on, one->currency, one->amounts,
+                           one->covers_season ? " " WF_FEES_SEASON : "");
 }
 
 /* ---- events ---- */
@@ -66,6 +68,7 @@ static void decode_set(struct wf_payload_reader *reader, const Endorse__V1__Fees
 {
     g_autoptr(GString) amounts = g_string_new("");
     event->kind = FEES_EVENT_SET;
+    event->covers_season = from->covers_season;
     event->version = from->version;
     PAYLOAD_DATE(reader, event->from, from, from_on);
     PAYLOAD_FIELD(reader, event->reason, fees_set, from, reason);

@@ -27,16 +27,18 @@ static struct wf_verdict rule_set(const struct work *work)
 {
     const struct fees_event *event = work->event;
     struct fees_state *after = work->after;
-    if (event->from <= work->deed.on)
+    wf_date from = event->covers_season ? work->deed.on + 1 : event->from;
+    if (from <= work->deed.on)
         return wf_refused(BRANDING_REASON_NOT_AHEAD);
     if (event->version != after->version)
         return wf_refused(BRANDING_REASON_CHANGED);
     if (after->count == WF_FEE_CHANGES_MAX)
         return wf_refused(BRANDING_REASON_FEES_FULL);
     struct fees_change *change = &after->changes[after->count++];
-    change->from = event->from;
+    change->from = from;
+    change->covers_season = event->covers_season;
     change->set = work->deed;
-    memcpy(change->currency, wf_policy_edition(work->association, event->from)->currency,
+    memcpy(change->currency, wf_policy_edition(work->association, from)->currency,
            sizeof change->currency);
     memcpy(change->amounts, event->amounts, sizeof change->amounts);
     after->version++;

@@ -14,6 +14,8 @@ struct fees_deed {
 };
 struct fees_change {
     wf_date from;
+    bool
+        covers_season; /* its renewal and late fees apply at once, also to renewals that are open */
     char currency[4];
     char amounts[FEES_AMOUNTS_MAX]; /* as they end a line of WF_FEES_INDEX */
     struct fees_deed set, withdrawn;
@@ -37,6 +39,7 @@ struct fees_event {
     enum fees_event_id kind;
     uint32_t version; /* that the form showed */
     uint32_t number;  /* WITHDRAW */
+    bool covers_season;
     wf_date from;
     char amounts[FEES_AMOUNTS_MAX];
     char reason[201];

@@ -213,6 +213,7 @@ static bool is_bookkeeping(const struct wf_staff_request *request)
                                           WF_MESSAGE_PERSON_RESIDENCE_CHANGED,
                                           WF_MESSAGE_PERSON_CONTACT_CHANGED,
                                           WF_MESSAGE_PERSON_NOTED,
+                                          WF_MESSAGE_REGISTRY_CHOSEN,
                                           WF_MESSAGE_REVIEWER_ENROLLED,
                                           WF_MESSAGE_IMPORT_RELEASED,
                                           WF_MESSAGE_PERSON_LANGUAGE_CHOSEN};

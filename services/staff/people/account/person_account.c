@@ -18,15 +18,19 @@ static json_t *add_row(json_t *rows, wf_date on, const char *item, int64_t charg
     return row;
 }
 
-/* NULL for the two rows that are named after their payment. */
-static const char *item_name(const char *item)
+const char *person_account_item(const char *item)
 {
-    static const struct wf_value names[] = {
-        {"earlier", TEXT_ROW_EARLIER}, {"renewal", TEXT_ROW_RENEWAL},
-        {"late-fee", TEXT_ROW_LATE},   {"reinstatement", TEXT_ROW_REINSTATEMENT},
-        {"waiver", TEXT_ROW_WAIVER},   {"surcharge", TEXT_ROW_SURCHARGE},
-        {"refund", TEXT_ROW_REFUND},   {"given-back", TEXT_ROW_GIVEN_BACK},
-        {"gift", TEXT_ROW_GIFT},       {NULL, NULL}};
+    static const struct wf_value names[] = {{"earlier", TEXT_ROW_EARLIER},
+                                            {"renewal", TEXT_ROW_RENEWAL},
+                                            {"late-fee", TEXT_ROW_LATE},
+                                            {"reinstatement", TEXT_ROW_REINSTATEMENT},
+                                            {"waiver", TEXT_ROW_WAIVER},
+                                            {"surcharge", TEXT_ROW_SURCHARGE},
+                                            {"refund", TEXT_ROW_REFUND},
+                                            {"given-back", TEXT_ROW_GIVEN_BACK},
+                                            {"gift", TEXT_ROW_GIFT},
+                                            {"earlier-renewal", TEXT_ROW_EARLIER_RENEWAL},
+                                            {NULL, NULL}};
     return staff_look_up(names, item);
 }
 
@@ -53,7 +57,7 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
 {
     const json_t *payments = json_object_get(model, "payments");
     json_t *payment = staff_find(payments, "entry", json_object_get(entry, "paymentId"));
-    const char *name = item_name(wf_text_in(entry, "item")),
+    const char *name = person_account_item(wf_text_in(entry, "item")),
                *check = wf_text_in(payment, "check_name");
     if (!name)
         name = check[0]                            ? check

@@ -1,0 +1,338 @@
+/* "Download everything": a workbook of the association's records.  It asks the questions that the pages ask, so the
+ * owners keep back what they keep back there.  A thread has the page ask about a few records at a time, so that other
+ * pages come between. */
+#include "people.h"
+
+#include "files/files.h"
+#include "wf_category_names.h"
+#include "wf_labels.h"
+#include "wf_slice.h"
+#include "wf_validate.h"
+
+#include "workbook_texts.def"
+
+enum { RECORDS_AT_ONCE = 20 };
+enum sheet { PEOPLE, ENDORSEMENTS, MEMBERSHIPS, HOURS, APPLICATIONS, DECISIONS, ACCOUNTS, SHEETS };
+
+struct workbook {
+    json_t *people, *files; /* the IDs, and the rows of the list of applications */
+    json_t *barred;         /* people_barred() */
+    size_t next;            /* the first record of the batch */
+    /* The batch's rows.  A cell is a text, a date as an integer (0: empty), or a number as a real. */
+    json_t *rows[SHEETS];
+    struct wf_sheet *sheets[SHEETS];
+    struct wf_buffer file;
+};
+
+#define ADD_ROW(book, sheet, ...) wf_append((book)->rows[sheet], json_pack(__VA_ARGS__))
+#define WHO(person) wf_text_in(person, "id"), wf_text_in(person, "name")
+
+static double in_units(int64_t hundredths)
+{
+    return (double)hundredths / 100;
+}
+
+/* ---- people ---- */
+
+/* An address that the association may not see is shown as a sentence. */
+static const char *email_of(const json_t *person)
+{
+    return wf_email_is_valid(wf_text_in(person, "email")) ? wf_text_in(person, "email") : "";
+}
+
+/* The category has the network's name, which every installation knows.  `one` is NULL if they hold nothing. */
+static void add_importable(struct workbook *book, const json_t *person, const json_t *one)
+{
+    int32_t line = people_int(one, "ageLine"), since = people_int(one, "since");
+    bool is_on_leave = people_int(one, "status") == PEOPLE_STATUS(INACTIVE_VOLUNTARY);
+    bool had_break = people_is_active(one) && since > people_int(one, "endorsedOn");
+    const char *status = !one ? TEXT_CELL_NOT_ENDORSED : people_status(one);
+    ADD_ROW(book, PEOPLE, "[ss s ss s ii ii s i ss]", WHO(person), email_of(person),
+            one ? wf_category_name(people_int(one, "category"), line) : "",
+            one ? wf_age_line_code(line) : "", status, people_int(one, "endorsedOn"),
+            people_due(one), had_break ? since : 0,
+            is_on_leave ? people_int(one, "leaveEndsOn") : 0,
+            wf_flag_in(person, "unlisted") ? TEXT_CELL_NO : TEXT_CELL_YES,
+            people_int(person, "memberUntil"), wf_text_in(person, "phone"),
+            wf_text_in(person, "postal"));
+}
+
+/* The sheet of people leaves out what has ended for good, since no import brings that in. */
+static void add_endorsements(struct page *page, struct workbook *book, const json_t *person)
+{
+    const json_t *held = json_object_get(person, "endorsements");
+    size_t before = json_array_size(book->rows[PEOPLE]);
+    FOR_EACH_IN (one, held) {
+        if (people_int(one, "status") != PEOPLE_STATUS(ARCHIVED))
+            add_importable(book, person, one);
+        ADD_ROW(book, ENDORSEMENTS, "[ss ss iiii s]", WHO(person), people_title(page, one),
+                people_status(one), wf_flag_in(one, "isUndated") ? 0 : people_int(one, "since"),
+                people_int(one, "endorsedOn"), people_due(one), people_int(one, "formOn"),
+                wf_flag_in(person, "isOwing") ? wf_text_in(person, "missing") : "");
+    }
+    if (json_array_size(book->rows[PEOPLE]) == before)
+        add_importable(book, person, NULL);
+}
+
+static json_t *ask_slice(void *page, enum wf_message message, const char *to, json_t *arguments)
+{
+    const struct page_answer *answer =
+        page_query(page, &(struct page_call){message, to, .data = arguments, .is_optional = true});
+    if (answer->reply == WF_REPLY_BUSY)
+        ((struct page *)page)->web.run.failure = PAGE_UNAVAILABLE;
+    return answer->json;
+}
+
+/* Intake refuses the older hours of someone whose record is not open to the association. */
+static void add_hours(struct page *page, struct workbook *book, const json_t *person,
+                      const char *view)
+{
+    json_auto_t *list =
+        wf_slices_ask(ask_slice, page, WF_MESSAGE_PEOPLE_READ, "intake",
+                      json_pack("{s:s s:s}", "view", view, "person", wf_text_in(person, "id")));
+    const json_t *rows = json_object_get(list, "rows");
+    FOR_EACH_IN (one, rows) {
+        const struct {
+            const char *kind;
+            int64_t hundredths;
+        } parts[] = {{wf_flag_in(one, "reviewing") ? import_topic_name(IMPORT_REVIEWING)
+                                                   : wf_text_in(one, "topic"),
+                      wf_number_in(one, "trainingHundredths")},
+                     {import_topic_name(wf_flag_in(one, "peer") ? IMPORT_PEER : IMPORT_SUPERVISION),
+                      wf_number_in(one, "supervisionHundredths")}};
+        for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+            if (parts[i].hundredths > 0)
+                ADD_ROW(
+                    book, HOURS, "[ss sf ii sss]", WHO(person), parts[i].kind,
+                    in_units(parts[i].hundredths), staff_date_in(one, "fromOn", 0),
+                    staff_date_in(one, "untilOn", 0),
+                    wf_text_in(one, json_object_get(one, "provider") ? "provider" : "providerName"),
+                    wf_text_in(one, "title"), wf_text_in(one, "presenter"));
+        }
+    }
+}
+
+static void add_account(struct workbook *book, const json_t *person)
+{
+    const json_t *entries = json_object_get(json_object_get(person, "account"), "entries");
+    FOR_EACH_IN (entry, entries) {
+        const json_t *payment = staff_find(json_object_get(person, "payments"), "id",
+                                           json_object_get(entry, "paymentId"));
+        const char *item = person_account_item(wf_text_in(entry, "item"));
+        if (!item)
+            item = staff_is(entry, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
+        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", WHO(person), people_int(entry, "on"), item,
+                people_int(payment ? payment : entry, "due"), "", wf_text_in(payment, "reference"),
+                in_units(wf_number_in(entry, "chargedMinor")),
+                in_units(wf_number_in(entry, "paidMinor")));
+    }
+}
+
+static void add_person(struct page *page, struct workbook *book, const json_t *listed)
+{
+    const char *id = wf_text_in(listed, "id");
+    if (json_object_get(book->barred, id)) {
+        add_endorsements(page, book, listed);
+        return;
+    }
+    const json_t *person = people_one(page, id);
+    bool has_hours = json_array_size(json_object_get(person, "hours")) > 0;
+    if (!person || json_object_get(person, "joinedTo"))
+        return;
+    add_endorsements(page, book, person);
+    if (people_int(person, "memberUntil"))
+        ADD_ROW(book, MEMBERSHIPS, "[ss s i]", WHO(person), email_of(person),
+                people_int(person, "memberUntil"));
+    if (has_hours)
+        add_hours(page, book, person, "held-hours");
+    add_hours(page, book, person, "held-archive");
+    add_account(book, person);
+}
+
+static void add_people(struct page *page, struct workbook *book)
+{
+    g_autoptr(GPtrArray) ids = g_ptr_array_new();
+    for (size_t i = book->next;
+         i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->people)); i++)
+        g_ptr_array_add(ids, (char *)json_string_value(json_array_get(book->people, i)));
+    const json_t *rows = people_rows(page, ids, 0, ids->len);
+    FOR_EACH_IN (row, rows)
+        add_person(page, book, row);
+}
+
+/* ---- applications ---- */
+
+/* NULL for the asker's own application, which intake refuses them. */
+static json_t *ask_file(struct page *page, const json_t *listed, const char *part)
+{
+    const struct page_answer *answer = files_try(page, wf_text_in(listed, "id"), part, 0);
+    if (answer->reply == WF_REPLY_BUSY)
+        page->web.run.failure = PAGE_UNAVAILABLE;
+    return answer->json;
+}
+
+#define APPLICANT(file) wf_text_in(file, "applicant_id"), wf_text_in(file, "applicant_name")
+
+/* The reasons stay out, since they may quote a rating. */
+static void add_decisions(struct page *page, struct workbook *book, const json_t *file)
+{
+    json_t *log =
+        page_keep(page, json_deep_copy(json_object_get(ask_file(page, file, "log"), "log")));
+    FOR_EACH_IN (entry, log) {
+        if (!json_object_get(entry, "decision") && !staff_is(entry, "did", "decision-corrected"))
+            continue;
+        files_dress(page, entry);
+        ADD_ROW(book, DECISIONS, "[s ss i ss]", wf_text_in(file, "id"), APPLICANT(file),
+                staff_date_of(page, wf_number_in(entry, "at")),
+                files_name("decision", wf_number(wf_number_in(entry, "decision"))),
+                files_say_act(page, entry));
+    }
+}
+
+static void add_fees(struct page *page, struct workbook *book, const json_t *file)
+{
+    const json_t *fees = json_object_get(ask_file(page, file, "evidence"), "fees");
+    FOR_EACH_IN (fee, fees) {
+        wf_date on = staff_date_in(fee, "paidOn", 0);
+        double paid = in_units(wf_number_in(fee, "amountMinor")),
+               back = in_units(wf_number_in(fee, "refundedMinor"));
+        ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file), on,
+                wf_label("fee", wf_text_in(fee, "kind"), TEXT_CELL_PAYMENT), 0,
+                wf_text_in(file, "id"), "", paid, paid);
+        if (back > 0)
+            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
+                    staff_date_in(fee, "refundedOn", on), TEXT_CELL_REFUND, 0,
+                    wf_text_in(file, "id"), "", -back, -back);
+    }
+}
+
+static void add_files(struct page *page, struct workbook *book)
+{
+    for (size_t i = book->next; i < MIN(book->next + RECORDS_AT_ONCE, json_array_size(book->files));
+         i++) {
+        const json_t *file = json_array_get(book->files, i), *head = ask_file(page, file, NULL);
+        ADD_ROW(book, APPLICATIONS, "[s ss ss iiii f ss]", wf_text_in(file, "id"), APPLICANT(file),
+                wf_text_in(file, "endorsement"), files_stage_name(file),
+                people_int(file, "registered_on"), people_int(file, "submitted_on"),
+                people_int(head, "decided_on"), people_int(head, "endorsed_on"),
+                in_units(wf_number_in(file, "owed_minor")), wf_text_in(file, "sector"),
+                wf_text_in(file, "discipline"));
+        add_decisions(page, book, file);
+        add_fees(page, book, file);
+    }
+}
+
+/* ---- the thread ---- */
+
+static void list_records(struct page *page, void *argument)
+{
+    struct workbook *book = argument;
+    g_autoptr(GPtrArray) ids = people_ids(page, WF_MESSAGE_PEOPLE_READ, NULL);
+    json_t *files = files_ask_list(page, json_pack("{s:s}", "stage", "any")),
+           *barred = people_barred(page);
+    if (page_is_waiting(page) || !ids || !files || !barred)
+        return;
+    book->people = json_array();
+    for (guint i = 0; i < ids->len; i++)
+        wf_append(book->people, json_string(ids->pdata[i]));
+    book->files = json_incref(json_object_get(files, "rows"));
+    book->barred = json_incref(barred);
+}
+
+struct batch {
+    struct workbook *book;
+    void (*add)(struct page *page, struct workbook *book);
+};
+
+/* The page runs this again whenever answers have come, so each run begins the rows anew. */
+static void add_batch(struct page *page, void *argument)
+{
+    const struct batch *batch = argument;
+    for (enum sheet sheet = 0; sheet < SHEETS; sheet++)
+        (void)json_array_clear(batch->book->rows[sheet]);
+    batch->add(page, batch->book);
+}
+
+static void write_rows(const json_t *rows, struct wf_sheet *sheet)
+{
+    FOR_EACH_IN (row, rows) {
+        FOR_EACH_IN (cell, row) {
+            char day[WF_DATE_TEXT];
+            wf_date date = (wf_date)json_integer_value(cell);
+            wf_date_format(date ? date : WF_NO_DATE, day);
+            if (json_is_real(cell))
+                wf_sheet_number(sheet, json_real_value(cell));
+            else if (json_is_string(cell))
+                wf_sheet_text(sheet, json_string_value(cell));
+            else
+                wf_sheet_date(sheet, day);
+        }
+        wf_sheet_end_row(sheet);
+    }
+}
+
+static bool add_all(struct page_work *thread, struct batch batch, size_t count)
+{
+    struct workbook *book = batch.book;
+    for (book->next = 0; book->next < count; book->next += RECORDS_AT_ONCE) {
+        if (!page_work_call(thread, add_batch, &batch))
+            return false;
+        for (enum sheet sheet = 0; sheet < SHEETS; sheet++)
+            write_rows(book->rows[sheet], book->sheets[sheet]);
+    }
+    return true;
+}
+
+static void write_workbook(struct page_work *thread, void *context)
+{
+    struct workbook *book = context;
+    if (page_work_call(thread, list_records, book) &&
+        add_all(thread, (struct batch){book, add_people}, json_array_size(book->people)) &&
+        add_all(thread, (struct batch){book, add_files}, json_array_size(book->files)) &&
+        wf_sheet_write_book((const struct wf_sheet *const *)book->sheets, SHEETS, &book->file,
+                            &(struct wf_error){0}))
+        wf_buffer_clear(&book->file);
+}
+
+static void free_workbook(void *thing)
+{
+    struct workbook *book = thing;
+    for (enum sheet sheet = 0; sheet < SHEETS; sheet++) {
+        json_decref(book->rows[sheet]);
+        wf_sheet_free(&book->sheets[sheet]);
+    }
+    json_decref(book->people);
+    json_decref(book->files);
+    json_decref(book->barred);
+    wf_buffer_fini(&book->file);
+    g_free(book);
+}
+
+static struct workbook *open_workbook(struct page *page)
+{
+    static const struct wf_value sheets[SHEETS] = {
+        {TEXT_SHEET_PEOPLE, TEXT_PEOPLE_COLUMNS},
+        {TEXT_SHEET_ENDORSEMENTS, TEXT_ENDORSEMENTS_COLUMNS},
+        {TEXT_SHEET_MEMBERSHIPS, TEXT_MEMBERSHIPS_COLUMNS},
+        {TEXT_SHEET_HOURS, TEXT_HOURS_COLUMNS},
+        {TEXT_SHEET_APPLICATIONS, TEXT_APPLICATIONS_COLUMNS},
+        {TEXT_SHEET_DECISIONS, TEXT_DECISIONS_COLUMNS},
+        {TEXT_SHEET_ACCOUNTS, TEXT_ACCOUNTS_COLUMNS}};
+    struct workbook *book = g_new0(struct workbook, 1);
+    for (enum sheet sheet = 0; sheet < SHEETS; sheet++) {
+        book->rows[sheet] = json_array();
+        book->sheets[sheet] = wf_sheet_create(sheets[sheet].name);
+        people_sheet_row(book->sheets[sheet], sheets[sheet].value);
+    }
+    page_stash(page, book, free_workbook);
+    return book;
+}
+
+void workbook_download(struct page *page)
+{
+    struct workbook *book = page_stashed(page) ? page_stashed(page) : open_workbook(page);
+    if (!page_await_work(page, write_workbook, book))
+        return;
+    staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_EVERYTHING});
+    people_download_file(page, "everything", WF_SHEET_XLSX, wf_buffer_bytes(&book->file));
+}
