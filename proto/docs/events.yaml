@@ -468,6 +468,7 @@ fields:
   RegistryChosen.choice: Whether the registry lists the person.
   StandingImported.unlisted: Keeps the person out of public lists and searches from the start. Leaving it out never lists someone again.
   leaveUntilOn: The last day of the leave, with `IMPORTED_ON_LEAVE`.
+  endorsedOnAssumed: The day of the endorsement is not known. The rules count from `endorsedOn`, but the registry and the pages do not show it.
   reinstatedOn: If the endorsement had a break, the day since which it is active again.
   forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here.
   reportedOn: The day the sanction takes effect.

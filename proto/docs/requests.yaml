@@ -967,7 +967,7 @@ shapes:
     abbreviation string  Its short name.
     ageLine     AgeLine  The age range.
     status      string   `active` or `inactive`.
-    since?      date     The day it became active. An inactive entry has no dates.
+    since?      date     The day it became active, if that is known. An inactive entry has no dates.
     renewalDue? date     The last day through which it is held. Absent for everyone while anyone on this registry is in the grace period.
     place?      string   The town or region, if the association and the person agree to show it.
     number?     string   The credential number, if they agree to show it.

@@ -219,6 +219,7 @@ static void read_granted(struct wf_payload_reader *reader,
     event->gives_rsc = from->gives_rsc;
     event->is_audited = from->is_audited;
     event->is_unlisted = from->is_unlisted;
+    event->is_start_assumed = from->endorsed_on_assumed;
     event->is_return = from->is_return;
     event->is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&

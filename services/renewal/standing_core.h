@@ -171,8 +171,9 @@ struct standing_designation {
     wf_date renewed_before; /* a due date that was met just before the import; 0: none */
     wf_date imported_on;    /* 0: it was earned here */
     enum standing_status
-        imported_as;     /* LAPSED, ON_LEAVE, or EMERITUS; NOTHING: it came as active */
-    wf_date assumed_due; /* the due date that the rules gave, since its import had none; or 0 */
+        imported_as;       /* LAPSED, ON_LEAVE, or EMERITUS; NOTHING: it came as active */
+    wf_date assumed_due;   /* the due date that the rules gave, since its import had none; or 0 */
+    wf_date assumed_start; /* the `endorsed_on` that its import only assumed; or 0 */
     /* The status that a sanction or a death on record forced on it at the import. */
     enum standing_status imported_into;
     uint32_t imported_beside; /* hash_of_shared_facts() at its import; 0: none */
@@ -620,12 +621,13 @@ struct standing_event {
     bool undoes_import;         /* what is withdrawn came with an import that is undone */
     bool is_audited;            /* GRANTED: the transfer left an open or failed audit behind */
     char mover[WF_ID_MAX + 1];  /* TRANSFERRED, GRANTED: who asked for the transfer, or "" */
-    enum standing_status imported_as;                    /* IMPORTED */
-    bool is_renewing;                                    /* IMPORTED */
-    wf_date leave_until;                                 /* IMPORTED */
-    bool is_unlisted;                                    /* LISTING, IMPORTED, GRANTED */
-    bool is_for_earlier;                                 /* FEE */
-    enum standing_change change;                         /* CHANGE_WITHDRAWN */
+    enum standing_status imported_as; /* IMPORTED */
+    bool is_renewing;                 /* IMPORTED */
+    wf_date leave_until;              /* IMPORTED */
+    bool is_unlisted;                 /* LISTING, IMPORTED, GRANTED */
+    bool is_start_assumed;            /* IMPORTED, GRANTED: no one knows the day `on` */
+    bool is_for_earlier;              /* FEE */
+    enum standing_change change;      /* CHANGE_WITHDRAWN */
     char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: to; GRANTED: from */
     char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
     enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
@@ -729,7 +731,7 @@ unsigned standing_paper_part(const struct standing *standing, const struct stand
 /* The due date that follows another, by the rules in force on the day after it. */
 wf_date standing_due_after(const struct wf_association *association, wf_date due);
 /* Whether a due date is recent enough, at its import, to count for the renewal rate: it is in the
- * year of the import or later, or its late period had not ended. */
+ * year of the import or later, or people could still be imported as renewing. */
 bool standing_is_of_season(const struct wf_association *association, wf_date due,
                            wf_date imported_on);
 /* The due date that a designation takes along to another association; 0: none. */
@@ -818,6 +820,8 @@ bool standing_is_reopened(const struct standing_designation *one);
 bool standing_is_undated(const struct standing_designation *one);
 /* Whether the designation's due date is only assumed, since it was imported as inactive without one. */
 bool standing_has_assumed_due(const struct standing_designation *one);
+/* Whether `day` is the first day that an import only assumed for the designation. */
+bool standing_is_assumed_start(const struct standing_designation *one, wf_date day);
 /* Whether the inactive registry lists a designation, unless the person is unlisted. */
 bool standing_is_inactive(const struct standing *standing, int32_t designation);
 /* Whether the person died, or nothing is left of what they held since staff recorded an ending. */

@@ -209,6 +209,7 @@ static const struct record_member designation[] = {
     RECORD(112, INT, standing_designation, joined_form_due),
     RECORD(118, INT, standing_designation, lost_on),
     RECORD(119, INT, standing_designation, assumed_due),
+    RECORD(120, INT, standing_designation, assumed_start),
     TERM(INT, due, 5, 13, 30, 35, 78),
     TERM(INT, renewal_on, 8, 15, 32, 37, 80),
     TERM(INT, hours_from, 11, 14, 31, 36, 79),

@@ -208,6 +208,7 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.application_id = (char *)one->application;
         message.submitted_on = DATE_TEXT(one->applied_on);
         message.endorsed_on = DATE_TEXT(one->endorsed_on);
+        message.endorsed_on_assumed = standing_is_assumed_start(one, one->endorsed_on);
         message.edition = (char *)one->edition;
         message.renewed_until_on = DATE_TEXT(due);
         message.undoes_transfer = is_undo;

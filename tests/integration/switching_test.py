@@ -49,8 +49,8 @@ class Association:
         return page.body, {sheet.title: [[cell.value for cell in row] for row in sheet.iter_rows(min_row=2)] for sheet in book}
 
 
-def row(office, name, status="Active", listed="Yes", note="", until=None):
-    return [name, email_of(name), "IFA", "2019-05-20", office.due if until is None else until, status, listed, note]
+def row(office, name, status="Active", listed="Yes", note="", until=None, since="2019-05-20"):
+    return [name, email_of(name), "IFA", since, office.due if until is None else until, status, listed, note]
 
 
 def set_fee(here, amount):
@@ -61,9 +61,9 @@ def move_in(office, here):
     sees(set_fee(here, "45"), "It also covers the renewals that were open")
     rows = [row(office, HIDDEN, listed="No"), row(office, NOTED, note="Keep her off the site"), row(office, OPEN),
             row(office, LAPSED, "Lapsed", until=""), row(office, RESTING, "On leave"),
-            row(office, EARLY, until=f"{office.year + 1}-12-31")]
+            row(office, EARLY, until=f"{office.year + 1}-12-31", since="")]
     trial = sees(here.trial(as_csv(HEADINGS, *rows)), "Keep her off the site", "They are on leave. What is its last day?")
-    imported = answer(trial, "Import", {3: "unlisted", 6: f"{office.year + 1}-06-30"})
+    imported = answer(trial, "Import", {3: "unlisted", 6: f"{office.year + 1}-06-30", 7: "unknown"})
     here.lists(OPEN, EARLY)
     imported.follow("Release").submit("Release the import")
     office.go_to(office.year, 12, 5)
@@ -78,6 +78,10 @@ def check_no_date_is_invented(office, here):
         assert f"{status} since" not in page.text and "endorsement since" not in page.text, page
     assert "Lapsed since" not in here.get("/people").text
     sees(here.page_of(RESTING), f"June 30, {office.year + 1}")
+    entry = here.entry_of(EARLY)
+    for page in here.page_of(EARLY), here.get("/people"), stranger(office).get(f"/registry/{HERE}?name=Early"), stranger(office).get(entry):
+        assert EARLY in page.text and str(office.year - 2) not in page.html, page
+    assert [one["name"] for one in fetch(f"{office.system.http}/v1/registry/{HERE}").json["entries"] if "since" not in one] == [EARLY]
 
 
 def check_earlier_payments_pay_nothing(office, here):
@@ -120,7 +124,7 @@ def check_someone_unlists_herself(office, here):
 
 def check_no_import_lists_again(office, here):
     here.trial(as_csv(HEADINGS, row(office, OPEN), row(office, FORMULA),
-                      row(office, EARLY, listed="No", until=f"{office.year + 1}-12-31"))).submit("Import").follow("Undo").submit(
+                      row(office, EARLY, listed="No", until=f"{office.year + 1}-12-31", since="unknown"))).submit("Import").follow("Undo").submit(
         "Undo the import", reason="The wrong file.")
     office.system.wait_quiet()
     here.lists()
@@ -152,11 +156,12 @@ def check_leaving_with_everything(office, here):
     office.system.wait_quiet()
     content, sheets = here.workbook()
     assert list(sheets) == ["People", "Endorsements", "Memberships", "Hours", "Applications", "Decisions", "Accounts"]
-    assert [(one[1], one[3], one[7]) for one in sheets["Hours"]] == [(OPEN, 2, "=1+1")]
+    assert [(*one[1:4], one[7]) for one in sheets["Hours"]] == [(OPEN, "Training", 2, "=1+1")]
     assert openpyxl.load_workbook(io.BytesIO(content))["Hours"]["H2"].data_type != "f"
     assert [one[8] for one in sheets["Accounts"] if one[1] == EARLY and one[8]] == [45]
     people = {one[1]: one[3:11] for one in sheets["People"]}
     assert people[LAPSED][4] is None and people[RESTING][6] == datetime.datetime(office.year + 1, 6, 30), people
+    assert people[EARLY][3] == "unknown"
     sees(here.get("/record"), "Downloaded everything")
     with open_office() as empty:
         other = Association(empty, HERE)

@@ -533,10 +533,10 @@ static const struct {
     const char *life;
     int lapsed, missed, renewed; /* in 2026 */
 } lists[] = {
-    {"at MI-AIMH; 2027-01-31" LISTED "2026-12-31 lapsed", 1, 1, 0},
-    {"at MI-AIMH; 2027-02-01" LISTED "2026-12-31 lapsed", 1, 0, 0},
-    {"at MI-AIMH; 2027-01-31" LISTED "2027-12-31", 0, 0, 1},
-    {"at MI-AIMH; 2027-02-01" LISTED "2027-12-31", 0, 0, 0},
+    {"at MI-AIMH; 2027-05-01" LISTED "2026-12-31 lapsed", 1, 1, 0},
+    {"at MI-AIMH; 2027-05-02" LISTED "2026-12-31 lapsed", 1, 0, 0},
+    {"at MI-AIMH; 2027-05-01" LISTED "2027-12-31", 0, 0, 1},
+    {"at MI-AIMH; 2027-05-02" LISTED "2027-12-31", 0, 0, 0},
     {"at MI-AIMH; 2026-03-01" LISTED "2026-12-31; 2026-03-01 release i1", 1, 1, 0},
 };
 
@@ -544,12 +544,12 @@ START_LOOP_TEST(a_list_counts_for_the_rate_only_in_its_season, 0, G_N_ELEMENTS(l
 {
     struct wf_error error = {0};
     struct roster_entry entry = {.person = state.person};
-    live(lists[_i].life, "2027-03-01");
+    live(lists[_i].life, "2027-06-01");
     figures_note(&entry, &state);
     g_autoptr(GArray) held = entry.held, paid = entry.payments;
     g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
     (void)g_hash_table_insert(entries, entry.person, &entry);
-    struct roster roster = {.at = standing_case_at(&policy, &state, noon("2027-03-01")),
+    struct roster roster = {.at = standing_case_at(&policy, &state, noon("2027-06-01")),
                             .store = mem_store_create(WF_RENEWAL),
                             .entries = entries};
     json_auto_t *asked = json_pack("{s:i}", "year", 2026);

@@ -1293,6 +1293,17 @@ static const struct {
      "2 ? Notes: Keep*; 3 ? Notes: Consent*"},
     {"MassAIMH", CONSENT("Notes", "", "Do not list"), "Notes: Do not list=unlisted",
      "*; 3 C IFS" UNLISTED "*"},
+    /* No answer for a whole column covers someone's safety. */
+    {"MassAIMH", CONSENT("Notes", "needs a call", "Has a stalker"),
+     "Notes: needs a call=import-all", "2 B IFS" READ "*; 3 ? Notes: Has a stalker*"},
+    {"MassAIMH", CONSENT("Misc", "likes tea", "Do not publish"), "Misc: words=import",
+     "2 B IFS" READ "*; 3 ? Misc: Do not publish*"},
+    {"MassAIMH", CONSENT("Notes", "Works in public health", "Restraining order"), NULL,
+     "2 ? all notes; 3 ? Notes: Restraining order*"},
+    {"MassAIMH", CONSENT("Show online", "Yes", "No"), NULL,
+     "2 B IFS" READ "; 3 ? Show online: No*"},
+    {"MassAIMH", CONSENT("Show online", "Yes", "No"), "Show online: No=unlisted",
+     "*; 3 C IFS" UNLISTED "*"},
     /* One row speaks for all of a person's. */
     {"MassAIMH", HEAD ",Email,Listed\nB,IFS" DAYS ",b@x.example,Yes\nB,IFA" DAYS ",b@x.example,No",
      NULL, "2 *IFS" UNLISTED "; 3 *IFA" UNLISTED},
@@ -1300,6 +1311,8 @@ static const struct {
      HEAD ",Email,Notes\nB,IFS" DAYS ",b@x.example,\nB,IFA" DAYS ",b@x.example,Keep private", NULL,
      "2 ? Notes: Keep private; 3 ? Notes: Keep private*"},
     /* No date is made up, and none is asked for that the coordinator may not know. */
+    {"MassAIMH", HEAD "\nB,IFS,Unknown,2026-12-31", NULL, "2 B IFS 2024-01-01*"},
+    {"MassAIMH", HEAD "\nB,IFS,2019,2026-12-31", "Since: year=unknown", "2 B IFS 2019-01-01*"},
     {"MassAIMH", WITH_STATUS("Lapsed", "", ""), NULL, "2 B IFS lapsed 2019-05-20"},
     {"MassAIMH", WITH_STATUS("Lapsed", "n/a", ""), NULL, "2 B IFS lapsed 2019-05-20"},
     {"MassAIMH", HEAD "\nB,IFS,2019-05-20,LAPSED", NULL, "2 B IFS lapsed 2019-05-20"},

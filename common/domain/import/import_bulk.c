@@ -45,6 +45,7 @@ static void add_replaced(struct wf_bulk *bulk, const struct import_row *row,
     struct import_terms its = *terms;
     struct import_act act;
     earlier.endorsed = row->whose.replaces.endorsed;
+    earlier.is_start_assumed = row->whose.replaces.is_start_assumed;
     earlier.until = row->whose.replaces.until;
     earlier.leave_until = row->whose.replaces.leave_until;
     earlier.reinstated = row->whose.replaces.reinstated;

@@ -156,6 +156,7 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     bool takes_membership;     /* a row of endorsed people extends the membership too */
     bool takes_contact;        /* the row's phone number or mailing address is sent */
     bool takes_listing;        /* the row unlists someone who is endorsed and listed already */
+    bool is_unlisted;          /* on record */
     bool shortens_membership;
     wf_date bought;     /* when a membership began, if too late for a missed renewal; else 0 */
     wf_date hours_from; /* earlier hours count for no open renewal; 0: not known */
@@ -164,9 +165,12 @@ struct import_whose {         /* texts live as long as the list, and are NULL wh
     struct { /* the endorsement that the row corrects, from a list not yet released */
         const char *import;
         wf_date endorsed, until, leave_until, reinstated;
+        bool is_start_assumed;
         enum import_standing standing;
     } replaces;
 };
+
+#define IMPORT_UNKNOWN_DAY "unknown" /* may stand for the day of an endorsement */
 
 enum { IMPORT_NAMESAKES_MAX = 4 };
 /* A row of the file with several endorsements becomes several, with the same number. */
@@ -187,7 +191,8 @@ struct import_row { /* texts live as long as the list and its table */
         until; /* `until` is 0 if the endorsement is not active, and the list has no date */
     wf_date leave_until, reinstated; /* 0: none */
     enum import_standing standing;
-    bool is_unlisted; /* false: the list says nothing that keeps the person off the registry */
+    bool is_start_assumed; /* no one knows the day, and `endorsed` is what the rules count from */
+    bool is_unlisted;      /* false: the list says nothing that keeps the person off the registry */
     unsigned
         listing_question; /* the place + 1 of an open question about that, until they are sorted */
     bool is_for_earlier;  /* a payment for a renewal that was complete before the import */

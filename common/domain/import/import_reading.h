@@ -143,6 +143,8 @@ void import_remember(const struct import_reading *reading, const struct import_q
 /* ---- import_listing.c ---- */
 /* IMPORT_LISTED or IMPORT_UNLISTED for a heading such as "OK to list?" or "Do not list"; else -1. */
 int import_listing_heading(const char *words);
+/* Whether a text may ask to keep someone off the registry, or give a reason to. */
+bool import_speaks_of_listing(const char *text);
 void import_listing_survey(struct import_reading *reading);
 void import_listing_read(const struct import_reading *reading, struct import_row *row);
 #define IMPORT_AS_UNLISTED "unlisted" /* the answer that keeps a row's person off the registry */

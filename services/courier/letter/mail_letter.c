@@ -511,11 +511,11 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
     for (size_t i = 0; i < filled->count; i++)
         filled->values[i].value = wf_buffer_string(&filled->texts[i]);
     write_notes(courier, letter, filled->values[VALUE_CONTACT].value, &filled->body);
+    /* A note keeps an association's own wording true too. It comes first, since "registry" alarms. */
+    if (effect_value(&filled->mail, "unlisted"))
+        wf_buffer_format(&filled->body, "%s\n\n", wf_in(look->locale, TEXT_UNLISTED));
     mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
                          &filled->body);
-    /* A note keeps an association's own wording true too. */
-    if (effect_value(&filled->mail, "unlisted"))
-        wf_buffer_format(&filled->body, "\n%s\n", wf_in(look->locale, TEXT_UNLISTED));
     return filled;
 }
 

@@ -33,7 +33,8 @@ static void add_code(json_t *model, const char *url)
 
 static void add_sharing(json_t *model, const struct registry_entry *entry)
 {
-    struct wf_civil since = wf_date_to_civil(entry->row.since);
+    struct wf_civil since =
+        entry->row.since == WF_NO_DATE ? (struct wf_civil){0} : wf_date_to_civil(entry->row.since);
     g_autofree char *url = g_uri_escape_string(wf_text_in(model, "url"), NULL, FALSE);
     g_autofree char *label = g_uri_escape_string(wf_text_in(model, "label"), NULL, FALSE);
     g_autofree char *issuer =
@@ -104,8 +105,10 @@ static void add_certificate_words(json_t *order, const struct page *page, const 
     wf_put_text(order, "certifies", wf_in(locale, TEXT_CERTIFIES));
     wf_put_text(order, "endorsed_as", wf_in(locale, TEXT_ENDORSED_AS));
     wf_put_text(order, "fine_print", g_strchomp(fine_print));
-    wf_put_said(order, "dates", wf_in(locale, TEXT_CERTIFICATE_DATES),
-                {"since", wf_text_in(model, "since")}, {"due", wf_text_in(model, "due")});
+    wf_put_said(
+        order, "dates",
+        wf_in(locale, *wf_text_in(model, "since") ? TEXT_CERTIFICATE_DATES : TEXT_CERTIFICATE_DUE),
+        {"since", wf_text_in(model, "since")}, {"due", wf_text_in(model, "due")});
     wf_put_said(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
                 {"number", wf_text_in(model, "number")}, {"today", wf_text_in(model, "today")});
     wf_put_said(order, "check", wf_in(locale, TEXT_CERTIFICATE_CHECK),

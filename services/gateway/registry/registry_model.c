@@ -67,7 +67,8 @@ static void add_apart(json_t *row, const struct registry_page *page,
     struct wf_buffer text = {0};
     wf_buffer_text(&text,
                    listing.shows_number ? wf_entry_number(entry->handle, number) : listing.place);
-    if (is_active(entry) && (!page->query || *page->query->name || registry_has_namesake(entry))) {
+    if (is_active(entry) && entry->row.since != WF_NO_DATE &&
+        (!page->query || *page->query->name || registry_has_namesake(entry))) {
         wf_buffer_text(&text, text.length ? "\n" : "");
         wf_say(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
                {"date", wf_day(locale_of(page), entry->row.since)});

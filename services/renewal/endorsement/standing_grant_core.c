@@ -39,6 +39,7 @@ static void come_back(struct standing_work *work, struct standing_designation *o
     wf_date due = standing_return_due(work, on < work->today ? on : work->today);
     one->applied_on = was->applied_on;
     one->endorsed_on = was->endorsed_on;
+    one->assumed_start = was->assumed_start;
     one->began_earlier = was->began_earlier;
     one->term = standing_first_term(work, due);
     if (wf_policy_edition(work->association, work->today)->reinstate_audit &&
@@ -59,6 +60,7 @@ void standing_begin(struct standing_designation *one, const struct standing_even
     one->since = one->active_since = since;
     one->applied_on = event->applied_on;
     one->endorsed_on = event->on;
+    one->assumed_start = event->is_start_assumed ? event->on : 0;
 }
 
 static void hold(struct standing_work *work, struct standing_designation *one)

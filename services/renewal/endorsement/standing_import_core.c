@@ -18,7 +18,13 @@ bool standing_is_undated(const struct standing_designation *one)
 bool standing_has_assumed_due(const struct standing_designation *one)
 {
     return one->assumed_due != 0 && one->term.due == one->assumed_due &&
-           one->status != STANDING_IS_ACTIVE;
+           one->status != STANDING_IS_ACTIVE && !one->overdue &&
+           one->active_since <= one->imported_on;
+}
+
+bool standing_is_assumed_start(const struct standing_designation *one, wf_date day)
+{
+    return day != 0 && day == one->assumed_start;
 }
 
 static bool is_same(const struct standing_designation *one, const struct standing_event *event)
@@ -30,6 +36,7 @@ static bool is_same(const struct standing_designation *one, const struct standin
     bool corrects_leave = one->unreleased && one->status == STANDING_IS_ON_LEAVE &&
                           one->leave_until != event->leave_until;
     return one->imported_on != 0 && one->endorsed_on == event->on &&
+           standing_is_assumed_start(one, event->on) == event->is_start_assumed &&
            one->imported_as == event->imported_as && has_same_due && !corrects_leave;
 }
 
@@ -131,8 +138,10 @@ static uint32_t hash_of_shared_facts(const struct standing *standing)
 bool standing_is_of_season(const struct wf_association *association, wf_date due,
                            wf_date imported_on)
 {
+    const struct wf_edition *edition = standing_edition(association, due);
     return wf_date_to_civil(due).year >= wf_date_to_civil(imported_on).year ||
-           standing_calendar_grace_end(standing_edition(association, due), due) >= imported_on;
+           standing_calendar_grace_end(edition, due) >= imported_on ||
+           wf_policy_renewing_until(edition, due) >= imported_on;
 }
 
 /* The due date that an imported person has already met this season, or 0. Counting such renewals

@@ -107,6 +107,7 @@ static void resume_local_designation(struct standing_work *work, struct standing
     if (one->since <= one->moved.on)
         one->since = one->active_since = own->since;
     one->endorsed_on = own->endorsed_on;
+    one->assumed_start = own->assumed_start;
     one->applied_on = own->applied_on;
     one->began_earlier = own->began_earlier;
     one->imported_on = own->imported_on;

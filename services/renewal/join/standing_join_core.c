@@ -68,6 +68,7 @@ static bool is_older(const struct standing_designation *one,
 static void take_dates(struct standing_designation *one, const struct standing_designation *older)
 {
     one->endorsed_on = older->endorsed_on;
+    one->assumed_start = older->assumed_start;
     one->applied_on = older->applied_on;
     one->began_earlier = older->began_earlier;
 }

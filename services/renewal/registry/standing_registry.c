@@ -18,6 +18,12 @@ static const char *listing_mark(const struct standing *standing)
     return standing->is_unlisted ? "|unlisted" : "";
 }
 
+static void format_start(const struct standing_designation *one, wf_date since,
+                         char text[static WF_DATE_TEXT])
+{
+    wf_date_format(standing_is_assumed_start(one, since) ? WF_NO_DATE : since, text);
+}
+
 bool standing_registry_value(const struct standing *standing, int32_t designation,
                              char value[static STANDING_VALUE_TEXT])
 {
@@ -26,7 +32,7 @@ bool standing_registry_value(const struct standing *standing, int32_t designatio
     char due[WF_DATE_TEXT];
     if (one->status != STANDING_IS_ACTIVE)
         return false;
-    wf_date_format(one->since, since);
+    format_start(one, one->since, since);
     wf_date_format(standing_held_until(standing, designation), due);
     (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s%s", since, due,
                    listing_mark(standing));
@@ -65,10 +71,11 @@ bool standing_registry_ending(const struct standing *before, const struct standi
     if (new->status == STANDING_IS_ACTIVE || new->status == STANDING_IS_ERASED ||
         new->status == STANDING_IS_NOTHING)
         return designation < before->designation_count && old->status != new->status && !was_active;
-    wf_date_format(was_active               ? old->since
-                   : new->active_since != 0 ? new->active_since
-                                            : new->endorsed_on,
-                   since);
+    format_start(new,
+                 was_active               ? old->since
+                 : new->active_since != 0 ? new->active_since
+                                          : new->endorsed_on,
+                 since);
     wf_date gone = was_active ? new->since : gone_since(new);
     bool is_undated =
         standing_is_undated(new) ||

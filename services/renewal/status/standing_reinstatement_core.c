@@ -230,13 +230,15 @@ wf_date standing_returned_on(const struct standing *standing)
 }
 
 /* Whether a designation keeps its due date after a leave. It does if the leave was short or ended
- * by that date, so that a leave is no way to skip a renewal. */
+ * by that date, so that a leave is no way to skip a renewal. An imported leave began at some unknown
+ * time before its import, so it is never short. */
 static bool keeps_term(const struct standing_work *work, const struct standing_designation *one,
                        wf_date on)
 {
+    bool is_short = on - one->since < STANDING_FAIR_DAYS && !standing_is_undated(one);
     return one->status == STANDING_IS_ON_LEAVE && one->term.due != 0 &&
-           (on <= standing_in_time_until(work, one->term.due) ||
-            on - one->since < STANDING_FAIR_DAYS);
+           !standing_has_assumed_due(one) &&
+           (on <= standing_in_time_until(work, one->term.due) || is_short);
 }
 
 /* Resumes the renewal that a leave interrupted. Only the days that the leave took come back, or a

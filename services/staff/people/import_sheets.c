@@ -24,8 +24,8 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
         {"leave", wf_day(locale, row->leave_until)},
         {"endorsement",
          row->category > 0 ? wf_category_title(edition, row->category, row->age_line) : ""},
-        {"since", wf_day(locale, row->endorsed)}, {"until", wf_day(locale, row->until)},
-        {"date", wf_day(locale, row->on)},
+        {"since", row->is_start_assumed ? TEXT_UNKNOWN_DAY : wf_day(locale, row->endorsed)},
+        {"until", wf_day(locale, row->until)}, {"date", wf_day(locale, row->on)},
         {"amount", wf_money(locale, edition->currency, row->hundredths)},
         {"kind", import_topic_name(row->topic)},
         {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});

@@ -65,6 +65,8 @@ bool people_is_active(const json_t *endorsement);
 /* "" and 0 where an import gave no date. */
 const char *people_since(struct page *page, const json_t *endorsement);
 wf_date people_due(const json_t *endorsement);
+/* 0 if its import only assumed the day. */
+wf_date people_endorsed_on(const json_t *endorsement);
 /* {"category", "ageLine"} of such a code, both 0 if it is none. */
 json_t *people_kind_read(struct page *page, const char *code);
 const char *people_status(const json_t *endorsement);

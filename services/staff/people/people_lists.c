@@ -29,7 +29,7 @@ static void write_endorsements(struct page *page, struct wf_sheet *sheet, const 
         wf_sheet_text(sheet, wf_text_in(person, "name"));
         wf_sheet_text(sheet, wf_text_in(person, "email"));
         wf_sheet_text(sheet, people_title(page, one));
-        wf_sheet_date(sheet, staff_iso(page, people_int(one, "endorsedOn")));
+        wf_sheet_date(sheet, staff_iso(page, people_endorsed_on(one)));
         wf_sheet_date(sheet, staff_iso(page, people_due(one)));
         wf_sheet_text(sheet, people_status(one));
         wf_sheet_text(sheet, people_list_title(page, wf_text_in(person, "stage")));

@@ -65,6 +65,11 @@ const char *people_since(struct page *page, const json_t *endorsement)
     return wf_flag_in(endorsement, "isUndated") ? "" : people_day(page, endorsement, "since");
 }
 
+wf_date people_endorsed_on(const json_t *endorsement)
+{
+    return wf_flag_in(endorsement, "isStartAssumed") ? 0 : people_int(endorsement, "endorsedOn");
+}
+
 wf_date people_due(const json_t *endorsement)
 {
     return wf_flag_in(endorsement, "isDueAssumed") ? 0 : people_int(endorsement, "dueOn");
@@ -178,7 +183,8 @@ const char *people_unreachable(const json_t *person)
 static json_t *endorsement_model(struct page *page, const json_t *endorsement)
 {
     return json_pack("{s:s s:s s:s s:s s:s s:b s:s s:s s:s}", "first_on",
-                     people_int(endorsement, "endorsedOn") < people_int(endorsement, "since")
+                     people_endorsed_on(endorsement) &&
+                             people_endorsed_on(endorsement) < people_int(endorsement, "since")
                          ? people_day(page, endorsement, "endorsedOn")
                          : "",
                      "reopened", wf_text_in(endorsement, "reopened"), "endorsement",

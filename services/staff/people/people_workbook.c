@@ -40,6 +40,12 @@ static const char *email_of(const json_t *person)
     return wf_email_is_valid(wf_text_in(person, "email")) ? wf_text_in(person, "email") : "";
 }
 
+static json_t *endorsed_cell(const json_t *one)
+{
+    return wf_flag_in(one, "isStartAssumed") ? json_string(IMPORT_UNKNOWN_DAY)
+                                             : json_integer(people_int(one, "endorsedOn"));
+}
+
 /* The category has the network's name, which every installation knows.  `one` is NULL if they hold nothing. */
 static void add_importable(struct workbook *book, const json_t *person, const json_t *one)
 {
@@ -47,11 +53,10 @@ static void add_importable(struct workbook *book, const json_t *person, const js
     bool is_on_leave = people_int(one, "status") == PEOPLE_STATUS(INACTIVE_VOLUNTARY);
     bool had_break = people_is_active(one) && since > people_int(one, "endorsedOn");
     const char *status = !one ? TEXT_CELL_NOT_ENDORSED : people_status(one);
-    ADD_ROW(book, PEOPLE, "[ss s ss s ii ii s i ss]", WHO(person), email_of(person),
+    ADD_ROW(book, PEOPLE, "[ss s ss s oi ii s i ss]", WHO(person), email_of(person),
             one ? wf_category_name(people_int(one, "category"), line) : "",
-            one ? wf_age_line_code(line) : "", status, people_int(one, "endorsedOn"),
-            people_due(one), had_break ? since : 0,
-            is_on_leave ? people_int(one, "leaveEndsOn") : 0,
+            one ? wf_age_line_code(line) : "", status, endorsed_cell(one), people_due(one),
+            had_break ? since : 0, is_on_leave ? people_int(one, "leaveEndsOn") : 0,
             wf_flag_in(person, "unlisted") ? TEXT_CELL_NO : TEXT_CELL_YES,
             people_int(person, "memberUntil"), wf_text_in(person, "phone"),
             wf_text_in(person, "postal"));
@@ -65,9 +70,9 @@ static void add_endorsements(struct page *page, struct workbook *book, const jso
     FOR_EACH_IN (one, held) {
         if (people_int(one, "status") != PEOPLE_STATUS(ARCHIVED))
             add_importable(book, person, one);
-        ADD_ROW(book, ENDORSEMENTS, "[ss ss iiii s]", WHO(person), people_title(page, one),
+        ADD_ROW(book, ENDORSEMENTS, "[ss ss ioii s]", WHO(person), people_title(page, one),
                 people_status(one), wf_flag_in(one, "isUndated") ? 0 : people_int(one, "since"),
-                people_int(one, "endorsedOn"), people_due(one), people_int(one, "formOn"),
+                endorsed_cell(one), people_due(one), people_int(one, "formOn"),
                 wf_flag_in(person, "isOwing") ? wf_text_in(person, "missing") : "");
     }
     if (json_array_size(book->rows[PEOPLE]) == before)
@@ -83,6 +88,16 @@ static json_t *ask_slice(void *page, enum wf_message message, const char *to, js
     return answer->json;
 }
 
+static enum import_topic training_topic(const json_t *entry)
+{
+    if (wf_flag_in(entry, "reviewing"))
+        return IMPORT_REVIEWING;
+    if (staff_is(entry, "topic", "diversity-and-inclusion"))
+        return IMPORT_DIVERSITY;
+    return staff_is(entry, "topic", "providing-reflective-supervision") ? IMPORT_PROVIDING
+                                                                        : IMPORT_TRAINING;
+}
+
 /* Intake refuses the older hours of someone whose record is not open to the association. */
 static void add_hours(struct page *page, struct workbook *book, const json_t *person,
                       const char *view)
@@ -95,11 +110,10 @@ static void add_hours(struct page *page, struct workbook *book, const json_t *pe
         const struct {
             const char *kind;
             int64_t hundredths;
-        } parts[] = {{wf_flag_in(one, "reviewing") ? import_topic_name(IMPORT_REVIEWING)
-                                                   : wf_text_in(one, "topic"),
-                      wf_number_in(one, "trainingHundredths")},
-                     {import_topic_name(wf_flag_in(one, "peer") ? IMPORT_PEER : IMPORT_SUPERVISION),
-                      wf_number_in(one, "supervisionHundredths")}};
+        } parts[] = {
+            {import_topic_name(training_topic(one)), wf_number_in(one, "trainingHundredths")},
+            {import_topic_name(wf_flag_in(one, "peer") ? IMPORT_PEER : IMPORT_SUPERVISION),
+             wf_number_in(one, "supervisionHundredths")}};
         for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
             if (parts[i].hundredths > 0)
                 ADD_ROW(
@@ -131,6 +145,9 @@ static void add_account(struct workbook *book, const json_t *person)
 static void add_person(struct page *page, struct workbook *book, const json_t *listed)
 {
     const char *id = wf_text_in(listed, "id");
+    if (wf_flag_in(listed, "isOnlyNamed") &&
+        !json_array_size(json_object_get(listed, "endorsements")))
+        return; /* someone else's rater or supervisor */
     if (json_object_get(book->barred, id)) {
         add_endorsements(page, book, listed);
         return;

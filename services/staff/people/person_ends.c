@@ -173,6 +173,7 @@ void people_ends_facts(struct page *page, json_t *facts, const json_t *person)
         wf_put_flag(facts, "is_held_overdue", wf_flag_in(one, "isOverdue"));
         wf_put_flag(facts, "has_others", json_array_size(held) > 1);
         wf_put_text(facts, "endorsed", people_day(page, one, "endorsedOn"));
+        wf_put_flag(facts, "is_start_assumed", wf_flag_in(one, "isStartAssumed"));
         wf_put_text(facts, "held_due", people_day(page, one, "dueOn"));
         const json_t *first = json_object_get(one, "granted");
         if (first == NULL)

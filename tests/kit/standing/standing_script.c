@@ -290,6 +290,8 @@ static void read_own(struct reading *reading, char *word)
             event->imported_as = word[0] == 'l' ? STANDING_IS_LAPSED : STANDING_IS_EMERITUS;
         else if (strcmp(word, "on-leave") == 0)
             event->imported_as = STANDING_IS_ON_LEAVE, event->leave_until = day(follow(reading));
+        else if (strcmp(word, "assumed") == 0)
+            event->is_start_assumed = true;
         else if (strcmp(word, "undated") == 0)
             event->until = 0;
         else if (strcmp(word, "renewing") == 0)

@@ -470,8 +470,13 @@ static void take_epoch(const struct import_reading *reading, struct import_row *
         *day += DAYS_TO_1904;
 }
 
+static bool is_start(enum import_column column)
+{
+    return column == IMPORT_ENDORSED || column == IMPORT_ENDORSED_2;
+}
+
 /* For a cell such as "2019" or "May 2019", asks once per column whether to use the first or the
- * last day. False for any other cell. */
+ * last day. The day of an endorsement may also stay unknown. False for any other cell. */
 static bool read_part_of_day(const struct import_reading *reading, struct import_row *row,
                              enum import_column column, wf_date *day)
 {
@@ -487,7 +492,10 @@ static bool read_part_of_day(const struct import_reading *reading, struct import
                                   months > 1 ? "year" : "month"),
             .text = import_say(reading->list, months > 1 ? TEXT_ONLY_YEAR : TEXT_ONLY_MONTH,
                                {"column", date_name(reading, column)}, {"text", text}),
-            .choices = {{"first-day", TEXT_FIRST_DAY}, {"last-day", TEXT_LAST_DAY}}});
+            .choices = {{"first-day", TEXT_FIRST_DAY},
+                        {"last-day", TEXT_LAST_DAY},
+                        {is_start(column) ? IMPORT_UNKNOWN_DAY : NULL, TEXT_NO_DAY}}});
+    row->is_start_assumed |= g_strcmp0(answer, IMPORT_UNKNOWN_DAY) == 0;
     if (g_strcmp0(answer, "last-day") == 0)
         *day = wf_date_add_months(*day, months) - 1;
     return true;
@@ -545,18 +553,20 @@ static const char *read_cell(const struct import_reading *reading, struct import
     case IMPORT_DAY_NONE:
         *day = is_end ? reading->answers->until : 0;
         if (!*day)
-            import_ask_cell(reading, row, column, "day-missing",
-                            is_end ? "--renewed-until YYYY-MM-DD"
-                                   : import_correct_or_skip(reading, row),
-                            import_say(reading->list, TEXT_NO_DATE, {"column", what}));
+            import_ask_cell(
+                reading, row, column, "day-missing",
+                is_end ? "--renewed-until YYYY-MM-DD" : import_correct_or_skip(reading, row),
+                import_say(reading->list, is_start(column) ? TEXT_NO_START : TEXT_NO_DATE,
+                           {"column", what}));
         break;
     case IMPORT_DAY_WRONG:
         if (read_part_of_day(reading, row, column, day))
             break;
         import_ask_cell(reading, row, column, "no-such-day", import_correct_or_skip(reading, row),
                         is_for_all ? TEXT_WHICH_MEETING_DAY
-                                   : import_say(reading->list, TEXT_BAD_DATE, {"column", what},
-                                                {"text", text}));
+                                   : import_say(reading->list,
+                                                is_start(column) ? TEXT_BAD_START : TEXT_BAD_DATE,
+                                                {"column", what}, {"text", text}));
         if (about)
             import_ask_for_all(reading, NULL, about, "YYYY-MM-DD\"");
         break;

@@ -227,8 +227,10 @@ const char *import_topic_name(enum import_topic topic)
 
 char *import_words_without_idioms(const char *text)
 {
-    static const char *const idioms[] = {"board member", "left voicemail", "left message",
-                                         "left a voicemail", "left a message"};
+    static const char *const idioms[] = {"board member",     "left voicemail", "left message",
+                                         "left a voicemail", "left a message", "public health",
+                                         "public school",    "public schools", "private practice",
+                                         "site visit",       "site supervisor"};
     static const char *const days[] = {"monday", "tuesday", "wednesday", "thursday", "friday"};
     g_autofree char *all = import_words(text);
     GString *words = g_string_new(all);

@@ -171,17 +171,25 @@ static bool is_answered(const struct import_reading *reading, const char *headin
            g_hash_table_contains(reading->harmless, column);
 }
 
-static void ask(const struct import_reading *reading, struct import_row *row, const char *heading,
-                const char *about, const char *seen)
+/* Someone's safety may depend on such a text, so no answer about a whole column covers it. */
+static bool is_of_listing(const struct import_reading *reading, const char *text)
 {
-    if (row->is_left_out ||
-        (!import_answer_for(reading, NOTE, about) && is_answered(reading, heading, about)))
+    return reading->answers->kind == IMPORT_ENDORSEMENTS && import_speaks_of_listing(text);
+}
+
+static void ask(const struct import_reading *reading, struct import_row *row, const char *heading,
+                const char *about, const char *seen, bool is_alone)
+{
+    const char *answer = import_answer_for(reading, NOTE, about);
+    if (row->is_left_out || (!answer && !is_alone && is_answered(reading, heading, about)))
         return;
     struct import_question question = {
         .code = NOTE,
         .about = about,
         .text = import_say(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
+    if (is_alone && !answer)
+        question.choices[1] = (struct wf_value){0};
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
         import_offer_standings(reading, &question);
     import_take_standing(reading, row, about, import_choose(reading, row, &question));
@@ -223,7 +231,7 @@ static void ask_about(const struct import_reading *reading, struct import_row *r
                       const char *heading, const char *text)
 {
     ask(reading, row, heading, import_form(reading, heading, text),
-        import_column_says(reading, heading, text));
+        import_column_says(reading, heading, text), is_of_listing(reading, text));
 }
 
 static void judge(const struct import_reading *reading, struct import_row *row, const char *heading,
@@ -374,7 +382,8 @@ void import_mark_read(const struct import_reading *reading, struct import_row *r
     enum import_kind kind = reading->answers->kind;
     if (kind >= IMPORT_PAYMENTS || import_needs_question(heading, kind) ||
         is_answered(reading, heading, about) || asks_each(reading, row, heading, text))
-        ask(reading, row, heading, about, import_column_says(reading, heading, text));
+        ask(reading, row, heading, about, import_column_says(reading, heading, text),
+            is_of_listing(reading, about));
 }
 
 /* Whether this cell gets its own question instead of sharing its column's. A status or a number
@@ -387,7 +396,7 @@ static bool is_asked_singly(const struct import_reading *reading, struct import_
                       (kind >= IMPORT_PAYMENTS && (reading->contents[place] != UNKNOWN ||
                                                    import_needs_question(heading, kind)));
     return row->is_left_out || is_number(text) || says_nothing(text) ||
-           import_is_status(text, kind) ||
+           is_of_listing(reading, text) || import_is_status(text, kind) ||
            is_answered(reading, heading, import_form(reading, heading, text)) ||
            (is_weighty && !import_answer_for(reading, "column-unclear",
                                              import_shape(reading, heading, "words"))) ||

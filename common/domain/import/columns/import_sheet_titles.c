@@ -57,6 +57,7 @@ bool import_needs_question(const char *text, enum import_kind kind)
 {
     g_autofree char *words = import_words_without_idioms(text);
     bool is = strpbrk(text, "$@") || import_has_any(words, weighty) ||
+              (kind == IMPORT_ENDORSEMENTS && import_speaks_of_listing(text)) ||
               (*weighty_in[kind] && import_has_any(words, weighty_in[kind])) ||
               (kind == IMPORT_PAYMENTS && (import_names_fee(words) || import_names_other(words)));
     for (enum import_kind any = 0; any < IMPORT_KIND_COUNT; any++)

@@ -161,8 +161,9 @@ static void survey_marks(const struct import_reading *reading, size_t place, con
                          struct import_unused *column)
 {
     column->is_yes_good = import_has_only(
-        words, "current|member|endorsed|consent|passed|list|listed|publish|public|registry",
-        "still|is|currently|to|be|on|in|the|exam|name|directory|y|n");
+        words,
+        "current|member|endorsed|consent|passed|list|listed|publish|public|registry|online|show",
+        "still|is|currently|to|be|on|in|the|exam|name|directory|website|y|n");
     column->is_no_good = import_has_only(words, "opt out|opted out|do not|unlisted|hide|removed",
                                          "opt|opted|out|do|not|of|from|the|registry|directory|list|"
                                          "publish|email|mail|contact|call|name|y|n");

@@ -437,6 +437,7 @@ static void note_replaced(struct import_list *list, struct import_row *row, cons
     row->whose.replaces.import =
         g_string_chunk_insert_const(list->texts, wf_text_in(one, "importId"));
     row->whose.replaces.endorsed = (wf_date)wf_number_in(one, "endorsedOn");
+    row->whose.replaces.is_start_assumed = wf_flag_in(one, "isStartAssumed");
     row->whose.replaces.until = until_of(one);
     row->whose.replaces.standing = standing_of(one);
     row->whose.replaces.leave_until = (wf_date)wf_number_in(one, "leaveEndsOn");
@@ -459,7 +460,13 @@ static void judge_endorsement(const struct import_source *source, struct import_
             wf_number_in(one, "ageLine") != row->age_line)
             continue;
         wf_date until = until_of(one);
-        bool is_same = wf_number_in(one, "endorsedOn") == row->endorsed;
+        /* A list that does not know the day agrees with any that is on record. */
+        if (row->is_start_assumed) {
+            row->endorsed = (wf_date)wf_number_in(one, "endorsedOn");
+            row->is_start_assumed = wf_flag_in(one, "isStartAssumed");
+        }
+        bool is_same = wf_number_in(one, "endorsedOn") == row->endorsed &&
+                       wf_flag_in(one, "isStartAssumed") == row->is_start_assumed;
         row->has_ended =
             row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE);
         row->is_held = is_same && until == row->until && has_status(row, one);
@@ -609,8 +616,8 @@ static void note_standing(const struct import_source *source, const struct impor
     if (!row->whose.has)
         row->whose.has = "";
     row->is_endorsed = titles->len > 0;
-    row->whose.takes_listing =
-        row->is_unlisted && row->is_endorsed && !wf_flag_in(standing, "unlisted");
+    row->whose.is_unlisted = wf_flag_in(standing, "unlisted");
+    row->whose.takes_listing = row->is_unlisted && row->is_endorsed && !row->whose.is_unlisted;
 }
 
 json_t *import_ask_by_id(const struct import_source *source, enum wf_message owner,
@@ -695,6 +702,8 @@ void import_add_notes(struct import_list *list)
         if (row->is_unlisted && !row->questions && (!row->is_left_out || row->whose.takes_listing))
             import_remark(list, row->number,
                           row->is_left_out ? TEXT_STAYS_LISTED : TEXT_COMES_UNLISTED);
+        if (row->category && row->whose.is_unlisted && !row->is_unlisted && !row->questions)
+            import_remark(list, row->number, TEXT_STAYS_UNLISTED);
         import_add_note(list, row, row->is_unlisted ? TEXT_COMES_UNLISTED : "");
         if (row->is_left_out && row->whose.takes_address && !row->whose.hint)
             row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});

@@ -466,6 +466,7 @@ static void fill_standing(struct import_act *act, const struct import_row *row,
     standing->category = (Endorse__V1__Category)row->category;
     standing->age_line = (Endorse__V1__AgeLine)row->age_line;
     standing->endorsed_on = act->on;
+    standing->endorsed_on_assumed = row->is_start_assumed;
     standing->renewed_until_on = day_or_none(row->until, act->until);
     standing->leave_until_on = day_or_none(row->leave_until, act->leave_until);
     standing->reinstated_on = day_or_none(row->reinstated, act->reinstated);

@@ -473,6 +473,30 @@ static void read_reinstated(const struct import_reading *reading, struct import_
         row->reinstated = 0;
 }
 
+/* ---- the day of the endorsement ---- */
+
+static void read_start(const struct import_reading *reading, struct import_row *row,
+                       enum import_column column)
+{
+    g_autofree char *words = import_words(import_cell(reading, row->place, column));
+    row->is_start_assumed = import_rank(words, IMPORT_UNKNOWN_DAY "|notknown|unk") != 0;
+    if (!row->is_start_assumed)
+        import_day_cell(reading, row, column, &row->endorsed);
+}
+
+/* Two years are long enough that no rule for a first renewal applies.  January 1 gives next week's export the same day. */
+static void assume_start(const struct import_reading *reading, struct import_row *row)
+{
+    wf_date known = reading->answers->today;
+    known = row->until ? MIN(known, row->until) : known;
+    known = row->reinstated ? MIN(known, row->reinstated) : known;
+    if (!row->endorsed)
+        row->endorsed =
+            wf_date_from_civil((struct wf_civil){wf_date_to_civil(known).year - 2, 1, 1});
+    if (!row->questions && !row->is_left_out)
+        import_remark(reading->list, row->number, TEXT_START_ASSUMED);
+}
+
 /* ---- the row ---- */
 
 /* Adds a row for each endorsement in the cell, all with the same number. */
@@ -481,7 +505,7 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
 {
     struct import_named named;
     read_endorsements(reading, &row, source.category, &named);
-    import_day_cell(reading, &row, source.endorsed, &row.endorsed);
+    read_start(reading, &row, source.endorsed);
     unsigned asked = row.questions;
     bool has_until = read_until(reading, &row, source.until);
     judge_days(reading, &row, &source, has_until);
@@ -492,6 +516,8 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
     if (row.standing == IMPORT_ACTIVE && row.until &&
         *import_filled(reading, &row, IMPORT_REINSTATED))
         read_reinstated(reading, &row);
+    if (row.is_start_assumed)
+        assume_start(reading, &row);
     if (named.count > 1)
         import_remark(reading->list, row.number, TEXT_SAME_DATES);
     for (size_t i = 0; i < (row.is_left_out ? 1 : MAX(named.count, 1)); i++) {

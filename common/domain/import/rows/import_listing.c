@@ -24,6 +24,17 @@ int import_listing_heading(const char *words)
     return import_has_any(rest->str, NEGATIONS) ? IMPORT_UNLISTED : IMPORT_LISTED;
 }
 
+bool import_speaks_of_listing(const char *text)
+{
+    g_autofree char *words = import_words_without_idioms(text);
+    return import_has_any(
+        words,
+        "list|listed|listing|unlist*|delist*|dnl|publi*|unpublish*|registry|directory|"
+        "website|web|site|online|internet|priva*|safety|unsafe|confidential*|consent*|"
+        "permission|hide|hidden|anonym*|opt out|opted out|initials|name only|stalk*|"
+        "restraining|protection order|protective order|ppo|dv|violence|abuser|abusive|harass*");
+}
+
 enum choice { UNCLEAR, EMPTY, LISTED, UNLISTED };
 
 /* Under "OK to list?", an x may be a check mark or a cross. */
@@ -100,11 +111,7 @@ void import_listing_take(const struct import_reading *reading, struct import_row
                          const char *about, const char *answer)
 {
     row->is_unlisted |= g_strcmp0(answer, IMPORT_AS_UNLISTED) == 0;
-    if (answer || row->is_left_out)
-        return;
-    g_autofree char *words = import_words(about);
-    if (import_has_any(words, "list*|unlist*|publi*|registry|directory|website|site|online|priva*|"
-                              "safety|confidential*|consent*|permission|hide|hidden|anonym*"))
+    if (!answer && !row->is_left_out && import_speaks_of_listing(about))
         row->listing_question = reading->list->questions->len;
 }
 
