@@ -85,7 +85,7 @@ def check_no_date_is_invented(office, here):
 
 
 def check_earlier_payments_pay_nothing(office, here):
-    trial = here.trial(as_csv(["Name", "Email", "Amount", "Paid on"], [EARLY, email_of(EARLY), "45", f"{office.year}-10-03"]), "payments")
+    trial = here.trial(as_csv(["Name", "Email", "Amount", "Paid on", "Check #"], [EARLY, email_of(EARLY), "45", f"{office.year}-10-03", "1040"]), "payments")
     answer(sees(trial, "Which renewal is it for?"), "Import", {2: "earlier"})
     office.system.wait_quiet()
     page = sees(here.page_of(EARLY), "Earlier renewal, not charged here")
@@ -131,6 +131,10 @@ def check_no_import_lists_again(office, here):
     for name in OPEN, EARLY:
         here.page_of(name, "/relist").submit("List them", reason="They asked.")
     here.lists(OPEN, EARLY)
+    sees(here.trial(as_csv(HEADINGS, row(office, OPEN, listed="No", since="2018-01-15"))), "differ from the record").submit("Import")
+    here.lists(EARLY)
+    here.page_of(OPEN, "/relist").submit("List them", reason="She asked again.")
+    here.lists(OPEN, EARLY)
 
 
 def check_a_layout_is_remembered(office, here):
@@ -158,7 +162,7 @@ def check_leaving_with_everything(office, here):
     assert list(sheets) == ["People", "Endorsements", "Memberships", "Hours", "Applications", "Decisions", "Accounts"]
     assert [(*one[1:4], one[7]) for one in sheets["Hours"]] == [(OPEN, "Training", 2, "=1+1")]
     assert openpyxl.load_workbook(io.BytesIO(content))["Hours"]["H2"].data_type != "f"
-    assert [one[8] for one in sheets["Accounts"] if one[1] == EARLY and one[8]] == [45]
+    assert [(one[6], one[8]) for one in sheets["Accounts"] if one[1] == EARLY and one[8]] == [("1040", 45)]
     people = {one[1]: one[3:11] for one in sheets["People"]}
     assert people[LAPSED][4] is None and people[RESTING][6] == datetime.datetime(office.year + 1, 6, 30), people
     assert people[EARLY][3] == "unknown"

@@ -202,7 +202,8 @@ struct import_row { /* texts live as long as the list and its table */
         bool is_of_term; /* a date is this term's start; "Member since" allows gaps */
     } joined;
     const char *phone, *postal; /* "" where there is none */
-    const char *title; /* of a training, or a payment's reference; "" where there is none */
+    const char *title;     /* of a training, or a payment's reference; "" where there is none */
+    bool has_check_number; /* `title` is one */
     enum import_purpose purpose;
     const char *payer;     /* as listed, if an answer has given the payment to others; else NULL */
     const char *meant_for; /* someone besides the payer whom a payment names, or NULL */

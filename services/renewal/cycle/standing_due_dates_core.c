@@ -77,9 +77,14 @@ wf_date standing_listed_until(const struct standing_work *work, wf_date due)
     return late_end(work, due, is_listed ? standing_grace_end(work, due) : due);
 }
 
+/* Someone who was imported as still renewing gets their deadline from the release, so until then no day is too late. */
 wf_date standing_last_day(const struct standing_work *work, wf_date due)
 {
-    return late_end(work, due, standing_grace_end(work, due));
+    wf_date end = late_end(work, due, standing_grace_end(work, due));
+    bool awaits_release = ANY(one, designations, work->after,
+                              one->unreleased && one->status == STANDING_IS_ACTIVE &&
+                                  one->term.due == due && one->imported_on > end);
+    return awaits_release ? standing_later(end, work->today) : end;
 }
 
 bool standing_is_late(const struct standing_work *work, wf_date due)

@@ -188,8 +188,11 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
         .about = about,
         .text = import_say(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
-    if (is_alone && !answer)
+    if (is_alone && !answer) {
+        question.text = import_say(reading->list, TEXT_MAY_WE_LIST, {"seen", seen});
+        question.choices[0].value = TEXT_AS_LISTABLE;
         question.choices[1] = (struct wf_value){0};
+    }
     if (reading->answers->kind == IMPORT_ENDORSEMENTS)
         import_offer_standings(reading, &question);
     import_take_standing(reading, row, about, import_choose(reading, row, &question));

@@ -483,10 +483,13 @@ static void judge_endorsement(const struct import_source *source, struct import_
         if (row->is_held)
             return;
         if (strcmp(row->why, TEXT_OUT_KNOWN) == 0 && until)
-            row->whose.hint = import_say(
-                list, TEXT_HAS_DAYS,
-                {"date", wf_day(import_locale(source), (wf_date)wf_number_in(one, "endorsedOn"))},
-                {"until", wf_day(import_locale(source), until)});
+            row->whose.hint =
+                import_say(list, TEXT_HAS_DAYS,
+                           {"date", wf_flag_in(one, "isStartAssumed")
+                                        ? TEXT_SOME_DAY
+                                        : wf_day(import_locale(source),
+                                                 (wf_date)wf_number_in(one, "endorsedOn"))},
+                           {"until", wf_day(import_locale(source), until)});
     }
     if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
         import_leave_out(row, TEXT_OUT_NO_EMERITUS);
@@ -687,6 +690,20 @@ bool import_judge_standings(const struct import_source *source,
     return all != NULL;
 }
 
+/* A row that disagrees with the record about a day or a status still takes its person off the registry. */
+static void bring_only_listing(struct import_list *list, struct import_row *row)
+{
+    if (!row->is_left_out || row->questions || !row->is_known || !row->whose.takes_listing ||
+        (strcmp(row->why, TEXT_OUT_KNOWN) != 0 && strcmp(row->why, TEXT_OUT_OTHER_STATUS) != 0 &&
+         strcmp(row->why, TEXT_OUT_CORRECTED) != 0))
+        return;
+    import_add_note(list, row, TEXT_ONLY_LISTING);
+    row->why = "";
+    row->is_left_out = row->has_ended = false;
+    row->is_held = row->is_outdated = true;
+    row->whose.takes_address = row->whose.takes_contact = row->whose.takes_membership = false;
+}
+
 void import_add_notes(struct import_list *list)
 {
     static const char *const standings[] = {[IMPORT_ACTIVE] = "",
@@ -696,6 +713,7 @@ void import_add_notes(struct import_list *list)
                                             [IMPORT_ON_LEAVE] = TEXT_COMES_ON_LEAVE};
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
+        bring_only_listing(list, row);
         bool differs = row->is_held && row->has_ended;
         if ((row->is_outdated || differs) && !import_brings_more(row))
             import_leave_out(row, differs ? TEXT_OUT_OTHER_STATUS : TEXT_OUT_HERE);

@@ -219,9 +219,12 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
         struct import_row *row = rows->pdata[i];
         wf_date endorsed = row->whose.replaces.endorsed, until = row->whose.replaces.until;
         if (row->whose.replaces.import && (endorsed != row->endorsed || until != row->until))
-            import_add_note(at->list, row,
-                            import_say(at->list, until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
-                                       {"date", day(at, endorsed)}, {"until", day(at, until)}));
+            import_add_note(
+                at->list, row,
+                import_say(at->list, until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
+                           {"date", row->whose.replaces.is_start_assumed ? TEXT_SOME_DAY
+                                                                         : day(at, endorsed)},
+                           {"until", day(at, until)}));
     }
 }
 

@@ -522,6 +522,9 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->currency = (char *)terms->currency;
     fee->paid_on = act->on;
     fee->for_earlier = row->is_for_earlier;
+    if (!row->whose.application && row->has_check_number &&
+        wf_text_is_clean(row->title, strlen(row->title), WF_MOST_fee_paid_reference))
+        fee->reference = (char *)row->title;
 }
 
 /* Truncates the title and blanks its control characters, so that it cannot get the hours

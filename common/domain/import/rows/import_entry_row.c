@@ -215,6 +215,9 @@ void import_fact_read(struct import_reading *reading, struct import_row *row)
 {
     enum import_kind kind = reading->answers->kind;
     row->title = import_cell(reading, row->place, IMPORT_TITLE);
+    g_autofree char *title_heading = import_words(import_heading(reading, IMPORT_TITLE));
+    row->has_check_number =
+        import_has_any(title_heading, "check|cheque|chk|ck") && import_is_reference(row->title);
     if (kind == IMPORT_MEMBERSHIPS)
         read_membership(reading, row);
     else

@@ -14,8 +14,13 @@ int import_listing_heading(const char *words)
     g_autoptr(GString) rest = g_string_new(words);
     (void)g_string_replace(rest, " yes no ", " ", 1);
     bool is_one_word = rest->len > 1 && !strchr(rest->str + 1, ' ')[1];
+    bool is_shown = import_has_any(rest->str, "show|shown|display") &&
+                    import_has_any(rest->str, "website|web|site|online|publicly") &&
+                    !import_has_any(rest->str, "list|listed|registry");
     if ((is_one_word && !import_rank(rest->str, "listed|unlisted|publish")) ||
-        !import_has_only(rest->str, "list|listed|listing|unlisted|publish|published|registry",
+        !import_has_only(rest->str,
+                         is_shown ? "show|shown|display"
+                                  : "list|listed|listing|unlisted|publish|published|registry",
                          NEGATIONS
                          "|t|do|ok|okay|to|be|on|in|from|for|the|our|public|publicly|website|web|"
                          "site|online|directory|show|include|keep|permission|consent|may|can|"
