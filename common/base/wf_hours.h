@@ -45,6 +45,16 @@ static inline int64_t wf_hours_total(struct wf_hours sum)
     return sum.hundredths < least ? least : sum.hundredths > most ? most : sum.hundredths;
 }
 
+/* How much of the hours from day `first` through `last` lies from `from` through `until`, if they are spread evenly.  It is
+ * rounded down to a half hour.  The two periods must share a day. */
+static inline int64_t wf_hours_within(int64_t hundredths, int32_t first, int32_t last, int32_t from,
+                                      int32_t until)
+{
+    enum { HALF = 50 };
+    int64_t days = (last < until ? last : until) - (first > from ? first : from) + 1;
+    return hundredths * days / (last - first + 1) / HALF * HALF;
+}
+
 /* Adds one figure, and returns the total. */
 static inline int64_t wf_hours_count(struct wf_hours *sum, int64_t hundredths)
 {

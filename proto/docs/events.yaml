@@ -495,6 +495,10 @@ fields:
   topic: The topic of the training.
   NoticeGiven.topic: What the message is about.
   NoticeGiven.note: The applicant's own words.
+  NoticeGiven.section: What a question is about, such as `training` or `fees`. The advisor reads only those about a section on which they can comment.
+  RaterNamed.language: The language of the rater's emails, `en` or `es`. Without it, their record decides.
+  RaterReplaced.language: The language of the new rater's emails, `en` or `es`.
+  confirmedIn: Used by the applicant's own pages when a degree is copied. A portal only needs `official`.
   NoticeGiven.ends: The applicant takes the message back.
   typedName: The rater's name as the applicant typed it. Endorse's own pages show it in place of the record's.
   typedEmail: Likewise their email address. We write to the one on their record.

@@ -669,6 +669,14 @@ shapes:
     entries   integer How many entries name it, apart from withdrawn ones.
   Advice: |
     comments AdvisorComment[] At most one for each section.
+    messages? Message[] The applicant's questions and their answers, oldest first.
+    messagesCut? boolean Older messages are left out.
+  Message: |
+    topic    NoticeTopic Who reads it.
+    section? string      What a question is about.
+    words    string      The question or the answer.
+    by?      string      The name of whoever answered. A question has none.
+    givenOn  date        Its day.
   AdvisorComment: |
     section string `education`, `work`, `training`, `rsc`, `competencies`, `documents`, or `overall`.
     words   string The comment.

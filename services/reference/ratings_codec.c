@@ -91,6 +91,7 @@ static int decode_asked(const struct ratings_service *service,
     event->is_corrected = from->is_corrected;
     event->may_change = from->may_change;
     event->not_before = from->not_before_ms;
+    PAYLOAD_TEXT(&reader, event->language, from, language);
     return reader.bad ? -1 : 0;
 }
 

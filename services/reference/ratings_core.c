@@ -349,6 +349,7 @@ static struct wf_verdict rule_ask(struct turn *turn)
     request->category = event->category;
     request->age_line = event->age_line;
     request->may_change = event->may_change;
+    memcpy(request->language, event->language, sizeof request->language);
     if (event->is_corrected)
         keep_language(turn);
     close_earlier(turn);

@@ -81,8 +81,8 @@ struct ratings_request {
     char reader[WF_ID_MAX + 1];          /* that reviewer; empty: staff or an operator */
     bool may_change;                     /* until the application is submitted */
     struct ratings_paper change;         /* a draft that was saved after the answer */
-    char language[3];                    /* of the rater's last page; "": not known */
-    int32_t renewals;                    /* links that the rater asked for */
+    char language[3]; /* of the rater's last page, or as the applicant chose; or "" */
+    int32_t renewals; /* links that the rater asked for */
     wf_time renewed_at;
     bool is_reason_erased; /* the rater declined, and was erased later */
 };
@@ -121,7 +121,7 @@ struct ratings_event {
     enum wf_form_problem problem;
     bool is_merged; /* it builds on the response with the following hash */
     uint8_t based_on[32];
-    char language[3]; /* any act of a rater */
+    char language[3]; /* a request, or any act of a rater */
     /* draft, submitted, declined */
     struct ratings_paper paper;
     uint8_t paper_bytes[RATINGS_PAPER_MAX];

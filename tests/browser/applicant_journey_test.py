@@ -64,22 +64,23 @@ def paste_trainings(ada):
 
 
 def cover_competencies(ada):
-    """Her job has the first, so the task list leads to the second.  She takes the last one by keyboard."""
+    """She picks a training for each area, and checks it under each competency.  She takes the last area by keyboard."""
     ada.sees(f"1 of {COMPETENCIES}", "Reviewers look for each one")
     ada.press("Competencies")
-    phone = ada.variant
-    for place in range(2, COMPETENCIES + 1):
-        ada.variant = dataclasses.replace(phone, keyboard=place == COMPETENCIES)
-        ada.sees(f"Competency {place} of {COMPETENCIES}")
+    phone, areas = ada.variant, 8
+    for place in range(1, areas + 1):
+        ada.variant = dataclasses.replace(phone, keyboard=place == areas)
+        ada.sees(f"Area {place} of {areas}")
         ada.choose(TRAININGS[place][0])
-        if place == 12:
-            ada.choose("Bachelor of")
-            ada.picture("apply-competency")
-            ada.toggle("See all")
-            ada.kinds_seen.clear()  # axe-core has not seen it unfolded
+        if place == 1:
+            ada.picture("apply-area-pick")
+        ada.press("Continue")
+        for competency in ada.driver.find_elements("css selector", "main fieldset"):
+            ada.choose(TRAININGS[place][0], within=competency)
+        if place == 1:
+            ada.kinds_seen.clear()  # axe-core has not seen the second step
             ada.check()
-            ada.sees(f"11 of {COMPETENCIES}")
-            ada.picture("apply-competencies")
+            ada.picture("apply-area")
         ada.press("Save and continue")
     ada.variant = phone
     ada.sees("Your competencies are saved", f"{COMPETENCIES} of {COMPETENCIES}")
@@ -191,7 +192,7 @@ def main():
         house.pass_time("11m")  # Until then, one letter gathers all news.
         for (name, _), rater in zip(RATERS, application(1, "portal").raters):
             answer_form(house.link_of(address_of(name)), rater)
-        ada.open(next(word for word in house.letter(EMAIL, "ready to submit").split() if "/my/" in word))
+        ada.open(next(word for word in house.letter(EMAIL, "to submit it").split() if "/my/" in word))
         ada.press("Check and submit")
         ada.picture("apply-check")
         assert "without an entry" not in ada.text()

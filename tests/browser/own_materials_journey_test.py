@@ -229,6 +229,9 @@ class Journey:
         mia.open(self.mia.link())
         mia.press("Continue")
         self.open_task("Competencies")
+        mia.sees("Area 1 of", *COMPETENCIES[:2])
+        mia.press("See all")
+        mia.press(COMPETENCIES[0])
         for number, text in enumerate(COMPETENCIES[:2], 1):
             mia.sees(f"Competency {number} of {len(COMPETENCIES)}", text)
             mia.choose("Listening to babies")

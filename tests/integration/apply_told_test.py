@@ -318,11 +318,11 @@ def from_the_last_rating_to_the_registry(house, ada, robin, raters):
     robin.post(ada.staff_url + "/do/vet", item="2", vetted="yes")
     for address, rater in zip(raters, application(1, "portal").raters):
         answer_form(house.link_of(address), rater)
-    assert "a teacher" in house.letter(ada.email, "is waiting for you"), "the last rating is in, and one role is still open"
+    assert "a teacher" in house.letter(ada.email, "last rating has arrived"), "the last rating is in, and one role is still open"
     ada.name_rater("Tam Testname", "tam@work.example", "RATER_TEACHER")
     sees(ada.get(ada.url), "With your raters")
     answer_form(house.link_of("tam@work.example"), application(1, "portal").raters[0])
-    assert ada.url in house.letter(ada.email, "ready to submit")
+    assert ada.url in house.letter(ada.email, "to submit it")
     every_page(ada)
     sees(ada.get(ada.url + "/check").submit("Submit my application"), "Your application is submitted")
     sees(ada.add("training", title="Late"), "nothing was saved")

@@ -174,7 +174,7 @@ def an_advisor_learns_nothing_of_ratings(house, robin, ada):
     texts = []
     for case in rated, bare:
         assign(robin, case, advisor=ada.account)
-        texts.append(sees(ada.get(f"/staff/{MASS}/advising/{case.id}")).text.replace(f"Rater {case.number}-", ""))
+        texts.append(sees(ada.get(f"/staff/{MASS}/advising/{case.id}")).text.replace(f"Rater {case.number}-", "").replace(case.email, ""))
     assert texts[0] == texts[1], texts
     house.office.tell(*rated.submission())
     sees(ada.get(f"/staff/{MASS}/advising/{rated.id}"), "not with you now", status=404)

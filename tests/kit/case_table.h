@@ -3,7 +3,7 @@
 #ifndef CASE_TABLE_H
 #define CASE_TABLE_H
 
-enum { CASE_COLUMNS = 4, CASE_COLUMN_MAX = 900, CASES_MAX = 1000 };
+enum { CASE_COLUMNS = 4, CASE_COLUMN_MAX = 900, CASES_MAX = 2000 };
 
 struct case_row {
     int line;

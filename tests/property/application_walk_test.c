@@ -202,8 +202,10 @@ static void assert_step(const struct application_script *script,
     bool lacks_transfer = after->registration.transfer_from[0] &&
                           (has_outcome(&script->effects, INTAKE_OUTCOME_EVENT_REFUSED) ||
                            before->span_count != after->span_count);
-    bool is_about_someone = strcmp(before->advisor, after->advisor) != 0 ||
-                            has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
+    /* A new advisor and the applicant each get a letter. */
+    int is_about_someone = strcmp(before->advisor, after->advisor) != 0
+                               ? 2
+                               : has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
         mails == 0 || corrected || before->owes_welcome != after->owes_welcome ||
             before->told_bar != after->told_bar ||

@@ -425,9 +425,11 @@ static unsigned check_list(const struct style *style, const struct line *lines, 
             bool is_ready = !row->questions && !row->is_left_out;
             taken += is_ready;
             bool waits = line->has_note && !is_answered;
+            /* No answer for a whole column covers a note that may be about being listed. */
+            bool may_wait = waits || (row->listing_question && line->has_note);
             if (is_ready ? (waits && !is_assumed(&list, row->number)) ||
                                !is_right(row, line, style->kind, place)
-                         : !line->is_void && (row->is_left_out || !(line->is_unclear || waits)))
+                         : !line->is_void && (row->is_left_out || !(line->is_unclear || may_wait)))
                 ck_abort_msg("row %u, %s, is %s %s\n%s", line->number, row->name,
                              is_ready ? "wrong" : "not ready", row->why, file->str);
         }

@@ -839,7 +839,7 @@ START_TEST(the_letter_that_all_is_there_names_the_first_day_to_submit)
     again("A: register FA One p1 2026-03-01; member; A: ethics; A: agreement; A: training; A: "
           "rater; S: vet; known; S: fee; +11; tick; report");
     const struct application_effect *last = &script.effects.list[script.effects.count - 1];
-    ck_assert_int_eq(last->mail, APPLICATION_MAIL_READY);
+    ck_assert_int_eq(last->mail, APPLICATION_MAIL_RATED);
     ck_assert_int_eq(last->day, script.state.registration.on + 10);
 }
 END_TEST

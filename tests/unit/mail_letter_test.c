@@ -83,8 +83,8 @@ static char *message_of(const struct effect *effect, const char *keys, const cha
     else
         courier.templates = shipped;
     struct mail_look look;
-    struct mail_letter letter = {"e",   effect, "a@mail.example", recipient, "", NULL, &look, NULL,
-                                 false, news};
+    struct mail_letter letter = {
+        "e", effect, "a@mail.example", recipient, "", NULL, &look, NULL, false, news, NULL};
     mail_look_standard(&courier, &effect->mail, &look);
     look.branding.has_own_pages = has_own_pages;
     ck_assert(mail_letter_write(&courier, &letter, &message));

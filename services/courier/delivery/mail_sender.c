@@ -365,6 +365,7 @@ static bool send_one(struct mail_sender *sender, struct job *job, const struct w
                                  .address = address,
                                  .name = to->name,
                                  .about_name = about->name,
+                                 .about_email = about->email,
                                  .news = job->news};
     if (!write_letter(job, letter, &message))
         return false;

@@ -288,6 +288,9 @@ static void write_values(const struct courier *courier, const struct mail_letter
                    letter->is_preview || letter->effect->mail.about_person[0]
                        ? name_or(letter->about_name, "")
                        : "");
+    /* Only these letters may show the address, whatever an association's own wording asks for. */
+    if (effect_value(mail, "shares-address") && letter->about_email)
+        wf_buffer_text(&out[VALUE_ABOUT_EMAIL], letter->about_email);
     if (letter->is_preview)
         wf_buffer_text(&out[VALUE_LINK], wf_in(look->locale, TEXT_PERSONAL_LINK));
     else if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_SIGN_IN)

@@ -16,6 +16,7 @@ struct mail_letter {
     const char *words; /* the argument "sealed-words", opened; or NULL */
     bool is_preview;   /* personal links are stand-ins */
     struct news_verdict news;
+    const char *about_email; /* or NULL */
 };
 
 enum mail_value {

@@ -192,6 +192,7 @@ static void show(const struct courier *courier, const Endorse__V1__LetterPreview
         add_samples(look.standard, effect);
         letter.name = sample_of("", "name", "");
         letter.about_name = sample_of("", "about_name", "");
+        letter.about_email = sample_of("", "about-email", "");
     }
     struct mail_filled *filled = mail_letter_fill(courier, &letter);
     pack_letter(courier, &look, filled, wf_buffer_string(&problem), reply);

@@ -207,7 +207,7 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
     verdict->is_dropped |=
         came_after(facts, WF_FACT_CLOSED, written) && news_needs_application(mail);
     verdict->is_dropped |= came_after(facts, WF_FACT_ADVISOR, written) &&
-                           g_str_has_prefix(mail->template_name, "advisor-");
+                           strstr(mail->template_name, "advisor") != NULL;
     verdict->is_dropped |= came_after(facts, WF_FACT_RETURNED, written) &&
                            strcmp(mail->template_name, "standing-transferred") == 0;
     remove_gone(facts, written, mail, verdict);

@@ -97,8 +97,11 @@ bool apply_open_draft(struct page *page, struct visit *visit);
 /* Asks for a part of it, and takes the arguments.  NULL: not yet. */
 json_t *apply_part(struct visit *visit, json_t *arguments);
 json_t *apply_requirement(const struct visit *visit, const char *code);
-/* Adds "missing", and the "topic" and "notice" of the message to the coordinator, for one section of the task list. */
+/* Adds "missing", the "topic" and "notice" of the message to the coordinator, and the next task, for one section of the
+ * task list. */
 void apply_add_section(struct visit *visit, const char *name);
+/* "" if the task list has no such section. */
+const char *apply_section_title(const struct visit *visit, const char *name);
 /* Adds "tasks" and "others". */
 void apply_add_tasks(struct visit *visit);
 
@@ -115,6 +118,8 @@ struct apply_kind {
 /* Any other name means training, since hours for a renewal name no kind. */
 const struct apply_kind *apply_kind_named(const char *name);
 #define apply_message_of(entry) (apply_kind_named(wf_text_in(entry, "kind_of_entry"))->message)
+/* The data of the event that would add the entry as it is now, as a new object. */
+json_t *apply_entry_data(const json_t *entry);
 /* For {{>apply_list.html}}: a new {kept, count, total} of those entries that are not removed, in order of date. */
 json_t *apply_list(const struct visit *visit, const json_t *entries);
 void apply_add_raters(struct visit *visit);

@@ -1,11 +1,12 @@
-/* Competencies from their own side: the applicant takes one at a time, and checks the entries that show it.
+/* Competencies from their own side: the applicant takes one area or one competency at a time, and checks the entries that show it.
  * See SPEC-applicants.md, "Competencies". */
 #include "apply_trainings.h"
 #include "wf_competencies.h"
 #include "wf_locale.h"
-#include "wf_path.h"
 
 #include "apply_texts.def"
+
+enum { UNPICKED_MAX = 5 }; /* entries; with so few, picking them first would only add a page */
 
 json_t *apply_add_competencies(struct visit *visit, bool is_counted)
 {
@@ -45,57 +46,74 @@ static bool can_change(const json_t *entry)
 
 /* ---- saving ---- */
 
-/* Sends the entry as it is now, with one competency more or less.  Without "replaces", intake refuses figures that have
- * changed meanwhile, and keeps a degree's transcript official.  Only the removal of an entry's last detail needs that flag. */
-static bool toggle(struct visit *visit, const json_t *entry, const char *code)
+/* Sends the entry as it is now, with other competencies.  Without "replaces", intake refuses figures that have changed
+ * meanwhile, and keeps a degree's transcript official.  Only the removal of an entry's last detail needs that flag. */
+static bool send_codes(struct visit *visit, const json_t *entry, json_t *codes)
 {
-    enum wf_message message = apply_message_of(entry);
-    const ProtobufCMessageDescriptor *type = wf_message_row(message)->descriptor;
-    const json_t *had = json_object_get(entry, "competencies");
-    json_t *data = json_object(), *codes = json_pack("[s*]", covers(entry, code) ? NULL : code);
-    char name[WF_JSON_NAME_MAX];
-    for (unsigned i = 0; i < type->n_fields; i++) {
-        wf_json_name(type->fields[i].name, name);
-        wf_put(data, name, json_incref(json_object_get(entry, name)));
-    }
-    FOR_EACH_IN (other, had) {
-        if (strcmp(json_string_value(other), code) != 0)
-            wf_append(codes, json_incref(other));
-    }
+    json_t *data = apply_entry_data(entry);
     wf_put_flag(data, "replaces", json_array_size(codes) == 0 && !wf_text_in(entry, "title")[0]);
-    wf_put(data, "competencies", codes);
+    wf_put(data, "competencies", json_incref(codes));
     /* The number comes from the ID, since the entry may have another place in the list when the form is sent again. */
-    return apply_act(visit, (struct page_call){.message = message,
+    return apply_act(visit, (struct page_call){.message = apply_message_of(entry),
                                                .data = data,
                                                .number = g_str_hash(wf_text_in(entry, "entryId"))});
 }
 
-/* The form lists in "was" the boxes that were checked when it was drawn.  Only a box that the applicant has changed since is
- * saved, so an older tab undoes nothing.  Returns false unless all of them are saved. */
-static bool save(struct visit *visit, const json_t *entries, const char *code)
+/* The form's list `name` for one competency.  Those of an area's page end in the competency's code. */
+static const json_t *boxes_of(struct page *page, const char *name, const json_t *item)
 {
-    const json_t *was = page_fields(visit->page, "was"), *is = page_fields(visit->page, "entry");
+    return page_fields(page, page_field(page, "area")[0]
+                                 ? page_format(page, "%s-%s", name, wf_text_in(item, "code"))
+                                 : name);
+}
+
+/* The form lists in "was" the boxes that were checked when it was drawn.  Only a box that the applicant has changed since is
+ * saved, so an older tab undoes nothing. */
+static json_t *codes_wanted(struct page *page, const json_t *entry, const json_t *items)
+{
+    const char *id = wf_text_in(entry, "entryId");
+    const json_t *had = json_object_get(entry, "competencies");
+    json_auto_t *changed = THOSE_IN(item, items,
+                                    wf_list_has(boxes_of(page, "entry", item), id) !=
+                                            wf_list_has(boxes_of(page, "was", item), id) &&
+                                        wf_list_has(boxes_of(page, "entry", item), id) !=
+                                            covers(entry, wf_text_in(item, "code")));
+    if (json_array_size(changed) == 0)
+        return NULL;
+    json_t *codes = THOSE_IN(code, had, !wf_list_find(changed, "code", json_string_value(code)));
+    FOR_EACH_IN (item, changed) {
+        if (!covers(entry, wf_text_in(item, "code")))
+            (void)json_array_append(codes, json_object_get(item, "code"));
+    }
+    return codes;
+}
+
+/* False unless all changes are saved. */
+static bool save(struct visit *visit, const json_t *entries, const json_t *items)
+{
     bool is_saved = true;
     FOR_EACH_IN (entry, entries) {
-        const char *id = wf_text_in(entry, "entryId");
-        bool is_wanted = wf_list_has(is, id);
-        if (can_change(entry) && is_wanted != wf_list_has(was, id) &&
-            is_wanted != covers(entry, code))
-            is_saved &= toggle(visit, entry, code);
+        json_auto_t *codes = can_change(entry) ? codes_wanted(visit->page, entry, items) : NULL;
+        is_saved &= !codes || send_codes(visit, entry, codes);
     }
     return is_saved;
 }
 
-static void go_on(struct visit *visit, const json_t *entries, const json_t *next)
+/* Saves the form, and leads to the "item" or "area" `next`, or with "" to the task list. */
+static void save_and_go_on(struct visit *visit, const json_t *entries, const json_t *items,
+                           const char *kind, const char *next)
 {
-    const json_t *checked = page_fields(visit->page, "entry");
-    const char *sentence = next ? NULL : TEXT_COMPETENCIES_SAVED;
-    if (ANY_IN(id, checked, !can_change(wf_list_find(entries, "entryId", json_string_value(id)))))
-        sentence = TEXT_CHECKED_IS_REMOVED;
-    apply_done(visit,
-               next ? page_format(visit->page, "/competencies?item=%s", wf_text_in(next, "code"))
-                    : "",
-               sentence);
+    const char *sentence = next[0] ? NULL : TEXT_COMPETENCIES_SAVED;
+    FOR_EACH_IN (item, items) {
+        const json_t *checked = boxes_of(visit->page, "entry", item);
+        if (ANY_IN(id, checked,
+                   !can_change(wf_list_find(entries, "entryId", json_string_value(id)))))
+            sentence = TEXT_CHECKED_IS_REMOVED;
+    }
+    if (save(visit, entries, items))
+        apply_done(visit,
+                   next[0] ? page_format(visit->page, "/competencies?%s=%s", kind, next) : "",
+                   sentence);
 }
 
 /* ---- showing ---- */
@@ -162,8 +180,9 @@ static void serve_one(struct visit *visit, const json_t *entries, json_t *items,
     if (!page->web.is_post) {
         wf_put(page->web.fields, "entry", covering(entries, code, "entryId"));
         wf_put(page->web.fields, "was", covering(entries, code, "entryId"));
-    } else if (save(visit, entries, code)) {
-        go_on(visit, entries, json_array_get(items, place + 1));
+    } else {
+        save_and_go_on(visit, entries, page_keep(page, json_pack("[O]", item)), "item",
+                       wf_text_in(json_array_get(items, place + 1), "code"));
     }
     wf_put_flag(item, "is_here", true);
     wf_put(model, "track", json_incref(items));
@@ -180,7 +199,65 @@ static void serve_one(struct visit *visit, const json_t *entries, json_t *items,
                         {"total", wf_number(wf_number_in(model, "total"))}));
 }
 
-/* Without an item, or once the application is submitted, the page lists all competencies. */
+static bool covers_any(const json_t *entry, const json_t *items)
+{
+    return ANY_IN(item, items, covers(entry, wf_text_in(item, "code")));
+}
+
+/* Each competency of the area gets a box for each entry that is picked, or that already names one of them. */
+static void add_picked(struct visit *visit, const json_t *entries, const json_t *items,
+                       bool takes_all)
+{
+    struct page *page = visit->page;
+    json_t *picked = THOSE_IN(
+        one, entries,
+        can_change(one) && (takes_all || covers_any(one, items) ||
+                            wf_list_has(page_fields(page, "pick"), wf_text_in(one, "entryId"))));
+    FOR_EACH_IN (item, items) {
+        const char *code = wf_text_in(item, "code");
+        if (!page_field(page, "save")[0]) {
+            wf_put(page->web.fields, page_format(page, "entry-%s", code),
+                   covering(entries, code, "entryId"));
+            wf_put(page->web.fields, page_format(page, "was-%s", code),
+                   covering(entries, code, "entryId"));
+        }
+        wf_put(item, "was", json_copy((json_t *)boxes_of(page, "was", item)));
+    }
+    wf_put(visit->model, "picked", picked);
+}
+
+/* An area takes two steps: picking the entries that bear on it, which saves nothing, and checking its competencies. */
+static void serve_area(struct visit *visit, const json_t *entries, const json_t *areas,
+                       size_t place)
+{
+    struct page *page = visit->page;
+    json_t *model = visit->model, *area = json_array_get(areas, place),
+           *items = json_object_get(area, "items");
+    const char *next = wf_text_in(json_array_get(areas, place + 1), "area");
+    bool are_few = SUM_IN(one, entries, can_change(one)) <= UNPICKED_MAX;
+    if (page->web.is_post && page_field(page, "save")[0])
+        save_and_go_on(visit, entries, items, "area", next);
+    wf_put(model, "groups", groups_of(visit, entries));
+    if (page->web.is_post || are_few) {
+        add_picked(visit, entries, items, are_few);
+    } else {
+        json_t *picks = json_array();
+        FOR_EACH_IN (one, entries) {
+            if (covers_any(one, items))
+                (void)json_array_append(picks, json_object_get(one, "entryId"));
+        }
+        wf_put(page->web.fields, "pick", picks);
+    }
+    wf_put_flag(model, "is_picking", !page->web.is_post && !are_few);
+    wf_put_flag(model, "can_pick", !are_few);
+    wf_put(model, "this_area", json_incref(area));
+    wf_put_text(model, "next_area", next);
+    wf_put_number(model, "place", (int64_t)place + 1);
+    wf_put_number(model, "area_count", (int64_t)json_array_size(areas));
+    apply_show(visit, "apply_area.html", wf_text_in(area, "area_title"));
+}
+
+/* Without an area or an item, or once the application is submitted, the page lists all competencies. */
 void apply_competencies(struct page *page)
 {
     struct visit visit;
@@ -191,6 +268,13 @@ void apply_competencies(struct page *page)
     if (!entries)
         return;
     apply_add_section(&visit, "competencies");
+    const json_t *areas = json_object_get(visit.model, "areas");
+    for (size_t i = 0; wf_flag_in(visit.model, "can_edit") && i < json_array_size(areas); i++) {
+        if (strcmp(wf_text_in(json_array_get(areas, i), "area"), page_field(page, "area")) == 0) {
+            serve_area(&visit, entries, areas, i);
+            return;
+        }
+    }
     for (size_t i = 0; i < json_array_size(items); i++) {
         const char *code = wf_text_in(json_array_get(items, i), "code");
         if (wf_flag_in(visit.model, "can_edit") && strcmp(code, page_field(page, "item")) == 0) {

@@ -3,6 +3,7 @@
 #include "import_typed.h"
 #include "wf_hours.h"
 #include "wf_locale.h"
+#include "wf_path.h"
 #include "wf_sealed_text.h"
 
 #include "wf_slice.h"
@@ -66,6 +67,18 @@ const struct apply_kind *apply_kind_named(const char *name)
             return &kinds[i];
     }
     return &kinds[2];
+}
+
+json_t *apply_entry_data(const json_t *entry)
+{
+    const ProtobufCMessageDescriptor *type = wf_message_row(apply_message_of(entry))->descriptor;
+    json_t *data = json_object();
+    char name[WF_JSON_NAME_MAX];
+    for (unsigned i = 0; i < type->n_fields; i++) {
+        wf_json_name(type->fields[i].name, name);
+        wf_put(data, name, json_incref(json_object_get(entry, name)));
+    }
+    return data;
 }
 
 /* ---- saving ---- */
@@ -308,6 +321,9 @@ void apply_entries(struct page *page)
         apply_done(&visit, list_of(&visit, kind), stays ? TEXT_COPY_STAYS : TEXT_ENTRY_REMOVED);
     (void)apply_add_known(&visit, all);
     wf_put(visit.model, "list", apply_list(&visit, all));
+    wf_put_text(visit.model, "period_hours",
+                apply_hours_words(
+                    &visit, wf_number_in(json_object_get(visit.model, "period"), "hundredths")));
     wf_put_flag(visit.model, "has_entries", ANY_IN(one, all, !wf_flag_in(one, "dropped")));
     wf_put(visit.model, "removed", THOSE_IN(one, all, wf_flag_in(one, "dropped")));
     apply_show(&visit, "apply_entries.html", wf_text_in(visit.model, "heading"));
@@ -373,6 +389,9 @@ void apply_entry(struct page *page)
                     kind->message == WF_MESSAGE_RSC_ADDED);
     wf_put_flag(visit.model, "has_transcript",
                 wf_flag_in(old, "official") || wf_flag_in(old, "unofficial"));
+    wf_put_flag(visit.model, "needs_transcript",
+                !old && kind->message == WF_MESSAGE_EDUCATION_ADDED &&
+                    apply_requirement(&visit, "transcripts"));
     wf_put_flag(visit.model, "has_official", wf_flag_in(old, "official"));
     wf_put_flag(visit.model, "detailsLost", wf_flag_in(old, "detailsLost"));
     wf_put_flag(visit.model, "restores", wf_flag_in(old, "dropped"));

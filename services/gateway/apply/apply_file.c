@@ -143,6 +143,39 @@ static void add_notice(struct visit *visit, const struct section *section, json_
     wf_put(row, "comment", comment ? json_incref(comment) : json_false());
 }
 
+static const char *url_of(const struct visit *visit, const struct section *section)
+{
+    return section->path ? page_format(visit->page, "%s%s", visit->url, section->path)
+                         : page_format(visit->page, "%s/details", visit->home);
+}
+
+/* The next task is the next section that waits for the applicant.  Competencies are never required, so they are offered
+ * only on the way down the list. */
+static void add_next(struct visit *visit, size_t here)
+{
+    const char *url = page_format(visit->page, "%s/check", visit->url), *title = TEXT_TASK_SUBMIT;
+    for (size_t steps = G_N_ELEMENTS(sections) - 1; steps > 0; steps--) {
+        const struct section *one = &sections[(here + steps) % G_N_ELEMENTS(sections)];
+        json_auto_t *row = json_object();
+        (void)add_missing(visit, one, row);
+        add_notice(visit, one, row);
+        if ((wf_flag_in(row, "lacks") && !wf_flag_in(row, "is_reported")) ||
+            (strcmp(one->name, "competencies") == 0 && one > &sections[here]))
+            url = url_of(visit, one), title = one->title;
+    }
+    wf_put_text(visit->model, "next_url", url);
+    wf_put_text(visit->model, "next_title", apply_in(visit, title));
+}
+
+const char *apply_section_title(const struct visit *visit, const char *name)
+{
+    for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+        if (strcmp(sections[i].name, name) == 0)
+            return apply_in(visit, sections[i].title);
+    }
+    return "";
+}
+
 void apply_add_section(struct visit *visit, const char *name)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
@@ -151,6 +184,9 @@ void apply_add_section(struct visit *visit, const char *name)
         wf_put_flag(visit->model, "is_asked", add_missing(visit, &sections[i], visit->model) > 0);
         add_notice(visit, &sections[i], visit->model);
         wf_put_text(visit->model, "heading", apply_in(visit, sections[i].title));
+        wf_put_text(visit->model, "section", name);
+        if (wf_flag_in(visit->model, "can_edit"))
+            add_next(visit, i);
     }
 }
 
@@ -159,6 +195,7 @@ static void add_status(struct visit *visit, size_t asking, json_t *row)
     const json_t *notice = json_object_get(row, "notice");
     const char *words = TEXT_TO_DO, *tone = "todo";
     if ((json_is_object(notice) && !wf_flag_in(notice, "answered")) ||
+        wf_flag_in(row, "awaits_consent") ||
         (wf_flag_in(row, "is_checking") && !wf_flag_in(row, "lacks") && !wf_flag_in(row, "awaits")))
         words = TEXT_WITH_COORDINATOR, tone = "waits";
     else if (!wf_flag_in(row, "lacks") && wf_flag_in(row, "awaits"))
@@ -182,13 +219,12 @@ static void add_coverage(struct visit *visit, json_t *row)
     wf_put_flag(row, "explains", gap);
     if (gap && !json_is_object(json_object_get(row, "comment")))
         wf_put_text(row, "href",
-                    page_format(visit->page, "%s/competencies?item=%s", visit->url,
-                                wf_text_in(gap, "code")));
+                    page_format(visit->page, "%s/competencies?area=%s", visit->url,
+                                wf_text_in(gap, "area")));
 }
 
 void apply_add_tasks(struct visit *visit)
 {
-    struct page *page = visit->page;
     json_t *tasks = json_array(), *others = json_object();
     apply_add_raters(visit);
     if (wf_flag_in(visit->model, "can_edit"))
@@ -199,11 +235,12 @@ void apply_add_tasks(struct visit *visit)
         if (!asking && !wf_flag_in(row, "lacks") && !one->is_always_shown)
             continue;
         add_notice(visit, one, row);
+        wf_put_flag(row, "awaits_consent",
+                    strcmp(one->name, "education") == 0 &&
+                        wf_flag_in(visit->model, "needs_consent"));
         add_status(visit, asking, row);
         wf_put_text(row, "title", apply_in(visit, one->title));
-        wf_put_text(row, "href",
-                    one->path ? page_format(page, "%s%s", visit->url, one->path)
-                              : page_format(page, "%s/details", visit->home));
+        wf_put_text(row, "href", url_of(visit, one));
         wf_put_number(row, "count",
                       wf_number_in(json_object_get(visit->model, "entered"), one->name));
         /* Of several transcripts, the applicant may have reported only one. */

@@ -241,8 +241,7 @@ static json_t *chosen_of(struct page *page, const json_t *offers)
     return page_keep(page, chosen);
 }
 
-/* A copy has only what the person said.  What staff confirmed of a supervisor is on that supervisor's record, and a
- * transcript stays with its application. */
+/* A copy has only what the person said.  What staff confirmed of a supervisor is on that supervisor's record. */
 static struct page_call copy_of(struct visit *visit, const json_t *entry, bool is_for_renewal)
 {
     static const char for_both[] = "topic title presenter format description competencies";
@@ -364,13 +363,24 @@ static void convert_codes(struct visit *visit, json_t *entry)
     wf_put(entry, "competencies", codes);
 }
 
+/* Intake checks that the other application has the official transcript of this degree. */
+static bool reuse_transcript(struct visit *visit, const json_t *degree, struct page_call call)
+{
+    call.message = WF_MESSAGE_TRANSCRIPT_RECEIVED;
+    call.data = json_pack("{s:s s:b s:s}", "entryId", wf_text_in(degree, "id"), "official", true,
+                          "confirmedIn", wf_text_in(degree, "source"));
+    return page_act(visit->page, &call)->is_ok;
+}
+
 /* Returns the sentence for the next page. */
 static const char *copy(struct visit *visit, const json_t *chosen, bool is_for_renewal)
 {
     bool is_saved = true;
     FOR_EACH_IN (entry, chosen) {
         struct page_call call = copy_of(visit, entry, is_for_renewal);
-        is_saved &= page_act(visit->page, &call)->is_ok;
+        bool is_copied = page_act(visit->page, &call)->is_ok;
+        is_saved &=
+            is_copied && (!wf_flag_in(entry, "official") || reuse_transcript(visit, entry, call));
     }
     if (json_array_size(chosen) == 0)
         return TEXT_NOTHING_NEW;

@@ -176,6 +176,9 @@ static bool name_rater(struct visit *visit, const json_t *replaced)
     const char *id = known[0] ? known : apply_id_for(visit, name, email);
     json_auto_t *data = json_pack("{s:s s:s s:s s:s}", replaced ? "newRaterId" : "raterId", id,
                                   "role", role, "typedName", name, "typedEmail", email);
+    const char *language = page_field(page, "language");
+    if (strcmp(language, "en") == 0 || strcmp(language, "es") == 0)
+        wf_put_text(data, "language", language);
     struct page_call call = {.message =
                                  replaced ? WF_MESSAGE_RATER_REPLACED : WF_MESSAGE_RATER_NAMED,
                              .data = json_copy(data),
@@ -222,6 +225,7 @@ void apply_rater(struct page *page)
         apply_fill(page, "name", wf_text_in(replaced, "rater"));
         apply_fill(page, "email", wf_text_in(replaced, "address"));
         apply_fill(page, "role", wf_text_in(replaced, "role"));
+        apply_fill(page, "language", wf_text_in(replaced, "language"));
         apply_fill(page, "waived", wf_flag_in(replaced, "waived") ? "yes" : "no");
     }
     wf_put_text(visit.model, "replaced", is_erased ? "" : wf_text_in(replaced, "rater"));

@@ -7,6 +7,7 @@
 #include "intake.h"
 #include "person_belonging_core.h"
 #include "person_codec.h"
+#include "person_directory.h"
 #include "person_seal.h"
 #include "portal_admit.h"
 #include "wf_applicant.h"
@@ -68,7 +69,8 @@ static bool is_a_report(enum wf_message message)
 static bool is_of_application(enum wf_message message)
 {
     return naming[message] || portal_vendor_sends(message) ||
-           message == WF_MESSAGE_APPLICATION_CATEGORY_CHANGED;
+           message == WF_MESSAGE_APPLICATION_CATEGORY_CHANGED ||
+           message == WF_MESSAGE_TRANSCRIPT_RECEIVED;
 }
 
 static bool is_wanted(enum wf_message message)
@@ -149,6 +151,51 @@ void person_check_grant(const struct person_state *person, const char *id,
     *has_moved |= has_left && is_active_elsewhere;
 }
 
+static bool is_same_degree(const struct application_entry *one,
+                           const struct application_entry *other)
+{
+    return one->kind == ENTRY_EDUCATION && other->kind == ENTRY_EDUCATION && !one->withdrawn &&
+           !other->withdrawn && one->level == other->level && one->until == other->until &&
+           strcmp(one->slug, other->slug) == 0;
+}
+
+static bool has_official(const struct application_state *file,
+                         const struct application_entry *degree)
+{
+    bool has = false;
+    for (int32_t i = 0; i < file->entry_count; i++) {
+        const struct application_entry *own = &file->entries[i];
+        has |= is_same_degree(own, degree) &&
+               ANY(one, transcripts, file, one->official && strcmp(one->entry, own->id) == 0);
+    }
+    return has;
+}
+
+/* Whether this association has confirmed the transcript of this person's degree in the application that the event names.
+ * The school is sealed, so the gateway names one only for a degree that it has just copied whole. */
+static int check_transcript(struct checking *checking, struct wf_error *error)
+{
+    const Endorse__V1__TranscriptReceived *sent = (const void *)checking->message;
+    struct intake *intake = checking->intake;
+    if (!sent->confirmed_in[0])
+        return 0;
+    g_autofree struct application_state *file = g_malloc(sizeof *file),
+                                        *other = g_malloc(sizeof *other);
+    if (person_check_record(intake, &application_machine, checking->meta->self.id, file, error) ||
+        person_check_record(intake, &application_machine, sent->confirmed_in, other, error) ||
+        person_directory_refresh(intake, error))
+        return -1;
+    if (other->is_mistaken ||
+        strcmp(file->registration.association, other->registration.association) != 0 ||
+        strcmp(person_directory_continued(intake, file->registration.person),
+               person_directory_continued(intake, other->registration.person)) != 0)
+        return 0;
+    for (int32_t i = 0; i < file->entry_count; i++)
+        checking->found.is_confirmed |= strcmp(file->entries[i].id, sent->entry_id) == 0 &&
+                                        has_official(other, &file->entries[i]);
+    return 0;
+}
+
 static int check_application(struct checking *checking, struct wf_error *error)
 {
     const struct wf_event_meta *meta = checking->meta;
@@ -157,6 +204,8 @@ static int check_application(struct checking *checking, struct wf_error *error)
     const struct portal_card *card =
         portal_cards_of_actor(portal_cards_as_read(checking->intake), meta->actor);
     checking->found.is_vendor = card && card->vendor_count;
+    if (meta->message == WF_MESSAGE_TRANSCRIPT_RECEIVED)
+        return check_transcript(checking, error);
     if (!member && meta->message != WF_MESSAGE_APPLICATION_CATEGORY_CHANGED)
         return 0;
     const char *id = member ? wf_named_text(checking->message, member) : "";

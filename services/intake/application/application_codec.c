@@ -101,6 +101,10 @@ static const struct record_member head[] = {
     RECORD(115, TEXT, application_state, continues_as),
     RECORD(116, INT, application_state, grant.held_since),
     RECORD(165, BOOL, application_state, grant.is_unlisted),
+    RECORD(166, LONG, application_state, noticed_at[NOTICE_FOR_ADVISOR]),
+    RECORD(167, LONG, application_state, noticed_at[NOTICE_FOR_COORDINATOR]),
+    RECORD(168, LONG, application_state, advisor_asked_at),
+    RECORD(169, INT, application_state, message_count),
     RECORD(117, INT, application_state, grant.held_until),
     RECORD(118, BOOL, application_state, takes_later_checks),
     RECORD(119, LONG, application_state, registered_at),
@@ -266,6 +270,7 @@ static const struct record_member rater[] = {
     RECORD(28, BOOL, application_rater, is_told),
     RECORD(29, BOOL, application_rater, had_bounced),
     RECORD(30, BOOL, application_rater, is_checked),
+    RECORD(31, TEXT, application_rater, language),
 };
 #define REASONS(ROW, first, object, path)                                                          \
     ROW(first, TEXT, object, path[0]), ROW(first + 1, TEXT, object, path[1]),                      \

@@ -99,7 +99,10 @@ enum application_topic { /* of a notice, and the section of a requirement */
                          NOTICE_SUPERVISION,
                          NOTICE_RATERS,
                          NOTICE_EXAM,
-                         NOTICE_ANSWER, /* waits for no one, so it is only logged */
+                         NOTICE_ANSWER,      /* waits for no one, so it is only logged */
+                         NOTICE_FOR_ADVISOR, /* these two are questions, and say who reads them */
+                         NOTICE_FOR_COORDINATOR,
+                         NOTICE_TOPICS
 };
 /* The things that staff confirm have these places: each topic, then each rater, then each entry. */
 enum { THING_RATERS = NOTICE_EXAM, THING_ENTRIES = THING_RATERS + APPLICATION_RATERS };
@@ -291,6 +294,7 @@ struct application_rater {
     int32_t repeats;   /* enum application_repeat */
     int32_t reminders; /* that the applicant has sent */
     wf_time reminded_at;
+    char language[3]; /* that the applicant chose for them; empty: none */
 };
 /* A waiver or vetting that arrived before its rater was named. */
 struct application_foretold {
@@ -444,6 +448,8 @@ union application_content {
     struct application_notice {
         int32_t topic; /* enum application_topic */
         bool ends;
+        char section[APPLICATION_CODE + 1]; /* of a question */
+        char advisor[WF_ID_MAX + 1];        /* who answers it, unless a coordinator does */
     } notice;
     struct application_submission submission;
     struct application_correction correction;
@@ -530,6 +536,7 @@ struct application_event {
     bool is_second;                      /* it reopens an application beside another that is open */
     bool grant_has_moved, grant_is_superseded; /* why a correction cannot revoke the grant */
     bool is_by_vendor;      /* sent by a testing vendor, which may act for any portal */
+    bool is_confirmed;      /* a transcript is official in the application that it names */
     bool has_findings;      /* intake has looked up the records that it concerns */
     int32_t mistaken_count; /* PERSON_FACTS: who means someone else by the person's ID */
     char mistaken[APPLICATION_MISTAKEN][WF_ID_MAX + 1];
@@ -637,8 +644,9 @@ struct application_state {
     bool takes_later_checks;             /* see application_is_exempt_from_later_checks() */
     wf_time registered_at, submitted_at; /* when they were entered; 0: not known */
     bool by_applicant;                   /* the applicant has worked on it on their own pages */
-    wf_time
-        noticed_at[NOTICE_ANSWER]; /* by topic: since when a notice waits for staff; 0: none does */
+    wf_time noticed_at[NOTICE_TOPICS]; /* by topic: since when it waits for the coordinator; or 0 */
+    wf_time advisor_asked_at;          /* since when a question waits for the advisor alone; or 0 */
+    int32_t message_count;             /* questions and their answers */
     struct application_left left;
     struct application_extension extension;
     char late_letter[WF_ID_MAX + 1];    /* an unsent letter that names a deadline, or "" */
@@ -764,6 +772,10 @@ enum application_mail_id {
     X(CHECKED, "application-checked")                                                              \
     X(RATER, "application-rater")                                                                  \
     X(ADVICE, "application-advice")                                                                \
+    X(RATED, "application-rated")                                                                  \
+    X(REPLIED, "application-replied")                                                              \
+    X(HAS_ADVISOR, "application-advisor")                                                          \
+    X(ADVISOR_QUESTION, "advisor-question")                                                        \
     X(ADVISOR_ASSIGNED, "advisor-assigned")                                                        \
     X(ADVISOR_UPDATE, "advisor-update")
 #define X(symbol, name) APPLICATION_MAIL_##symbol,

@@ -26,6 +26,7 @@ SAME(EDUCATION_LEVELS - 1, EDUCATION_LEVEL__EDUCATION_LICENCE);
 SAME(EDUCATION_LICENSE, EDUCATION_LEVEL__EDUCATION_LICENCE);
 SAME(NOTICE_FEES, NOTICE_TOPIC__NOTICE_FEES);
 SAME(NOTICE_ANSWER, NOTICE_TOPIC__NOTICE_ANSWER);
+SAME(NOTICE_FOR_COORDINATOR, NOTICE_TOPIC__NOTICE_FOR_COORDINATOR);
 SAME(TOPIC_DEI, TRAINING_TOPIC__TRAINING_DEI);
 SAME(TOPIC_GIVING_RSC, TRAINING_TOPIC__TRAINING_GIVING_RSC);
 SAME(RATER_ROLES - 1, RATER_ROLE__RATER_OTHER);
@@ -189,6 +190,7 @@ DECODING(rater_named, RaterNamed)
     event->typed_name = from->typed_name;
     event->typed_email = from->typed_email;
     PAYLOAD_FIELD(reader, is->rater.rater, rater_named, from, rater_id);
+    PAYLOAD_FIELD(reader, is->rater.language, rater_named, from, language);
     is->rater.role = (int32_t)from->role;
     is->rater.endorsed = from->endorsed;
     is->rater.endorsed_category = (int32_t)from->endorsed_category;
@@ -200,6 +202,7 @@ DECODING(rater_replaced, RaterReplaced)
     event->typed_email = from->typed_email;
     PAYLOAD_FIELD(reader, is->rater.rater, rater_replaced, from, rater_id);
     PAYLOAD_FIELD(reader, is->rater.new_rater, rater_replaced, from, new_rater_id);
+    PAYLOAD_FIELD(reader, is->rater.language, rater_replaced, from, language);
     is->rater.role = (int32_t)from->role;
     is->rater.endorsed = from->endorsed;
     is->rater.endorsed_category = (int32_t)from->endorsed_category;
@@ -227,8 +230,12 @@ DECODING(rater_reminded, RaterReminded)
 }
 DECODING(notice, NoticeGiven)
 {
-    (void)reader;
-    is->notice = (struct application_notice){(int32_t)from->topic, from->ends};
+    is->notice = (struct application_notice){.topic = (int32_t)from->topic, .ends = from->ends};
+    PAYLOAD_FIELD(reader, is->notice.section, notice_given, from, section);
+    /* Fees and ratings are no sections of the advisor's, whatever the sender chose. */
+    if (is->notice.topic == NOTICE_FOR_ADVISOR && from->section[0] &&
+        application_section_named(from->section) < 0)
+        is->notice.topic = NOTICE_FOR_COORDINATOR;
     event->note = from->note;
 }
 DECODING(waiver, WaiverChosen)
@@ -579,6 +586,7 @@ void application_decode_check(const ProtobufCMessage *payload, struct applicatio
         return;
     event->has_findings = true;
     event->is_by_vendor = found->is_vendor;
+    event->is_confirmed = found->is_confirmed;
     event->names_different = found->is_different;
     event->names_unrecognized = found->is_unrecognized;
     event->names_erased = found->is_erased;

@@ -134,6 +134,9 @@ wf_time application_first_notice(const struct application_state *state);
 
 /* The `index` of a reminder's effect if the draft is no longer complete. */
 enum { REMINDER_WAS_COMPLETE = 1 };
+enum {
+    CHECKED_CONSENT = 1 << 30
+}; /* in place of APPLICATION_NEWS: they may apply without a degree */
 /* The `index` of application-checked has five bits for each topic: one for each stand that a thing
  * has newly taken, and that of STAND_NONE if a thing counted before. */
 #define APPLICATION_NEWS(topic, stand) (1 << (5 * ((topic)-NOTICE_FEES) + (stand)-STAND_NONE))

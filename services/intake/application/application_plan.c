@@ -85,6 +85,7 @@ static void ask_rater(struct planning *planning, const struct application_rater 
     message.waived = rater->waived;
     message.may_change = awaits_submission(planning->after);
     message.not_before_ms = rater->ask_at;
+    message.language = (char *)rater->language;
     message.is_corrected = planning->after->is_recategorized;
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_RATING_REQUESTED, planning->id, &message.base);
 }

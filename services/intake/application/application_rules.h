@@ -284,4 +284,11 @@ bool application_lose_rater(struct application_work *work, const char *person);
 /* Asks the awaited raters anew, before the category changes.  Returns a refusal, or NONE. */
 enum application_reason_id application_ask_anew(struct application_work *work);
 
+/* ---- application_questions_core.c ---- */
+
+struct wf_verdict application_take_question(struct application_work *work);
+wf_time application_question_timer(const struct application_state *state);
+/* Gives the coordinator a question that the advisor has left for a week, or can no longer answer. */
+void application_pass_question_on(struct application_work *work);
+
 #endif

@@ -2,6 +2,7 @@
  * SPEC.md, "Views". */
 #include "read_view.h"
 
+#include "account.h"
 #include "application_details.h"
 #include "application_exam_plan.h"
 #include "application_outcomes.h"
@@ -13,7 +14,9 @@
 #include "wf_category_names.h"
 #include "wf_json.h"
 #include "wf_labels.h"
+#include "wf_list.h"
 #include "wf_material.h"
+#include "wf_people.h"
 #include "wf_personal.h"
 #include "wf_sector.h"
 #include "wf_staff.h"
@@ -23,6 +26,10 @@
 
 #include "read_texts.def"
 
+enum {
+    WAITING_BYTES = 8 * 1024,
+    MESSAGE_BYTES = 40 * 1024
+};                                                /* of questions in a notice, and in all */
 enum { ID_BYTES = 16000, LOG_BYTES = 96 * 1024 }; /* keep the fullest application within a frame */
 
 #define SHOWING struct application_showing
@@ -294,6 +301,68 @@ static json_t *advice_of(SHOWING *at)
 }
 
 /* Even a count of ratings can tell what a rater answered. */
+/* Reviewers and advisors are volunteers from the same profession, and money has no part in their work. */
+static bool hides_money(const SHOWING *at, const char *requirement)
+{
+    return at->audience & (TO_REVIEWER | TO_ADVISOR) && g_str_has_suffix(requirement, "-fee");
+}
+
+/* The applicant and their advisor see each other's name and address, as their letters have them. */
+static json_t *from_card(SHOWING *at, const char *person, bool is_email)
+{
+    struct wf_person_card card = {.association = at->state->registration.association};
+    (void)g_strlcpy(card.id, person, sizeof card.id);
+    at->has_failed = at->has_failed ||
+                     (person[0] && wf_people_read(wf_worker_store(at->intake->worker),
+                                                  at->intake->person_key, &card, 1, at->error));
+    const char *text = is_email ? card.email : card.name;
+    return text[0] ? json_string(text) : NULL;
+}
+
+static json_t *name_of_staff(SHOWING *at, const char *account)
+{
+    json_t *name = from_card(at, account, false);
+    return name ? name : json_string(TEXT_FORMER_STAFF);
+}
+
+static bool is_message(const SHOWING *at, const json_t *step)
+{
+    int64_t topic = wf_number_in(step, "topic");
+    return json_object_get(step, "note") &&
+           (topic == NOTICE_FOR_ADVISOR ||
+            (topic == NOTICE_FOR_COORDINATOR && at->audience != TO_ADVISOR));
+}
+
+static const json_t *last_message(const SHOWING *at)
+{
+    return FIRST_IN(step, at->log, is_message(at, step));
+}
+
+/* As many as fit a frame, oldest first. */
+static json_t *newest_messages(SHOWING *at, wf_show_f *view, bool *is_cut)
+{
+    json_t *list = json_array();
+    size_t bytes = 0;
+    for (size_t i = 0; i < json_array_size(at->log) && !*is_cut; i++) {
+        json_auto_t *message = view(at, (int32_t)i);
+        *is_cut = message && bytes > MESSAGE_BYTES;
+        if (message && !*is_cut) {
+            bytes += json_dumpb(message, NULL, 0, JSON_COMPACT);
+            (void)json_array_insert(list, 0, message);
+        }
+    }
+    return list;
+}
+
+static bool advisor_reads(SHOWING *at)
+{
+    if (!application_advisor_reads(at->state, at->state->advisor))
+        return false;
+    json_auto_t *team = account_team(at->intake, at->state->registration.association, STAFF_ADVISOR,
+                                     &(struct wf_error){0});
+    return wf_list_find(team, "person", at->state->advisor) != NULL;
+}
+
 static bool is_confidential(enum requirement_id id)
 {
     return requirement_row(id)->of == REQUIREMENT_OF_RATERS || id == REQUIREMENT_SANCTION ||
@@ -527,7 +596,6 @@ static const json_t *step_with(const SHOWING *at, const char *name, int64_t numb
 }
 #define newest_notice(at, topic) step_with(at, "topic", topic)
 
-/* What the applicant wrote in answer to the latest request. */
 /* The applicant's newest message on the topic, or NULL if a later notice, such as an uploaded
  * transcript, came without one. */
 static const json_t *current_notice(SHOWING *at, int32_t topic)
@@ -536,6 +604,25 @@ static const json_t *current_notice(SHOWING *at, int32_t topic)
     return wf_number_in(step, "at") < at->state->noticed_at[topic] - WF_SECOND ? NULL : step;
 }
 
+/* Of questions, all that wait. */
+static json_t *note_of(SHOWING *at, int32_t topic)
+{
+    g_autoptr(GString) all = g_string_new(
+        topic < NOTICE_ANSWER ? opened(at, wf_text_in(current_notice(at, topic), "note")) : "");
+    for (size_t i = 0;
+         topic > NOTICE_ANSWER && i < json_array_size(at->log) && all->len < WAITING_BYTES; i++) {
+        const json_t *step = json_array_get(at->log, i);
+        if (wf_number_in(step, "topic") != topic)
+            continue;
+        if (wf_flag_in(step, "ends"))
+            break;
+        g_string_prepend(all, all->len ? "\n\n" : "");
+        g_string_prepend(all, opened(at, wf_text_in(step, "note")));
+    }
+    return all->len ? json_string(all->str) : NULL;
+}
+
+/* What the applicant wrote in answer to the latest request. */
 static const char *answer_to_reviewers(SHOWING *at)
 {
     const json_t *step = newest_notice(at, NOTICE_ANSWER);
@@ -668,6 +755,16 @@ static json_t *portfolio_view(SHOWING *at, enum read_part part)
                                                          : entry_view);
 }
 
+/* Advice on the best period takes for granted the supervisors whom the coordinator has yet to confirm. */
+static void hope_for_period(const SHOWING *at, struct requirement_list *list)
+{
+    if (at->brief->question_count == 0)
+        return;
+    struct requirement_list hoped = *list;
+    (void)application_count_waiting(at->policy, at->state, at->now, true, &hoped);
+    list->better_period = hoped.better_period;
+}
+
 json_t *application_view(struct application_showing at, enum read_part part)
 {
     static wf_show_f *const views[] = {[READ_HEAD] = head_view,
@@ -676,9 +773,11 @@ json_t *application_view(struct application_showing at, enum read_part part)
                                        [READ_ADVICE] = advice_view,
                                        [READ_WRITTEN] = written_view};
     struct requirement_list list;
-    bool is_own = at.audience == TO_SELF;
+    bool is_own = at.audience == TO_SELF && part != READ_ADVICE;
     if (part == READ_EVIDENCE || is_own || (part == READ_ENTRIES && at.audience & TO_READERS))
         judge_for_staff(&at, &list);
+    if (is_own)
+        hope_for_period(&at, &list);
     if ((part == READ_EVIDENCE || part == READ_ENTRIES) && at.audience & TO_READERS) {
         at.reviewed = application_reviewed_open(at.intake, at.id, at.state, at.error);
         if (!at.reviewed)

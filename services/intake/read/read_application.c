@@ -138,7 +138,7 @@ int read_application(void *service, struct wf_worker *worker, const ProtobufCMes
     if (g_strcmp0(part, "entries") == 0)
         return reply_with_entries(at, asked, reply);
     json_auto_t *log = at.log = json_array();
-    if (!part && !at.state->removed_on &&
+    if ((!part || strcmp(part, "advice") == 0) && !at.state->removed_on &&
         application_log_read(wf_worker_store(worker), id, log, error))
         return -1;
     json_t *object = application_view(at, !part                         ? READ_HEAD

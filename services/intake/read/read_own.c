@@ -273,9 +273,11 @@ static json_t *file_json(struct application_showing at)
     }
     if (strcmp(part, "rater") == 0)
         return rater_json(&at);
-    if (!part[0] && !state->removed_on &&
+    if ((!part[0] || strcmp(part, "messages") == 0) && !state->removed_on &&
         application_log_read(wf_worker_store(at.intake->worker), at.id, at.log, at.error))
         return NULL;
+    if (strcmp(part, "messages") == 0)
+        return application_view(at, READ_ADVICE);
     g_autofree struct read_brief *brief = read_brief_new(at.policy, state, at.now);
     at.brief = brief;
     json_auto_t *advice = part[0] || state->removed_on ? json_array() : read_advice(&at);

@@ -12,7 +12,7 @@ page_f files_decision, files_check, files_record, files_correction,
 page_f files_reviews, files_review, files_send_review, files_undo_review,
     files_hand_back;                                           /* files_review.c */
 page_f files_form, files_paper, files_supervisor, files_named; /* files_form.c */
-page_f files_advising, files_advise;                           /* files_advice.c */
+page_f files_advising, files_advise, files_answer_question;    /* files_advice.c */
 page_f files_confirm;                                          /* files_confirm.c */
 
 enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.def */

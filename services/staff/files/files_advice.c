@@ -3,6 +3,7 @@
 #include "files.h"
 
 #include "page_merge.h"
+#include "wf_labels.h"
 
 #include "files_texts.def"
 
@@ -41,8 +42,27 @@ static json_t *sections_of(struct page *page)
     return comments ? sections : NULL;
 }
 
+static void add_messages(struct page *page, json_t *file)
+{
+    const json_t *part = files_part(page, json_pack("{s:s}", "part", "advice"));
+    json_t *messages = json_deep_copy(json_object_get(part, "messages"));
+    FOR_EACH_IN (message, messages) {
+        const char *section = wf_text_in(message, "section");
+        wf_put_text(message, "about",
+                    wf_label("section", section, wf_label("own-section", section, "")));
+        wf_put_text(message, "day", staff_day(page, staff_date_in(message, "givenOn", 0)));
+        wf_put_flag(message, "is_private",
+                    wf_text_in(file, "advisor_id")[0] &&
+                        staff_is(message, "topic", "NOTICE_FOR_COORDINATOR"));
+    }
+    wf_put(file, "messages", messages);
+    wf_put_flag(file, "messagesCut", wf_flag_in(part, "messagesCut"));
+}
+
 void files_add_advice(struct page *page, json_t *file)
 {
+    if (wf_flag_in(file, "has_messages"))
+        add_messages(page, file);
     json_t *advisor = json_object_get(file, "advisor_id");
     if (!advisor)
         return;
@@ -64,6 +84,9 @@ static json_t *open_draft(struct page *page)
         json_t *section = json_array_get(sections, i);
         wf_put_text(section, "comment", page_field(page, wf_text_in(section, "field")));
     }
+    if (page_field(page, "answer")[0])
+        wf_append(sections, json_pack("{s:s s:s s:s}", "field", "answer", "label", TEXT_YOUR_ANSWER,
+                                      "comment", page_field(page, "answer")));
     page_show_status(page, 404, "files_advice_gone.html", TEXT_DRAFT_GONE,
                      json_pack("{s:b s:O}", "narrow", true, "sections", sections));
     return NULL;
@@ -99,10 +122,9 @@ static bool save(struct page *page, json_t *sections)
     return true;
 }
 
-void files_advise(struct page *page)
+static void serve_draft(struct page *page, json_t *file, bool saves_comments)
 {
-    json_t *file = open_draft(page);
-    json_t *sections = file ? sections_of(page) : NULL;
+    json_t *sections = sections_of(page);
     if (!sections)
         return;
     json_t *stored = json_object();
@@ -110,9 +132,10 @@ void files_advise(struct page *page)
         wf_put_text(stored, wf_text_in(section, "field"), wf_text_in(section, "comment"));
     }
     wf_put_text(file, "seen_fields", page_merge(page, stored));
-    if ((page->web.is_post && save(page, sections)) || page_is_waiting(page))
+    if ((saves_comments && save(page, sections)) || page_is_waiting(page))
         return;
     wf_put_flag(file, "is_advisor", true);
+    add_messages(page, file);
     files_ask_beside_evidence(page, file);
     if (!files_add_evidence(page, file) || !files_add_competencies(page, file, NULL))
         return;
@@ -122,4 +145,25 @@ void files_advise(struct page *page)
     }
     wf_put(file, "sections", json_incref(sections));
     files_show(page, "files_advice.html", wf_text_in(file, "applicant_name"), file);
+}
+
+void files_advise(struct page *page)
+{
+    json_t *file = open_draft(page);
+    if (file)
+        serve_draft(page, file, page->web.is_post);
+}
+
+void files_answer_question(struct page *page)
+{
+    json_t *file = open_draft(page);
+    if (!file)
+        return;
+    const char *words = files_prose(page, "answer", FILES_WORDS_MOST, TEXT_WRITE_ANSWER);
+    files_log(page, (struct staff_record_entry){.what = TEXT_DID_ANSWER});
+    if (files_act(page, json_pack("{s:s s:s s:s s:s}", "kind", "FILE_ADVISE", "reviewerId",
+                                  page->person, "itemId", "answer", "words", words)))
+        page_done(page, files_url(page, ""), TEXT_ANSWER_SENT);
+    else if (!page_is_waiting(page))
+        serve_draft(page, file, false);
 }

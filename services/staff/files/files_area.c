@@ -33,6 +33,7 @@ static const struct staff_route routes[] = {
     {STAFF_POST, "/A/reviews/{}/back", STAFF_REVIEWER, files_hand_back},
     {STAFF_GET, "/A/advising", STAFF_ADVISOR, files_advising},
     STAFF_GET_AND_POST("/A/advising/{}", STAFF_ADVISOR, files_advise),
+    {STAFF_POST, "/A/advising/{}/answer", STAFF_ADVISOR, files_answer_question},
     {0},
 };
 

@@ -113,7 +113,9 @@ static void add_notice(struct sheet *sheet, json_t *notice)
                                             {"about_transcripts", TEXT_PART_TRANSCRIPT},
                                             {"about_supervision", TEXT_PART_SUPERVISION},
                                             {"about_raters", TEXT_PART_RATERS},
-                                            {"about_exam", TEXT_PART_EXAM}};
+                                            {"about_exam", TEXT_PART_EXAM},
+                                            {"about_shared", TEXT_PART_SHARED},
+                                            {"about_private", TEXT_PART_PRIVATE}};
     sheet->part = NULL;
     if (wf_flag_in(notice, "about_transcripts"))
         add_degrees(sheet);

@@ -48,6 +48,20 @@ static bool show_written(struct page *page)
     return true;
 }
 
+/* The form promises that the applicant does not learn the reviewer's name.  A part of it counts only with its capital, since
+ * "will" and "may" are words too. */
+static bool has_own_name(const struct page *page, const char *words)
+{
+    g_auto(GStrv) parts = g_strsplit_set(wf_text_in(page->me, "name"), " ,.", -1);
+    for (char **part = parts; *part; part++) {
+        g_autofree char *escaped = g_regex_escape_string(*part, -1),
+                        *pattern = g_strdup_printf("(?<!\\pL)%s(?!\\pL)", escaped);
+        if (g_utf8_strlen(*part, -1) > 2 && g_regex_match_simple(pattern, words, 0, 0))
+            return true;
+    }
+    return false;
+}
+
 void files_review(struct page *page)
 {
     json_t *file = !page->web.is_post && show_written(page) ? NULL : files_open(page);
@@ -63,6 +77,7 @@ void files_review(struct page *page)
     if (!files_add_competencies(page, file, marks))
         return;
     files_fill_verdict(page, file);
+    wf_put_flag(file, "has_own_name", has_own_name(page, page_field(page, "words")));
     if (page_field(page, "fill")[0]) {
         const char *words = files_say_unmet(page, items, marks, page_field(page, "words"));
         wf_put(
@@ -92,6 +107,8 @@ static const char *read_words(struct page *page, json_t *file, bool objects)
         files_prose(page, "words", FILES_WORDS_MOST, is_asked ? TEXT_WRITE_WORDS : NULL);
     if (objects && words[0] && files_quotes_rating(page, file, words))
         page_problem(page, "words", TEXT_QUOTES_RATING);
+    if (objects && has_own_name(page, words) && !page_field(page, "named")[0])
+        page_problem(page, "words", TEXT_HAS_OWN_NAME);
     return words;
 }
 

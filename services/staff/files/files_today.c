@@ -24,6 +24,8 @@ static const struct line {
     {"provider", TEXT_TODO_PROVIDER, TEXT_TODO_PROVIDER_MORE, TEXT_DO_CHECK, "/confirm"},
     {"endorsed-rater", TEXT_TODO_ENDORSED_RATER, TEXT_TODO_ENDORSED_RATER_MORE, TEXT_DO_CHECK,
      "/confirm"},
+    {"consent", TEXT_TODO_CONSENT, TEXT_TODO_CONSENT_MORE, TEXT_DO_CHECK,
+     "/do/waive?requirement=degree-replaced"},
     {"notice", TEXT_TODO_NOTICE, TEXT_TODO_NOTICE_MORE, TEXT_DO_CHECK, "/confirm"},
     {"sanction", TEXT_TODO_SANCTION, TEXT_TODO_SANCTION_MORE, TEXT_DO_CHECK, ""},
     {"statement", TEXT_TODO_STATEMENT, TEXT_TODO_STATEMENT_MORE, TEXT_DO_ENTER, "/do/statement"},

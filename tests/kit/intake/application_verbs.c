@@ -755,12 +755,14 @@ static void verb_advise(const struct words *words, struct application_event *eve
     event->words = said[0] == '-' ? NULL : said[0] == 'o' ? "sealed-one" : "sealed-two";
     event->is.advice.digest = event->words ? said[0] : 0;
 }
-/* notice [topic, by its number] [ends] */
+/* notice [topic, by its number] [ends] [the advisor who answers] */
 static void verb_notice(const struct words *words, struct application_event *event)
 {
     event->kind = APPLICATION_EVENT_NOTICE;
     event->is.notice.topic = atoi(word_or(words, 1, "1"));
     event->is.notice.ends = word_or(words, 2, "")[0];
+    copy_word(event->is.notice.advisor, words, 3, "");
+    event->note = event->is.notice.topic > NOTICE_ANSWER ? "sealed-one" : NULL;
 }
 static void verb_remind(const struct words *words, struct application_event *event)
 {

@@ -2,6 +2,7 @@
 
 #include "import_ranges.h"
 #include "import_reading.h"
+#include "wf_hours.h"
 #include "wf_locale.h"
 
 #include <string.h>
@@ -81,8 +82,8 @@ struct import_division import_division_of(const json_t *data, int32_t months, co
     if (end < until || wf_date_add_months(end, -months) > until)
         end = until;
     wf_date from = wf_date_add_months(end, -months);
-    int64_t even = wf_number_in(data, "hoursHundredths") * (until - from + 1) / (until - began + 1);
-    return (struct import_division){from, end, (int32_t)(even - even % HALF_HOUR)};
+    int64_t even = wf_hours_within(wf_number_in(data, "hoursHundredths"), began, until, from, end);
+    return (struct import_division){from, end, (int32_t)even};
 }
 
 bool import_divide(json_t *data, wf_date from, const char *typed, const char *id, json_t *earlier)

@@ -23,7 +23,7 @@ static bool needs_confirmation(const struct application_work *work)
     case APPLICATION_EVENT_REGISTERED:
         return is->registration.imported || is->registration.on < application_today(work) - 1;
     case APPLICATION_EVENT_TRANSCRIPT:
-        return is->transcript.official;
+        return is->transcript.official && !work->event->is_confirmed;
     case APPLICATION_EVENT_RATER_NAMED:
     case APPLICATION_EVENT_RATER_REPLACED:
         return is->rater.endorsed || is->rater.endorsed_category != 0;
@@ -103,7 +103,7 @@ bool application_is_reported(const struct application_state *state, enum applica
 wf_time application_first_notice(const struct application_state *state)
 {
     wf_time first = 0;
-    for (int topic = NOTICE_FEES; topic < NOTICE_ANSWER; topic++) {
+    for (int topic = NOTICE_FEES; topic < NOTICE_TOPICS; topic++) {
         if (state->noticed_at[topic] && (!first || state->noticed_at[topic] < first))
             first = state->noticed_at[topic];
     }
@@ -120,6 +120,8 @@ static bool gathers(const struct application_state *state)
 struct wf_verdict application_rule_notice(struct application_work *work)
 {
     const struct application_notice *notice = &work->event->is.notice;
+    if (notice->topic > NOTICE_ANSWER)
+        return application_take_question(work);
     if (notice->topic == NOTICE_ANSWER)
         return application_is_draft(work->after->state) ? wf_applied()
                                                         : application_rule_refuse_submitted(work);
@@ -138,6 +140,7 @@ struct wf_verdict application_rule_notice(struct application_work *work)
 struct glance {
     unsigned lacks;   /* a bit for each topic with an unmet requirement */
     wf_date ready_on; /* the waiting time after the registration moves this, and sets no bit */
+    bool needs_consent;
     char stands[THINGS + 1];
 };
 
@@ -156,6 +159,7 @@ static struct glance glance_at(const struct application_work *work,
     seen.ready_on = list.on;
     for (int32_t i = 0; i < list.count; i++) {
         const struct requirement_result *result = &list.results[i];
+        seen.needs_consent |= !result->met && result->id == REQUIREMENT_DEGREE_WITHDRAWN;
         if (!result->met && result->id == REQUIREMENT_REGISTER_LEAD)
             seen.ready_on += (wf_date)(result->needed - result->have);
         else if (!result->met)
@@ -188,6 +192,8 @@ bool application_count_waiting(const struct intake_policy *policy,
     }
     bool hopes = hoped.exception_count > state->exception_count &&
                  application_judge(policy, &hoped, now, &then);
+    if (hopes)
+        list->better_period = then.better_period;
     for (int32_t i = 0; i < list->count; i++) {
         struct requirement_result *one = &list->results[i];
         if (one->met)
@@ -230,6 +236,14 @@ static bool mails_applicant(const struct application_work *work)
     for (int32_t i = 0; i < work->effects->count; i++)
         does |= work->effects->list[i].kind == APPLICATION_MAIL;
     return does;
+}
+
+static int32_t ratings_in(const struct application_state *state)
+{
+    int32_t count = 0;
+    FOR_EACH (rater, raters, state)
+        count += rater->state == RATING_IS_COMPLETED;
+    return count;
 }
 
 /* An applicant who has named too few raters knows that more is to do, and needs no letter. */
@@ -278,7 +292,7 @@ static bool gather(struct application_work *work, const char *was, const char *i
                     (application_by_staff(work) && !wf_is_card_actor(event->meta.actor) &&
                      !wf_is_bulk_step(event->meta.actor, event->meta.message_id));
     bool answers = event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
-                   event->is.notice.topic != NOTICE_ANSWER &&
+                   event->is.notice.topic < NOTICE_ANSWER &&
                    work->before->noticed_at[event->is.notice.topic];
     bool opens = by_staff && gathers(work->after) &&
                  (answers || work->after->fee_count > work->before->fee_count ||
@@ -335,7 +349,8 @@ void application_update_notices(struct application_work *work)
             *since = work->now; /* reopens the notice; no letter had closed it */
     }
     if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&
-        is.lacks >> NOTICE_TRANSCRIPTS & 1 && !after->noticed_at[NOTICE_TRANSCRIPTS])
+        !work->event->is.transcript.official && is.lacks >> NOTICE_TRANSCRIPTS & 1 &&
+        !after->noticed_at[NOTICE_TRANSCRIPTS])
         after->noticed_at[NOTICE_TRANSCRIPTS] = work->now; /* only staff can make it official */
     if (memcmp(before->noticed_at, after->noticed_at, sizeof after->noticed_at) != 0)
         is = glance_at(work, after, false);
@@ -345,7 +360,12 @@ void application_update_notices(struct application_work *work)
         is_theirs || before->state != after->state || !application_is_draft(after->state) ||
         mails_applicant(work))
         return;
-    if (was.lacks && !is.lacks)
+    if (was.needs_consent && !is.needs_consent && work->event->kind == APPLICATION_EVENT_EXCEPTION)
+        application_mail_about(work, APPLICATION_MAIL_CHECKED, is.lacks ? WF_NO_DATE : is.ready_on,
+                               CHECKED_CONSENT);
+    else if (ratings_in(after) > ratings_in(before) && is_last_rating_in(work))
+        application_mail(work, APPLICATION_MAIL_RATED, is.lacks ? WF_NO_DATE : is.ready_on);
+    else if (was.lacks && !is.lacks)
         application_mail(work, APPLICATION_MAIL_READY, is.ready_on);
     else if ((!was.lacks || is_last_rating_in(work)) && glance_at(work, after, true).lacks)
         application_mail_about(work, APPLICATION_MAIL_REMINDER,

@@ -209,6 +209,23 @@ static struct read_brief *add_questions(struct read_brief *brief,
     return brief;
 }
 
+static bool needs_consent(const struct intake_policy *policy, const struct application_state *state,
+                          wf_time now)
+{
+    struct requirement_list list;
+    bool needs = false;
+    for (int32_t i = 0; i < state->entry_count; i++)
+        needs |= state->entries[i].kind == ENTRY_EDUCATION && state->entries[i].withdrawn;
+    if (!needs || !application_is_draft(state->state) ||
+        !application_judge(policy, state, now, &list))
+        return false;
+    for (int32_t i = 0; i < list.count; i++) {
+        if (list.results[i].id == REQUIREMENT_DEGREE_WITHDRAWN)
+            return !list.results[i].met;
+    }
+    return false;
+}
+
 static void add_exam(struct read_brief *brief, const struct application_state *state)
 {
     struct read_exam *kept = (void *)&brief->reviewers[brief->reviewer_count];
@@ -231,6 +248,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     memcpy(brief->advisor, state->advisor, sizeof brief->advisor);
     for (int32_t i = 0; i < state->advice_count; i++)
         brief->advised_on = MAX(brief->advised_on, state->advice[i].on);
+    brief->is_advisor_asked = state->advisor_asked_at || state->noticed_at[NOTICE_FOR_ADVISOR];
     brief->category = state->registration.category;
     brief->age_line = state->registration.age_line;
     brief->sector = state->registration.sector;
@@ -239,6 +257,7 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     brief->by_hand = !state->portal[0] && !state->by_applicant;
     brief->by_applicant = state->by_applicant;
     brief->noticed_at = application_first_notice(state);
+    brief->needs_consent = needs_consent(policy, state, now);
     brief->is_scored = state->exam.step == EXAM_SCORING && state->exam.paper[0];
     brief->is_held = state->pending.kind != PENDING_NOTHING;
     brief->is_contested = state->contested || state->is_stopped;
@@ -389,6 +408,8 @@ static struct read_place place_of_draft(const struct read_asked *asked,
                 "me",         question->person,
                 brief->since, due};
     }
+    if (brief->needs_consent)
+        return (struct read_place){stage, "consent", "me", NULL, brief->since, due};
     if (rater && !brief->needs.applicant)
         return (struct read_place){stage, "rater", "rater", rater, brief->awaited_since, due};
     wf_time since =
@@ -553,7 +574,10 @@ static struct read_place place_by_bar(const struct read_asked *asked,
     struct read_place place = place_by_state(asked, brief);
     if (brief->is_mistaken)
         return (struct read_place){place.stage, "mistaken", "me", NULL, place.since, 0};
-    if (brief->noticed_at && !brief->is_held)
+    /* A message must not hide that a review waits for the coordinator.  The file shows both. */
+    bool is_review_stuck =
+        application_is_with_reviewers(brief->state) && strcmp(place.side, "me") == 0;
+    if (brief->noticed_at && !brief->is_held && !is_review_stuck)
         return (struct read_place){place.stage, "notice", "me", NULL, brief->noticed_at, 0};
     if (brief->bar == SANCTION_NONE || brief->is_held)
         return place;

@@ -65,9 +65,10 @@ struct read_brief {
     char rater[WF_ID_MAX + 1];    /* the first who is awaited */
     char troubled[WF_ID_MAX + 1]; /* the last rater who bounced or stayed silent */
     char advisor[WF_ID_MAX + 1];
-    wf_date advised_on; /* the advisor's last comment; 0: none */
-    int32_t bar;        /* requirements_bar */
-    bool is_mistaken;   /* it is open, and its applicant's ID is someone else's */
+    bool is_advisor_asked; /* a question that they may read has no answer */
+    wf_date advised_on;    /* the advisor's last comment; 0: none */
+    int32_t bar;           /* requirements_bar */
+    bool is_mistaken;      /* it is open, and its applicant's ID is someone else's */
     int32_t question_count;
     struct application_needs needs;
     int64_t owed;      /* application_owed, or below 0 what was paid too much */
@@ -78,6 +79,7 @@ struct read_brief {
     int32_t ratings, awaited, against, reviewer_count;
     bool by_hand, is_scored, has_ratings, is_removed, is_held, is_contested;
     bool by_applicant, has_exam;
+    bool needs_consent;     /* to apply without the degree that was taken out */
     wf_time noticed_at;     /* application_first_notice */
     bool is_opposed_before; /* another application of theirs has a rating against them */
     wf_time since, due, awaited_since, troubled_since, overtaken_at;

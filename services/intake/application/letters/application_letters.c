@@ -160,6 +160,7 @@ static void put_missing(struct draft *draft)
     bool is_reported = application_count_waiting(draft->policy, draft->state, draft->now,
                                                  draft->state->by_applicant, &list);
     bool is_coming = false;
+    list.lists_roles = true;
     for (int32_t i = 0; draft->spares_raters && i < list.count; i++) {
         if (!list.results[i].met &&
             application_is_coming(draft->policy, draft->state, draft->now, &list, i))
@@ -230,17 +231,41 @@ static void put_gathered(struct draft *draft, int32_t news, const char *checked,
     put_text(draft, payments);
 }
 
-static void put_checked(struct draft *draft, int32_t news, wf_date ready_on)
+/* Says that the draft can be submitted, from `ready_on`, or without that day what it lacks. */
+static void put_readiness(struct draft *draft, wf_date ready_on)
 {
-    put_gathered(draft, news, "checked", "payments",
-                 application_locale(draft->policy, draft->state));
-    put_gathered(draft, news, "checked-es", "payments-es", SPANISH);
     put_day(draft, ready_on != WF_NO_DATE ? "complete-on" : "confirmed-on", draft->today);
     if (ready_on > draft->today)
         put_day(draft, "submit-from", ready_on);
     draft->spares_raters = true;
     if (ready_on == WF_NO_DATE && application_is_draft(draft->state->state))
         put_missing(draft);
+}
+
+static void put_checked(struct draft *draft, int32_t news, wf_date ready_on)
+{
+    if (news == CHECKED_CONSENT) {
+        put(draft, "checked", TEXT_CHECKED_CONSENT);
+    } else {
+        put_gathered(draft, news, "checked", "payments",
+                     application_locale(draft->policy, draft->state));
+        put_gathered(draft, news, "checked-es", "payments-es", SPANISH);
+    }
+    put_readiness(draft, ready_on);
+}
+
+/* A new application has no degree yet, so the list of what it lacks names no transcript. */
+static void put_transcripts(struct draft *draft)
+{
+    struct requirement_list list;
+    if (!application_judge(draft->policy, draft->state, draft->now, &list))
+        return;
+    for (int32_t i = 0; i < list.count; i++) {
+        if (list.results[i].id == REQUIREMENT_TRANSCRIPTS)
+            put(draft, "transcripts",
+                edition_on(draft, draft->today)->transcripts_official ? TEXT_ORDER_OFFICIAL
+                                                                      : TEXT_ORDER_TRANSCRIPTS);
+    }
 }
 
 static void put_reminder(struct draft *draft, const struct application_effect *effect)
@@ -666,6 +691,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_REGISTERED:
         put_day(draft, "registered-on", state->registration.on);
         put_day(draft, "draft-until", effect->day);
+        put_transcripts(draft);
         put_questions(draft);
         put_missing(draft);
         put_next_review(draft);
@@ -828,7 +854,14 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_ADVICE:
         put_advice(draft);
         break;
+    case APPLICATION_MAIL_RATED:
+        put_readiness(draft, effect->day);
+        break;
+    case APPLICATION_MAIL_HAS_ADVISOR:
+        put(draft, "shares-address", "yes");
+        break;
     case APPLICATION_MAIL_ADVISOR_ASSIGNED:
+        put(draft, "shares-address", "yes");
         put_questions(draft);
         put_state(draft);
         break;
@@ -850,6 +883,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_checked(draft, effect->index, effect->day);
         break;
     case APPLICATION_MAIL_ANSWERED:
+    case APPLICATION_MAIL_REPLIED:
+    case APPLICATION_MAIL_ADVISOR_QUESTION:
     case APPLICATION_MAIL_ETHICS:
     case APPLICATION_MAIL_COUNT:
         break;
@@ -888,8 +923,10 @@ struct application_letter application_letter(const struct intake_policy *policy,
     put_arguments(&draft, effect);
     wf_buffer_fini(&draft.text);
     bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
-                      effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE;
-    const char *about = registration->person;
+                      effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE ||
+                      effect->mail == APPLICATION_MAIL_ADVISOR_QUESTION;
+    const char *about =
+        effect->mail == APPLICATION_MAIL_HAS_ADVISOR ? state->advisor : registration->person;
     /* Names no rater who may be erased (the courier would withdraw the letter), or whom the
      * applicant typed in (that would reveal the name on the record). */
     if (effect->mail == APPLICATION_MAIL_RATER)

@@ -18,7 +18,7 @@ static bool is_spared(const struct application_state *state, enum application_ma
            (mail == APPLICATION_MAIL_RATER || mail == APPLICATION_MAIL_EXPIRING ||
             mail == APPLICATION_MAIL_REMINDER || mail == APPLICATION_MAIL_EXTENDED ||
             mail == APPLICATION_MAIL_EXPIRED || mail == APPLICATION_MAIL_WITHDRAWN ||
-            mail == APPLICATION_MAIL_REOPENED);
+            mail == APPLICATION_MAIL_REOPENED || mail == APPLICATION_MAIL_RATED);
 }
 
 static void push_mail(struct application_work *work, enum application_mail_id mail, wf_date day,
@@ -38,7 +38,8 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
         requirements_bar(after) == BAR_NOT_NEEDED)
         return; /* it would promise a decision that will not come */
     if (after->registration.imported && after->round == 0 &&
-        mail != APPLICATION_MAIL_CONFIRMATION && mail != APPLICATION_MAIL_ADVICE)
+        mail != APPLICATION_MAIL_CONFIRMATION && mail != APPLICATION_MAIL_ADVICE &&
+        mail != APPLICATION_MAIL_ADVISOR_QUESTION)
         return; /* an imported application is quiet until it is submitted here */
     if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
         !after->registration.returning)
@@ -118,7 +119,7 @@ static bool mail_about_unreached(struct application_work *work)
     return any;
 }
 
-/* Tells the advisor that they were assigned, or that the application has moved on. */
+/* Introduces a new advisor and the applicant to each other, or tells the advisor that the application has moved on. */
 static void mail_advisor(struct application_work *work)
 {
     const struct application_state *before = work->before, *after = work->after;
@@ -127,11 +128,14 @@ static void mail_advisor(struct application_work *work)
         (work->event->kind == APPLICATION_EVENT_PERSON_FACTS && work->event->is.facts.erased);
     if (!after->advisor[0] || is_erased)
         return;
-    if (strcmp(before->advisor, after->advisor) != 0)
+    if (strcmp(before->advisor, after->advisor) != 0) {
         application_mail(work, APPLICATION_MAIL_ADVISOR_ASSIGNED, WF_NO_DATE);
-    else if (before->state != after->state && !(application_is_with_reviewers(before->state) &&
-                                                application_is_with_reviewers(after->state)))
+        if (!application_state_is_final(after->state))
+            application_mail(work, APPLICATION_MAIL_HAS_ADVISOR, WF_NO_DATE);
+    } else if (before->state != after->state && !(application_is_with_reviewers(before->state) &&
+                                                  application_is_with_reviewers(after->state))) {
         application_mail(work, APPLICATION_MAIL_ADVISOR_UPDATE, WF_NO_DATE);
+    }
 }
 
 static bool lacks_transfer(const struct application_work *work,

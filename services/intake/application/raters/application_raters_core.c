@@ -184,6 +184,7 @@ static void name(struct application_work *work, const char person[static WF_ID_M
                                         .state = RATING_IS_REQUESTED,
                                         .named_at = work->now,
                                         .at = work->now};
+    memcpy(rater->language, wish->language, sizeof rater->language);
     memcpy(rater->id, person, sizeof rater->id);
     if (work->event->names_undescribed)
         rater->ask_at = work->now + DESCRIBED_WITHIN;

@@ -86,6 +86,14 @@ struct requirement_list {
     int32_t count, doubt_count;
     bool confirms_claims; /* a provider without a record needs the coordinator's confirmation */
     bool takes_internships;
+    bool lists_roles; /* in words, each role that a rater may have gets a line */
+    /* If the hours of supervision fall short, the period that would hold more of them once the entries that cross it are
+     * divided; else zeros.  It is only advice, and assumes that an entry's hours are spread evenly. */
+    struct requirement_period {
+        wf_date from, until;
+        int64_t hundredths;
+        struct requirement_set crossing;
+    } better_period;
     struct requirement_result results[REQUIREMENT_RESULTS];
     struct requirement_doubt doubts[REQUIREMENT_DOUBTS]; /* at most one per item */
 };

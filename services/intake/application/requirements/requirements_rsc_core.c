@@ -343,20 +343,23 @@ static bool is_taken(const struct rsc_providers *providers, int16_t number)
     return slot > 0 && providers->list[slot - 1].taken;
 }
 
-/* Records that an entry lies outside the window.  It suggests a period that has all the hours that
- * count, and as late a part of this entry as fits. */
+/* Records that an entry lies outside the window.  Unless another period is better, it suggests one
+ * that has all the hours that count, and as late a part of this entry as fits. */
 static void doubt_outside(struct judging *judging, const struct rsc_hours *hours, wf_date last,
                           wf_date end)
 {
     wf_date until = last != 0 && hours->until >= end ? end - 1 : hours->until;
     until = until > last ? until : last;
+    const struct requirement_period *better = &judging->list->better_period;
     judging_doubt_hours(
         judging,
         (struct requirement_doubt){
             .place = hours->place,
             .why = REQUIREMENT_DOUBT_OUTSIDE_WINDOW,
-            .from = wf_date_add_months(until, -judging_category(judging)->rsc_months_max),
-            .until = until},
+            .from = better->until
+                        ? better->from
+                        : wf_date_add_months(until, -judging_category(judging)->rsc_months_max),
+            .until = better->until ? better->until : until},
         NULL);
 }
 
@@ -392,6 +395,52 @@ static wf_date end_of_window(const struct wf_category_policy *category, wf_date 
     return end;
 }
 
+/* The hours that would count from `from` through `until`, if the entries that cross either day were divided there. */
+static struct requirement_period divided_at(const struct rsc_file *file, wf_date from,
+                                            wf_date until, int32_t providers_max)
+{
+    struct requirement_period period = {.from = from, .until = until};
+    struct rsc_file parts = {.providers = file->providers};
+    struct rsc_providers providers;
+    for (int32_t i = 0; i < file->count; i++) {
+        struct rsc_hours part = file->list[i];
+        if (part.until < from || part.from > until)
+            continue;
+        if (!lies_within(&part, from, until + 1)) {
+            part.hours = wf_hours_of(
+                wf_hours_within(wf_hours_total(part.hours), part.from, part.until, from, until));
+            part.from = part.from > from ? part.from : from;
+            part.until = part.until < until ? part.until : until;
+            requirement_set_add(&period.crossing, part.place);
+        }
+        parts.list[parts.count++] = part;
+    }
+    group_by_provider(&parts, from, until + 1, &providers);
+    period.hundredths = fill_window(&providers, providers_max).hours;
+    return period;
+}
+
+/* The most hours lie in a period that begins or ends with some entry.  Of equal ones the latest wins, since new hours
+ * can extend it. */
+static void find_better_period(struct judging *judging, const struct rsc_file *file,
+                               int64_t counted)
+{
+    const struct wf_category_policy *category = judging_category(judging);
+    struct requirement_period *best = &judging->list->better_period;
+    for (int32_t i = 0; i < 2 * file->count; i++) {
+        const struct rsc_hours *hours = &file->list[i / 2];
+        wf_date from =
+            i % 2 ? hours->from : wf_date_add_months(hours->until, -category->rsc_months_max);
+        wf_date until = i % 2 ? end_of_window(category, from) - 1 : hours->until;
+        struct requirement_period period =
+            divided_at(file, from, until, category->rsc_providers_max);
+        if (until <= judging->rules->on && period.hundredths > counted &&
+            (period.hundredths > best->hundredths ||
+             (period.hundredths == best->hundredths && until > best->until)))
+            *best = period;
+    }
+}
+
 static struct rsc_window best_window(struct judging *judging, const struct requirement_set *good)
 {
     const struct wf_category_policy *category = judging_category(judging);
@@ -416,6 +465,8 @@ static struct rsc_window best_window(struct judging *judging, const struct requi
     wf_date end = end_of_window(category, start);
     group_by_provider(&file, start, end, &providers);
     (void)fill_window(&providers, category->rsc_providers_max);
+    if (best.hours < category->rsc_hundredths && category->rsc_months_max > 0)
+        find_better_period(judging, &file, best.hours);
     name_entries(judging, &file, &providers, start, end, &best);
     return best;
 }

@@ -179,6 +179,15 @@ static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requireme
     wf_buffer_fini(&roles);
 }
 
+static void list_roles(uint16_t roles, const char *locale, struct wf_buffer *out)
+{
+    wf_buffer_text(out, wf_in(locale, TEXT_ONE_OF_ROLES));
+    for (int32_t role = 1; role < RATER_ROLES; role++) {
+        if (roles >> role & 1)
+            wf_buffer_format(out, "\n  - %s", wf_in(locale, requirements_role_name(role)));
+    }
+}
+
 void requirements_say_missing(const struct application_state *state,
                               const struct requirement_list *list, struct wf_buffer *out)
 {
@@ -187,7 +196,11 @@ void requirements_say_missing(const struct application_state *state,
         if (judgement->rules[i]->met)
             continue;
         wf_buffer_text(out, out->length ? "\n- " : "- ");
-        say_lack(judgement->rules[i], list, i, out);
+        uint16_t roles = list->results[i].roles;
+        if (list->lists_roles && (roles & (roles - 1)))
+            list_roles(roles, list->locale, out);
+        else
+            say_lack(judgement->rules[i], list, i, out);
     }
     wf_judgement_free(judgement);
 }
@@ -208,6 +221,9 @@ void requirements_say_doubt(const struct application_state *state,
         text = TEXT_PERIOD_WAITS;
     else if (is_outside && state->entries[doubt->place].until < doubt->from)
         text = TEXT_BEFORE_PERIOD;
+    else if (is_outside && list->better_period.until &&
+             state->entries[doubt->place].from <= doubt->until)
+        text = TEXT_NEEDS_DIVIDING;
     else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && answer.is_given)
         text = TEXT_CLAIM_DENIED;
     else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED && answer.until)

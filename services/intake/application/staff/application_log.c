@@ -11,7 +11,8 @@
 #include <glib.h>
 #include <string.h>
 
-enum { LOG_STEPS = 1000 }; /* an entry is overwritten this many steps later at the earliest */
+enum { LOG_MESSAGES = 400 }; /* questions and answers, which only later ones overwrite */
+enum { LOG_STEPS = 1000 };   /* an entry is overwritten this many steps later at the earliest */
 
 static void put_text(json_t *entry, const char *name, const char *text)
 {
@@ -105,6 +106,7 @@ static void put_typed(json_t *entry, const struct application_news *news,
         wf_put_number(entry, "round", news->after->round);
         wf_put_flag(entry, "ends", event->is.notice.ends);
         put_text(entry, "note", event->note);
+        put_text(entry, "section", event->is.notice.section);
     }
     if (event->typed_name && event->typed_name[0] &&
         news->after->rater_count > news->before->rater_count) {
@@ -124,6 +126,8 @@ static void keep(const struct application_news *news, const struct application_e
     if (json_object_get(entry, "former_advisor"))
         member = g_strdup_printf("advisor:%" G_GUINT64_FORMAT,
                                  (guint64)wf_plan_version(news->outcomes->plan));
+    if (wf_number_in(entry, "topic") > NOTICE_ANSWER)
+        member = g_strdup_printf("message:%d", news->after->message_count % LOG_MESSAGES);
     if (json_object_get(entry, "request"))
         member = g_strdup_printf("rater:%d", (int)wf_number_in(entry, "request"));
     wf_steps_put(news->outcomes->plan, "file", event->meta.self.id, member, LOG_STEPS, entry);

@@ -131,9 +131,21 @@ static void fill_entry(struct wf_payload_reader *reader, const Endorse__V1__File
     PAYLOAD_FIELD(reader, event->is.entry.id, file_act, from, entry_id);
 }
 
+static bool is_answer(const Endorse__V1__FileAct *act)
+{
+    return strcmp(act->item_id, "answer") == 0 && act->reviewer_id[0];
+}
+
 static void fill_advice(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
                         struct application_event *event)
 {
+    if (is_answer(from)) {
+        event->kind = APPLICATION_EVENT_NOTICE;
+        event->is.notice = (struct application_notice){.topic = NOTICE_FOR_ADVISOR, .ends = true};
+        PAYLOAD_FIELD(reader, event->is.notice.advisor, file_act, from, reviewer_id);
+        event->note = g_steal_pointer(&event->words);
+        return;
+    }
     PAYLOAD_FIELD(reader, event->is.advice.advisor, file_act, from, reviewer_id);
     event->is.advice.section = application_section_named(from->item_id);
     event->is.advice.digest = event->words ? application_digest(event->words) : 0;
@@ -208,7 +220,8 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
     (void)service;
     if ((from->kind == KIND(DECIDE) || from->kind == KIND(REVIEW)) && !from->decision)
         return wf_fail(error, WF_INVALID, "decision is missing");
-    if (from->kind == KIND(ADVISE) && application_section_named(from->item_id) < 0)
+    if (from->kind == KIND(ADVISE) && !is_answer(from) &&
+        application_section_named(from->item_id) < 0)
         return wf_fail(error, WF_INVALID, "item_id is no section");
     if (from->kind == KIND(EXAM) && !from->undone &&
         (!from->until_on[0] || parts_passed(from->requirement) < 0))

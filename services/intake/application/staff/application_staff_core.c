@@ -257,6 +257,7 @@ void application_set_staff_timers(struct application_work *work)
     if (work->after->state != work->before->state)
         work->after->nudge_at = 0; /* the reminder was for the previous stage */
     expire_advice(work->after);
+    application_pass_question_on(work);
     for (int32_t i = 0; i < work->after->reviewer_count; i++)
         time_review(work, i);
 }
@@ -266,6 +267,8 @@ wf_time application_next_staff_timer(const struct application_state *state)
     wf_time next = state->nudge_at != 0 ? state->nudge_at : WF_NEVER;
     if (state->advice_at != 0 && state->advice_at < next)
         next = state->advice_at;
+    if (application_question_timer(state) < next)
+        next = application_question_timer(state);
     if (state->gathered.until != 0 && state->gathered.until < next)
         next = state->gathered.until;
     FOR_EACH (reviewer, reviewers, state) {
@@ -283,6 +286,7 @@ void application_fire_staff_timers(struct application_work *work)
         send_reminder(work);
     if (after->advice_at != 0 && after->advice_at <= work->now)
         send_advice(work);
+    application_pass_question_on(work);
     if (after->gathered.until != 0 && after->gathered.until <= work->now)
         application_send_gathered(work);
     for (int32_t i = 0; i < after->reviewer_count; i++) {
