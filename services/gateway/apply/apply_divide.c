@@ -65,7 +65,7 @@ static bool divide(struct visit *visit, const json_t *entry, struct span period)
             rest = wf_number_in(entry, "hoursHundredths") - within,
             days_before = MAX(period.from - days.from, 0),
             days_after = MAX(days.until - period.until, 0),
-            before = rest * days_before / (days_before + days_after);
+            before = rest * days_before / MAX(days_before + days_after, 1);
     return save_part(visit, entry, (struct span){days.from, period.from - 1}, before, "a") &&
            save_part(visit, entry, (struct span){period.until + 1, days.until}, rest - before,
                      "b") &&

@@ -179,8 +179,8 @@ static int check_transcript(struct checking *checking, struct wf_error *error)
     struct intake *intake = checking->intake;
     if (!sent->confirmed_in[0])
         return 0;
-    g_autofree struct application_state *file = g_malloc(sizeof *file),
-                                        *other = g_malloc(sizeof *other);
+    g_autofree struct application_state *file = g_malloc(sizeof *file);
+    g_autofree struct application_state *other = g_malloc(sizeof *other);
     if (person_check_record(intake, &application_machine, checking->meta->self.id, file, error) ||
         person_check_record(intake, &application_machine, sent->confirmed_in, other, error) ||
         person_directory_refresh(intake, error))

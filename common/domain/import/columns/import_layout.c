@@ -131,7 +131,7 @@ void import_remember(const struct import_reading *reading, const struct import_q
     const char *key = import_question_key(list, question);
     if (json_object_get(list->layout, key))
         return;
-    (void)json_object_set_new(list->layout, key, json_string(answer));
+    wf_put_text(list->layout, key, answer);
     if (label && import_recall(reading, question))
         (void)import_assume(
             reading, 0, question->code, question->about,

@@ -1,7 +1,7 @@
 /* "Download everything": a workbook of the association's records.  It asks the questions that the pages ask, so the
  * owners keep back what they keep back there.  A thread has the page ask about a few records at a time, so that other
  * pages come between. */
-#include "people.h"
+#include "people/people.h"
 
 #include "files/files.h"
 #include "wf_category_names.h"
