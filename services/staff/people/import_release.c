@@ -296,10 +296,14 @@ static json_t *named_in(struct page *page, const struct taking *taking, json_t *
     size_t count = json_object_size(ids);
     if (count == 0)
         return json_false();
-    json_t *names = json_array();
-    for (void *at = json_object_iter(ids); at && json_array_size(names) < NAMES_SHOWN;
+    json_t *rows = page_keep(page, json_array()), *names = json_array();
+    for (void *at = json_object_iter(ids); at && json_array_size(rows) < NAMES_SHOWN;
          at = json_object_iter_next(ids, at))
-        wf_append(names, json_string(name_of(page, taking, json_object_iter_key(at))));
+        wf_append(rows,
+                  json_pack("{s:s}", "name", name_of(page, taking, json_object_iter_key(at))));
+    const json_t *sorted = staff_sorted(page, rows, "name");
+    FOR_EACH_IN (row, sorted)
+        (void)json_array_append(names, json_object_get(row, "name"));
     return json_pack("{s:o s:b s:s s:s}", "names", names, "are_many", count > 1, "counted",
                      counted(page, taking, ids), "more",
                      count > NAMES_SHOWN ? wf_number(count - NAMES_SHOWN) : "");
