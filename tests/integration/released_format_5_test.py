@@ -18,6 +18,8 @@ CAST, NAMES = EXPECTED["cast"], EXPECTED["names"]
 # The rows are as in released_format_4_test.py.
 CORRECTED = [
     ("facts/own rules/*/categories/6/exam/forms/0", MISSING, "That release offered the sample exam beside Prairie's own, which replaces it."),
+    ("facts/season/imported-lapsed/copies/*/renewals/0/endorsements/0/sinceOn", MISSING,
+     "That release told the person that they had lapsed on the day of the import, which had no date."),
 ]
 
 
