@@ -23,11 +23,6 @@ static inline bool wf_is_card_actor(const char *actor)
     return strcmp(wf_staff_account(actor), CARD_ACCOUNT) == 0;
 }
 
-static inline bool wf_is_card_fee(const char *id)
-{
-    return strncmp(id, "pi_", strlen("pi_")) == 0;
-}
-
 static inline bool wf_is_card_order(const char *id)
 {
     return strlen(id) == CARD_ORDER_LENGTH && strspn(id, "0123456789abcdef") == CARD_ORDER_LENGTH;

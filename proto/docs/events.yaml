@@ -470,6 +470,8 @@ fields:
   leaveUntilOn: The last day of the leave, with `IMPORTED_ON_LEAVE`.
   endorsedOnAssumed: The day of the endorsement is not known. The rules count from `endorsedOn`, but the registry and the pages do not show it.
   reinstatedOn: If the endorsement had a break, the day since which it is active again.
+  FeePaid.method: How it was paid, for the association's cash book.
+  setAsideMinor: The part of `amountMinor` that is not for endorsement, such as membership dues. It pays no fee and leaves no credit. It must be less than `amountMinor`.
   forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here.
   reportedOn: The day the sanction takes effect.
   requestedOn: The day of the request.

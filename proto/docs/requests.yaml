@@ -15,7 +15,7 @@ statuses:
   429: You are over your limit. Send the same request again after `Retry-After` seconds.
   503: The service is busy. Send the same request again after `Retry-After` seconds.
 # The first segments of routes that are pages for people or belong to operators.
-pages: ["", agreement, assets, association, check, docs, ethics, favicon.ico, healthz, listing, livez, metrics, my, ops, pay, privacy, questions, rate, rated, readyz, registry, renew, robots.txt, sandbox, watcher]
+pages: ["", agreement, assets, association, check, docs, ethics, favicon.ico, healthz, invoice, listing, livez, metrics, my, ops, pay, privacy, questions, rate, rated, readyz, registry, renew, robots.txt, sandbox, watcher]
 
 groups:
   Events and outcomes:
@@ -690,7 +690,9 @@ shapes:
     +Fee
     currency      string  The currency.
     paidOn?       date    The day of the payment.
-    refundedMinor integer The cents that were returned.
+    refundedMinor integer The cents that were paid back.
+    setAsideMinor? integer The cents of it that are not for endorsement.
+    returnedOn?   date    The day the bank returned the check, which then pays nothing.
   Rater: |
     request     integer     The number of the request.
     raterId     string      The rater's person ID.
@@ -769,7 +771,7 @@ shapes:
     surplusMinor integer        The cents that pay nothing until the coordinator says so. If you took them, they are yours to refund.
     entries      AccountEntry[] The statement, the oldest first.
   AccountEntry: |
-    item         earlier|renewal|late-fee|reinstatement|waiver|payment|surcharge|returned|refund|given-back|gift|earlier-renewal What it is. See [Fees](/docs/guide#fees).
+    item         earlier|renewal|late-fee|reinstatement|waiver|payment|surcharge|returned|refund|given-back|gift|set-aside|earlier-renewal What it is. See [Fees](/docs/guide#fees).
     on?          date    Its day. The opening line has none.
     renewalDue?  date    The due date of the renewal that it is about.
     paymentId?   string  The payment that it is about.

@@ -92,6 +92,7 @@ struct page {
     struct gateway_frame frame; /* a page may change it; each run begins with `first_frame` */
     struct gateway_frame first_frame;
     const char *actor;               /* who its calls are from; NULL is no one */
+    const char *applicant;           /* whose application an invoice asks about, or NULL */
     uint64_t client;                 /* as in wf_http_request */
     unsigned limits_met, limits_hit; /* a bit for each, so that all runs get the same answer */
 

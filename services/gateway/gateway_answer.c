@@ -107,6 +107,8 @@ static const char *actor(struct page *page)
 static void sign(const struct page *page, Endorse__V1__StaffQuestion *question)
 {
     question->association = (char *)(page->frame.policy ? page->frame.policy->id : "");
+    if (page->applicant)
+        question->person = (char *)page->applicant;
 }
 
 const struct page_style gateway_style = {.size = sizeof(struct page),

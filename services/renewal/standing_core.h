@@ -7,6 +7,7 @@
 #include "wf_former.h"
 #include "wf_hours.h"
 #include "wf_lists.h"
+#include "wf_payment.h"
 #include "wf_policy.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
@@ -230,6 +231,9 @@ struct standing_payment {
     char id[WF_ID_MAX + 1];
     char check[STANDING_CHECK_MAX + 1]; /* its number, sealed; or "" */
     int64_t amount_minor;
+    int64_t set_aside_minor; /* the part of that which is not for endorsement */
+    int32_t method;          /* enum wf_method, which standing_method() reads */
+    struct wf_refunds refunds;
     wf_date paid_on;
     int32_t kind;                         /* enum standing_fee; 0 in older records: a renewal fee */
     wf_date heard_on;                     /* it was entered; 0: not kept */
@@ -245,6 +249,7 @@ struct standing_payment {
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
     bool is_untold;         /* the receipt or returned-check notice is still unsent */
+    bool has_receipt;       /* it got one, or will */
     bool is_for_earlier;    /* it paid a renewal from before the import, and pays nothing here */
     wf_time confirmed_at;   /* the `at` of the recent act whose letter is its receipt; 0: none */
     struct wf_former former;
@@ -586,6 +591,8 @@ struct standing_event {
     char version[STANDING_VERSION_MAX + 1]; /* ETHICS */
     int32_t fee_kind;
     int64_t amount_minor;
+    int64_t set_aside_minor; /* FEE */
+    int32_t method;          /* FEE: enum wf_method */
     char currency[4];
     char check[STANDING_CHECK_MAX + 1]; /* FEE */
     bool is_by_staff;                   /* a coordinator or an operator, and no portal */
@@ -684,7 +691,8 @@ struct standing_mail {
     /* What this letter corrects, or 0. EXTENDED: the first day of the lapse that is now over. Other
      * letters: the last day of an extension that was undone. */
     wf_date corrects;
-    int32_t payment; /* RECEIPT, BOUNCED: its index in `payments` */
+    /* 1 + the index of the payment that it is about, or 0.  ACCEPTED has one if it serves as its receipt. */
+    int32_t payment;
 };
 
 struct standing_effects {

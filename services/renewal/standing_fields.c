@@ -246,6 +246,10 @@ static const struct record_member payment[] = {
     RECORD(20, BOOL, standing_payment, is_untold),
     RECORD(21, LONG, standing_payment, confirmed_at),
     RECORD(22, BOOL, standing_payment, is_for_earlier),
+    RECORD(23, INT, standing_payment, method),
+    RECORD(24, LONG, standing_payment, set_aside_minor),
+    RECORD(25, BYTES, standing_payment, refunds),
+    RECORD(26, BOOL, standing_payment, has_receipt),
 };
 static const struct record_member charge[] = {
     RECORD(1, INT, standing_charge, kind),

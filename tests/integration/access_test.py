@@ -212,6 +212,8 @@ class House:
             return self.applicants["other-applicant"].links().pop().split("=")[1]
         if name == "own-document":
             return re.search(r"item=(\w+)", self.applicants["applicant"].get(f"/my/{HOME}/applications/{self.value('own')}/documents").html)[1]
+        if name == "own-invoice":
+            return re.search(r'/invoice/\w+/([^"]+)', self.applicants["applicant"].get(f"/my/{HOME}/applications/{self.value('own')}/fees").html)[1]
         if name == "own-order":
             return self.own_order
         if name in ("card", "payer"):

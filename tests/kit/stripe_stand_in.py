@@ -27,7 +27,7 @@ KEY, LIVE_KEY = "rk_test_InventedForTheStandIn", "rk_live_InventedForTheStandIn"
 FAULTS = {"": "Works", "drop": "Acts, and drops the answer", "429": "Answers 429", "500": "Answers 500", "hang": "Hangs",
           "down": "Closes every connection"}
 CHECKOUT_FIELDS = re.compile(
-    r"mode|success_url|cancel_url|locale|expires_at|allowed_payment_method_types\[\d+\]|adaptive_pricing\[enabled\]"
+    r"mode|success_url|cancel_url|locale|expires_at|allowed_payment_method_types\[\d+\]|(adaptive_pricing|automatic_tax|managed_payments)\[enabled\]"
     r"|metadata\[\w{1,40}\]|payment_intent_data(\[description\]|\[metadata\]\[\w{1,40}\])"
     r"|line_items\[\d+\](\[quantity\]|\[price_data\](\[currency\]|\[unit_amount\]|\[product_data\]\[name\]))")
 LIST_FIELDS = re.compile(r"limit|starting_after|created\[gte\]|expand\[\d*\]|status")
@@ -36,7 +36,7 @@ COLUMNS = ("id", "Description", "Created date (UTC)", "Amount", "Amount Refunded
 
 
 class Refusal(Exception):
-    """Its arguments are a status and a message."""
+    """Its arguments are a status, a message, and perhaps more members of the error."""
 
 
 def new_id(prefix, length=24):
@@ -69,7 +69,7 @@ def nested(fields):
 def only(known, fields):
     for name in fields:
         if not known.fullmatch(name):
-            raise Refusal(400, f"Unknown parameter: {name}")
+            raise Refusal(400, f"Unknown parameter: {name}", {"code": "parameter_unknown", "param": name})
 
 
 class StripeStandIn:
@@ -81,6 +81,7 @@ class StripeStandIn:
         self.checkouts, self.payments, self.refunds, self.disputes = {}, {}, {}, {}
         self.forms, self.emails = {}, {}  # by the ID of a checkout, and of a payment
         self.calls, self.fault, self.page_most = [], "", 100
+        self.tax, self.unknown = 0, ""  # cents that the account adds to a total, and a parameter that it refuses
         self.lock, self.is_closed = threading.RLock(), False
         self.server = Server(("127.0.0.1", port), Handler)
         self.server.stripe, self.port = self, self.server.server_address[1]
@@ -129,10 +130,11 @@ class StripeStandIn:
 
     def create(self, fields, is_live=False):
         only(CHECKOUT_FIELDS, fields)
+        only(re.compile(""), fields.keys() & {self.unknown})
         form, now = nested(fields), int(time.time())
         try:
             prices = [(line["price_data"], int(line["quantity"])) for line in form["line_items"]]
-            total = sum(int(price["unit_amount"]) * count for price, count in prices)
+            total = self.tax + sum(int(price["unit_amount"]) * count for price, count in prices)
             expires = int(form.get("expires_at", now + 86400))
             is_sound = form["mode"] == "payment" and form["success_url"].startswith("http") and total >= 50 and \
                 1800 <= expires - now <= 86400 and all(price["product_data"]["name"] for price, _ in prices) and \
@@ -214,8 +216,8 @@ class StripeStandIn:
                           "currency": paid["currency"], "charge": paid["latest_charge"], "payment_intent": payment}
             return name
 
-    def refund(self, payment, amount=None):
-        return self.take_back(self.refunds, "re", "refund", "succeeded", payment, amount)
+    def refund(self, payment, amount=None, status="succeeded"):
+        return self.take_back(self.refunds, "re", "refund", status, payment, amount)
 
     def dispute(self, payment, status="needs_response"):
         return self.take_back(self.disputes, "du", "dispute", status, payment, None)
@@ -322,7 +324,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                         raise Refusal(int(fault), FAULTS[fault])
                     status, body = 200, json.dumps(stripe.call(self.command, path, fields, self.headers))
                 except Refusal as refusal:
-                    status, body = refusal.args[0], json.dumps({"error": {"type": "invalid_request_error", "message": refusal.args[1]}})
+                    status, message, *more = refusal.args
+                    body = json.dumps({"error": {"type": "invalid_request_error", "message": message, **dict(*more)}})
                 stripe.calls.append({"method": self.command, "path": path, "fields": fields, "headers": dict(self.headers),
                                      "status": status, "answer": body, "fault": fault})
         if body is None or fault == "drop":

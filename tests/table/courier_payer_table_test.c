@@ -263,6 +263,35 @@ START_LOOP_TEST(a_reversal_is_a_task_whether_or_not_the_refund_was_dealt_with, 0
 }
 END_TEST
 
+/* Each step is what a sweep reports, as a letter: Pending, Gone, Reversed, or Closed (an inquiry that took nothing). */
+static const struct {
+    int64_t amount;
+    const char *steps, *tasks;
+} courses[] = {
+    {1500, "P", "open 1500; back 0"},
+    {1500, "PG", "open 1500; back 1500"},
+    {1500, "PR", "open 1500; back 0"},
+    {1500, "GRG", "open 1500; back 0"},
+    {-4000, "P", "open 4000; back 0"},
+    {-4000, "PC", "done 4000; back 0"},
+    {-4000, "PG", "open 4000; back 4000"},
+    {-4000, "PCG", "open 4000; back 4000"},
+    {-4000, "C", "back 0"},
+    {-4000, "R", "back 0"},
+};
+
+START_LOOP_TEST(money_has_not_gone_back_while_stripe_holds_it, 0, G_N_ELEMENTS(courses))
+{
+    pay(0);
+    for (const char *news = courses[_i].steps; *news; news++) {
+        struct payer_event event = returned('r', courses[_i].amount, strchr("RC", *news));
+        event.task.is_pending = strchr("PC", *news);
+        (void)step(event, AT);
+    }
+    tasks_are(courses[_i].tasks);
+}
+END_TEST
+
 static void load(void)
 {
     case_table_read(&table, WF_SOURCE_DIR "/tests/table/courier_payer.cases");

@@ -427,7 +427,10 @@ static const struct {
     {IMPORT_PAYMENTS,
      PAYMENTS ",Amount due,Saldo,Dues,Cleared\nB" PAID ",25,,,\nC" PAID ",,25.00,,\nD" PAID
               ",,,25,\nE" PAID ",,,,0\nF" PAID ",0,0.00,0,1",
-     NULL, "2 ? Amount due: 25; 3 ? Saldo: #.#; 4 ? Dues: 25; 5 ? Cleared: 0; 6 F" TAKEN " # *"},
+     NULL,
+     "2 ? Amount due: 25; 3 ? Saldo: #.#; 4 ? Dues: amounts; 5 ? Cleared: 0; 6 F" TAKEN " # *"},
+    {IMPORT_PAYMENTS, PAYMENTS ",Dues\nB" PAID ",10\nC" PAID ",bounced", "Dues: amounts=included",
+     "2 B" TAKEN "; 3 ? Dues: bounced"},
     {IMPORT_PAYMENTS, "Name,Date,Amount paid,Amount due\nB" PAID ",25\nC" PAID ",50", NULL,
      "2 B" TAKEN "; 3 ? Amount due: 50 # *"},
     {IMPORT_PAYMENTS,

@@ -89,7 +89,8 @@ enum import_purpose {
     X(LISTED, "listed")                                                                            \
     X(UNLISTED, "unlisted")                                                                        \
     X(LEAVE_UNTIL, "leave-until")                                                                  \
-    X(REINSTATED, "reinstated-on")
+    X(REINSTATED, "reinstated-on")                                                                 \
+    X(SET_ASIDE, "dues")
 enum import_column {
 #define IMPORT_X(symbol, meaning) IMPORT_##symbol,
     IMPORT_COLUMNS(IMPORT_X)
@@ -205,8 +206,11 @@ struct import_row { /* texts live as long as the list and its table */
     const char *title;     /* of a training, or a payment's reference; "" where there is none */
     bool has_check_number; /* `title` is one */
     enum import_purpose purpose;
-    const char *payer;     /* as listed, if an answer has given the payment to others; else NULL */
-    const char *meant_for; /* someone besides the payer whom a payment names, or NULL */
+    int32_t method;         /* of a payment: the PaymentMethod, or 0 */
+    int32_t set_aside;      /* the part of its hundredths that is not for endorsement */
+    bool has_more_than_fee; /* an answer says that what the fee does not need is set aside */
+    const char *payer;      /* as listed, if an answer has given the payment to others; else NULL */
+    const char *meant_for;  /* someone besides the payer whom a payment names, or NULL */
     /* A payment that does not count, or not in full, may have come in with an earlier list. */
     enum {
         IMPORT_KEPT = 0,

@@ -96,8 +96,10 @@ char *card_checkout_form(const struct courier *courier, const struct card_job *j
 {
     const struct order *order = &job->order;
     struct wf_clock *clock = wf_worker_clock(courier->worker);
+    /* An account can have these on by default, and would then refuse the checkout or charge another total. */
     GString *form = g_string_new("mode=payment&allowed_payment_method_types[0]=card"
-                                 "&adaptive_pricing[enabled]=false");
+                                 "&adaptive_pricing[enabled]=false&automatic_tax[enabled]=false"
+                                 "&managed_payments[enabled]=false");
     g_autofree char *sealed = seal_order(courier, job),
                     *currency = g_ascii_strdown(order->currency, -1),
                     *description = g_strconcat(CARD_DESCRIPTION, order->id, NULL),

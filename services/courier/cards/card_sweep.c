@@ -15,17 +15,19 @@ struct sweep {
     bool is_deep;  /* it reads the payments of half a year, as it always does for the other lists */
 };
 
-/* An inquiry, whose status begins with "warning_", has taken no money yet. */
+/* No money has left for a refund that Stripe holds, or for an inquiry, whose status begins with "warning_". */
 static void report_return(const struct stripe_account *account, enum stripe_list list,
                           const json_t *object)
 {
-    static const char *const reversals[] = {"failed", "canceled", "won", "prevented", NULL};
+    static const char *const reversals[] = {"failed",    "canceled",       "won",
+                                            "prevented", "warning_closed", NULL};
+    static const char *const held[] = {"pending", "requires_action", NULL};
     const struct wf_policy_book *book = account->courier->policies;
     const struct wf_association *association = wf_policy_association(book, account->association);
     const char *status = wf_text_in(object, "status");
     Endorse__V1__CardNews news = ENDORSE__V1__CARD_NEWS__INIT;
-    char day[WF_DATE_TEXT];
-    if (!association || g_str_has_prefix(status, "warning_"))
+    char day[WF_DATE_TEXT], today[WF_DATE_TEXT];
+    if (!association)
         return;
     Endorse__V1__CardOrder *order =
         card_order_in(account, json_object_get(object, "payment_intent"));
@@ -37,6 +39,10 @@ static void report_return(const struct stripe_account *account, enum stripe_list
     news.id = (char *)wf_text_in(object, "id");
     news.amount_minor = wf_number_in(object, "amount");
     news.made_on = day;
+    wf_date_format(wf_policy_local_date(book, association, wf_worker_now(account->courier->worker)),
+                   today);
+    news.seen_on = today;
+    news.is_pending = g_strv_contains(held, status) || g_str_has_prefix(status, "warning_");
     news.is_reversed = g_strv_contains(reversals, status);
     card_report(account->courier, order->order_id, &news);
     endorse__v1__card_order__free_unpacked(order, NULL);

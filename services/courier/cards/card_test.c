@@ -5,6 +5,7 @@
 
 #include "card_texts.def"
 
+enum { TEST_MINOR = 100 };
 enum { STEP_KEY, STEP_CREATE, STEP_EXPIRE, STEP_LISTS, STEP_COUNT = STEP_LISTS + STRIPE_LISTS };
 static const struct {
     const char *label, *permission;
@@ -50,6 +51,15 @@ static void stepped(struct stripe_account *account, void *context,
         fail(report, answer);
         return;
     }
+    /* The checkout is closed before its total is judged. */
+    if (json_array_size(json_object_get(report, "steps")) == STEP_EXPIRE &&
+        wf_number_in(answer->json, "amount_total") != TEST_MINOR) {
+        (void)add_step(report, "failed", "");
+        wf_put_text(report, "result", "failed");
+        wf_put_said(report, "summary", TEXT_FIX_TOTAL, {"asked", wf_number(TEST_MINOR)},
+                    {"total", wf_number(wf_number_in(answer->json, "amount_total"))});
+        return;
+    }
     size_t next = add_step(report, "ok", "");
     if (next == STEP_COUNT) {
         conclude(report, "accepted", TEXT_TEST_PASSED);
@@ -69,7 +79,7 @@ static void begin(struct courier *courier, const struct wf_association *associat
     struct stripe_account *account = stripe_account_of(courier, association->id);
     wf_date today = wf_time_to_utc_date(wf_worker_now(courier->worker));
     struct card_job job = {
-        .order = {.id = "test", .on = today, .fee_count = 1, .fees = {{1, 100, "Test"}}}};
+        .order = {.id = "test", .on = today, .fee_count = 1, .fees = {{1, TEST_MINOR, "Test"}}}};
     g_autofree char *code = g_ascii_strdown(association->id, -1);
     (void)add_step(report, account && !account->unfit ? "ok" : "failed", "");
     if (!account) {

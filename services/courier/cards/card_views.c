@@ -27,9 +27,10 @@ static json_t *task_view(const struct card_task *task)
     const char *kind = task->kind == TASK_REFUSED  ? "refused"
                        : task->kind == TASK_REFUND ? "refund"
                                                    : "dispute";
-    return json_pack("{s:s s:s s:i s:I s:s s:b s:b}", "id", task->id, "kind", kind, "on", task->on,
-                     "amountMinor", (json_int_t)task->amount_minor, "reason", task->reason,
-                     "isOpen", task->is_open, "isReversed", task->is_reversed);
+    return json_pack("{s:s s:s s:i s:I s:s s:b s:b s:b}", "id", task->id, "kind", kind, "on",
+                     task->on, "amountMinor", (json_int_t)task->amount_minor, "reason",
+                     task->reason, "isOpen", task->is_open, "isReversed", task->is_reversed,
+                     "isPending", task->is_pending);
 }
 
 json_t *card_view(const struct payer *payer, const struct order *order)

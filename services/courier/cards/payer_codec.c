@@ -49,6 +49,9 @@ static void decode_news(struct wf_payload_reader *reader, const Endorse__V1__Car
     event->task.kind = from->kind == CARD_NEWS(REFUND) ? TASK_REFUND : TASK_DISPUTE;
     event->task.amount_minor = from->amount_minor;
     event->task.is_reversed = from->is_reversed;
+    event->task.is_pending = from->is_pending;
+    if (from->seen_on[0])
+        PAYLOAD_DATE(reader, event->seen_on, from, seen_on);
 }
 
 int payer_decode(void *service, const ProtobufCMessage *payload, void *event_at,
@@ -107,7 +110,8 @@ static const struct record_member task_members[] = {
     RECORD(1, TEXT, card_task, id),          RECORD(2, TEXT, card_task, order),
     RECORD(3, INT, card_task, kind),         RECORD(4, BOOL, card_task, is_open),
     RECORD(5, DATE, card_task, on),          RECORD(6, LONG, card_task, amount_minor),
-    RECORD(7, BOOL, card_task, is_reversed), RECORD(8, TEXT, card_task, reason)};
+    RECORD(7, BOOL, card_task, is_reversed), RECORD(8, TEXT, card_task, reason),
+    RECORD(9, BOOL, card_task, is_pending)};
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("order", payer, order_count, orders, PAYER_ORDERS, order_members, NULL),
     RECORD_COLLECTION("task", payer, task_count, tasks, PAYER_TASKS, task_members, NULL)};

@@ -32,10 +32,14 @@ const struct card_task *payer_refused(const struct payer *payer, const char *ord
     return task && task->is_open ? task : NULL;
 }
 
+static bool has_left(const struct card_task *task)
+{
+    return task->kind != TASK_REFUSED && !task->is_reversed && !task->is_pending;
+}
+
 int64_t payer_went_back(const struct payer *payer, const char *order)
 {
-    return SUM(task, tasks, payer,
-               task->kind != TASK_REFUSED && !task->is_reversed && strcmp(task->order, order) == 0,
+    return SUM(task, tasks, payer, has_left(task) && strcmp(task->order, order) == 0,
                task->amount_minor);
 }
 
@@ -243,21 +247,33 @@ static struct wf_verdict rule_pretend(struct work *work)
 
 /* ---- money that went back ---- */
 
-/* Each sweep reports every refund and dispute again.  A reversal always needs a look, since the refund may have been
- * entered by hand.  A refund of fees that were refused needs none, since that is the usual answer to them. */
+/* The task for this news, or NULL if the news changes nothing.  A reversal is final, and needs a look, since the refund may
+ * have been entered by hand.  Stripe does not say when a status changed, so the task gets the day on which we saw that. */
+static struct card_task *task_for(const struct work *work, const struct card_task *news)
+{
+    struct card_task *task = WITH_ID(tasks, work->after, news->id);
+    if (!task)
+        return news->is_reversed && news->kind == TASK_DISPUTE ? NULL : add_task(work, *news);
+    if ((task->is_reversed && !task->is_pending) ||
+        (task->is_reversed == news->is_reversed && task->is_pending == news->is_pending))
+        return NULL;
+    task->is_reversed = news->is_reversed;
+    task->is_pending = news->is_pending;
+    task->is_open = !(task->is_reversed && task->is_pending);
+    task->on = (wf_date)wf_most(task->on, work->event->seen_on);
+    return task;
+}
+
+/* Each sweep reports every refund and dispute again.  A refund of fees that were refused needs no look, since that is the
+ * usual answer to them. */
 static struct wf_verdict rule_went_back(struct work *work)
 {
-    const struct card_task *news = &work->event->task;
-    struct card_task *task = WITH_ID(tasks, work->after, news->id);
-    if (task && news->is_reversed && !task->is_reversed) {
-        task->is_reversed = task->is_open = true;
-        return wf_applied();
-    }
-    if (task || news->is_reversed || !(task = add_task(work, *news)))
+    struct card_task *task = task_for(work, &work->event->task);
+    if (!task)
         return wf_ignored();
     task->on = (wf_date)wf_most(task->on, work->order->on);
     struct card_task *refused = WITH_ID(tasks, work->after, work->order->id);
-    if (refused && refused->is_open && task->kind == TASK_REFUND) {
+    if (refused && refused->is_open && task->kind == TASK_REFUND && has_left(task)) {
         int64_t back = payer_went_back(work->after, work->order->id);
         refused->is_open = back < refused->amount_minor;
         task->is_open = back > refused->amount_minor;

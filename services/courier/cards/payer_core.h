@@ -52,6 +52,8 @@ struct card_task {
     wf_date on;
     int64_t amount_minor;
     bool is_reversed;
+    /* No money has left: it is a refund that Stripe holds, or an inquiry, which is over if it is reversed. */
+    bool is_pending;
     char reason[256];
 };
 
@@ -81,6 +83,7 @@ struct payer_event {
     struct order order; /* only its ID, unless it is ordered or paid */
     char id[CARD_REF + 1], url[CARD_URL + 1];
     int32_t place;
+    wf_date seen_on;       /* of a refund or a dispute */
     struct card_task task; /* of a refund or a dispute; otherwise only its reason */
 };
 

@@ -8,6 +8,7 @@
 
 #define STRIPE_VERSION "2026-12-16.endive"
 enum { ANSWER_MOST = 8 * 1024 * 1024 }; /* a list of 100 checkouts has about 400 KiB */
+enum { NAME_MAX_BYTES = 80 };           /* of an error's code or parameter */
 
 static const char *key_of(const struct courier *courier, const char *association)
 {
@@ -89,11 +90,26 @@ static void note_trouble(const struct call *call, const struct stripe_answer *an
                          answer->detail);
 }
 
+/* Stripe's message may quote the key, so only its code and its parameter are passed on. */
+static char *explain(const char *detail, const json_t *error)
+{
+    static const char *const members[] = {"code", "param"};
+    GString *text = g_string_new(detail);
+    for (size_t i = 0; i < G_N_ELEMENTS(members); i++) {
+        const char *value = wf_text_in(error, members[i]);
+        if (value[0] && strlen(value) <= NAME_MAX_BYTES &&
+            !value[strspn(value, "_[]." G_CSET_DIGITS G_CSET_a_2_z)])
+            g_string_append_printf(text, ", %s %s", i == 0 ? "code" : "parameter", value);
+    }
+    return g_string_free(text, FALSE);
+}
+
 static void answered(void *context, const struct wf_http_answer *got)
 {
     struct call *call = context;
     json_auto_t *json = json_loadb((const char *)got->body.data, got->body.length, 0, NULL);
-    struct stripe_answer answer = {STRIPE_SILENT, got->status, json, got->detail};
+    g_autofree char *detail = explain(got->detail, json_object_get(json, "error"));
+    struct stripe_answer answer = {STRIPE_SILENT, got->status, json, detail};
     if (got->status == 200 && json_is_object(json))
         answer.result = STRIPE_OK;
     else if (got->status / 100 == 4 && got->status != 409 && got->status != 429)

@@ -89,6 +89,9 @@ void apply_fill(struct page *page, const char *name, const char *value);
 void apply_merge(const struct visit *visit, json_t *stored);
 const char *apply_state_words(const struct visit *visit, const char *state);
 
+/* apply_steps.c: what an application with the members of own_members.def still owes, for pay_begin(). */
+json_t *apply_fees_owed(struct page *page, const json_t *file);
+
 /* ---- apply_file.c ---- */
 
 /* Like apply_open(), for the route's application.  The second needs one that the applicant can still change. */

@@ -126,6 +126,19 @@ static const char *fee_kind(struct page *page, const json_t *requirement)
                        page_own(page, g_ascii_strup(code, (gssize)strcspn(code, "-"))));
 }
 
+json_t *apply_fees_owed(struct page *page, const json_t *file)
+{
+    json_t *unpaid = page_keep(page, json_array());
+    FOR_EACH_IN (one, json_object_get(file, "requirements")) {
+        if (strcmp(wf_text_in(one, "unit"), "minor-units") == 0 && !wf_flag_in(one, "met"))
+            wf_append(unpaid, pay_fee(fee_kind(page, one),
+                                      wf_in(page->web.locale,
+                                            wf_label("requirement", wf_text_in(one, "code"), "")),
+                                      wf_number_in(one, "needed") - wf_number_in(one, "have")));
+    }
+    return unpaid;
+}
+
 void apply_fees(struct page *page)
 {
     struct visit visit;
@@ -133,20 +146,18 @@ void apply_fees(struct page *page)
         return;
     const json_t *all = json_object_get(visit.model, "requirements");
     const char *currency = wf_text_in(visit.model, "currency"), *locale = page->web.locale;
-    json_t *fees = json_array(), *unpaid = page_keep(page, json_array());
-    int64_t owed = 0;
+    json_t *fees = json_array(), *unpaid = apply_fees_owed(page, visit.model);
     FOR_EACH_IN (one, all) {
-        if (strcmp(wf_text_in(one, "unit"), "minor-units") != 0 || wf_number_in(one, "needed") == 0)
+        int64_t covered = wf_number_in(one, "covered");
+        if (strcmp(wf_text_in(one, "unit"), "minor-units") != 0 ||
+            wf_number_in(one, "needed") + covered == 0)
             continue;
-        int64_t rest =
-            wf_flag_in(one, "met") ? 0 : wf_number_in(one, "needed") - wf_number_in(one, "have");
-        owed += rest;
         wf_put_text(one, "label",
                     apply_in(&visit, wf_label("requirement", wf_text_in(one, "code"), "")));
-        wf_put_text(one, "amount", wf_money(locale, currency, wf_number_in(one, "needed")));
+        wf_put_text(one, "amount",
+                    wf_money(locale, currency, wf_number_in(one, "needed") + covered));
+        wf_put_text(one, "scholarship", covered ? wf_money(locale, currency, covered) : "");
         (void)json_array_append(fees, one);
-        if (rest > 0)
-            wf_append(unpaid, pay_fee(fee_kind(page, one), wf_text_in(one, "label"), rest));
     }
     bool takes_cards = pay_is_offered(page, unpaid);
     if (page->web.is_post && takes_cards)
@@ -157,7 +168,10 @@ void apply_fees(struct page *page)
     wf_put_flag(visit.model, "takes_cards", takes_cards);
     apply_add_section(&visit, "fees");
     wf_put(visit.model, "fees", fees);
-    wf_put_text(visit.model, "owed", wf_money(locale, currency, owed));
+    wf_put_text(visit.model, "owed", wf_money(locale, currency, pay_total(unpaid)));
+    wf_put(visit.model, "invoice",
+           invoice_offer(page, wf_text_in(visit.person, "id"), wf_text_in(visit.person, "name"),
+                         wf_text_in(visit.model, "id"), unpaid));
     wf_put_text(visit.model, "pay_text", page->frame.branding->paying.text);
     wf_put_text(visit.model, "pay_link", page->frame.branding->paying.link);
     apply_show(&visit, "apply_fees.html", TEXT_TASK_FEES);

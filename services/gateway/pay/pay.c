@@ -52,10 +52,13 @@ static bool is_in(const json_t *order, const char *state)
     return strcmp(wf_text_in(order, "state"), state) == 0;
 }
 
-/* The cookie that pay_begin() left, since Stripe must not get a renewal's personal link. */
+/* The cookie that pay_begin() left, since Stripe must not get the link of a renewal or an invoice. */
 static const char *way_back(struct page *page, const json_t *order)
 {
     const char *association = page->frame.policy->id, *kept = page_cookie(page, WAY_BACK);
+    if (g_str_has_prefix(kept, page_format(page, "%.*s/invoice/", CARD_PAYER_LENGTH,
+                                           wf_text_in(order, "order"))))
+        return kept + CARD_PAYER_LENGTH;
     if (wf_text_in(order, "application")[0])
         return page_format(page, "/my/%s/applications/%s", association,
                            wf_text_in(order, "application"));
@@ -71,6 +74,7 @@ static void show(struct page *page, const char *name, const json_t *order, const
     json_t *model =
         json_pack("{s:b s:s s:s s:b}", page_format(page, "is_%s", state), true, "back", back, "url",
                   wf_text_in(order, "url"), "is_on_file", g_str_has_prefix(back, "/my/"));
+    wf_put_flag(model, "is_invoiced", g_str_has_prefix(back, "/invoice/"));
     wf_put_text(model, "amount",
                 order ? wf_money(page->web.locale, wf_text_in(order, "currency"),
                                  wf_number_in(order, "amountMinor"))
@@ -113,7 +117,7 @@ void pay_begin(struct page *page, const char *person, const char *application, j
         show(page, "pay.html", NULL, "unavailable", page->web.path);
         return;
     }
-    if (!application[0])
+    if (!application[0] || page->web.serve == serve_invoice)
         page_set_cookie(page, WAY_BACK,
                         page_format(page, "%.*s%s", CARD_PAYER_LENGTH, id, page->web.path),
                         2 * WF_HOUR);

@@ -13,4 +13,9 @@ bool pay_is_offered(struct page *page, const json_t *fees);
 void pay_begin(struct page *page, const char *person, const char *application, json_t *fees,
                const char *currency);
 
+/* invoice.c.  The model of invoice_offer.html, with which the person prints an invoice for someone else.  NULL if nothing is
+ * owed.  `application` is as in pay_begin(). */
+json_t *invoice_offer(struct page *page, const char *person, const char *name,
+                      const char *application, const json_t *fees);
+
 #endif

@@ -13,8 +13,7 @@
 
 enum { QUIET_ZONE = 4 };
 
-/* The QR code as the path of an SVG. */
-static void add_code(json_t *model, const char *url)
+void registry_add_qr_code(json_t *model, const char *url)
 {
     struct wf_buffer path = {0};
     QRcode *code = QRcode_encodeString8bit(url, 0, QR_ECLEVEL_M);
@@ -70,7 +69,7 @@ void serve_entry(struct page *page)
     const char *title = page_format(page, "%s: %s", entry->name, wf_text_in(model, "status"));
     page->frame.script = "entry.js";
     wf_put_flag(model, "is_earlier", !registry_is_own_handle(entry, page->web.params.values[1]));
-    add_code(model, wf_text_in(model, "url"));
+    registry_add_qr_code(model, wf_text_in(model, "url"));
     if (registry_shown(entry) != WF_SHOWN_NOT)
         add_category(page, model, &entry->row);
     if (registry_shown(entry) == WF_SHOWN_ACTIVE) {

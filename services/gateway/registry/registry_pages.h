@@ -32,4 +32,7 @@ const struct registry_entry *gateway_find_entry(struct gateway *gateway, const c
 void registry_send_public(struct page *page, const char *type, const char *text,
                           const char *cache_control);
 
+/* Adds a QR code as "qr", the path of an SVG, and "qr_side". */
+void registry_add_qr_code(json_t *model, const char *url);
+
 #endif

@@ -37,6 +37,9 @@ void renew_admit_sheet(struct gateway *gateway, const struct http_params *params
 /* True if the link is valid, and both owners have answered. */
 bool renew_open(struct page *page, struct renewal *renewal);
 const char *renew_person(const struct renewal *renewal);
+/* For an invoice on the page's association: what the person owes, and when it is due.  It follows a join, and so may change
+ * `person`.  False: an answer has not come. */
+bool renew_ask_owed(struct page *page, const char **person, json_t **fees, wf_date *due);
 /* These two return NULL while the answer has not come, and if its owner is away.  The first asks for a view of intake's
  * people, and takes the arguments.  Without a key, an act must be safe to repeat. */
 json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t *arguments);
@@ -51,7 +54,9 @@ void renew_show(struct renewal *renewal, const char *name, const char *title);
 void renew_show_overview(struct renewal *renewal);
 void renew_show_request(struct renewal *renewal);
 bool renew_lacks(const struct renewal *renewal, const char *requirement);
-/* What "Pay by card" would take, for pay_begin(); NULL: the page has no such button. */
+/* What is owed now, for pay_begin(). */
+json_t *renew_fees_owed(const struct renewal *renewal);
+/* The same; NULL if the page has no button "Pay by card". */
 json_t *renew_card_fees(const struct renewal *renewal);
 bool renew_can_send(const struct renewal *renewal);
 

@@ -84,7 +84,7 @@ static void put_sum(const struct renewal *renewal, json_t *model, const char *na
 }
 
 /* All that is owed goes to the account as one payment, and the account divides it among its charges. */
-json_t *renew_card_fees(const struct renewal *renewal)
+json_t *renew_fees_owed(const struct renewal *renewal)
 {
     const json_t *need = need_of(renewal, "renewal-fee");
     /* While a notice waits past the last day, the account would refuse a card payment dated today. */
@@ -100,10 +100,14 @@ json_t *renew_card_fees(const struct renewal *renewal)
                        : wf_number_in(renewal->standing, "due") < renewal->today
                            ? TEXT_RENEW_FEE_LATE
                            : TEXT_RENEW_FEE;
-    json_t *fees =
-        page_keep(renewal->page,
-                  json_pack("[o]", pay_fee(is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL",
-                                           wf_in(renewal->page->web.locale, name), fee + debt)));
+    return page_keep(renewal->page,
+                     json_pack("[o]", pay_fee(is_return ? "FEE_REINSTATEMENT" : "FEE_RENEWAL",
+                                              wf_in(renewal->page->web.locale, name), fee + debt)));
+}
+
+json_t *renew_card_fees(const struct renewal *renewal)
+{
+    json_t *fees = renew_fees_owed(renewal);
     return pay_is_offered(renewal->page, fees) ? fees : NULL;
 }
 
@@ -118,6 +122,9 @@ static void put_paying(const struct renewal *renewal, json_t *model)
         renew_lacks(renewal, "renewal-fee") && (paying->text[0] || paying->link[0]);
     wf_put_text(model, "by_card",
                 by_card ? wf_money(renewal->page->web.locale, currency, pay_total(by_card)) : "");
+    wf_put(model, "invoice",
+           invoice_offer(renewal->page, renew_person(renewal), wf_text_in(renewal->person, "name"),
+                         "", renew_fees_owed(renewal)));
     wf_put_flag(model, "tells_of_joining",
                 by_card || has_other_way || !renew_lacks(renewal, "renewal-fee"));
     if (!has_other_way)

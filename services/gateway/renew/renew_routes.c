@@ -279,6 +279,26 @@ bool renew_open(struct page *page, struct renewal *renewal)
     return read_hours(renewal) && read_standing(renewal);
 }
 
+bool renew_ask_owed(struct page *page, const char **person, json_t **fees, wf_date *due)
+{
+    struct renewal renewal;
+    begin(&renewal, page, page->frame.policy->id);
+    const struct page_answer *found = ask_people(&renewal, "one", "person", *person);
+    if (found && json_object_get(found->json, "joinedTo"))
+        found =
+            ask_people(&renewal, "one", "person", *person = wf_text_in(found->json, "joinedTo"));
+    if (!found)
+        return false;
+    renewal.person = found->json;
+    (void)g_snprintf(renewal.link.id, sizeof renewal.link.id, "%s~%s", renewal.association->id,
+                     *person);
+    if (!read_standing(&renewal))
+        return false;
+    *fees = renew_fees_owed(&renewal);
+    *due = (wf_date)wf_number_in(renewal.standing, "due");
+    return true;
+}
+
 json_t *renew_ask(void *renewal, enum wf_message owner, const char *view, json_t *arguments)
 {
     wf_put_text(arguments, "view", view);

@@ -105,6 +105,7 @@ static const struct record_member head[] = {
     RECORD(167, LONG, application_state, noticed_at[NOTICE_FOR_COORDINATOR]),
     RECORD(168, LONG, application_state, advisor_asked_at),
     RECORD(169, INT, application_state, message_count),
+    RECORD(170, BOOL, application_state, has_lost_cover),
     RECORD(117, INT, application_state, grant.held_until),
     RECORD(118, BOOL, application_state, takes_later_checks),
     RECORD(119, LONG, application_state, registered_at),

@@ -10,6 +10,7 @@
 #include "sanction.h"
 #include "wf_exam_feedback.h"
 #include "wf_lists.h"
+#include "wf_payment.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
 #include "wf_step.h"
@@ -251,6 +252,7 @@ enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRA
 #define APPLICATION_TYPE_INT int32_t
 #define APPLICATION_TYPE_LONG int64_t
 #define APPLICATION_TYPE_DATE wf_date
+#define APPLICATION_TYPE_BYTES struct wf_refunds /* no other field is stored as its bytes */
 /* clang-format off */
 #define CONTENT(content) struct application_##content {
 #define FIELD(content, held, listed, type, name) APPLICATION_TYPE_##type name;
@@ -693,6 +695,7 @@ struct application_state {
     struct application_transcript transcripts[APPLICATION_TRANSCRIPTS];
     struct application_fee fees[APPLICATION_FEES];
     struct wf_removed removed_fees;
+    bool has_lost_cover; /* a check was returned, or a scholarship was taken back */
     struct application_rater raters[APPLICATION_RATERS];
     struct application_foretold foretold[APPLICATION_RATERS];
     struct application_reviewer reviewers[APPLICATION_REVIEWERS];
@@ -804,8 +807,9 @@ struct application_effect {
     char event[WF_ID_MAX + 1];  /* the portal's event that led to it; empty: none */
     char portal[WF_ID_MAX + 1]; /* TELL to another portal; empty: the owner */
     struct {
-        int64_t minor;
+        int64_t minor, set_aside_minor;
         int32_t kind;
+        enum wf_method method;
         char currency[4];
     } payment; /* of a receipt's MAIL, as the state may lack it by now; `event` has its ID */
 };

@@ -110,6 +110,8 @@ DECODING(fee, FeePaid)
     is->fee.kind = (int32_t)from->kind;
     is->fee.amount_minor = from->amount_minor;
     PAYLOAD_DATE(reader, is->fee.paid_on, from, paid_on);
+    is->fee.set_aside_minor = from->set_aside_minor;
+    is->fee.method = (int32_t)from->method;
     is->fee.refunded_on = WF_NO_DATE;
     is->fee.covers_return = from->kind == ENDORSE__V1__FEE_KIND__FEE_REINSTATEMENT;
 }
@@ -648,6 +650,8 @@ int application_decode(void *service, const ProtobufCMessage *payload, void *eve
     if (wf_is_staff(decoded->meta.actor) && (decoded->kind == APPLICATION_EVENT_PART_WITHDRAWN ||
                                              decoded->kind == APPLICATION_EVENT_EXAM_MISSED))
         strcpy(decoded->is.correction.reason, APPLICATION_STAFF_REASON);
+    if (decoded->kind == APPLICATION_EVENT_FEE)
+        decoded->is.fee.method = wf_method_to_store(decoded->is.fee.method, decoded->meta.actor);
     if (decoded->kind == APPLICATION_EVENT_ENTRY)
         application_details_decode(payload, decoded);
     return reader.bad ? -1 : 0;

@@ -26,11 +26,18 @@ bool application_is_coming(const struct intake_policy *policy,
 bool application_judge_approval(const struct intake_policy *policy,
                                 const struct application_state *state, wf_time now,
                                 struct requirement_list *list);
-/* Whether a payment was withdrawn from an approved application, so that a fee may be owed. */
+/* Whether an approved application has lost a payment or a scholarship, so that a fee may be owed. */
 bool application_may_owe(const struct application_state *state);
 /* What such an application still owes, in minor units, leaving out waived fees. */
 int64_t application_owed(const struct intake_policy *policy, const struct application_state *state,
                          wf_time now);
+struct wf_payment application_fee_money(const struct application_fee *fee);
+enum wf_method application_fee_method(const struct application_fee *fee);
+/* What a payment brings to its fee.  A portal's refund, and one after the approval, take nothing off that. */
+int64_t application_fee_counted(const struct application_fee *fee);
+/* In place of a requirement's code, it asks for a scholarship toward all fees. */
+#define APPLICATION_ALL_FEES "fees"
+bool application_is_scholarship(const struct application_exception *exception);
 /* Staff may still waive this requirement, by its code, or undo its waiver. */
 bool application_can_waive_late(const struct application_state *state, const char *requirement);
 

@@ -36,9 +36,9 @@ application_rule_f application_rule_note, application_rule_discount, application
     application_rule_nudge, application_rule_advice, application_rule_dropped;
 /* application_corrections_core.c */
 application_rule_f application_rule_fee_withdrawn, application_rule_fee_late,
-    application_rule_fee_refunded, application_rule_reopening, application_refuse_late,
-    application_rule_extension, application_rule_extension_late, application_rule_extension_undone,
-    application_rule_decision_withdrawn;
+    application_rule_fee_refunded, application_rule_fee_returned, application_rule_reopening,
+    application_refuse_late, application_rule_extension, application_rule_extension_late,
+    application_rule_extension_undone, application_rule_decision_withdrawn;
 bool application_may_come_late(const struct application_work *work);
 /* application_waivers_and_confirmations_core.c */
 application_rule_f application_rule_exception, application_rule_exception_withdrawn,

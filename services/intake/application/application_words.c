@@ -203,6 +203,10 @@ static void say_fee(const char *text, const struct application_fee *fee, const c
         out, text, {"date", wf_day(locale, fee->paid_on)},
         {"refund", fee->refunded_minor ? wf_money(locale, fee->currency, fee->refunded_minor) : ""},
         {"refunded-on", fee->refunded_minor ? wf_day(locale, fee->refunded_on) : ""},
+        {"method", wf_in(locale, wf_method_name(application_fee_method(fee)))},
+        {"set-aside",
+         fee->set_aside_minor ? wf_money(locale, fee->currency, fee->set_aside_minor) : ""},
+        {"returned-on", fee->returned_on ? wf_day(locale, fee->returned_on) : ""},
         {"fee", wf_in(locale, application_fee_name(fee->kind))}, {"payment", fee->payment},
         {"amount", wf_money(locale, fee->currency, fee->amount_minor)});
 }
@@ -285,9 +289,14 @@ static void say_correction(const char *text, const struct application_correction
 static void say_exception(const struct application_exception *exception, struct wf_buffer *out)
 {
     const struct requirement_row *waived = requirement_find(exception->requirement);
-    wf_say(out, requirements_is_confirmation(exception) ? TEXT_CONFIRMED : TEXT_EXCEPTION,
-           {"id", exception->id}, {"by", exception->by}, {"entry", exception->entry},
-           {"requirement", waived ? waived->text : ""});
+    wf_say(
+        out,
+        requirements_is_confirmation(exception) ? TEXT_CONFIRMED
+        : application_is_scholarship(exception) ? TEXT_SCHOLARSHIP
+                                                : TEXT_EXCEPTION,
+        {"amount", exception->amount_minor ? wf_hundredths(exception->amount_minor, "", "") : ""},
+        {"id", exception->id}, {"by", exception->by}, {"entry", exception->entry},
+        {"requirement", waived ? waived->text : ""});
 }
 
 void application_say_event(const void *event, const char *locale, struct wf_buffer *out)
@@ -420,6 +429,10 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         break;
     case APPLICATION_EVENT_FEE_REFUNDED:
         say_correction(is->correction.is_undone ? TEXT_REFUND_UNDONE : TEXT_FEE_REFUNDED,
+                       &is->correction, locale, out);
+        break;
+    case APPLICATION_EVENT_FEE_RETURNED:
+        say_correction(is->correction.is_undone ? TEXT_RETURN_UNDONE : TEXT_FEE_RETURNED,
                        &is->correction, locale, out);
         break;
     case APPLICATION_EVENT_DECISION_WITHDRAWN:

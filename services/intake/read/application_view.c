@@ -288,7 +288,7 @@ static int64_t carried_over(const struct application_state *state,
     int64_t rest = result->have;
     for (int32_t i = 0; i < state->fee_count; i++) {
         if (requirement_set_has(&result->by, i) && state->fees[i].kind == FEE_KIND_PROCESSING)
-            rest -= state->fees[i].amount_minor - state->fees[i].repaid_minor;
+            rest -= application_fee_counted(&state->fees[i]);
     }
     return rest;
 }

@@ -595,6 +595,8 @@ int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *
     (void)worker, (void)id, (void)state;
     if (read_asked_open(&asked, service, payload, error) < 0)
         return -1;
+    if (read_is_about_money(&asked))
+        return read_asked_reply(&asked, read_money(&asked, error), reply);
     const char *view =
         asked.question->role == STAFF_COORDINATOR ? wf_text_in(asked.arguments, "view") : "";
     return read_asked_reply(&asked,

@@ -17,17 +17,13 @@ static bool did(const json_t *entry, enum application_event_id step)
 /* True for the steps whose reason the applicant may read.  Others can reveal a rating or review. */
 static bool is_about_applicant(const json_t *entry)
 {
-    static const enum application_event_id steps[] = {APPLICATION_EVENT_NOTE,
-                                                      APPLICATION_EVENT_ENTRY_WITHDRAWN,
-                                                      APPLICATION_EVENT_ENTRY_RESTORED,
-                                                      APPLICATION_EVENT_FEE_WITHDRAWN,
-                                                      APPLICATION_EVENT_FEE_REFUNDED,
-                                                      APPLICATION_EVENT_WITHDRAWN,
-                                                      APPLICATION_EVENT_REOPENED,
-                                                      APPLICATION_EVENT_EXTENDED,
-                                                      APPLICATION_EVENT_EXTENSION_UNDONE,
-                                                      APPLICATION_EVENT_EXCEPTION,
-                                                      APPLICATION_EVENT_EXCEPTION_WITHDRAWN};
+    static const enum application_event_id steps[] = {
+        APPLICATION_EVENT_NOTE,           APPLICATION_EVENT_ENTRY_WITHDRAWN,
+        APPLICATION_EVENT_ENTRY_RESTORED, APPLICATION_EVENT_FEE_WITHDRAWN,
+        APPLICATION_EVENT_FEE_REFUNDED,   APPLICATION_EVENT_FEE_RETURNED,
+        APPLICATION_EVENT_WITHDRAWN,      APPLICATION_EVENT_REOPENED,
+        APPLICATION_EVENT_EXTENDED,       APPLICATION_EVENT_EXTENSION_UNDONE,
+        APPLICATION_EVENT_EXCEPTION,      APPLICATION_EVENT_EXCEPTION_WITHDRAWN};
     bool is = false;
     for (size_t i = 0; i < G_N_ELEMENTS(steps); i++)
         is |= did(entry, steps[i]);

@@ -143,12 +143,13 @@ static void add_payment(const struct looking *at, const char *id, const struct a
         return;
     bool is_meant =
         fee->amount_minor == amount || strcmp(fee->payment, wf_text_in(at->row, "entry")) == 0;
-    (void)json_array_insert_new(alike, is_meant ? 0 : json_array_size(alike),
-                                json_pack("{s:s s:i s:I s:I s:s s:i s:b}", "id", fee->payment, "on",
-                                          on, "amount", (json_int_t)fee->amount_minor, "refunded",
-                                          (json_int_t)fee->refunded_minor, "application", id,
-                                          "kind", fee->kind, "isApprovedWith",
-                                          !fee->is_late && was_approved(&at->file)));
+    (void)json_array_insert_new(
+        alike, is_meant ? 0 : json_array_size(alike),
+        json_pack("{s:i s:i s:s s:i s:I s:I s:s s:i s:b}", "method", application_fee_method(fee),
+                  "returnedOn", fee->returned_on, "id", fee->payment, "on", on, "amount",
+                  (json_int_t)fee->amount_minor, "refunded", (json_int_t)fee->refunded_minor,
+                  "application", id, "kind", fee->kind, "isApprovedWith",
+                  !fee->is_late && was_approved(&at->file)));
     (void)json_array_remove(alike, ALIKE_MAX);
 }
 

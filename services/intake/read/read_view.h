@@ -66,6 +66,9 @@ json_t *read_unknown_competencies(const struct application_showing *at, const js
 /* The advisor's comments as a new list of {section, words, by, on}.  It needs only `intake`, `state`, and `error`, and
  * only works inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *read_advice(const struct application_showing *at);
+/* read_money.c: the views "book" and "scholarships". */
+bool read_is_about_money(const struct read_asked *asked);
+json_t *read_money(const struct read_asked *asked, struct wf_error *error);
 /* read_own.c */
 bool read_own_can_submit(const struct application_showing *at);
 /* read_held_file.c: what the applicant may read of the opened log. */

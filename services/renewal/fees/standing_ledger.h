@@ -43,10 +43,10 @@ struct standing_account {
 void standing_settle(const struct standing *standing, wf_date out_since,
                      struct standing_account *account);
 
-/* What the association holds of a payment. */
-static inline int64_t standing_held(const struct standing_payment *payment)
-{
-    return payment->returned_on != 0 ? 0 : payment->amount_minor - payment->refunded_minor;
-}
+struct wf_payment standing_money(const struct standing_payment *payment);
+enum wf_method standing_method(const struct standing_payment *payment);
+/* What came in for endorsement, and what the association still holds of that. */
+int64_t standing_brought(const struct standing_payment *payment);
+int64_t standing_held(const struct standing_payment *payment);
 
 #endif

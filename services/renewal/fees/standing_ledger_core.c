@@ -21,6 +21,35 @@ static int64_t least(int64_t a, int64_t b)
     return a < b ? a : b;
 }
 
+struct wf_payment standing_money(const struct standing_payment *payment)
+{
+    return (struct wf_payment){.paid_on = payment->paid_on,
+                               .returned_on = payment->returned_on,
+                               .refunded_on = payment->refunded_on,
+                               .amount_minor = payment->amount_minor,
+                               .set_aside_minor = payment->set_aside_minor,
+                               .refunded_minor = payment->refunded_minor,
+                               .refunds = payment->refunds};
+}
+
+enum wf_method standing_method(const struct standing_payment *payment)
+{
+    return wf_method_of(payment->method, payment->id,
+                        payment->returned_on != 0 ||
+                            (payment->is_by_staff && payment->check[0] != '\0'));
+}
+
+int64_t standing_brought(const struct standing_payment *payment)
+{
+    return payment->amount_minor - payment->set_aside_minor;
+}
+
+int64_t standing_held(const struct standing_payment *payment)
+{
+    struct wf_payment money = standing_money(payment);
+    return wf_payment_held(&money);
+}
+
 static bool is_for_return(const struct standing_payment *payment)
 {
     return payment->kind == STANDING_FEE_REINSTATEMENT;
@@ -104,7 +133,7 @@ static void take_from(struct lot *lot, struct standing_line *line)
     line->paid_on = (wf_date)wf_most(line->paid_on, lot->payment->paid_on);
     use->due = use->due != 0 ? use->due : line->charge.due;
     /* Up to a tenth too much on the one payment of a charge is a card's surcharge. */
-    if (taken == line->paid && taken + use->left == lot->payment->amount_minor &&
+    if (taken == line->paid && taken + use->left == standing_brought(lot->payment) &&
         use->left <= taken / 10) {
         use->surcharge = use->left;
         use->left = 0;
@@ -223,8 +252,9 @@ void standing_settle(const struct standing *standing, wf_date out_since,
         int64_t gift = least(payment->gift_minor, standing_held(payment));
         account->uses[i] =
             (struct standing_use){.left = standing_held(payment) - gift, .gift = gift};
-        all.lots[all.lot_count++] =
-            (struct lot){payment, &account->uses[i], payment->refunded_minor - payment->lost_minor};
+        int64_t refunded =
+            least(payment->refunded_minor - payment->lost_minor, standing_brought(payment));
+        all.lots[all.lot_count++] = (struct lot){payment, &account->uses[i], refunded};
     }
     FOR_EACH (line, lines, account) {
         pay_debts(&all, line, line->charge.opens - 1);

@@ -147,11 +147,15 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     return wf_applied();
 }
 
-/* A payment keeps only the sum of its refunds, so they are all undone together. */
+/* A payment's refunds are all undone together.  With a day, they were no mistake, and stay in the cash book. */
 static struct wf_verdict undo_refunds(struct standing_work *work, struct standing_payment *payment)
 {
     if (payment->refunded_minor == 0)
         return wf_ignored();
+    struct wf_payment money = standing_money(payment);
+    payment->refunds = work->event->on != 0
+                           ? wf_refunds_with(&money, work->event->on, -money.refunded_minor)
+                           : (struct wf_refunds){0};
     payment->refunded_minor = payment->lost_minor = 0;
     payment->refunded_on = payment->refund_heard_on = 0;
     payment->is_refund_undated = false;
@@ -167,8 +171,10 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
     if (event->is_undone)
         return undo_refunds(work, payment);
-    if (event->amount_minor > standing_held(payment))
+    struct wf_payment money = standing_money(payment);
+    if (money.returned_on != 0 || event->amount_minor > money.amount_minor - money.refunded_minor)
         return standing_refuse(STANDING_BECAUSE_REFUND_TOO_HIGH);
+    payment->refunds = wf_refunds_with(&money, standing_change_day(work), event->amount_minor);
     payment->refunded_minor += event->amount_minor;
     payment->refunded_on = standing_later(payment->refunded_on, standing_change_day(work));
     payment->refund_heard_on = work->today;

@@ -117,7 +117,8 @@ static void tell_surplus(struct standing_work *work, int32_t place)
     struct standing_account account = standing_account(work);
     const struct standing_payment *payment = &work->after->payments[place];
     if (payment->kind != STANDING_FEE_REINSTATEMENT && account.uses[place].is_held &&
-        account.uses[place].left == payment->amount_minor && !standing_has_overdue(work->after)) {
+        account.uses[place].left == standing_brought(payment) &&
+        !standing_has_overdue(work->after)) {
         work->effects->told = STANDING_BECAUSE_PAID_ALREADY;
         work->effects->told_unchanged = true;
     }
@@ -142,13 +143,15 @@ struct wf_verdict standing_pay(struct standing_work *work)
     memcpy(payment.id, event->reference, sizeof payment.id);
     memcpy(payment.check, event->check, sizeof payment.check);
     payment.amount_minor = event->amount_minor;
+    payment.set_aside_minor = event->set_aside_minor;
+    payment.method = event->method;
     payment.paid_on = event->on;
     payment.heard_on = work->today;
     payment.kind = event->fee_kind;
     payment.former = event->paid_as;
     payment.is_by_staff = event->is_by_staff;
     payment.is_for_earlier = event->is_for_earlier;
-    payment.is_untold = event->is_by_staff && !event->is_imported;
+    payment.is_untold = payment.has_receipt = event->is_by_staff && !event->is_imported;
     const struct standing_payment *same = WITH_ID(payments, after, event->reference);
     if (same != NULL) {
         /* A retry may carry another date. But if the stored payment came from a joined record,
@@ -161,6 +164,9 @@ struct wf_verdict standing_pay(struct standing_work *work)
     enum standing_reason reason = portal_refusal(work);
     if (reason == STANDING_BECAUSE_NONE && payment.kind < STANDING_FEE_RENEWAL)
         reason = STANDING_BECAUSE_FEE_KIND;
+    if (reason == STANDING_BECAUSE_NONE && payment.set_aside_minor > 0 &&
+        standing_brought(&payment) <= 0)
+        reason = STANDING_BECAUSE_SET_ASIDE_TOO_HIGH;
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     if (strcmp(event->currency, wf_policy_edition(work->association, work->today)->currency) != 0)
@@ -183,13 +189,30 @@ struct wf_verdict standing_pay(struct standing_work *work)
     return wf_applied();
 }
 
-/* A renewal's confirmation serves as the receipt, but not as a returned check's notice. */
+/* Whether this payment paid all of the renewal that the letter confirms, and nothing else. */
+static bool is_all_of_renewal(const struct standing_work *work, const struct standing_mail *mail,
+                              int32_t place)
+{
+    const struct standing *after = work->after;
+    struct standing_account account = standing_account(work);
+    const struct standing_use *use = &account.uses[place];
+    const struct standing_line *line = use->due != 0 ? standing_line_of(&account, use->due) : NULL;
+    return line != NULL && line->paid + use->surcharge == after->payments[place].amount_minor &&
+           use->left == 0 &&
+           (mail->designations & THOSE(one, after, one->last.due == use->due)) != 0;
+}
+
+/* A renewal's confirmation names one amount, so it serves as the receipt only of a payment of just that amount. */
 static void note_told(struct standing_work *work)
 {
-    bool confirms = ANY(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
+    struct standing_mail *accepted =
+        FIRST(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
     FOR_EACH (one, payments, work->after) {
-        if (!confirms || !one->is_untold || one->returned_on != 0)
+        int32_t place = PLACE_OF(one, payments, work->after);
+        if (accepted == NULL || accepted->payment != 0 || !one->is_untold ||
+            !is_all_of_renewal(work, accepted, place))
             continue;
+        accepted->payment = place + 1;
         one->is_untold = false;
         one->confirmed_at = work->effects->not_before != 0 ? work->now : 0;
     }
@@ -213,6 +236,6 @@ void standing_send_receipts(struct standing_work *work)
         payment->is_untold = false;
         standing_mail_add(work,
                           payment->returned_on != 0 ? STANDING_MAIL_BOUNCED : STANDING_MAIL_RECEIPT)
-            ->payment = i;
+            ->payment = i + 1;
     }
 }

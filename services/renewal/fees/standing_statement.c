@@ -30,23 +30,40 @@ static void add_charge(struct standing_statement *statement, const struct standi
                                          .charged = -line->waived});
 }
 
-static void add_payment(struct standing_statement *statement, const struct standing_payment *one,
-                        const struct standing_use *use)
+static void add_rows(struct standing_statement *statement, const struct standing_payment *one,
+                     const struct standing_row *rows, size_t count)
 {
-    wf_date refunded_on = MAX(one->refunded_on, one->paid_on);
-    const struct standing_row rows[] = {
-        {"earlier-renewal", one->paid_on, .charged = use->earlier},
-        {"payment", one->paid_on, .paid = one->amount_minor},
-        {"surcharge", one->paid_on, .charged = use->surcharge},
-        {"returned", one->returned_on, .paid = one->returned_on != 0 ? -one->amount_minor : 0},
-        {"refund", refunded_on, .paid = -one->refunded_minor},
-        {"given-back", refunded_on, use->due, .charged = -use->given_back},
-        {"gift", one->decided_on, .charged = use->gift}};
-    for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
+    for (size_t i = 0; i < count; i++) {
         struct standing_row row = rows[i];
         row.payment = one;
         add(statement, row);
     }
+}
+
+/* A refund that came back is a refund with the other sign. */
+static void add_payment(struct standing_statement *statement, const struct standing_payment *one,
+                        const struct standing_use *use)
+{
+    struct wf_payment money = standing_money(one);
+    struct wf_cash_lines lines = wf_cash_lines_of(&money);
+    int64_t aside_back = 0;
+    const struct standing_row in[] = {{"earlier-renewal", one->paid_on, .charged = use->earlier},
+                                      {"payment", one->paid_on, .paid = one->amount_minor},
+                                      {"set-aside", one->paid_on, .charged = one->set_aside_minor},
+                                      {"surcharge", one->paid_on, .charged = use->surcharge}};
+    add_rows(statement, one, in, G_N_ELEMENTS(in));
+    for (const struct wf_cash_line *line = lines.each + 1; line < lines.each + lines.count;
+         line++) {
+        add(statement, (struct standing_row){line->kind == WF_CASH_RETURNED ? "returned" : "refund",
+                                             MAX(line->on, one->paid_on), .paid = line->minor,
+                                             .payment = one});
+        aside_back += line->set_aside_minor;
+    }
+    const struct standing_row out[] = {
+        {"set-aside", lines.last_on, .charged = aside_back},
+        {"given-back", MAX(one->refunded_on, one->paid_on), use->due, .charged = -use->given_back},
+        {"gift", one->decided_on, .charged = use->gift}};
+    add_rows(statement, one, out, G_N_ELEMENTS(out));
 }
 
 struct standing_statement *standing_statement_new(const struct standing_case *at)

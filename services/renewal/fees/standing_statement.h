@@ -14,7 +14,7 @@ struct standing_row {
 struct standing_statement {
     struct standing_account account;
     int32_t count;
-    struct standing_row rows[3 * STANDING_LINES_MAX + 6 * STANDING_PAYMENTS_MAX];
+    struct standing_row rows[3 * STANDING_LINES_MAX + (WF_REFUNDS_MAX + 9) * STANDING_PAYMENTS_MAX];
 };
 /* The caller frees it with g_free().  The association must have a policy. */
 struct standing_statement *standing_statement_new(const struct standing_case *at);

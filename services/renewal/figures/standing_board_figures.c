@@ -34,8 +34,6 @@ enum { BEFORE_JOIN = 3 };
  * other record's ID, and STATUS says whether that record's designation was adopted. Older histories
  * lack this point. */
 enum { AT_JOIN = 4 };
-/* In "paid:<association>:<year>". */
-enum { PAID_ON, AMOUNT, MARK, IS_FOR_RETURN };
 
 static void keep(struct wf_plan *plan, const char *index, const char *person,
                  const int64_t *numbers, size_t count)
@@ -62,22 +60,14 @@ uint16_t figures_mark(const char *payment)
 /* The mark, a short hash of the ID, tells equal payments of one day apart without storing an ID. */
 static struct roster_payment payment_of(const struct standing_payment *payment)
 {
-    return (struct roster_payment){payment->paid_on, standing_held(payment),
+    struct wf_payment money = standing_money(payment);
+    struct wf_cash_lines lines = wf_cash_lines_of(&money);
+    return (struct roster_payment){payment->paid_on,
+                                   standing_held(payment),
                                    figures_mark(payment->id),
-                                   payment->kind == STANDING_FEE_REINSTATEMENT};
-}
-
-static void plan_payments(struct wf_plan *plan, const struct standing_event *event,
-                          const struct standing *before, const struct standing *after)
-{
-    bool may_drop = event->kind == STANDING_ON_ERASED || event->kind == STANDING_ON_FEE;
-    FOR_EACH (was, payments, before) {
-        if (!may_drop || WITH_ID(payments, after, was->id) != NULL)
-            continue;
-        struct roster_payment one = payment_of(was);
-        g_autofree char *index = yearly_index("paid", after->association, year_of(one.on));
-        KEEP(plan, index, after->person, one.on, one.amount_minor, one.mark, one.is_for_return);
-    }
+                                   payment->kind == STANDING_FEE_REINSTATEMENT,
+                                   lines.first_on,
+                                   lines.last_on};
 }
 
 /* A corrected category moves to another slot. Stores a START point that links the new slot to the
@@ -221,7 +211,7 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
     }
     if (event->kind == STANDING_ON_CORRECTED)
         plan_renaming(plan, history, before, after);
-    plan_payments(plan, event, before, after);
+    standing_plan_dropped_payments(plan, event, before, after);
 }
 
 void figures_note(struct roster_entry *entry, const struct standing *standing)
@@ -689,8 +679,10 @@ static void walk_entry(void *person, void *item, void *context)
             report_once(walk, STANDING_FIGURE_RENEWED, (wf_date)is[DATE], 0, 0);
         if (one->kind == KEPT_PAYMENT)
             report_payment(walk,
-                           (struct roster_payment){(wf_date)is[PAID_ON], is[AMOUNT],
-                                                   (uint32_t)is[MARK], is[IS_FOR_RETURN] != 0});
+                           (struct roster_payment){.on = (wf_date)is[PAID_ON],
+                                                   .amount_minor = is[PAID_HELD],
+                                                   .mark = (uint32_t)is[PAID_MARK],
+                                                   .is_for_return = is[PAID_IS_FOR_RETURN] != 0});
     }
     for (guint i = 0; i < entry->payments->len; i++)
         report_payment(walk, g_array_index(entry->payments, struct roster_payment, i));

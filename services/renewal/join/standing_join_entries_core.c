@@ -77,6 +77,7 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
                 wf_former_add(&twin->former, wf_former_id("", payment->id));
             if (payment->refunded_minor > twin->refunded_minor) {
                 twin->refunded_minor = payment->refunded_minor;
+                twin->refunds = payment->refunds;
                 twin->lost_minor = payment->lost_minor;
                 twin->refunded_on = payment->refunded_on;
                 twin->refund_heard_on = payment->refund_heard_on;
@@ -85,6 +86,10 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
             twin->returned_on = standing_later(twin->returned_on, payment->returned_on);
             if (twin->check[0] == '\0')
                 memcpy(twin->check, payment->check, sizeof twin->check);
+            if (standing_method(twin) == WF_METHOD_UNKNOWN && payment->method != 0)
+                twin->method = payment->method;
+            twin->set_aside_minor = wf_most(twin->set_aside_minor, payment->set_aside_minor);
+            twin->has_receipt |= payment->has_receipt;
             twin->is_freed |= payment->is_freed;
             twin->is_for_earlier |= payment->is_for_earlier;
             twin->gift_minor = wf_most(twin->gift_minor, payment->gift_minor);

@@ -219,6 +219,19 @@ static void put_next_hours(struct letter *letter)
     wf_renewal_hours_list(&max, months, "es", argument(letter, "hours-needed-es"));
 }
 
+static const struct standing_payment *payment_of(const struct letter *letter)
+{
+    int32_t number = letter->mail->payment;
+    return number != 0 ? &letter->at->standing->payments[number - 1] : NULL;
+}
+
+static void put_method(struct letter *letter, const struct standing_payment *payment)
+{
+    const char *method = wf_method_name(standing_method(payment));
+    if (method[0] != '\0')
+        put_text(letter, "method", method);
+}
+
 static void fill_accepted(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
@@ -235,15 +248,25 @@ static void fill_accepted(struct letter *letter)
     int64_t paid = line->paid;
     for (int32_t i = 0; i < at->standing->payment_count; i++)
         paid += account.uses[i].due == line->charge.due ? account.uses[i].surcharge : 0;
-    bool was_credit = line->paid_on < line->charge.opens;
-    put_money(letter, was_credit || was_confirmed(letter) ? "paid-in-all" : "paid",
+    /* "paid" makes the letter a receipt, and no money may have two. */
+    const struct standing_payment *payment = payment_of(letter);
+    bool has_receipt =
+        line->paid_on < line->charge.opens || was_confirmed(letter) ||
+        ANY(one, payments, at->standing,
+            one->has_receipt &&
+                account.uses[PLACE_OF(one, payments, at->standing)].due == line->charge.due);
+    put_money(letter, has_receipt && payment == NULL ? "paid-in-all" : "paid",
               standing_edition(at->association, line->charge.due), paid);
+    if (payment != NULL) {
+        put_date(letter, "paid-on", payment->paid_on);
+        put_method(letter, payment);
+    }
 }
 
 static void fill_payment(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
-    const struct standing_payment *payment = &at->standing->payments[letter->mail->payment];
+    const struct standing_payment *payment = payment_of(letter);
     const struct wf_edition *edition = wf_policy_edition(at->association, at->today);
     struct standing_account account = standing_account(VIEW_OF(at));
     put_credit(letter, account.credit);
@@ -257,12 +280,31 @@ static void fill_payment(struct letter *letter)
         put_date(letter, "next_due_on", due);
 }
 
+/* An employer who reimburses the payment needs to read what it was for. */
+static void put_purpose(struct letter *letter)
+{
+    const struct standing_case *at = letter->at;
+    const struct standing_payment *payment = payment_of(letter);
+    struct standing_account account = standing_account(VIEW_OF(at));
+    wf_date due = account.uses[letter->mail->payment - 1].due;
+    if (due != 0)
+        put_date(letter, "for-due", due);
+    else
+        put_text(letter, "purpose",
+                 payment->kind == STANDING_FEE_REINSTATEMENT ? TEXT_PAID_FOR_RETURN
+                                                             : TEXT_PAID_FOR_RENEWAL);
+    put_money(letter, "set-aside", wf_policy_edition(at->association, at->today),
+              payment->set_aside_minor);
+    put_method(letter, payment);
+}
+
 /* Someone who has paid may take the receipt for their renewal, so it says what else is missing. */
 static void fill_receipt(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
     wf_date due = standing_owed_due(VIEW_OF(at));
     fill_payment(letter);
+    put_purpose(letter);
     const struct standing_cycle *noticed =
         standing_noticed_cycle(VIEW_OF(at), STANDING_NOTICE_FEE, STANDING_NOTICE_GIVEN);
     if (noticed != NULL)

@@ -25,9 +25,10 @@ struct roster_held {
 };
 struct roster_payment {
     wf_date on;
-    int64_t amount_minor; /* less its refunds */
+    int64_t amount_minor; /* what is held of it for endorsement */
     uint32_t mark;
     bool is_for_return;
+    wf_date first_on, last_on; /* of its lines in the cash book */
 };
 
 struct roster_entry {
@@ -91,6 +92,29 @@ json_t *figures_view(void *roster, const json_t *asked, struct wf_error *error);
 /* "ids" {figure, year, category, ageLine, onlyPeople}: "<person> <category> <age line> <day> <status or minor units>"
  * for each that the figure counts. */
 json_t *figures_list(const struct roster *roster, const json_t *asked, struct wf_error *error);
+
+/* standing_cash_book.c.  The view "book" (wf_cash_row.h). */
+json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *error);
+/* Keeps the payments that an erasure or a full list takes off the account. */
+void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_event *event,
+                                    const struct standing *before, const struct standing *after);
+/* Each member of the index "paid:<association>:<year>" is a person's ID and these numbers, and stands for one line of
+ * such a payment.  The figures read the first four, where only the payment's own line has an amount.  Earlier releases
+ * stored no more than those. */
+enum {
+    PAID_ON,
+    PAID_HELD,
+    PAID_MARK,
+    PAID_IS_FOR_RETURN,
+    PAID_PLACE,
+    PAID_LINE_KIND,
+    PAID_MINOR,
+    PAID_SET_ASIDE,
+    PAID_METHOD,
+    PAID_FEE_KIND,
+    PAID_IS_FOR_EARLIER,
+    PAID_NUMBERS
+};
 
 /* standing_join_trial.c.  The view "joined" {person, other, doubles}: the person's details as if the other record had
  * ended in theirs.  `doubles` lists the other's hours that intake would not take. */

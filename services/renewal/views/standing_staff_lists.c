@@ -431,12 +431,12 @@ static int64_t paid_before(const struct standing_case *at, const struct standing
     const struct standing_payment *payments = at->standing->payments;
     wf_date due = standing_payment_due(at, account, place);
     int64_t amount = 0;
-    if (due == 0 || account->uses[place].left < payments[place].amount_minor)
+    if (due == 0 || account->uses[place].left < standing_brought(&payments[place]))
         return 0;
     for (int32_t i = 0; i < at->standing->payment_count; i++) {
         if (i != place && standing_held(&payments[i]) > 0 &&
             standing_payment_due(at, account, i) == due)
-            amount = payments[i].amount_minor;
+            amount = standing_brought(&payments[i]);
     }
     g_autofree struct standing *without = g_memdup2(at->standing, sizeof *without);
     struct standing_case before = {at->policy, at->association, without, at->today};
@@ -467,7 +467,7 @@ static void put_effect(json_t *answer, const struct roster *roster, const struct
     wf_put_text(answer, "missing", wf_text_in(shown, "missing"));
 }
 
-/* "fees" {rows: [{person, id, kind, amount, on, isForEarlier}]}: {rows}, with {isTaken, text} for each fee, as renewal
+/* "fees" {rows: [{person, id, kind, amount, setAside, on, isForEarlier}]}: {rows}, with {isTaken, text} for each fee, as renewal
  * would answer staff.  One that is taken has the {due} date that it is for, what is {left} of it, whether it {completes} a
  * renewal or return, and what is then {owed}, {missing}, and their {credit}.  {paidBefore} is the amount of a payment that
  * it may repeat.  A dry run cannot tell, since it ends at the person's record. */
@@ -489,6 +489,7 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             .is_by_staff = true,
             .fee_kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
             .amount_minor = wf_number_in(row, "amount"),
+            .set_aside_minor = wf_number_in(row, "setAside"),
             .is_for_earlier = wf_flag_in(row, "isForEarlier"),
             .on = (wf_date)wf_number_in(row, "on")};
         (void)g_strlcpy(fee.reference, wf_text_in(row, "id"), sizeof fee.reference);
@@ -537,6 +538,7 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                                            {"payments", view_payments},
                                            {"payers", view_payers},
                                            {"figures", figures_view},
+                                           {"book", standing_view_book},
                                            {"deadlines", view_deadlines},
                                            {"imports", view_imports},
                                            {"joined", standing_view_joined},

@@ -3,6 +3,7 @@
 #include "people/import_trial.h"
 #include "staff_page.h"
 #include "wf_card.h"
+#include "wf_payment.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -35,14 +36,28 @@ static const char *kind_of(const json_t *part)
 
 static const char *title_of(struct page *page, const json_t *order, const json_t *task)
 {
-    bool is_reversed = wf_flag_in(task, "isReversed");
+    /* By whether it is a dispute, is pending, and is reversed. */
+    static const char *const titles[2][2][2] = {
+        {{TEXT_REFUNDED, TEXT_REFUND_FAILED}, {TEXT_REFUND_HELD, TEXT_REFUND_FAILED}},
+        {{TEXT_DISPUTED, TEXT_DISPUTE_WON}, {TEXT_INQUIRY, TEXT_INQUIRY_CLOSED}}};
     return page_say(page,
-                    staff_is(task, "kind", "refused") ? TEXT_REFUSED
-                    : staff_is(task, "kind", "refund")
-                        ? (is_reversed ? TEXT_REFUND_FAILED : TEXT_REFUNDED)
-                        : (is_reversed ? TEXT_DISPUTE_WON : TEXT_DISPUTED),
+                    staff_is(task, "kind", "refused")
+                        ? TEXT_REFUSED
+                        : titles[staff_is(task, "kind", "dispute")][wf_flag_in(task, "isPending")]
+                                [wf_flag_in(task, "isReversed")],
                     {"name", name_of(page, order)},
                     {"amount", staff_money(page, wf_number_in(task, "amountMinor"))});
+}
+
+/* What to do at Stripe about an open task, or "". */
+static const char *advice_of(const json_t *task)
+{
+    bool is_dispute = staff_is(task, "kind", "dispute");
+    if (!wf_flag_in(task, "isOpen") || wf_flag_in(task, "isReversed"))
+        return "";
+    if (wf_flag_in(task, "isPending"))
+        return is_dispute ? TEXT_ANSWER_INQUIRY : TEXT_ADD_FUNDS;
+    return is_dispute ? TEXT_ANSWER_DISPUTE : "";
 }
 
 static void today(struct page *page)
@@ -56,10 +71,11 @@ static void today(struct page *page)
             staff_todo(page,
                        &(struct staff_todo){
                            .key = page_format(page, "card/%s/%d", wf_text_in(task, "id"),
-                                              wf_flag_in(task, "isReversed")),
+                                              wf_flag_in(task, "isReversed") +
+                                                  2 * wf_flag_in(task, "isPending")),
                            .title = title,
                            .detail = page_say(
-                               page, TEXT_LINE,
+                               page, TEXT_LINE, {"advice", advice_of(task)},
                                {"amount", staff_money(page, wf_number_in(order, "amountMinor"))},
                                {"date", staff_day(page, (wf_date)wf_number_in(order, "on"))}),
                            .url = staff_url(page, "/cards/%s", wf_text_in(order, "order")),
@@ -94,7 +110,7 @@ static int64_t held_on_record(const json_t *order)
 static void note_lookalikes(json_t *order, const json_t *entries)
 {
     FOR_EACH_IN (entry, entries) {
-        if (wf_is_card_fee(wf_text_in(entry, "id")))
+        if (wf_number_in(entry, "method") == WF_METHOD_CHECKOUT)
             continue;
         if (wf_number_in(entry, "refunded") > 0)
             wf_put_flag(order, "has_other_refund", true);
@@ -157,7 +173,7 @@ static json_t *order_model(struct page *page, const json_t *order)
     FOR_EACH_IN (task, json_object_get(model, "tasks")) {
         wf_put_text(task, "title", title_of(page, order, task));
         wf_put_text(task, "day", staff_day(page, (wf_date)wf_number_in(task, "on")));
-        wf_put_flag(task, "is_dispute", staff_is(task, "kind", "dispute"));
+        wf_put_text(task, "advice", advice_of(task));
     }
     wf_put_flag(model, "is_open",
                 ANY_IN(task, json_object_get(order, "tasks"), wf_flag_in(task, "isOpen")));
@@ -224,14 +240,20 @@ static const json_t *open_order(struct page *page)
 
 enum correction { ENTER, REFUND, UNDO_REFUNDS };
 
-/* A dispute counts as a refund, since the money went back either way.  It has the day of Stripe's latest. */
+/* A dispute counts as a refund, since the money went back either way.  It has the day of Stripe's latest.  Refunds that
+ * are undone came back on that day if Stripe has reversed one, and were otherwise entered by mistake. */
 static struct page_call correction_of(struct page *page, const json_t *order, const json_t *fee,
                                       enum correction what, int64_t minor)
 {
     const char *application = wf_text_in(order, "application"), *id = fee_id(page, order, fee);
-    int64_t on = what == ENTER
-                     ? wf_number_in(order, "on")
-                     : MOST_IN(task, json_object_get(order, "tasks"), wf_number_in(task, "on"));
+    const json_t *tasks = json_object_get(order, "tasks");
+    int64_t on =
+        what == ENTER
+            ? wf_number_in(order, "on")
+            : MOST_IN(task, tasks, wf_flag_in(task, "isPending") ? 0 : wf_number_in(task, "on"));
+    bool is_dated =
+        what != UNDO_REFUNDS ||
+        ANY_IN(task, tasks, wf_flag_in(task, "isReversed") && !wf_flag_in(task, "isPending"));
     const char *day = staff_iso(page, (wf_date)MAX(on, wf_number_in(order, "on")));
     struct page_call call = {
         .to = application[0] ? page_format(page, "intake/application/%s", application)
@@ -239,17 +261,20 @@ static struct page_call correction_of(struct page *page, const json_t *order, co
         .number = (unsigned)wf_number_in(fee, "kind") << 2 | what};
     if (what == ENTER) {
         call.message = application[0] ? WF_MESSAGE_FEE_PAID : WF_MESSAGE_STANDING_FEE_PAID;
-        call.data = json_pack("{s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(fee),
-                              "currency", wf_text_in(order, "currency"), "paidOn", day);
+        call.data =
+            json_pack("{s:s s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(fee), "method",
+                      "METHOD_CHECKOUT", "currency", wf_text_in(order, "currency"), "paidOn", day);
     } else if (application[0]) {
         call.message = WF_MESSAGE_FILE_ACT;
-        call.data = json_pack("{s:s s:s s:s s:s s:b}", "kind", "FILE_REFUND", "itemId", id,
-                              "untilOn", day, "why", TEXT_WHY, "undone", what == UNDO_REFUNDS);
+        call.data =
+            json_pack("{s:s s:s s:s* s:s s:b}", "kind", "FILE_REFUND", "itemId", id, "untilOn",
+                      is_dated ? day : NULL, "why", TEXT_WHY, "undone", what == UNDO_REFUNDS);
     } else {
         call.message = what == REFUND ? WF_MESSAGE_STANDING_FEE_REFUNDED
                                       : WF_MESSAGE_STANDING_REFUND_WITHDRAWN;
-        call.data = json_pack("{s:s s:s* s:s}", "paymentId", id, "refundedOn",
-                              what == REFUND ? day : NULL, "reason", TEXT_WHY);
+        call.data = json_pack("{s:s s:s* s:s}", "paymentId", id,
+                              what == REFUND ? "refundedOn" : "reversedOn", is_dated ? day : NULL,
+                              "reason", TEXT_WHY);
     }
     wf_put(call.data, "amountMinor", minor ? json_integer(minor) : NULL);
     wf_put_optional(call.data, "association", application[0] ? "" : page->association);

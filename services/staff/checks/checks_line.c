@@ -183,6 +183,23 @@ static void add_payment(const struct check *at, json_t *payments, int64_t kind, 
                         (json_int_t)kind, "amount", (json_int_t)amount, "on", at->row.on));
 }
 
+/* Offers to set aside what the line's last payment has too much, and returns true if the coordinator has chosen that for
+ * this very amount. */
+static bool sets_aside(const struct check *at, json_t *payments, int64_t extra)
+{
+    json_t *last = json_array_get(payments, json_array_size(payments) - 1);
+    if (extra <= 0 || extra >= wf_number_in(last, "amount"))
+        return false;
+    bool is_chosen = strcmp(typed(at, "aside"), wf_number(extra)) == 0;
+    wf_put(
+        at->line, "aside",
+        json_pack("{s:s s:s}", "extra", wf_number(extra), "offer",
+                  page_say(at->page, TEXT_OFFER_ASIDE, {"amount", staff_money(at->page, extra)})));
+    if (is_chosen)
+        wf_put_number(last, "setAside", extra);
+    return is_chosen;
+}
+
 static void say_sum(const struct check *at, const char *sentence)
 {
     wf_put_text(at->line, "does", sentence);
@@ -213,11 +230,10 @@ static int64_t pay_application(const struct check *at, const char *application, 
     int64_t left = owed - at->row.hundredths;
     wf_put_text(at->line, "application", application);
     wf_put_text(at->line, "does", TEXT_PAYS_APPLICATION);
-    if (left != 0)
+    if (left != 0 && !sets_aside(at, payments, -left))
         say_sum(at,
                 page_say(page, left > 0 ? TEXT_LEAVES_ON_APPLICATION : TEXT_OVERPAYS_APPLICATION,
                          {"amount", staff_money(page, ABS(left))}));
-    note(at, TEXT_APPLICATION_KEEPS_LESS);
     return owed;
 }
 
@@ -281,21 +297,29 @@ static void say_effect(const struct check *at, const json_t *effect)
         note(at, page_say(page, TEXT_STILL_OWED, {"amount", staff_money(page, owed)}));
 }
 
-/* Renewal does a dry run of this check after the person's earlier checks in the stack.  False: it
- * would refuse the check. */
+/* Renewal does a dry run of this check after the person's earlier checks in the stack.  The question
+ * gets a copy, since the payments may still change. */
+static const json_t *try_on_account(const struct check *at, json_t *payments)
+{
+    json_t *tried = paid_above(at, "");
+    (void)json_array_extend(tried, payments);
+    return json_array_get(
+        json_object_get(people_view(at->page, WF_MESSAGE_RENEWALS_READ, "fees",
+                                    json_pack("{s:o s:s}", "rows", json_deep_copy(tried),
+                                              "currency", people_source(at->page).currency)),
+                        "rows"),
+        json_array_size(tried) - 1);
+}
+
+/* False: renewal would refuse the check. */
 static bool pay_account(const struct check *at, json_t *payments)
 {
     struct page *page = at->page;
-    json_t *tried = paid_above(at, "");
     add_payment(at, payments, is_for_return(at) ? FEE(REINSTATEMENT) : FEE(RENEWAL),
                 at->row.hundredths);
-    (void)json_array_extend(tried, payments);
-    const json_t *effect =
-        json_array_get(json_object_get(people_view(page, WF_MESSAGE_RENEWALS_READ, "fees",
-                                                   json_pack("{s:O s:s}", "rows", tried, "currency",
-                                                             people_source(page).currency)),
-                                       "rows"),
-                       json_array_size(tried) - 1);
+    const json_t *effect = try_on_account(at, payments);
+    if (sets_aside(at, payments, wf_number_in(effect, "left")))
+        effect = try_on_account(at, payments);
     if (!wf_flag_in(effect, "isTaken"))
         return hold(at, "amount", wf_text_in(effect, "text"));
     if (json_array_size(json_object_get(at->person, "endorsements")) > 0) {

@@ -23,7 +23,9 @@ static void add_item(struct page *page, struct wf_bulk *bulk, const json_t *line
         fee.currency = (char *)staff_edition(page)->currency;
         fee.paid_on = (char *)staff_iso(page, people_int(payment, "on"));
         fee.association = (char *)(application[0] ? "" : page->association);
-        fee.reference = (char *)(application[0] ? "" : wf_text_in(line, "number"));
+        fee.reference = (char *)wf_text_in(line, "number");
+        fee.method = ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK;
+        fee.set_aside_minor = wf_number_in(payment, "setAside");
         wf_bulk_add_step(bulk, &(struct wf_bulk_step){application[0] ? WF_MESSAGE_FEE_PAID
                                                                      : WF_MESSAGE_STANDING_FEE_PAID,
                                                       .payload = &fee.base});

@@ -65,6 +65,17 @@ const char *files_say_wait(struct page *page, const json_t *row);
 extern const struct staff_row files_forms[];
 const struct page_answer *files_send_act(struct staff_form *form, struct page_call call);
 const char *files_say_owed(struct page *page, const json_t *file);
+/* The rows that make the waiver of a fee a scholarship, for one file or many. */
+extern const struct staff_field files_amount_field;
+#define SCHOLARSHIP                                                                                \
+    OFFER(files_amount, "amountMinor", "", "Amount that it covers",                                \
+          "Only for a fee. Leave it empty to cover all that is owed.")                             \
+    OFFER(detail, "fund", "", "Fund",                                                              \
+          "The grant or scholarship that pays. Write it the same way each time, and name no "      \
+          "applicant.",                                                                            \
+          .most = WF_MOST_file_act_fund)                                                           \
+    OFFER(date, "untilOn", "", "Day of the award",                                                 \
+          "For the report to the funder. Leave it empty for today.")
 
 /* files_entry_form.c */
 extern const struct staff_field detail_field, description_field, edited_field, competencies_field;

@@ -1,9 +1,12 @@
-/* Assigning reviewers and sending reminders, for one file or many: choose, check, do, count. */
+/* Assigning reviewers, sending reminders, and giving scholarships, for one file or many: choose, check, do, count. */
 #include "files.h"
+
+#include "people/person_payment.h"
+#include "wf_payload.h"
 
 #include "files_texts.def"
 
-enum { CHOSEN_MOST = 150 }; /* the longest list on a page */
+enum { CHOSEN_MOST = 500 }; /* as many as a page awaits of a bulk act */
 
 /* ---- reviewers ---- */
 
@@ -146,9 +149,12 @@ static json_t *row_of(struct page *page, const json_t *file)
     return page_keep(page, row);
 }
 
-static void choose(struct staff_bulk *bulk, const char *id, const json_t *reviewer)
+/* `chosen` is a file's ID, and to take a scholarship back, a slash and the scholarship's. */
+static void choose(struct staff_bulk *bulk, const char *chosen, const json_t *reviewer)
 {
     struct page *page = bulk->form.page;
+    const char *id = page_format(page, "%.*s", (int)strcspn(chosen, "/"), chosen),
+               *item = strchr(chosen, '/');
     if (!wf_id_is_valid(id))
         return;
     const struct page_answer *answer = files_try(page, id, NULL, 0);
@@ -162,6 +168,10 @@ static void choose(struct staff_bulk *bulk, const char *id, const json_t *review
     if (!file)
         return;
     json_t *row = row_of(page, file);
+    if (item && wf_flag_in(bulk->form.facts, "is_unwaive")) {
+        wf_put_text(row, "scholarship", item + 1);
+        wf_put(row, "act_data", json_pack("{s:s}", "itemId", item + 1));
+    }
     bool is_in_vain = wf_flag_in(bulk->form.facts, "is_remind") && reaches_no_one(row);
     staff_bulk_add(bulk, row, is_in_vain ? TEXT_NO_ONE_REACHED : why_not(page, file, reviewer));
 }
@@ -169,11 +179,15 @@ static void choose(struct staff_bulk *bulk, const char *id, const json_t *review
 /* A form that is sent again after its Undo is answered as the first time, and does nothing. */
 static bool has_effect(const struct staff_form *form, const json_t *row)
 {
-    if (form->row->undoes || wf_flag_in(row, "at_once"))
+    bool waives = wf_flag_in(form->facts, "is_waive");
+    if (form->row->undoes || (wf_flag_in(row, "at_once") && !waives))
         return true;
     const json_t *file = page_ask(form->page, WF_MESSAGE_FILE_ASKED,
                                   files_address(form->page, wf_text_in(row, "id")),
                                   json_pack("{s:s}", "part", "after"));
+    if (waives)
+        return wf_list_find(json_object_get(file, "exceptions"), "exception",
+                            wf_text_in(form->facts, "new_id"));
     return form->act->message == WF_MESSAGE_FILE_ACT
                ? json_object_get(file, "nudge_at")
                : staff_find(json_object_get(file, "reviews"), "reviewer_id",
@@ -215,6 +229,24 @@ static void act_on_all(struct staff_bulk *bulk)
     wf_put_text(model, "clock", staff_clock(page, page->web.now + FILES_HOLD));
 }
 
+/* False: the form for its amount and its fund is shown. */
+static bool read_scholarship(struct staff_bulk *bulk)
+{
+    struct staff_form *form = &bulk->form;
+    struct page *page = form->page;
+    if (page_field(page, "asked")[0] && staff_form_read(form)) {
+        wf_put_text(form->facts, "each",
+                    payment_money(page, wf_number_in(form->data, "amountMinor")));
+        return true;
+    }
+    (void)staff_bulk_count(bulk);
+    wf_put_text(
+        form->facts, "chosen",
+        wf_counted(json_object_size(bulk->chosen), TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
+    staff_form_show(form, "files_scholarship.html");
+    return false;
+}
+
 void files_chosen(struct page *page)
 {
     const json_t *ids = page_fields(page, "file");
@@ -242,6 +274,8 @@ void files_chosen(struct page *page)
         staff_form_show(&bulk.form, "files_choose.html");
         return;
     }
+    if (wf_flag_in(model, "is_waive") && !read_scholarship(&bulk))
+        return;
     wf_put_text(model, "reviewer_name", wf_text_in(reviewer, "name"));
     act_on_all(&bulk);
     staff_form_show(&bulk.form, "files_bulk.html");

@@ -80,6 +80,8 @@ static void add_words(struct page *page, const json_t *file, json_t *requirement
                  staff_is(requirement, "code", "new-ratings")) &&
                     wf_flag_in(file, "has_against"));
     wf_put(requirement, "waiver", json_incref(waiver));
+    wf_put_text(requirement, "scholarship",
+                payment_money(page, wf_number_in(requirement, "covered")));
 }
 
 /* Money that carries over is shown once, with the fee that it pays.  No other surplus pays for a fee that is missing. */
@@ -105,7 +107,7 @@ static void explain_fees(struct page *page, const json_t *file, const json_t *re
 static bool asks_nothing(const json_t *requirement)
 {
     return wf_flag_in(requirement, "met") && wf_number_in(requirement, "have") == 0 &&
-           !json_object_get(requirement, "exception") &&
+           !json_object_get(requirement, "exception") && !json_object_get(requirement, "covered") &&
            (wf_number_in(requirement, "needed") == 0 ||
             staff_is(requirement, "unit", "persons-at-most"));
 }
@@ -245,8 +247,11 @@ bool files_add_evidence(struct page *page, json_t *file)
     json_t *missing = json_array();
     mark_repeats(page, file, entries);
     explain_fees(page, file, requirements);
-    FOR_EACH_IN (exception, exceptions)
+    FOR_EACH_IN (exception, exceptions) {
         name_exception(file, exception);
+        wf_put_text(exception, "covers",
+                    payment_money(page, wf_number_in(exception, "coversMinor")));
+    }
     FOR_EACH_IN (requirement, requirements) {
         json_t *code = json_object_get(requirement, "code");
         add_words(page, file, requirement);
@@ -255,6 +260,10 @@ bool files_add_evidence(struct page *page, json_t *file)
             !staff_find(missing, "value", code))
             staff_add_choice(missing, json_string_value(code), label_of(requirement));
     }
+    if (wf_list_find(missing, "value", "processing-fee") &&
+        (wf_list_find(missing, "value", "registration-fee") ||
+         wf_list_find(missing, "value", "reinstatement-fee")))
+        staff_add_choice(missing, "fees", TEXT_ALL_FEES);
     files_group_entries(page, file);
     add_tables(page, file, requirements);
     wf_put_flag(file, "is_reviewer", page->role == STAFF_REVIEWER);

@@ -35,6 +35,11 @@ static void read_number(struct staff_form *form, const struct staff_row *row)
 static void read_amount(struct staff_form *form, const struct staff_row *row)
 {
     read_figure(form, row, "^\\$?[0-9]{1,6}(\\.[0-9]{1,2})?$", 100);
+    /* An empty amount can mean "all", so a typed 0 must not pass for one. */
+    if (row->is_optional && json_object_get(form->data, row->name) &&
+        !wf_number_in(form->data, row->name))
+        page_problem(form->page, row->name,
+                     page_say(form->page, TEXT_ENTER_AMOUNT, {"field", row->label}));
 }
 
 static void read_choice(struct staff_form *form, const struct staff_row *row)
@@ -365,7 +370,7 @@ static const struct staff_field rater_address_field = {read_rater_address, "text
                                                        .most = EMAIL_MOST};
 static const struct staff_field rater_field = {read_rater, .section = "is_person"};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
-static const struct staff_field amount_field = {read_amount, "text", true, .is_decimal = true};
+const struct staff_field files_amount_field = {read_amount, "text", true, .is_decimal = true};
 static const struct staff_field region_field = {read_region, "text", .is_short = true};
 static const struct staff_field choice_field = {read_choice, .choices = choices_of};
 static const struct staff_field endorsement_field = {read_endorsement, .choices = choices_of};

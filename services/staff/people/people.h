@@ -21,6 +21,9 @@ enum {
 
 /* ---- people_ask.c.  Arguments are taken.  The caller frees an array of IDs, but not its texts. ---- */
 json_t *people_view(struct page *page, enum wf_message owner, const char *view, json_t *arguments);
+/* The same for a view that answers in slices. */
+json_t *people_view_list(struct page *page, enum wf_message owner, const char *view,
+                         json_t *arguments);
 GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *arguments);
 /* The same, and sets the flag if the owner says that a damaged record may be missing. */
 GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *arguments,

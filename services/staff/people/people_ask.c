@@ -18,7 +18,8 @@ static const char *address_of(struct page *page, enum wf_message owner)
  * NULL: these are not known yet. */
 static json_t *question_of(struct page *page, const char *view, json_t *arguments)
 {
-    static const char *const lists[] = {"ids", "summary", "deadlines", "doubles", "erasures", NULL};
+    static const char *const lists[] = {"ids",      "summary", "deadlines", "doubles",
+                                        "erasures", "book",    NULL};
     json_auto_t *asked = arguments ? arguments : json_object();
     wf_put_text(asked, "view", view);
     if (!page->is_stand_in || !g_strv_contains(lists, view) || json_object_get(asked, "only"))
@@ -38,6 +39,13 @@ json_t *people_view(struct page *page, enum wf_message owner, const char *view, 
     return asked ? page_ask(page, owner, address_of(page, owner), asked) : NULL;
 }
 
+json_t *people_view_list(struct page *page, enum wf_message owner, const char *view,
+                         json_t *arguments)
+{
+    json_t *asked = question_of(page, view, arguments);
+    return asked ? staff_ask_list(page, owner, address_of(page, owner), asked) : NULL;
+}
+
 void people_split(struct page *page, const char *text, GPtrArray *ids)
 {
     char *rest = (char *)page_format(page, "%s", text);
@@ -55,8 +63,7 @@ GPtrArray *people_ids(struct page *page, enum wf_message owner, json_t *argument
 GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *arguments,
                              bool *is_incomplete)
 {
-    json_t *asked = question_of(page, "ids", arguments);
-    const json_t *list = asked ? staff_ask_list(page, owner, address_of(page, owner), asked) : NULL;
+    const json_t *list = people_view_list(page, owner, "ids", arguments);
     const json_t *rows = json_object_get(list, "rows");
     *is_incomplete |= wf_flag_in(list, "isIncomplete");
     GPtrArray *ids = rows ? g_ptr_array_new() : NULL;

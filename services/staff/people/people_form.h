@@ -9,6 +9,14 @@
 #define DAY(member, its_field, source, label, ...)                                                 \
     ASK(date, member, source, label, __VA_ARGS__, .field = its_field, .if_empty = TEXT_NO_DATE)
 
+/* person_payment.c: the rows that every form for a payment has. */
+extern const struct staff_field method_field, set_aside_field, check_field;
+#define METHOD ASK(method, "method", "", "Paid by", "The receipt names it.")
+#define CHECK_NUMBER OFFER(check, "reference", "", "Check number", "")
+#define SET_ASIDE                                                                                  \
+    OFFER(set_aside, "setAsideMinor", "", "Part that is not for endorsement",                      \
+          "Such as membership dues. It is in the cash book, and pays no fee.", .field = "aside")
+
 /* person_ends.c */
 extern const struct staff_field cause_field, association_field, offered_field, elsewhere_field,
     held_field, language_field, origin_field;

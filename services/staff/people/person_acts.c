@@ -1,6 +1,7 @@
 /* The forms of people_forms.def: their own types of fields, and the acts that take more than sending. */
 #include "people.h"
 
+#include "book/book.h"
 #include "checks/checks.h"
 #include "files/files.h"
 #include "import_person_and_events.h"
@@ -424,6 +425,10 @@ void person_act_page(struct page *page)
     if (json_object_get(person, "joinedTo")) /* this record passes the act on */
         person = people_one(page, wf_text_in(person, "joinedTo"));
     if (!person)
+        return;
+    if (!page->web.is_post && g_str_has_suffix(page->second_id, "returned") &&
+        book_offers_whole_check(page, wf_text_in(person, "id"),
+                                chosen_of(page, person, "payments")))
         return;
     struct staff_form form = {page, facts_of(page, person), "person", page->id,
                               .send = people_send};

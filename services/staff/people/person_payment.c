@@ -1,6 +1,6 @@
 #include "person_payment.h"
 
-#include "wf_card.h"
+#include "wf_payment.h"
 
 #include "files/files.h"
 #include "import_entries_on_record.h"
@@ -69,14 +69,15 @@ static const char *place_among_alike(struct page *page, const json_t *person, co
 json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
 {
     int64_t amount = wf_number_in(payment, "amount"), refunded = wf_number_in(payment, "refunded");
-    return json_pack("{s:b s:b s:s s:s s:s s:s s:s s:s s:s s:s}", "is_by_card",
-                     wf_is_card_fee(wf_text_in(payment, "id")), "can_refund",
-                     refunded < amount && people_int(payment, "returnedOn") == 0, "place",
-                     place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"),
-                     "amount", staff_money(page, amount), "refunded", payment_money(page, refunded),
-                     "day", people_day(page, payment, "on"), "purpose", purpose(page, payment),
-                     "reference", wf_text_in(payment, "reference"), "returned",
-                     people_day(page, payment, "returnedOn"));
+    enum wf_method method = (enum wf_method)people_int(payment, "method");
+    return json_pack(
+        "{s:b s:b s:b s:s s:s s:s s:s s:s s:s s:s s:s}", "is_by_card", method == WF_METHOD_CHECKOUT,
+        "can_return", wf_method_can_bounce(method), "can_refund",
+        refunded < amount && people_int(payment, "returnedOn") == 0, "place",
+        place_among_alike(page, person, payment), "entry", wf_text_in(payment, "id"), "amount",
+        staff_money(page, amount), "refunded", payment_money(page, refunded), "day",
+        people_day(page, payment, "on"), "purpose", purpose(page, payment), "reference",
+        wf_text_in(payment, "reference"), "returned", people_day(page, payment, "returnedOn"));
 }
 
 struct payment_request payment_request_of(const json_t *person)
@@ -215,7 +216,8 @@ static int64_t paid_ahead(const json_t *person)
         if (people_int(one, "due") < due)
             sum += wf_number_in(one, "left");
         else if (people_int(one, "returnedOn") == 0)
-            sum += wf_number_in(one, "amount") - wf_number_in(one, "refunded");
+            sum += MAX(0, wf_number_in(one, "amount") - wf_number_in(one, "refunded") -
+                              wf_number_in(one, "setAsideMinor"));
     }
     return sum;
 }
@@ -265,7 +267,7 @@ static void ask_amount(struct staff_form *form, int64_t owed)
 {
     struct page *page = form->page;
     int64_t amount = wf_number_in(form->data, "amountMinor");
-    if (!import_is_far_above(amount, owed))
+    if (!import_is_far_above(amount - wf_number_in(form->data, "setAsideMinor"), owed))
         return;
     people_ask_sure(form, "much", "much", wf_hundredths(amount, "", ""),
                     page_say(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
@@ -295,6 +297,50 @@ static void read_purpose(struct staff_form *form, const struct staff_row *field)
         ask_meant(form, person, on);
 }
 
+json_t *payment_methods(void)
+{
+    static const struct wf_value all[] = {{"METHOD_CHECK", TEXT_BY_CHECK},
+                                          {"METHOD_CARD", TEXT_BY_CARD},
+                                          {"METHOD_TRANSFER", TEXT_BY_TRANSFER},
+                                          {"METHOD_CASH", TEXT_BY_CASH},
+                                          {"METHOD_OTHER", TEXT_BY_OTHER}};
+    json_t *choices = json_array();
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++)
+        wf_put_flag(staff_add_choice(choices, all[i].name, all[i].value), "is_as_entered", i == 0);
+    return choices;
+}
+
+const char *payment_method_in(struct page *page, const char *field)
+{
+    const char *chosen = page_field(page, field);
+    return wf_list_find(page_keep(page, payment_methods()), "value", chosen) ? chosen : NULL;
+}
+
+static json_t *methods(const struct staff_form *form, const struct staff_row *row)
+{
+    (void)form, (void)row;
+    return payment_methods();
+}
+
+static void read_method(struct staff_form *form, const struct staff_row *row)
+{
+    wf_put_optional(form->data, row->name, payment_method_in(form->page, row->name));
+}
+
+/* The row's `field` is the name on the page.  It follows the row that reads the amount. */
+static void read_set_aside(struct staff_form *form, const struct staff_row *row)
+{
+    const char *typed = page_field(form->page, row->field);
+    int32_t minor = import_hundredths(typed);
+    if (!typed[strspn(typed, "$0.")])
+        return;
+    if (minor == 0 || minor >= wf_number_in(form->data, "amountMinor"))
+        page_problem(form->page, row->field, TEXT_ASIDE_UNFIT);
+    wf_put_number(form->data, row->name, minor);
+}
+
+const struct staff_field method_field = {read_method, .choices = methods};
+const struct staff_field set_aside_field = {read_set_aside, "text", true, .is_decimal = true};
 const struct staff_field purpose_field = {.read = read_purpose};
 const struct staff_field check_field = {staff_read_text, "text", .is_short = true,
                                         .most = CHECK_MOST};

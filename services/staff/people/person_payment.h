@@ -17,7 +17,9 @@ void payment_add_open_files(struct page *page, const json_t *person, json_t *fac
 void payment_add_facts(struct page *page, const json_t *person, json_t *facts);
 /* Asks for the account again after an act, and says where it stands.  The answer may not have come yet. */
 const char *payment_effect(struct page *page, const json_t *before);
-extern const struct staff_field check_field;
+/* A new list of the choices for "Paid by", and the one that a field names, or NULL. */
+json_t *payment_methods(void);
+const char *payment_method_in(struct page *page, const char *field);
 /* Its row must follow that of "paidOn". */
 extern const struct staff_field purpose_field;
 /* How far a reinstatement by request has come. */

@@ -216,7 +216,7 @@ bool application_script_event(struct application_script *script, const char *tex
         portal = is_strict ? "self/Strict/p1" : "self/One/p1";
         text += 3;
     }
-    bool is_bulk = strncmp(text, "bulk ", 5) == 0; /* as in an import's Undo */
+    bool is_bulk = strncmp(text, "bulk ", 5) == 0; /* as in an import, or its Undo */
     text += is_bulk ? 5 : 0;
     bool is_bare = strncmp(text, "bare ", 5) == 0; /* it comes without findings */
     bool portals = application_verb(text + (is_bare ? 5 : 0), event);
@@ -230,8 +230,9 @@ bool application_script_event(struct application_script *script, const char *tex
     if (event->kind == APPLICATION_EVENT_GRANT_ANSWERED)
         event->is.answer.asked = script->state.grant.asked;
     event->meta.self = wf_address_make(WF_INTAKE, "application", "MA-1");
-    (void)snprintf(event->meta.message_id, sizeof event->meta.message_id, "%se%u",
-                   is_bulk ? WF_BULK_KEY : "", ++script->events);
+    (void)snprintf(event->meta.message_id, sizeof event->meta.message_id, "%se%u%s",
+                   is_bulk ? WF_BULK_KEY : "", ++script->events,
+                   is_bulk && event->kind == APPLICATION_EVENT_FEE ? ":import" : "");
     if (portals)
         (void)snprintf(event->meta.actor, sizeof event->meta.actor, "%s", portal);
     return true;

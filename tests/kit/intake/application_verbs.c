@@ -159,6 +159,7 @@ static void verb_fee(const struct words *words, struct application_event *event)
                    word_or(words, 4, "USD"));
     event->is.fee.refunded_on = WF_NO_DATE;
     event->is.fee.paid_on = date_or_none(word_or(words, 5, "2026-01-05"));
+    event->is.fee.set_aside_minor = atoi(word_or(words, 6, "0"));
 }
 static void entry_event(const struct words *words, struct application_event *event,
                         enum application_entry_kind kind)
@@ -666,6 +667,25 @@ static void verb_repay(const struct words *words, struct application_event *even
     (void)snprintf(event->is.correction.by, sizeof event->is.correction.by, "coordinator");
     event->is.correction.is_undone = words->count > 4;
 }
+/* bounce [payment] [day | undo] */
+static void verb_bounce(const struct words *words, struct application_event *event)
+{
+    const char *day = word_or(words, 2, "2026-01-05");
+    correct(words, event, APPLICATION_EVENT_FEE_RETURNED, "pay1");
+    event->is.correction.is_undone = strcmp(day, "undo") == 0;
+    event->is.correction.on = date_or_none(event->is.correction.is_undone ? "" : day);
+}
+/* scholarship [id] [requirement] [cents] [day] */
+static void verb_scholarship(const struct words *words, struct application_event *event)
+{
+    struct application_exception *wish = &event->is.exception;
+    event->kind = APPLICATION_EVENT_EXCEPTION;
+    copy_word(wish->id, words, 1, "x1");
+    copy_word(wish->requirement, words, 2, "fees");
+    wish->amount_minor = atoi(word_or(words, 3, "0"));
+    wish->on = words->count > 4 ? date_or_none(word_or(words, 4, "")) : 0;
+    (void)snprintf(wish->fund, sizeof wish->fund, "Example Fund");
+}
 static void verb_unpart(const struct words *words, struct application_event *event)
 {
     correct(words, event, APPLICATION_EVENT_PART_WITHDRAWN, "ex1");
@@ -804,6 +824,8 @@ static const struct {
     {"unpay", verb_unpay, false},
     {"refund", verb_refund, false},
     {"repay", verb_repay, false},
+    {"bounce", verb_bounce, false},
+    {"scholarship", verb_scholarship, false},
     {"undecide", verb_undecide, false},
     {"reopen", verb_reopen, false},
     {"reopen-second", verb_reopen_second, false},

@@ -979,7 +979,7 @@ static void judge_day(const struct comparing *at, struct import_row *row, const 
 /* Asks about an amount far above the debt. Rows with the same amount and debt share the answer. */
 static void judge_amount(const struct comparing *at, struct import_row *row, int64_t owed)
 {
-    if (import_is_far_above(row->hundredths, owed))
+    if (!row->has_more_than_fee && import_is_far_above(row->hundredths - row->set_aside, owed))
         (void)is_confirmed(
             at, row, "amount-high",
             import_say(at->list, "{{amount}} for {{owed}}",
@@ -1014,6 +1014,21 @@ static void note_balance(const struct import_source *source, struct import_list 
     import_add_note(list, row, row->whose.balance);
 }
 
+/* Sets aside what a payment has too much, if an answer asks for that, and says what is set aside.  A payment that no fee needs
+ * at all is left as it is, so that the list shows what it leaves over.  Returns what this added. */
+static int64_t set_rest_aside(const struct import_source *source, struct import_list *list,
+                              struct import_row *row, int64_t extra)
+{
+    bool does = row->has_more_than_fee && !row->set_aside && extra > 0 && extra < row->hundredths;
+    row->set_aside += does ? (int32_t)extra : 0;
+    if (row->set_aside)
+        import_add_note(list, row,
+                        import_say(list, TEXT_SETS_ASIDE,
+                                   {"amount", wf_money(import_locale(source), source->currency,
+                                                       row->set_aside)}));
+    return does ? extra : 0;
+}
+
 /* Notes what remains owed or overpaid on an application's fee, counting the list's earlier rows. */
 static void note_excess(const struct comparing *at, struct import_row *row, const json_t *fee,
                         int64_t owed)
@@ -1021,8 +1036,10 @@ static void note_excess(const struct comparing *at, struct import_row *row, cons
     if (!import_has_part(row, IMPORT_PART_FACT))
         return;
     g_autofree char *key = g_strconcat("sum ", fee_value(at, fee), NULL);
-    int64_t sum = wf_number_in(at->paid, key) + row->hundredths,
-            excess = MIN(sum - owed, row->hundredths);
+    (void)set_rest_aside(at->source, at->list, row,
+                         wf_number_in(at->paid, key) + row->hundredths - owed);
+    int64_t paid = row->hundredths - row->set_aside, sum = wf_number_in(at->paid, key) + paid,
+            excess = MIN(sum - owed, paid);
     wf_put_number(at->paid, key, sum);
     note_balance(at->source, at->list, row, TEXT_PAYS_TOO_MUCH, excess);
     note_balance(at->source, at->list, row, TEXT_LEAVES_OWED, owed - sum);
@@ -1228,18 +1245,22 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
         if (row->whose.application)
             continue;
         g_ptr_array_add(paying, row);
-        wf_append(rows, json_pack("{s:b s:s s:s s:i s:i s:i}", "isForEarlier", row->is_for_earlier,
-                                  "person", row->id, "id", row->whose.entry, "kind",
-                                  row->whose.fee_kind, "amount", row->hundredths, "on", row->on));
+        wf_append(rows, json_pack("{s:i s:b s:s s:s s:i s:i s:i}", "setAside", row->set_aside,
+                                  "isForEarlier", row->is_for_earlier, "person", row->id, "id",
+                                  row->whose.entry, "kind", row->whose.fee_kind, "amount",
+                                  row->hundredths, "on", row->on));
     }
     json_auto_t *all =
         import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "fees",
                         json_pack("{s:o s:s}", "rows", rows, "currency", source->currency));
-    json_auto_t *repeated = json_object(); /* by person: amounts tried but not imported */
+    /* By person: the amounts that were tried, and will not reach the account. */
+    json_auto_t *repeated = json_object();
     for (guint i = 0; all && i < paying->len; i++) {
         struct import_row *row = paying->pdata[i];
         const json_t *tried = json_array_get(all, i);
         const char *why = wf_text_in(tried, "text");
+        wf_put_more(repeated, row->id,
+                    set_rest_aside(source, list, row, wf_number_in(tried, "left")));
         int64_t spared = wf_number_in(repeated, row->id),
                 credit = wf_number_in(tried, "credit") - spared;
         if (!wf_flag_in(tried, "isTaken"))

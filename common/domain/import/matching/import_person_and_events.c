@@ -522,7 +522,9 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->currency = (char *)terms->currency;
     fee->paid_on = act->on;
     fee->for_earlier = row->is_for_earlier;
-    if (!row->whose.application && row->has_check_number &&
+    fee->method = (Endorse__V1__PaymentMethod)row->method;
+    fee->set_aside_minor = row->set_aside;
+    if (row->has_check_number &&
         wf_text_is_clean(row->title, strlen(row->title), WF_MOST_fee_paid_reference))
         fee->reference = (char *)row->title;
 }

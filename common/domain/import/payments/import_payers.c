@@ -33,6 +33,8 @@ static struct import_row part_of(struct import_list *list, struct import_row row
     row.name = strchr(who, '@') ? "" : who;
     row.email = strchr(who, '@') ? who : "";
     row.given_id = "";
+    row.has_more_than_fee |= row.set_aside > 0; /* The list does not say whose dues they are. */
+    row.set_aside = 0;
     import_add_note(list, &row, import_say(list, TEXT_PAID_BY, {"payer", row.payer}));
     return row;
 }

@@ -216,18 +216,20 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
             import_note_judge(reading, row, heading, text);
         return true;
     }
-    const char *answer =
-        import_choose(reading, row,
-                      &(struct import_question){
-                          .code = "purpose-unclear",
-                          .about = about,
-                          .text = import_say(reading->list, TEXT_WHICH_FEE,
-                                             {"text", import_short(reading->list, text, 200)}),
-                          .choices = {{"renewal", import_has_any(words, "late") ? TEXT_FOR_BOTH
-                                                                                : TEXT_FOR_RENEWAL},
-                                      {"late", TEXT_FOR_LATE},
-                                      {"reinstatement", TEXT_FOR_REINSTATEMENT},
-                                      {"application", TEXT_FOR_APPLICATION}}});
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "purpose-unclear",
+            .about = about,
+            .text = import_say(reading->list, TEXT_WHICH_FEE,
+                               {"text", import_short(reading->list, text, 200)}),
+            .choices = {
+                {"renewal", import_has_any(words, "late") ? TEXT_FOR_BOTH : TEXT_FOR_RENEWAL},
+                {"late", TEXT_FOR_LATE},
+                {"reinstatement", TEXT_FOR_REINSTATEMENT},
+                {"application", TEXT_FOR_APPLICATION},
+                {is_other && named > 0 ? "part" : NULL, TEXT_FOR_FEE_AND_MORE}}});
+    row->has_more_than_fee = g_strcmp0(answer, "part") == 0;
     for (unsigned fee = IMPORT_FOR_RENEWAL; answer && fee < G_N_ELEMENTS(fees); fee++)
         row->purpose = import_rank(answer, fees[fee]) ? (enum import_purpose)fee : row->purpose;
     if (rest.name)

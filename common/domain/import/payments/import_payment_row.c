@@ -1,6 +1,8 @@
 /* Whether a row of payments is money that came in and stayed. */
 #include "import_reading.h"
 
+#include "wf_payment.h"
+
 #include <string.h>
 
 #include "import_reading_texts.def"
@@ -205,6 +207,59 @@ static bool read_refund(const struct import_reading *reading, struct import_row 
     return true;
 }
 
+/* A column of dues may be part of the amount or stand beside it, and nothing in a list shows which. */
+static void read_set_aside(const struct import_reading *reading, struct import_row *row)
+{
+    const char *text = import_cell(reading, row->place, IMPORT_SET_ASIDE),
+               *heading = import_heading(reading, IMPORT_SET_ASIDE);
+    if (!*text || strcmp(text, "-") == 0 || is_zero(text) || row->is_left_out || !row->hundredths)
+        return;
+    int32_t dues = amount_of(reading, text);
+    if (!dues) {
+        import_note_judge(reading, row, heading, text);
+        return;
+    }
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "dues-unclear",
+            .about = import_shape(reading, heading, "amounts"),
+            .text = import_say(reading->list, TEXT_ARE_DUES_IN, {"dues", heading},
+                               {"amount", import_heading(reading, IMPORT_AMOUNT)}),
+            .choices = {{"included", TEXT_DUES_ARE_IN}, {"separate", TEXT_DUES_ARE_APART}}});
+    if (g_strcmp0(answer, "included") != 0)
+        return;
+    if (dues == row->hundredths)
+        import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE, {"text", heading}));
+    else if (dues > row->hundredths)
+        import_ask_cell(reading, row, IMPORT_SET_ASIDE, "number-invalid", TEXT_CORRECT_CELL,
+                        import_say(reading->list, TEXT_BAD_DUES,
+                                   {"text", import_short(reading->list, text, 200)}));
+    else
+        row->set_aside = dues;
+}
+
+/* Only a cell that says nothing else counts, under a heading that speaks of the method. */
+static void read_method(const struct import_reading *reading, struct import_row *row)
+{
+    static const char *const methods[] = {
+        [WF_METHOD_CHECK] = "check|cheque",
+        [WF_METHOD_CASH] = "cash",
+        [WF_METHOD_TRANSFER] = "ach|eft|wire|banktransfer|wiretransfer",
+        [WF_METHOD_CARD] = "card|creditcard|debitcard|paypal|stripe|square|online"};
+    row->method = row->has_check_number && strpbrk(row->title, "0123456789") ? WF_METHOD_CHECK : 0;
+    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+        g_autofree char *heading = import_words(
+                            wf_table_cell(reading->table, reading->list->header, place)),
+                        *words = import_words(wf_table_cell(reading->table, row->place, place));
+        for (int32_t method = WF_METHOD_CHECK; method < (int32_t)G_N_ELEMENTS(methods); method++) {
+            if (import_has_any(heading, "method|tender|payment type|paid by|paid with") &&
+                import_rank(words, methods[method]))
+                row->method = method;
+        }
+    }
+}
+
 static void read_currency(const struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_cell(reading, row->place, IMPORT_CURRENCY);
@@ -283,11 +338,13 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
                         import_say(reading->list, TEXT_BAD_NUMBER,
                                    {"text", import_short(reading->list, text, 200)}));
     read_currency(reading, row);
+    read_method(reading, row);
     bool is_refunded = read_refund(reading, row), is_fee = import_purpose_read(reading, row);
     is_refunded |= judge_returns(reading, row);
     judge_invoice(reading, row);
     import_status_read(reading, row);
     judge_debit(reading, row);
+    read_set_aside(reading, row);
     if (row->is_left_out && row->title[0])
         row->fate = IMPORT_UNPAID;
     const struct import_payback *back = payback_of(reading, reference_of(reading, row->place));

@@ -281,6 +281,17 @@ static int32_t news_between(const struct application_entry *entries, const char 
     return news;
 }
 
+/* A stack of checks and a scholarship for many are typed by hand.  Other bulk acts, such as imports, are quiet. */
+static bool is_quiet_step(const struct application_event *event)
+{
+    enum application_event_id kind = event->kind;
+    bool is_typed = kind == APPLICATION_EVENT_FEE || kind == APPLICATION_EVENT_FEE_RETURNED ||
+                    kind == APPLICATION_EVENT_EXCEPTION ||
+                    kind == APPLICATION_EVENT_EXCEPTION_WITHDRAWN;
+    return is_typed ? wf_bulk_import(event->meta.actor, event->meta.message_id)[0] != '\0'
+                    : wf_is_bulk_step(event->meta.actor, event->meta.message_id);
+}
+
 /* Opens or restarts the window if staff changed how something stands, and then returns true.  What
  * they record about a person arrives as that person's facts.  The applicant knows of any other
  * change, or gets another letter about it. */
@@ -290,7 +301,7 @@ static bool gather(struct application_work *work, const char *was, const char *i
     struct application_gathered *gathered = &work->after->gathered;
     bool by_staff = event->kind == APPLICATION_EVENT_PERSON_FACTS ||
                     (application_by_staff(work) && !wf_is_card_actor(event->meta.actor) &&
-                     !wf_is_bulk_step(event->meta.actor, event->meta.message_id));
+                     !is_quiet_step(event));
     bool answers = event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
                    event->is.notice.topic < NOTICE_ANSWER &&
                    work->before->noticed_at[event->is.notice.topic];

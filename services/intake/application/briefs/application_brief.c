@@ -118,9 +118,16 @@ static void add_payments(struct read_brief *brief, const struct application_stat
     for (int32_t i = 0; i < state->fee_count; i++) {
         const struct application_fee *fee = &state->fees[i];
         brief->payments[i].on = fee->paid_on;
-        brief->payments[i].minor = (int32_t)MIN(fee->amount_minor - fee->refunded_minor, INT32_MAX);
+        struct wf_payment money = application_fee_money(fee);
+        struct wf_cash_lines lines = wf_cash_lines_of(&money);
+        brief->payments[i].minor = (int32_t)MIN(wf_payment_held(&money), INT32_MAX);
         (void)g_strlcpy(brief->payments[i].currency, fee->currency, sizeof fee->currency);
+        brief->cash_first_on = (wf_date)wf_earlier(brief->cash_first_on, lines.first_on);
+        brief->cash_last_on = MAX(brief->cash_last_on, lines.last_on);
     }
+    brief->payment_count = state->fee_count;
+    brief->scholarship_count =
+        (int32_t)SUM(one, exceptions, state, application_is_scholarship(one), 1);
 }
 
 /* The amount paid beyond all fees, or 0 if it is at most a tenth of them (a card's surcharge) or

@@ -98,9 +98,12 @@ struct read_brief {
     wf_date emerging_ended_on;
     struct read_payment {
         wf_date on;
-        int32_t minor; /* less its refunds */
+        int32_t minor; /* what is held of it for endorsement */
         char currency[4];
     } payments[APPLICATION_FEES];
+    int32_t payment_count;
+    wf_date cash_first_on, cash_last_on; /* of their lines in the cash book */
+    int32_t scholarship_count;
     struct application_tally tally;
     struct read_reviewer {
         char id[WF_ID_MAX + 1];

@@ -11,7 +11,7 @@
 /* clang-format off */
 #define CONTENT(content) __attribute__((unused)) \
     static bool same_##content(const struct application_##content *a, const struct application_##content *b) { return true
-#define FIELD(content, held, listed, type, name) && a->name == b->name
+#define FIELD(content, held, listed, type, name) && memcmp(&a->name, &b->name, sizeof a->name) == 0
 #define FIELD_TEXT(content, held, listed, most, name) && !a->name[0] == !b->name[0] && !wf_sealed_surely_differ(a->name, b->name)
 #define FIELD_CODES(content, held, listed, name) && memcmp(a->name, b->name, sizeof a->name) == 0
 #define CONTENT_END ; }
@@ -234,6 +234,8 @@ static enum application_reason_id doubt_fee(const struct application_work *work,
         return APPLICATION_REASON_CARD_CLOSED;
     if (wf_is_card_actor(work->event->meta.actor) && !is_owed(work, fee))
         return APPLICATION_REASON_CARD_NOT_OWED;
+    if (fee->set_aside_minor > 0 && fee->set_aside_minor >= fee->amount_minor)
+        return APPLICATION_REASON_SET_ASIDE_TOO_HIGH;
     if (fee->paid_on != WF_NO_DATE && application_is_ahead(work, fee->paid_on))
         return APPLICATION_REASON_DATE_AHEAD;
     return edition && strcmp(fee->currency, edition->currency) != 0

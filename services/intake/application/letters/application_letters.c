@@ -204,6 +204,12 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
         wf_money(application_locale(draft->policy, draft->state), effect->payment.currency,
                  effect->payment.minor));
     put(draft, "fee", application_fee_name(effect->payment.kind));
+    if (effect->mail == APPLICATION_MAIL_RECEIPT && wf_method_name(effect->payment.method)[0])
+        put(draft, "method", wf_method_name(effect->payment.method));
+    if (effect->mail == APPLICATION_MAIL_RECEIPT && effect->payment.set_aside_minor > 0)
+        put(draft, "set-aside",
+            wf_money(application_locale(draft->policy, draft->state), effect->payment.currency,
+                     effect->payment.set_aside_minor));
     put_day(draft, "paid-on", effect->day);
     put(draft, "case", wf_number(g_str_hash(effect->event)));
 }

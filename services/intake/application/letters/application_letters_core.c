@@ -39,7 +39,8 @@ static void push_mail(struct application_work *work, enum application_mail_id ma
         return; /* it would promise a decision that will not come */
     if (after->registration.imported && after->round == 0 &&
         mail != APPLICATION_MAIL_CONFIRMATION && mail != APPLICATION_MAIL_ADVICE &&
-        mail != APPLICATION_MAIL_ADVISOR_QUESTION)
+        mail != APPLICATION_MAIL_ADVISOR_QUESTION && mail != APPLICATION_MAIL_RECEIPT &&
+        mail != APPLICATION_MAIL_RECEIPT_WITHDRAWN)
         return; /* an imported application is quiet until it is submitted here */
     if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
         !after->registration.returning)
@@ -197,7 +198,7 @@ struct application_outlook application_outlook(const struct intake_policy *polic
     return outlook;
 }
 
-/* Only applications that began here get our receipts and reminders.  Others have their own. */
+/* Only applications that began here get our reminders.  Others have their own. */
 static bool began_here(const struct application_state *state)
 {
     return !state->portal[0] && !state->registration.imported;
@@ -212,37 +213,63 @@ static void mail_about_payment(struct application_work *work, enum application_m
         return;
     struct application_effect *effect = &work->effects->list[place];
     effect->payment.minor = fee->amount_minor;
+    effect->payment.set_aside_minor = fee->set_aside_minor;
+    effect->payment.method = application_fee_method(fee);
     effect->payment.kind = fee->kind;
     memcpy(effect->payment.currency, fee->currency, sizeof effect->payment.currency);
     memcpy(effect->event, fee->payment, sizeof effect->event);
 }
 
-/* Sends receipts and their withdrawals, except for an import or its Undo.  While confirmations are
+/* The number of payments that the applicant has heard of, since the last ones may wait for the collected letter. */
+static int32_t fees_told(const struct application_work *work)
+{
+    const struct application_gathered *gathered = &work->after->gathered;
+    return work->before->fee_count - (gathered->until ? gathered->fees : 0);
+}
+
+/* Sends a receipt for a payment that staff typed or a card made, wherever the application began.  While confirmations are
  * being collected, that one letter serves as the receipt, until a card payment brings all at once. */
 static void mail_receipts(struct application_work *work)
 {
-    const struct application_state *before = work->before;
     struct application_state *after = work->after;
-    const struct application_event *event = work->event;
-    bool mails = began_here(after) && !wf_is_bulk_step(event->meta.actor, event->meta.message_id);
-    int32_t told = before->fee_count - (after->gathered.until ? after->gathered.fees : 0);
-    bool by_card = wf_is_card_actor(event->meta.actor) && after->fee_count > before->fee_count;
+    const struct wf_event_meta *meta = &work->event->meta;
+    int32_t first_new = work->before->fee_count, told = fees_told(work);
+    bool mails = (wf_is_staff(meta->actor) || began_here(after)) &&
+                 !wf_bulk_import(meta->actor, meta->message_id)[0];
+    bool by_card = wf_is_card_actor(meta->actor) && after->fee_count > first_new;
     if (by_card)
         after->gathered.fees = 0;
-    for (int32_t i = by_card ? told : before->fee_count; i < after->fee_count; i++) {
+    for (int32_t i = by_card ? told : first_new; i < after->fee_count; i++) {
+        after->fees[i].has_receipt |= mails && !began_here(after);
         if (after->gathered.until && !by_card)
             after->gathered.fees++;
-        else if (mails)
+        else if (mails && !after->fees[i].returned_on)
             mail_about_payment(work, APPLICATION_MAIL_RECEIPT, &after->fees[i]);
     }
-    for (int32_t i = 0; event->kind == APPLICATION_EVENT_FEE_WITHDRAWN && i < before->fee_count;
-         i++) {
-        if (strcmp(before->fees[i].payment, event->is.correction.id) != 0)
+}
+
+/* Takes back the receipt of a payment that is withdrawn or returned, except for an import's Undo.  If the return was a
+ * mistake, the receipt goes out again. */
+static void correct_receipt(struct application_work *work)
+{
+    const struct application_event *event = work->event;
+    bool is_withdrawn = event->kind == APPLICATION_EVENT_FEE_WITHDRAWN;
+    bool is_imports_undo =
+        is_withdrawn && wf_is_bulk_step(event->meta.actor, event->meta.message_id);
+    for (int32_t i = 0; i < work->before->fee_count; i++) {
+        const struct application_fee *was = &work->before->fees[i];
+        if (is_withdrawn ? strcmp(was->payment, event->is.correction.id) != 0
+                         : event->kind != APPLICATION_EVENT_FEE_RETURNED ||
+                               was->returned_on == work->after->fees[i].returned_on)
             continue;
-        if (i >= told)
-            after->gathered.fees--;
-        else if (mails)
-            mail_about_payment(work, APPLICATION_MAIL_RECEIPT_WITHDRAWN, &before->fees[i]);
+        if (i >= fees_told(work))
+            work->after->gathered.fees -= is_withdrawn;
+        else if ((was->has_receipt || began_here(work->after)) && !is_imports_undo &&
+                 !(is_withdrawn && was->returned_on))
+            mail_about_payment(work,
+                               was->returned_on ? APPLICATION_MAIL_RECEIPT
+                                                : APPLICATION_MAIL_RECEIPT_WITHDRAWN,
+                               was);
     }
 }
 
@@ -373,6 +400,7 @@ struct wf_verdict application_follow_up(struct application_work *work, struct wf
     if (!was_due && verdict.step != WF_APPLIED)
         return verdict;
     mail_receipts(work);
+    correct_receipt(work);
     note_answer_progress(work);
     mail_if_transfer_inactive(work);
     mail_advisor(work);

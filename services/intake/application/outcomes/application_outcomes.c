@@ -45,6 +45,7 @@ static const char *day_field(const struct application_effect *effect)
         [APPLICATION_EVENT_RATING_RECEIVED] = "receivedOn",
         [APPLICATION_EVENT_FEE_REFUNDED] = "refundedOn",
         [APPLICATION_EVENT_EXTENDED] = "untilOn",
+        [APPLICATION_EVENT_EXCEPTION] = "untilOn",
     };
     if (effect->about == APPLICATION_EVENT_ENTRY)
         return effect->entry == ENTRY_WORK || effect->entry == ENTRY_RSC ? "untilOn"

@@ -1,4 +1,4 @@
-/* Exceptions: staff waive a requirement, or confirm an entry or its supervisor so that it counts.
+/* Exceptions: staff waive a requirement, grant a scholarship, or confirm an entry or its supervisor so that it counts.
  * See SPEC-corrections.md, "Exceptions and extensions". */
 #include "application_judge.h"
 #include "application_rules.h"
@@ -44,11 +44,75 @@ static bool is_same_exception(const struct application_exception *known,
            !wf_sealed_surely_differ(known->reason, wish->reason);
 }
 
+bool application_is_scholarship(const struct application_exception *exception)
+{
+    return exception->amount_minor > 0 || exception->fund[0] ||
+           strcmp(exception->requirement, APPLICATION_ALL_FEES) == 0;
+}
+
+static bool names_fees(const char *requirement)
+{
+    const struct requirement_row *row = requirement_find(requirement);
+    return row ? row->of == REQUIREMENT_OF_FEES : strcmp(requirement, APPLICATION_ALL_FEES) == 0;
+}
+
+/* What the wish could cover of this requirement. */
+static int64_t coverable(const struct application_exception *wish,
+                         const struct requirement_result *result)
+{
+    const struct requirement_row *row = requirement_row(result->id);
+    bool is_meant = strcmp(wish->requirement, row->code) == 0 ||
+                    strcmp(wish->requirement, APPLICATION_ALL_FEES) == 0;
+    return row->of == REQUIREMENT_OF_FEES && is_meant && !result->met
+               ? result->needed - result->have
+               : 0;
+}
+
+/* A scholarship covers what is owed on its day, up to its amount, and no more.  It is stored as one exception for each fee
+ * that it lowers.  They share its ID, so they are taken back together. */
+static struct wf_verdict grant_scholarship(struct application_work *work)
+{
+    struct application_state *after = work->after;
+    const struct application_exception *wish = &work->event->is.exception;
+    struct requirement_list list;
+    int32_t count = after->exception_count;
+    int64_t rest = wish->amount_minor > 0 ? wish->amount_minor : INT64_MAX;
+    if (!names_fees(wish->requirement) || wish->entry[0])
+        return application_refuse(APPLICATION_REASON_NOT_A_FEE);
+    if (wish->on > application_today(work))
+        return application_refuse(APPLICATION_REASON_DATE_AHEAD);
+    bool is_judged = application_may_owe(after)
+                         ? application_judge_approval(work->policy, after, work->now, &list)
+                         : application_judge(work->policy, after, work->now, &list);
+    for (int32_t i = 0; is_judged && i < list.count; i++) {
+        int64_t owed = coverable(wish, &list.results[i]), part = owed < rest ? owed : rest;
+        const char *code = requirement_row(list.results[i].id)->code;
+        if (part <= 0)
+            continue;
+        if (after->exception_count == APPLICATION_EXCEPTIONS)
+            return application_refuse(APPLICATION_REASON_EXCEPTIONS_FULL);
+        struct application_exception *kept =
+            memcpy(&after->exceptions[after->exception_count++], wish, sizeof *wish);
+        memset(kept->requirement, 0, sizeof kept->requirement);
+        memcpy(kept->requirement, code, strlen(code));
+        kept->amount_minor = part;
+        kept->on = wish->on > 0 ? wish->on : application_today(work);
+        rest -= part;
+    }
+    if (after->exception_count == count)
+        return application_refuse(APPLICATION_REASON_NO_FEE_OWED);
+    application_corrected(work);
+    return wf_applied();
+}
+
 struct wf_verdict application_rule_exception(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_exception *wish = &work->event->is.exception;
     int32_t place = find_exception(after, wish->id);
+    if (application_is_scholarship(wish))
+        return place < 0 ? grant_scholarship(work)
+                         : application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (place >= 0)
         return is_same_exception(&after->exceptions[place], wish)
                    ? application_unchanged(work, APPLICATION_REASON_KNOWN)
@@ -57,7 +121,8 @@ struct wf_verdict application_rule_exception(struct application_work *work)
         return application_refuse(APPLICATION_REASON_EXCEPTION_UNCLEAR);
     if (after->exception_count == APPLICATION_EXCEPTIONS)
         return application_refuse(APPLICATION_REASON_EXCEPTIONS_FULL);
-    memcpy(&after->exceptions[after->exception_count++], wish, sizeof *wish);
+    memcpy(&after->exceptions[after->exception_count], wish, sizeof *wish);
+    after->exceptions[after->exception_count++].on = 0;
     application_corrected(work);
     return wf_applied();
 }
@@ -85,7 +150,9 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
     int32_t place = find_exception(after, work->event->is.correction.id);
     if (place < 0)
         return application_refuse(APPLICATION_REASON_EXCEPTION_UNKNOWN);
-    cut_exception(after, place);
+    after->has_lost_cover |= application_is_scholarship(&after->exceptions[place]);
+    for (; place >= 0; place = find_exception(after, work->event->is.correction.id))
+        cut_exception(after, place);
     application_require_recheck(after);
     application_corrected(work);
     return wf_applied();
@@ -93,11 +160,11 @@ struct wf_verdict application_rule_exception_withdrawn(struct application_work *
 
 bool application_can_waive_late(const struct application_state *state, const char *requirement)
 {
-    const struct requirement_row *row = requirement_find(requirement);
-    return application_may_owe(state) && row && row->of == REQUIREMENT_OF_FEES;
+    return application_may_owe(state) && names_fees(requirement);
 }
 
-/* After the approval, only a fee can be waived: a bounced check leaves the approval standing. */
+/* After the approval, only a fee can be waived: a bounced check leaves the approval standing.  A scholarship can always be
+ * taken back, since the report to its funder must be right. */
 struct wf_verdict application_rule_exception_late(struct application_work *work)
 {
     const struct application_state *after = work->after;
@@ -108,7 +175,8 @@ struct wf_verdict application_rule_exception_late(struct application_work *work)
                    ? application_rule_exception(work)
                    : application_refuse_late(work);
     int32_t place = find_exception(after, work->event->is.correction.id);
-    return place >= 0 && application_can_waive_late(after, after->exceptions[place].requirement)
+    return place >= 0 && (application_is_scholarship(&after->exceptions[place]) ||
+                          application_can_waive_late(after, after->exceptions[place].requirement))
                ? application_rule_exception_withdrawn(work)
                : application_refuse_late(work);
 }

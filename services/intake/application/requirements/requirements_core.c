@@ -206,6 +206,12 @@ static int64_t fee_needed(const struct judging *judging, enum wf_fee_kind kind)
     return wf_fee_of(&at, kind, rules->category).minor;
 }
 
+static int64_t covered_by_scholarships(const struct judging *judging, enum requirement_id id)
+{
+    return SUM(one, exceptions, judging->state,
+               strcmp(one->requirement, requirement_row(id)->code) == 0, one->amount_minor);
+}
+
 /* People call everything that a return costs its reinstatement fee, so what they pay beyond that
  * fee counts toward the processing fee. */
 void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind kind)
@@ -214,14 +220,17 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
             reserved = fee_needed(judging, WF_FEE_REINSTATEMENT);
     if (needed <= 0)
         return;
-    struct requirement_result *result = judging_add(judging, id, needed, 0);
+    reserved = wf_most(reserved - covered_by_scholarships(judging, REQUIREMENT_RETURN_FEE), 0);
+    struct requirement_result *result =
+        judging_add(judging, id, wf_most(needed - covered_by_scholarships(judging, id), 0), 0);
+    result->covered = needed - result->needed;
     for (int32_t i = 0; i < judging->state->fee_count; i++) {
         const struct application_fee *fee = &judging->state->fees[i];
         bool is_shared = kind == WF_FEE_PROCESSING && fee->covers_return;
-        int64_t held = fee->amount_minor - fee->repaid_minor;
+        int64_t held = application_fee_counted(fee);
         if (fee->kind == FEE_KIND_REINSTATEMENT && !fee->covers_return)
             reserved -= reserved < held ? reserved : held;
-        if (fee->kind != (int32_t)kind && !is_shared)
+        if ((fee->kind != (int32_t)kind && !is_shared) || fee->returned_on)
             continue;
         if (strcmp(fee->currency, judging->rules->edition->currency) != 0) {
             judging_doubt(judging, REQUIREMENT_OF_FEES, i, REQUIREMENT_DOUBT_CURRENCY, NULL);
@@ -239,7 +248,7 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
         result->have += counts;
         judging_count(result, i);
     }
-    result->met = result->have >= needed;
+    result->met = result->have >= result->needed;
     int32_t bar = requirements_bar(judging->state);
     if (!result->met && (bar == SANCTION_IN_FORCE || bar == BAR_NOT_NEEDED))
         judging->list->count--; /* no one is asked to pay for what cannot be granted */
@@ -338,6 +347,7 @@ static void waive(struct judging *judging)
         struct requirement_result *result = &judging->list->results[r];
         for (int32_t i = 0; i < state->exception_count && !result->met; i++) {
             result->met =
+                state->exceptions[i].amount_minor == 0 &&
                 strcmp(state->exceptions[i].requirement, requirement_row(result->id)->code) == 0;
             result->exception = result->met ? (uint8_t)(i + 1) : 0;
         }

@@ -54,6 +54,7 @@ struct requirement_set { /* bits by position */
 struct requirement_result {
     enum requirement_id id;
     int64_t needed, have;      /* in the requirement's unit */
+    int64_t covered;           /* of a fee: what scholarships have taken off `needed` */
     int32_t items;             /* entries, payments or ratings that count */
     struct requirement_set by; /* the positions of those items */
     char elsewhere[32];        /* RESIDENCE: the association that serves the applicant's region */

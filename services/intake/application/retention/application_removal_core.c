@@ -2,6 +2,7 @@
  * erased.  See SPEC.md, "Deleting ratings and contents". */
 #include "application_rules.h"
 
+#include "application_judge.h"
 #include "wf_id_numbered.h"
 
 #include <string.h>
@@ -27,7 +28,7 @@ static void remove_ratings(struct application_work *work)
     after->ratings_removed_on = application_today(work);
 }
 
-/* Keeps what the lists and the yearly figures need. */
+/* Keeps what the lists, the yearly figures, the cash book, and the reports to funders need. */
 static void remove_contents(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -52,8 +53,18 @@ static void remove_contents(struct application_work *work)
     for (int32_t i = 0; i < before->fee_count; i++) {
         struct application_fee *fee = &after->fees[after->fee_count++];
         *fee = before->fees[i];
+        fee->method =
+            application_fee_method(fee) == WF_METHOD_CHECKOUT ? WF_METHOD_CHECKOUT : fee->method;
+        memset(fee->reference, 0, sizeof fee->reference);
         memset(fee->payment, 0, sizeof fee->payment); /* it may be the reference of a bank */
         wf_id_numbered("payment", (unsigned)i + 1, fee->payment);
+    }
+    FOR_EACH (was, exceptions, before) {
+        if (!application_is_scholarship(was))
+            continue;
+        struct application_exception *kept = &after->exceptions[after->exception_count++];
+        *kept = *was;
+        memset(kept->by, 0, sizeof kept->by);
     }
 }
 

@@ -23,6 +23,29 @@ void application_corrected(struct application_work *work)
 
 /* ---- payments ---- */
 
+struct wf_payment application_fee_money(const struct application_fee *fee)
+{
+    return (struct wf_payment){.paid_on = fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on,
+                               .returned_on = fee->returned_on,
+                               .refunded_on = fee->refunded_on == WF_NO_DATE ? 0 : fee->refunded_on,
+                               .amount_minor = fee->amount_minor,
+                               .set_aside_minor = fee->set_aside_minor,
+                               .refunded_minor = fee->refunded_minor,
+                               .refunds = fee->refunds};
+}
+
+enum wf_method application_fee_method(const struct application_fee *fee)
+{
+    return wf_method_of(fee->method, fee->payment, fee->returned_on != 0);
+}
+
+int64_t application_fee_counted(const struct application_fee *fee)
+{
+    struct wf_payment money = application_fee_money(fee);
+    money.refunded_minor = fee->repaid_minor;
+    return wf_payment_held(&money);
+}
+
 static int32_t find_fee(const struct application_state *state, const char *payment)
 {
     for (int32_t i = 0; i < state->fee_count; i++) {
@@ -94,11 +117,15 @@ struct wf_verdict application_rule_fee_late(struct application_work *work)
     return verdict;
 }
 
-/* Undoes all refunds of a payment at once, since only their sum is stored. */
+/* Undoes all refunds of a payment at once.  With a day, they were no mistake, and stay in the cash book. */
 static struct wf_verdict undo_refunds(struct application_work *work, struct application_fee *fee)
 {
     if (fee->refunded_minor == 0)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    struct wf_payment money = application_fee_money(fee);
+    wf_date on = work->event->is.correction.on;
+    fee->refunds =
+        on > 0 ? wf_refunds_with(&money, on, -money.refunded_minor) : (struct wf_refunds){0};
     fee->refunded_minor = fee->repaid_minor = fee->repaid_late_minor = 0;
     fee->refunded_on = WF_NO_DATE;
     application_corrected(work);
@@ -124,8 +151,12 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
     if (fee->refunded_on == refund->on && fee->refunded_minor == refund->amount_minor)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (fee->refunded_minor + refund->amount_minor > fee->amount_minor)
+    if (fee->returned_on || fee->refunded_minor + refund->amount_minor > fee->amount_minor)
         return application_refuse(APPLICATION_REASON_REFUND_EXCEEDS);
+    struct wf_payment money = application_fee_money(fee);
+    fee->refunds =
+        wf_refunds_with(&money, refund->on == WF_NO_DATE ? application_today(work) : refund->on,
+                        refund->amount_minor);
     fee->refunded_minor += refund->amount_minor;
     fee->refunded_on = refund->on;
     if (is_file_act && is_settled(work->after, fee)) {
@@ -134,6 +165,30 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
         fee->repaid_minor += refund->amount_minor;
         application_require_recheck(work->after);
     }
+    application_corrected(work);
+    return wf_applied();
+}
+
+/* A returned check stays on the application and pays nothing.  An approval stands, and the fee is then owed. */
+struct wf_verdict application_rule_fee_returned(struct application_work *work)
+{
+    const struct application_correction *returned = &work->event->is.correction;
+    int32_t place = find_fee(work->after, returned->id);
+    if (place < 0)
+        return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
+    struct application_fee *fee = &work->after->fees[place];
+    if ((fee->returned_on == 0) == returned->is_undone)
+        return application_unchanged(work, APPLICATION_REASON_KNOWN);
+    if (!returned->is_undone) {
+        if (returned->on == WF_NO_DATE || returned->on < fee->paid_on ||
+            application_is_ahead(work, returned->on))
+            return application_refuse(APPLICATION_REASON_RETURN_DATE);
+        if (fee->refunded_minor > 0)
+            return application_refuse(APPLICATION_REASON_REFUND_FIRST);
+        work->after->has_lost_cover = true;
+        application_require_recheck(work->after);
+    }
+    fee->returned_on = returned->is_undone ? 0 : returned->on;
     application_corrected(work);
     return wf_applied();
 }
@@ -365,7 +420,7 @@ void application_undecide(struct application_work *work)
         after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)
         after->deferred_on = 0;
-    if (after->removed_fees.count > 0) /* a payment may have been withdrawn without a recheck */
+    if (after->removed_fees.count > 0 || after->has_lost_cover) /* perhaps without a recheck */
         after->recheck |= !application_is_exempt_from_later_checks(after);
     after->emerging = false;
     after->emerging_ends = 0;

@@ -56,7 +56,8 @@ static void put_object(json_t *entry, const struct application_event *event,
         put_text(entry, "item", is->entry.id);
     if (((kind == APPLICATION_EVENT_NUDGE || kind == APPLICATION_EVENT_DISCOUNT) &&
          is->act.is_undone) ||
-        (kind == APPLICATION_EVENT_FEE_REFUNDED && is->correction.is_undone) ||
+        ((kind == APPLICATION_EVENT_FEE_REFUNDED || kind == APPLICATION_EVENT_FEE_RETURNED) &&
+         is->correction.is_undone) ||
         (kind == APPLICATION_EVENT_TRANSCRIPT && !is->transcript.official) ||
         (kind == APPLICATION_EVENT_EXAM_HOLD && !is->sitting.is_held))
         wf_put_flag(entry, "undone", true);

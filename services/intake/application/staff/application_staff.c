@@ -90,6 +90,10 @@ static void fill_exception(struct wf_payload_reader *reader, const Endorse__V1__
     PAYLOAD_FIELD(reader, exception->id, file_act, from, item_id);
     PAYLOAD_FIELD(reader, exception->requirement, file_act, from, requirement);
     PAYLOAD_FIELD(reader, exception->entry, file_act, from, entry_id);
+    PAYLOAD_FIELD(reader, exception->fund, file_act, from, fund);
+    if (from->until_on[0])
+        PAYLOAD_DATE(reader, exception->on, from, until_on);
+    exception->amount_minor = from->amount_minor;
     (void)g_strlcpy(exception->reason, APPLICATION_STAFF_REASON, sizeof exception->reason);
     (void)g_strlcpy(exception->by, wf_staff_account(event->meta.actor), sizeof exception->by);
 }
@@ -205,6 +209,8 @@ static const struct act_row {
     {KIND(DROP_FEE), false, APPLICATION_EVENT_FEE_WITHDRAWN, fill_correction},
     {KIND(REFUND), false, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
     {KIND(REFUND), true, APPLICATION_EVENT_FEE_REFUNDED, fill_refund},
+    {KIND(RETURN_CHECK), false, APPLICATION_EVENT_FEE_RETURNED, fill_refund},
+    {KIND(RETURN_CHECK), true, APPLICATION_EVENT_FEE_RETURNED, fill_refund},
     {KIND(EXAM), false, APPLICATION_EVENT_EXAM_RECORDED, fill_exam},
     {KIND(EXAM), true, APPLICATION_EVENT_EXAM_UNRECORDED, fill_exam_undone},
     {KIND(REOPEN), false, APPLICATION_EVENT_REOPENED, fill_correction},

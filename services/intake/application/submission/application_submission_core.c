@@ -208,7 +208,7 @@ bool application_judge_approval(const struct intake_policy *policy,
 bool application_may_owe(const struct application_state *state)
 {
     return (state->state == APPLICATION_ENDORSED || state->state == APPLICATION_EXAM_ELIGIBLE) &&
-           state->removed_fees.count > 0 && !state->removed_on;
+           (state->removed_fees.count > 0 || state->has_lost_cover) && !state->removed_on;
 }
 
 int64_t application_owed(const struct intake_policy *policy, const struct application_state *state,

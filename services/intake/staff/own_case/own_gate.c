@@ -81,7 +81,8 @@ static bool are_rows_served(const struct own *own, const json_t *rows)
 /* These lists leave out whomever {only} does not name. */
 static bool lists_only_served(const struct own *own, const json_t *arguments)
 {
-    static const char *const views[] = {"ids", "summary", "deadlines", "doubles", "erasures", NULL};
+    static const char *const views[] = {"ids",      "summary", "deadlines", "doubles",
+                                        "erasures", "book",    NULL};
     json_t *only = json_object_get(arguments, "only");
     bool does = json_is_object(only) && g_strv_contains(views, wf_text_in(arguments, "view"));
     const char *id = NULL;

@@ -29,6 +29,7 @@ const char *person_account_item(const char *item)
                                             {"refund", TEXT_ROW_REFUND},
                                             {"given-back", TEXT_ROW_GIVEN_BACK},
                                             {"gift", TEXT_ROW_GIFT},
+                                            {"set-aside", TEXT_ROW_SET_ASIDE},
                                             {"earlier-renewal", TEXT_ROW_EARLIER_RENEWAL},
                                             {NULL, NULL}};
     return staff_look_up(names, item);
@@ -72,6 +73,32 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
         (void)json_object_set(row, "newest", payment);
 }
 
+/* Returns how much of the application's `cost` the payment covers. */
+static int64_t add_fee(struct page *page, json_t *rows, const json_t *fee, int64_t cost)
+{
+    wf_date on = staff_date_in(fee, "paidOn", 0), returned_on = staff_date_in(fee, "returnedOn", 0);
+    int64_t paid = wf_number_in(fee, "amountMinor"), aside = wf_number_in(fee, "setAsideMinor"),
+            back = returned_on ? paid : wf_number_in(fee, "refundedMinor"),
+            kept = MAX(0, paid - aside - back), aside_back = MAX(0, back - (paid - aside)),
+            over = MAX(0, kept - cost);
+    wf_date back_on = returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
+    (void)add_row(rows, on,
+                  page_say(page, TEXT_ROW_FILE_FEE,
+                           {"fee", wf_label("fee", wf_text_in(fee, "kind"), TEXT_ROW_PAYMENT)}),
+                  paid - over - aside, paid);
+    if (aside > 0)
+        (void)add_row(rows, on, TEXT_ROW_SET_ASIDE, aside, 0);
+    if (over > 0)
+        (void)add_row(rows, on, TEXT_ROW_FILE_OVERPAID, over, 0);
+    if (back > 0)
+        wf_put_flag(add_row(rows, back_on, returned_on ? TEXT_ROW_FILE_CHECK : TEXT_ROW_FILE_REFUND,
+                            aside_back - back, -back),
+                    "is_bounce", returned_on != 0);
+    if (aside_back > 0)
+        (void)add_row(rows, back_on, TEXT_ROW_SET_ASIDE, -aside_back, 0);
+    return kept - over;
+}
+
 /* Adds the rows of an application's fees.  That money pays no renewal, so the rows sum to zero,
  * unless a fee is still owed after the approval. */
 static void add_file(struct page *page, json_t *rows, const json_t *file)
@@ -85,21 +112,8 @@ static void add_file(struct page *page, json_t *rows, const json_t *file)
         if (staff_is(rule, "unit", "minor-units"))
             cost += wf_number_in(rule, "needed");
     }
-    FOR_EACH_IN (fee, fees) {
-        wf_date on = staff_date_in(fee, "paidOn", 0);
-        int64_t paid = wf_number_in(fee, "amountMinor"), back = wf_number_in(fee, "refundedMinor");
-        int64_t over = MAX(0, paid - back - cost);
-        cost -= paid - back - over;
-        (void)add_row(rows, on,
-                      page_say(page, TEXT_ROW_FILE_FEE,
-                               {"fee", wf_label("fee", wf_text_in(fee, "kind"), TEXT_ROW_PAYMENT)}),
-                      paid - over, paid);
-        if (over > 0)
-            (void)add_row(rows, on, TEXT_ROW_FILE_OVERPAID, over, 0);
-        if (back > 0)
-            (void)add_row(rows, MAX(on, staff_date_in(fee, "refundedOn", on)), TEXT_ROW_FILE_REFUND,
-                          -back, -back);
-    }
+    FOR_EACH_IN (fee, fees)
+        cost -= add_fee(page, rows, fee, cost);
     if (owed > 0)
         (void)add_row(rows, page->today, TEXT_ROW_FILE_OWED, owed, 0);
 }

@@ -1,5 +1,6 @@
 /* Renewers who say that they have paid or are members: the coordinator answers many on one page. */
 #include "people/people.h"
+#include "people/person_payment.h"
 
 #include "notices_texts.def"
 #include "people/people_texts.def"
@@ -94,9 +95,10 @@ static json_t *read_payment(struct page *page, const json_t *line, const char *d
         add_problem(page, line, "amount", TEXT_ENTER_AMOUNT);
     if (strcmp(seen, wf_number(wf_number_in(line, "owed"))) != 0)
         add_problem(page, line, "amount", TEXT_NOTICE_OWED_CHANGED);
-    return json_pack("{s:s s:s s:i s:s s:s}", "paymentId", page->web.form_id, "kind", "FEE_RENEWAL",
-                     "amountMinor", amount, "currency", staff_edition(page)->currency, "paidOn",
-                     day);
+    return json_pack("{s:s* s:s s:s s:i s:s s:s}", "method",
+                     payment_method_in(page, field_of(page, line, "method")), "paymentId",
+                     page->web.form_id, "kind", "FEE_RENEWAL", "amountMinor", amount, "currency",
+                     staff_edition(page)->currency, "paidOn", day);
 }
 
 /* Gives the line the "data" and the "message" of its act. */
@@ -175,6 +177,7 @@ void renewal_notices_page(struct page *page)
     json_t *model =
         json_pack("{s:o s:s s:b}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")),
                   "saved", saved > 0 ? said : "", "has_more", ids->len > PEOPLE_MOST);
+    wf_put(model, "methods", payment_methods());
     wf_put(model, "people", people_row_models(page, people));
     page_show(page, "people_notices.html", TEXT_NOTICES, model);
 }

@@ -215,7 +215,11 @@ static void add_fees(struct page *page, struct workbook *book, const json_t *fil
                back = in_units(wf_number_in(fee, "refundedMinor"));
         ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file), on,
                 wf_label("fee", wf_text_in(fee, "kind"), TEXT_CELL_PAYMENT), 0,
-                wf_text_in(file, "id"), "", paid, paid);
+                wf_text_in(file, "id"), wf_text_in(fee, "reference"), paid, paid);
+        if (json_object_get(fee, "returnedOn"))
+            ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
+                    staff_date_in(fee, "returnedOn", on), TEXT_CELL_RETURNED, 0,
+                    wf_text_in(file, "id"), wf_text_in(fee, "reference"), -paid, -paid);
         if (back > 0)
             ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file),
                     staff_date_in(fee, "refundedOn", on), TEXT_CELL_REFUND, 0,

@@ -1,0 +1,139 @@
+/* The applications' part of the cash book (wf_cash_row.h), and their scholarships.  The briefs say which applications
+ * have any, and only those of one slice are read from the store. */
+#include "read_view.h"
+
+#include "application_codec.h"
+#include "own_case.h"
+#include "person_directory.h"
+#include "wf_cash_row.h"
+#include "wf_slice.h"
+#include "wf_staff.h"
+
+#include <string.h>
+
+/* One payment or scholarship of an application. */
+struct source {
+    const char *id;
+    int32_t place;
+};
+
+static bool asks_for(const struct read_asked *asked, const char *view)
+{
+    return strcmp(wf_text_in(asked->arguments, "view"), view) == 0;
+}
+
+bool read_is_about_money(const struct read_asked *asked)
+{
+    return (asks_for(asked, "book") || asks_for(asked, "scholarships")) &&
+           (asked->question->role == STAFF_COORDINATOR || asked->question->role == STAFF_AUDITOR);
+}
+
+static int32_t count_in(const struct read_asked *asked, const struct read_brief *brief)
+{
+    if (asks_for(asked, "scholarships"))
+        return brief->scholarship_count;
+    return wf_cash_is_asked(asked->arguments, brief->cash_first_on, brief->cash_last_on)
+               ? brief->payment_count
+               : 0;
+}
+
+/* GLib's sort is stable, so an application's sources stay in their order. */
+static int by_id(const void *left, const void *right)
+{
+    return strcmp(((const struct source *)left)->id, ((const struct source *)right)->id);
+}
+
+static int find_sources(const struct read_asked *asked, GArray *sources, struct wf_error *error)
+{
+    struct own own;
+    GHashTableIter files;
+    void *id, *item;
+    GHashTable *shelf = read_files_shelf(asked, error);
+    if (!shelf ||
+        own_open(&own, asked->intake, asked->question->account, asked->association->id, error) < 0)
+        return -1;
+    for (g_hash_table_iter_init(&files, shelf); g_hash_table_iter_next(&files, &id, &item);) {
+        const struct read_brief *brief = item;
+        int32_t count = count_in(asked, brief);
+        if (count == 0 || own_person(&own, brief->applicant) == OWN_OUTSIDE)
+            continue;
+        for (int32_t i = 0; i < count; i++)
+            g_array_append_val(sources, ((struct source){id, i}));
+    }
+    own_close(&own);
+    g_array_sort(sources, by_id);
+    return 0;
+}
+
+/* Like the board's figures, the book leaves out what an earlier release took in another currency. */
+static json_t *payment_row(const struct read_asked *asked, const struct application_state *state,
+                           int32_t place)
+{
+    const struct application_fee *fee = &state->fees[place];
+    struct wf_payment money = application_fee_money(fee);
+    if (place >= state->fee_count ||
+        strcmp(fee->currency, wf_policy_edition(asked->association, asked->today)->currency) != 0)
+        return NULL;
+    json_t *row = wf_cash_row(asked->arguments, state->removed_on ? "" : fee->payment,
+                              application_fee_method(fee), &money);
+    wf_put_number(row, "kind", fee->kind);
+    wf_put_optional(row, "reference", fee->reference);
+    return row;
+}
+
+/* {id, fund, on, minor, status, category, ageLine} */
+static json_t *scholarship_row(const struct application_state *state, int32_t place)
+{
+    const char *status = state->state == APPLICATION_ENDORSED       ? "endorsed"
+                         : application_state_is_final(state->state) ? "closed"
+                                                                    : "open";
+    FOR_EACH (one, exceptions, state) {
+        if (application_is_scholarship(one) && place-- == 0)
+            return json_pack("{s:s s:s s:i s:I s:s s:i s:i}", "id", one->id, "fund", one->fund,
+                             "on", one->on, "minor", (json_int_t)one->amount_minor, "status",
+                             status, "category", state->registration.category, "ageLine",
+                             state->registration.age_line);
+    }
+    return NULL;
+}
+
+static int load(const struct read_asked *asked, const char *id, struct application_state *state,
+                struct wf_error *error)
+{
+    struct wf_load wanted = {.kind = "application", .id = id};
+    memset(state, 0, sizeof *state);
+    int result = wf_store_load(wf_worker_store(asked->intake->worker), &wanted, 1, error) ||
+                 application_read(&wanted.fields, state, error);
+    wf_fields_fini(&wanted.fields);
+    return result ? -1 : 0;
+}
+
+json_t *read_money(const struct read_asked *asked, struct wf_error *error)
+{
+    g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(struct source));
+    g_autofree struct application_state *state = g_new(struct application_state, 1);
+    const char *loaded = NULL;
+    uint32_t mark = 0;
+    if (find_sources(asked, sources, error))
+        return NULL;
+    for (guint i = 0; i < sources->len; i++)
+        mark = wf_slice_mark(mark, g_array_index(sources, struct source, i).id);
+    struct wf_slice slice = wf_slice_of(asked->arguments, sources->len, WF_CASH_ROWS_MAX, mark);
+    json_auto_t *answer = slice.answer;
+    for (size_t i = slice.from; i < slice.to; i++) {
+        const struct source *source = &g_array_index(sources, struct source, i);
+        if (source->id != loaded && load(asked, loaded = source->id, state, error))
+            return NULL;
+        json_t *row = asks_for(asked, "book") ? payment_row(asked, state, source->place)
+                                              : scholarship_row(state, source->place);
+        if (!row)
+            continue;
+        wf_put_text(row, "application", source->id);
+        wf_put_text(row, "person",
+                    person_directory_continued(asked->intake, state->registration.person));
+        wf_append(slice.rows, row);
+    }
+    if (read_files_are_incomplete(asked->intake))
+        wf_put_flag(answer, "isIncomplete", true);
+    return json_incref(answer);
+}

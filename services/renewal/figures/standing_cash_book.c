@@ -1,0 +1,171 @@
+/* The accounts' part of the cash book.  Most payments are read from the standings.  Those that an erasure or a full list
+ * took off an account are read from the index that also keeps them for the board's figures. */
+#include "standing_roster.h"
+
+#include "standing_rules.h"
+
+#include "wf_cash_row.h"
+#include "wf_slice.h"
+
+#include <string.h>
+
+enum { FIRST_YEAR = 2000 }; /* no payment is dated earlier */
+
+static char *index_of(const char *association, int32_t year)
+{
+    return g_strdup_printf("paid:%s:%d", association, (int)year);
+}
+
+static void keep_line(struct wf_plan *plan, const struct standing *standing,
+                      const struct standing_payment *payment, struct wf_cash_line line,
+                      int32_t place)
+{
+    const int64_t numbers[PAID_NUMBERS] = {
+        [PAID_ON] = line.on,
+        [PAID_HELD] = line.kind == WF_CASH_PAYMENT ? standing_held(payment) : 0,
+        [PAID_MARK] = figures_mark(payment->id),
+        [PAID_IS_FOR_RETURN] = payment->kind == STANDING_FEE_REINSTATEMENT,
+        [PAID_PLACE] = place,
+        [PAID_LINE_KIND] = line.kind,
+        [PAID_MINOR] = line.minor,
+        [PAID_SET_ASIDE] = line.set_aside_minor,
+        [PAID_METHOD] = standing_method(payment),
+        [PAID_FEE_KIND] = payment->kind,
+        [PAID_IS_FOR_EARLIER] = payment->is_for_earlier};
+    g_autofree char *index = index_of(standing->association, wf_date_to_civil(line.on).year);
+    g_autoptr(GString) member = g_string_new(standing->person);
+    for (int i = 0; i < PAID_NUMBERS; i++)
+        g_string_append_printf(member, " %lld", (long long)numbers[i]);
+    roster_index_put(plan, index, member->str, 1);
+}
+
+void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_event *event,
+                                    const struct standing *before, const struct standing *after)
+{
+    bool may_drop = event->kind == STANDING_ON_ERASED || event->kind == STANDING_ON_FEE;
+    FOR_EACH (was, payments, before) {
+        if (!may_drop || WITH_ID(payments, after, was->id) != NULL)
+            continue;
+        struct wf_payment money = standing_money(was);
+        struct wf_cash_lines lines = wf_cash_lines_of(&money);
+        for (int32_t i = 0; i < lines.count; i++)
+            keep_line(plan, after, was, lines.each[i], i);
+    }
+}
+
+/* ---- the view ---- */
+
+/* A payment on an account, or a member of the index. */
+struct source {
+    const char *key; /* the person, or the whole member */
+    int place;       /* among the person's payments; -1: it is a member */
+};
+
+struct book {
+    const struct roster *roster;
+    const json_t *asked;
+    GArray *sources;
+    GStringChunk *members;
+};
+
+static void take_member(void *context, struct wf_bytes member, struct wf_bytes value)
+{
+    const struct book *book = context;
+    const char *text =
+        g_string_chunk_insert_len(book->members, (const char *)member.data, (gssize)member.length);
+    g_autofree char *person = g_strndup(text, strcspn(text, " "));
+    wf_date on = (wf_date)g_ascii_strtoll(text + strlen(person), NULL, 10);
+    (void)value;
+    if (wf_cash_is_asked(book->asked, on, on) &&
+        g_hash_table_contains(book->roster->entries, person))
+        g_array_append_val(book->sources, ((struct source){text, -1}));
+}
+
+static void take_entry(void *person, void *item, void *context)
+{
+    const struct book *book = context;
+    const GArray *payments = ((const struct roster_entry *)item)->payments;
+    for (guint i = 0; i < payments->len; i++) {
+        const struct roster_payment *one = &g_array_index(payments, struct roster_payment, i);
+        if (wf_cash_is_asked(book->asked, one->first_on, one->last_on))
+            g_array_append_val(book->sources, ((struct source){person, (int)i}));
+    }
+}
+
+/* GLib's sort is stable, so a person's payments stay in their order. */
+static int by_key(const void *left, const void *right)
+{
+    return strcmp(((const struct source *)left)->key, ((const struct source *)right)->key);
+}
+
+/* A member from an earlier release has only what was held of the payment in the end. */
+static json_t *member_row(const char *member)
+{
+    g_auto(GStrv) words = g_strsplit(member, " ", 0);
+    int64_t is[PAID_NUMBERS] = {0};
+    for (int i = 0; i < PAID_NUMBERS && words[i + 1] != NULL; i++)
+        is[i] = g_ascii_strtoll(words[i + 1], NULL, 10);
+    if (is[PAID_LINE_KIND] == 0) {
+        is[PAID_LINE_KIND] = WF_CASH_PAYMENT;
+        is[PAID_MINOR] = is[PAID_HELD];
+        is[PAID_METHOD] = WF_METHOD_UNKNOWN;
+        is[PAID_FEE_KIND] = is[PAID_IS_FOR_RETURN] ? STANDING_FEE_REINSTATEMENT : 0;
+    }
+    struct wf_cash_line line = {(enum wf_cash_kind)is[PAID_LINE_KIND], (wf_date)is[PAID_ON],
+                                is[PAID_MINOR], is[PAID_SET_ASIDE]};
+    return json_pack("{s:s s:i s:i s:b s:[o*]}", "person", words[0], "kind",
+                     (int)MAX(is[PAID_FEE_KIND], STANDING_FEE_RENEWAL), "method",
+                     (int)is[PAID_METHOD], "isForEarlier", is[PAID_IS_FOR_EARLIER] != 0, "lines",
+                     line.minor != 0 ? wf_cash_line_json(line) : NULL);
+}
+
+static json_t *payment_row(const struct book *book, const struct source *source)
+{
+    if (!roster_open(book->roster, source->key))
+        return json_object();
+    const struct standing_payment *payment = &book->roster->at.standing->payments[source->place];
+    struct wf_payment money = standing_money(payment);
+    json_t *row = wf_cash_row(book->asked, payment->id, standing_method(payment), &money);
+    wf_put_text(row, "person", source->key);
+    wf_put_number(row, "kind", MAX(payment->kind, STANDING_FEE_RENEWAL));
+    wf_put_flag(row, "isForEarlier", payment->is_for_earlier);
+    wf_put_optional(row, "reference", payment->check);
+    return row;
+}
+
+static int find_sources(struct book *book, struct wf_error *error)
+{
+    const struct roster *roster = book->roster;
+    wf_date until = (wf_date)CLAMP(wf_number_in(book->asked, "until"), 0, roster->at.today + 1),
+            from = (wf_date)CLAMP(wf_number_in(book->asked, "from"), 0, until);
+    for (int32_t year = MAX(wf_date_to_civil(from).year, FIRST_YEAR);
+         year <= wf_date_to_civil(until).year; year++) {
+        g_autofree char *index = index_of(roster->at.association->id, year);
+        if (roster_index_read(roster, index, take_member, book, error))
+            return -1;
+    }
+    g_hash_table_foreach(roster->entries, take_entry, book);
+    g_array_sort(book->sources, by_key);
+    return 0;
+}
+
+json_t *standing_view_book(void *roster, const json_t *asked, struct wf_error *error)
+{
+    g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(struct source));
+    g_autoptr(GStringChunk) members = g_string_chunk_new(4096);
+    struct book book = {roster, asked, sources, members};
+    uint32_t mark = 0;
+    if (find_sources(&book, error))
+        return NULL;
+    for (guint i = 0; i < sources->len; i++)
+        mark = wf_slice_mark(mark, g_array_index(sources, struct source, i).key);
+    struct wf_slice slice = wf_slice_of(asked, sources->len, WF_CASH_ROWS_MAX, mark);
+    for (size_t i = slice.from; i < slice.to; i++) {
+        const struct source *source = &g_array_index(sources, struct source, i);
+        wf_append(slice.rows,
+                  source->place < 0 ? member_row(source->key) : payment_row(&book, source));
+    }
+    if (book.roster->is_incomplete)
+        wf_put_flag(slice.answer, "isIncomplete", true);
+    return slice.answer;
+}

@@ -1,0 +1,33 @@
+/* book.h - the cash book, a check that came back, and the scholarships.  See SPEC.md. */
+#ifndef BOOK_H
+#define BOOK_H
+
+#include "staff_page.h"
+
+struct book_period {
+    wf_date from, until;
+};
+
+/* ---- book_ask.c ---- */
+
+/* The fields "from" and "until", which it also puts in the model.  Without them, the last twelve months. */
+struct book_period book_read_period(struct page *page, json_t *model);
+/* Copies of both owners' rows (wf_cash_row.h).  Sets the model's "is_incomplete".  NULL: they have not come. */
+json_t *book_ask_payments(struct page *page, struct book_period period, json_t *model);
+/* Gives each payment its "number": a check's, Stripe's ID, or "".  False: they have not come. */
+bool book_open_numbers(struct page *page, const json_t *payments);
+/* Adds the "name" of a row's person and, unless they were erased, the "url" of the application or the account. */
+void book_add_person(struct page *page, json_t *row);
+const char *book_purpose(const json_t *payment);
+const char *book_money(struct page *page, int64_t minor); /* with its sign */
+
+/* ---- book_returned.c ---- */
+
+/* The address of the page on which this row's check is returned, or its return is undone. */
+const char *book_returned_url(struct page *page, const json_t *payment);
+/* If the check of a person's payment paid for others too, leads to that page.  True: the caller is done, or waits. */
+bool book_offers_whole_check(struct page *page, const char *person, const json_t *payment);
+
+page_f book_page, book_returned_page, book_scholarships_page;
+
+#endif

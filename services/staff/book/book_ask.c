@@ -1,0 +1,113 @@
+/* What the pages of the cash book ask the owners, and the words that they share. */
+#include "book.h"
+
+#include "people/people.h"
+#include "wf_card.h"
+#include "wf_payment.h"
+#include "wf_sealed_text.h"
+
+#include "book_texts.def"
+
+#define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
+
+enum { NUMBERS_AT_ONCE = 100 };
+
+struct book_period book_read_period(struct page *page, json_t *model)
+{
+    struct book_period period = {wf_date_add_months(page->today, -12) + 1, page->today};
+    wf_date from = page_field(page, "from")[0] ? page_date_field(page, "from") : period.from,
+            until = page_field(page, "until")[0] ? page_date_field(page, "until") : period.until;
+    if (!page_has_problems(page) && until < from)
+        page_problem(page, "until", TEXT_DAYS_REVERSED);
+    if (!page_has_problems(page))
+        period = (struct book_period){from, until};
+    wf_put_text(model, "from", staff_iso(page, period.from));
+    wf_put_text(model, "until", staff_iso(page, period.until));
+    wf_put_text(model, "first_day", staff_day(page, period.from));
+    wf_put_text(model, "last_day", staff_day(page, period.until));
+    return period;
+}
+
+json_t *book_ask_payments(struct page *page, struct book_period period, json_t *model)
+{
+    const json_t *parts[] = {
+        people_view_list(page, WF_MESSAGE_RENEWALS_READ, "book",
+                         json_pack("{s:i s:i}", "from", period.from, "until", period.until)),
+        staff_ask_list(page, WF_MESSAGE_FILES_ASKED, "intake",
+                       json_pack("{s:s s:i s:i}", "view", "book", "from", period.from, "until",
+                                 period.until))};
+    if (!parts[0] || !parts[1])
+        return NULL;
+    json_t *payments = page_keep(page, json_array());
+    for (size_t i = 0; i < G_N_ELEMENTS(parts); i++) {
+        FOR_EACH_IN (row, json_object_get(parts[i], "rows"))
+            wf_append(payments, json_copy(row));
+        if (wf_flag_in(parts[i], "isIncomplete"))
+            wf_put_flag(model, "is_incomplete", true);
+    }
+    return payments;
+}
+
+/* Renewal has no key, so intake opens the numbers. */
+static bool open_some(struct page *page, const json_t *sealed, size_t from)
+{
+    json_t *rows = json_array();
+    for (size_t i = from; i < MIN(from + NUMBERS_AT_ONCE, json_array_size(sealed)); i++)
+        wf_append(rows, json_pack("{s:s}", "reference",
+                                  wf_text_in(json_array_get(sealed, i), "reference")));
+    const json_t *opened =
+        page_ask(page, WF_MESSAGE_TEXTS_ASKED, "intake", json_pack("{s:o}", "rows", rows));
+    FOR_EACH_IN (row, json_object_get(opened, "rows")) {
+        if (!staff_is(row, "reference", WF_ERASED_TEXT))
+            wf_put_text(json_array_get(sealed, from + row_at), "number",
+                        wf_text_in(row, "reference"));
+    }
+    return opened != NULL;
+}
+
+bool book_open_numbers(struct page *page, const json_t *payments)
+{
+    json_t *sealed = page_keep(page, json_array());
+    bool have_come = true;
+    FOR_EACH_IN (payment, payments) {
+        const char *id = wf_text_in(payment, "id");
+        /* The ID of a checkout's fee is Stripe's, a dash, and the kind (CARD_FEE_ID). */
+        int length =
+            wf_number_in(payment, "method") == WF_METHOD_CHECKOUT ? (int)strcspn(id, "-") : 0;
+        wf_put_text(payment, "number", page_format(page, "%.*s", length, id));
+        if (json_object_get(payment, "reference"))
+            (void)json_array_append(sealed, payment);
+    }
+    for (size_t from = 0; from < json_array_size(sealed); from += NUMBERS_AT_ONCE)
+        have_come &= open_some(page, sealed, from);
+    return have_come;
+}
+
+void book_add_person(struct page *page, json_t *row)
+{
+    const char *name = staff_name(page, wf_text_in(row, "person")),
+               *application = wf_text_in(row, "application");
+    wf_put_text(row, "name", name[0] ? name : TEXT_NO_NAME);
+    wf_put_text(row, "url",
+                !name[0]         ? ""
+                : application[0] ? staff_url(page, "/applications/%s", application)
+                                 : staff_url(page, "/people/%s", wf_text_in(row, "person")));
+}
+
+/* What a payment was entered for.  The charge that it pays can change later, and a line must not. */
+const char *book_purpose(const json_t *payment)
+{
+    static const char *const purposes[] = {[FEE(REGISTRATION)] = TEXT_FOR_REGISTRATION,
+                                           [FEE(PROCESSING)] = TEXT_FOR_PROCESSING,
+                                           [FEE(RENEWAL)] = TEXT_FOR_RENEWAL,
+                                           [FEE(LATE)] = TEXT_FOR_LATE,
+                                           [FEE(REINSTATEMENT)] = TEXT_FOR_REINSTATEMENT};
+    if (wf_flag_in(payment, "isForEarlier"))
+        return TEXT_FOR_EARLIER;
+    return purposes[CLAMP(wf_number_in(payment, "kind"), FEE(REGISTRATION), FEE(REINSTATEMENT))];
+}
+
+const char *book_money(struct page *page, int64_t minor)
+{
+    return page_format(page, "%s%s", minor < 0 ? "−" : "", staff_money(page, ABS(minor)));
+}

@@ -1,0 +1,175 @@
+/* The cash book: each payment, refund, and returned check on its own date. */
+#include "book.h"
+
+#include "people/people.h"
+#include "wf_payment.h"
+
+#include "book_texts.def"
+
+static const char *const kind_names[] = {[WF_CASH_PAYMENT] = TEXT_PAYMENT,
+                                         [WF_CASH_REFUND] = TEXT_REFUND,
+                                         [WF_CASH_REVERSAL] = TEXT_REVERSAL,
+                                         [WF_CASH_RETURNED] = TEXT_RETURNED};
+
+static const char *method_of(struct page *page, const json_t *payment)
+{
+    const char *name = wf_method_name((enum wf_method)people_int(payment, "method"));
+    return name[0] ? page_format(page, "%c%s", g_ascii_toupper(name[0]), name + 1) : TEXT_NO_METHOD;
+}
+
+/* The lines of these payments by date, each as {cash_kind, on, minor, aside, payment}. */
+static json_t *lines_of(struct page *page, const json_t *payments)
+{
+    json_t *lines = page_keep(page, json_array());
+    FOR_EACH_IN (payment, payments) {
+        FOR_EACH_IN (line, json_object_get(payment, "lines"))
+            wf_append(lines, json_pack("{s:I s:O s:O s:O s:O}", "cash_kind",
+                                       json_integer_value(json_array_get(line, 0)), "on",
+                                       json_array_get(line, 1), "minor", json_array_get(line, 2),
+                                       "aside", json_array_get(line, 3), "payment", payment));
+    }
+    return staff_sorted(page, lines, "on");
+}
+
+/* People write a check's number with or without "#" and leading zeros. */
+static bool is_number(const json_t *payment, const char *typed)
+{
+    const char *number = wf_text_in(payment, "number");
+    return number[0] &&
+           g_ascii_strcasecmp(number + strspn(number, "#0 "), typed + strspn(typed, "#0 ")) == 0;
+}
+
+static json_t *line_model(struct page *page, const json_t *line)
+{
+    json_t *payment = json_object_get(line, "payment"), *model = json_copy(payment);
+    book_add_person(page, model);
+    bool is_named = wf_text_in(model, "url")[0],
+         is_payment = people_int(line, "cash_kind") == WF_CASH_PAYMENT;
+    bool can_return = is_named && is_payment && wf_text_in(payment, "id")[0] &&
+                      !people_int(payment, "returnedOn") &&
+                      people_int(payment, "method") == WF_METHOD_CHECK &&
+                      !wf_flag_in(payment, "hasRefund");
+    (void)json_object_update_new(
+        model,
+        json_pack("{s:s s:s s:s s:s s:s s:s s:s s:s s:s s:O s:O s:O}", "what",
+                  is_payment ? "" : kind_names[people_int(line, "cash_kind")], "day",
+                  people_short_day(page, people_int(line, "on")), "purpose", book_purpose(payment),
+                  "paid_by", method_of(page, payment), "number",
+                  is_named ? wf_text_in(payment, "number") : "", "application",
+                  is_named ? wf_text_in(payment, "application") : "", "amount",
+                  book_money(page, wf_number_in(line, "minor")), "set_aside",
+                  wf_number_in(line, "aside") ? book_money(page, wf_number_in(line, "aside")) : "",
+                  "return_url", can_return ? book_returned_url(page, payment) : "", "on",
+                  json_object_get(line, "on"), "minor", json_object_get(line, "minor"), "aside",
+                  json_object_get(line, "aside")));
+    return model;
+}
+
+/* NULL: the names or the numbers have not come. */
+static json_t *in_words(struct page *page, const json_t *lines, size_t from, size_t most)
+{
+    json_t *shown = page_keep(page, json_array()), *payments = page_keep(page, json_array());
+    for (size_t i = from; i < MIN(json_array_size(lines), from + most); i++) {
+        (void)json_array_append(shown, json_array_get(lines, i));
+        (void)json_array_append(payments, json_object_get(json_array_get(lines, i), "payment"));
+    }
+    json_t *models = book_open_numbers(page, payments)
+                         ? page_keep(page, staff_models(page, shown, line_model))
+                         : NULL;
+    return page_is_waiting(page) ? NULL : models;
+}
+
+/* It has no row of totals, so that a spreadsheet can add up its columns. */
+static void download(struct page *page, const json_t *rows, const json_t *model)
+{
+    struct wf_sheet *sheet = wf_sheet_create(TEXT_BOOK);
+    people_sheet_row(sheet, TEXT_BOOK_COLUMNS);
+    FOR_EACH_IN (row, rows) {
+        wf_sheet_date(sheet, staff_iso(page, people_int(row, "on")));
+        wf_sheet_text(sheet, wf_text_in(row, "what")[0] ? wf_text_in(row, "what") : TEXT_PAYMENT);
+        wf_sheet_text(sheet, wf_text_in(row, "name"));
+        wf_sheet_text(sheet, wf_text_in(row, "purpose"));
+        wf_sheet_text(sheet, wf_text_in(row, "paid_by"));
+        wf_sheet_text(sheet, wf_text_in(row, "number"));
+        wf_sheet_number(sheet, (double)wf_number_in(row, "minor") / 100);
+        wf_sheet_number(sheet, (double)wf_number_in(row, "aside") / 100);
+        wf_sheet_text(sheet, wf_text_in(row, "application"));
+        wf_sheet_end_row(sheet);
+    }
+    people_download(page,
+                    page_format(page, "cash-book-%s-to-%s-as-of", wf_text_in(model, "from"),
+                                wf_text_in(model, "until")),
+                    &sheet);
+}
+
+struct total {
+    int64_t received, refunded, returned;
+};
+
+static json_t *total_model(struct page *page, const char *label, struct total total)
+{
+    return json_pack("{s:s s:s s:s s:s s:s}", "label", label, "received",
+                     book_money(page, total.received), "refunded", book_money(page, total.refunded),
+                     "returned", book_money(page, total.returned), "net",
+                     book_money(page, total.received + total.refunded + total.returned));
+}
+
+static void add_to(struct total *total, const json_t *line)
+{
+    int32_t kind = people_int(line, "cash_kind");
+    *(kind == WF_CASH_PAYMENT    ? &total->received
+      : kind == WF_CASH_RETURNED ? &total->returned
+                                 : &total->refunded) += wf_number_in(line, "minor");
+}
+
+/* Checks and cards reach the bank in different ways, so each method has its own total. */
+static void add_totals(struct page *page, json_t *model, const json_t *lines)
+{
+    struct total all = {0}, by_method[WF_METHOD_UNKNOWN + 1] = {0};
+    const json_t *examples[WF_METHOD_UNKNOWN + 1] = {0};
+    json_t *methods = staff_put_list(model, "methods");
+    int64_t aside = SUM_IN(line, lines, wf_number_in(line, "aside"));
+    FOR_EACH_IN (line, lines) {
+        const json_t *payment = json_object_get(line, "payment");
+        int32_t method = CLAMP(people_int(payment, "method"), 0, WF_METHOD_UNKNOWN);
+        examples[method] = payment;
+        add_to(&by_method[method], line);
+        add_to(&all, line);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(examples); i++) {
+        if (examples[i])
+            wf_append(methods, total_model(page, method_of(page, examples[i]), by_method[i]));
+    }
+    wf_put(model, "total", total_model(page, TEXT_ALL_METHODS, all));
+    wf_put_flag(model, "has_methods", json_array_size(methods) > 1);
+    wf_put_flag(model, "has_stripe", examples[WF_METHOD_CHECKOUT] != NULL);
+    wf_put_text(model, "aside_in_all", aside ? book_money(page, aside) : "");
+}
+
+void book_page(struct page *page)
+{
+    json_t *model = page_keep(page, json_object());
+    const char *wanted = page->web.is_post ? page_field(page, "number") : "";
+    json_t *payments = book_ask_payments(page, book_read_period(page, model), model);
+    if (!payments || (wanted[0] && !book_open_numbers(page, payments)))
+        return;
+    const json_t *lines =
+        lines_of(page, wanted[0] ? page_keep(page, THOSE_IN(one, payments, is_number(one, wanted)))
+                                 : payments);
+    /* A download has no place for a warning. */
+    bool is_download = page_field(page, "format")[0] && !page_has_problems(page) &&
+                       !wf_flag_in(model, "is_incomplete");
+    bool is_whole = is_download || wanted[0];
+    json_t *rows = in_words(page, lines, is_whole ? 0 : staff_offset(page),
+                            is_whole ? json_array_size(lines) : staff_page_rows(page));
+    if (rows && is_download)
+        download(page, rows, model);
+    if (!rows || is_download)
+        return;
+    add_totals(page, model, lines);
+    wf_put(model, "rows", json_incref(rows));
+    wf_put_text(model, "count", wf_counted(json_array_size(lines), TEXT_LINE, TEXT_LINES));
+    wf_put_text(model, "pages", is_whole ? "" : staff_pages(page, json_array_size(lines)));
+    wf_put_text(model, "wanted", wanted);
+    page_show(page, "book.html", TEXT_BOOK, json_incref(model));
+}

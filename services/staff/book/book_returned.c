@@ -1,0 +1,181 @@
+/* A check that the bank returned, with everyone for whom it paid.  The same page undoes that. */
+#include "book.h"
+
+#include "people/people.h"
+#include "wf_payment.h"
+
+#include "book_texts.def"
+
+/* The parts of one check can have been entered with different dates. */
+enum { NEAR_DAYS = 31 };
+
+static const char *owner_of(const json_t *payment)
+{
+    const char *application = wf_text_in(payment, "application");
+    return application[0] ? application : wf_text_in(payment, "person");
+}
+
+static const char *url_of(struct page *page, const char *owner, const char *id, wf_date paid_on)
+{
+    return staff_url(page, "/payments/returned?of=%s&entry=%s&paid=%s", owner, id,
+                     staff_iso(page, paid_on));
+}
+
+const char *book_returned_url(struct page *page, const json_t *payment)
+{
+    return url_of(page, owner_of(payment), wf_text_in(payment, "id"),
+                  people_int(payment, "paidOn"));
+}
+
+/* Without a number, only the fees that one application was paid on one day are taken for one check. */
+static bool is_same_check(const json_t *one, const json_t *chosen)
+{
+    if (!wf_method_can_bounce((enum wf_method)people_int(one, "method")) ||
+        !wf_text_in(one, "id")[0] ||
+        !people_int(one, "returnedOn") != !people_int(chosen, "returnedOn") ||
+        !staff_is(one, "number", wf_text_in(chosen, "number")))
+        return false;
+    return wf_text_in(chosen, "number")[0] ||
+           (wf_text_in(chosen, "application")[0] &&
+            staff_is(one, "application", wf_text_in(chosen, "application")) &&
+            people_int(one, "paidOn") == people_int(chosen, "paidOn"));
+}
+
+/* The payments that may be parts of one check, beginning with the one that is named.  It is empty if that is not on
+ * record.  NULL: they have not come. */
+static json_t *parts_of(struct page *page, const char *owner, const char *id, wf_date paid_on)
+{
+    json_t *parts = page_keep(page, json_array());
+    const json_t *payments = book_ask_payments(
+        page, (struct book_period){paid_on - NEAR_DAYS, paid_on + NEAR_DAYS}, NULL);
+    if (!payments || !book_open_numbers(page, payments))
+        return NULL;
+    json_t *chosen = FIRST_IN(
+        one, payments, id[0] && staff_is(one, "id", id) && strcmp(owner_of(one), owner) == 0);
+    (void)json_array_append(parts, chosen);
+    FOR_EACH_IN (one, chosen ? payments : NULL) {
+        if (one != chosen && ABS(people_int(one, "paidOn") - paid_on) <= NEAR_DAYS &&
+            is_same_check(one, chosen))
+            (void)json_array_append(parts, one);
+    }
+    return parts;
+}
+
+bool book_offers_whole_check(struct page *page, const char *person, const json_t *payment)
+{
+    const char *id = wf_text_in(payment, "id");
+    if (!wf_text_in(payment, "reference")[0])
+        return false;
+    const json_t *parts = parts_of(page, person, id, people_int(payment, "on"));
+    if (json_array_size(parts) > 1)
+        page_done(page, url_of(page, person, id, people_int(payment, "on")), NULL);
+    return !parts || json_array_size(parts) > 1;
+}
+
+/* Two people's own checks can have one number, so only parts of the same day start out chosen. */
+static void add_words(struct page *page, json_t *part, const json_t *first)
+{
+    const json_t *paid = json_array_get(json_object_get(part, "lines"), 0);
+    const char *key = page_format(page, "%s/%s", owner_of(part), wf_text_in(part, "id"));
+    book_add_person(page, part);
+    wf_put_text(part, "key", key);
+    wf_put_text(part, "purpose", book_purpose(part));
+    wf_put_text(part, "day", people_day(page, part, "paidOn"));
+    wf_put_number(part, "minor", json_integer_value(json_array_get(paid, 2)));
+    wf_put_text(part, "amount", book_money(page, wf_number_in(part, "minor")));
+    wf_put_flag(part, "is_chosen",
+                page->web.is_post ? wf_list_has(page_fields(page, "part"), key)
+                                  : people_int(part, "paidOn") == people_int(first, "paidOn"));
+}
+
+/* `day` is NULL to undo the return. */
+static const struct page_answer *send_return(struct page *page, const json_t *part, const char *day,
+                                             unsigned number)
+{
+    const char *application = wf_text_in(part, "application"), *id = wf_text_in(part, "id");
+    struct page_call call = {
+        .message = WF_MESSAGE_STANDING_PAYMENT_RETURNED, .number = number, .is_optional = true};
+    if (!application[0]) {
+        call.data =
+            json_pack("{s:s s:s* s:b}", "paymentId", id, "returnedOn", day, "isUndone", !day);
+        return people_act(page, wf_text_in(part, "person"), call);
+    }
+    call.message = WF_MESSAGE_FILE_ACT;
+    call.to = page_format(page, "intake/application/%s", application);
+    call.data = json_pack("{s:s s:s s:s* s:b}", "kind", "FILE_RETURN_CHECK", "itemId", id,
+                          "untilOn", day, "undone", !day);
+    return page_act(page, &call);
+}
+
+static void record(struct page *page, const json_t *chosen, bool is_undo)
+{
+    const json_t *first = json_array_get(chosen, 0);
+    json_t *people = page_keep(page, json_array());
+    FOR_EACH_IN (part, chosen)
+        wf_append(people, json_pack("{s:s}", "id", wf_text_in(part, "person")));
+    staff_record(page, &(struct staff_record_entry){
+                           .what = is_undo ? TEXT_RECORD_UNRETURNED : TEXT_RECORD_RETURNED,
+                           .undoes = is_undo ? TEXT_RECORD_RETURNED : NULL,
+                           .people = people,
+                           .about = page_format(page, "%s/%s",
+                                                wf_text_in(first, "application")[0] ? "application"
+                                                                                    : "person",
+                                                owner_of(first))});
+}
+
+static void save(struct page *page, const json_t *parts, bool is_undo)
+{
+    const json_t *chosen = page_keep(page, THOSE_IN(part, parts, wf_flag_in(part, "is_chosen")));
+    wf_date on = is_undo ? 0 : page_date_field(page, "on");
+    json_t *problems = page_keep(page, json_array());
+    if (json_array_size(chosen) == 0)
+        page_problem(page, "part", TEXT_CHOOSE_PART);
+    if (page_has_problems(page) || page_is_waiting(page))
+        return;
+    record(page, chosen, is_undo);
+    FOR_EACH_IN (part, chosen) {
+        const struct page_answer *answer = send_return(
+            page, part, is_undo ? NULL : staff_iso(page, on), g_str_hash(wf_text_in(part, "key")));
+        wf_put_flag(part, "is_saved", answer->is_ok);
+        if (!answer->is_ok)
+            wf_append(problems,
+                      json_string(page_format(page, "%s: %s", wf_text_in(part, "name"),
+                                              answer->text[0] ? answer->text : TEXT_NOT_SAVED)));
+    }
+    if (page_is_waiting(page))
+        return;
+    FOR_EACH_IN (problem, problems)
+        page_problem(page, NULL, json_string_value(problem));
+    if (!page_has_problems(page))
+        page_done(page, wf_text_in(json_array_get(parts, 0), "url"),
+                  page_say(page, is_undo ? TEXT_DONE_UNRETURNED : TEXT_DONE_RETURNED,
+                           {"amount",
+                            staff_money(page, SUM_IN(part, chosen, wf_number_in(part, "minor")))}));
+}
+
+void book_returned_page(struct page *page)
+{
+    wf_date paid_on = 0;
+    const json_t *parts =
+        wf_date_parse(page_field(page, "paid"), &paid_on)
+            ? parts_of(page, page_field(page, "of"), page_field(page, "entry"), paid_on)
+            : page_keep(page, json_array());
+    const json_t *first = json_array_get(parts, 0);
+    if (parts && !first)
+        page_not_found(page);
+    if (!first)
+        return;
+    /* A form says which way it was drawn, so that sending it twice does not undo it. */
+    bool is_returned = people_int(first, "returnedOn") != 0,
+         is_undo = page->web.is_post ? page_field(page, "undo")[0] : is_returned;
+    FOR_EACH_IN (part, parts)
+        add_words(page, part, first);
+    if (page->web.is_post)
+        save(page, parts, is_undo);
+    json_t *model = json_pack(
+        "{s:O s:s s:b s:b s:s s:s s:b}", "parts", parts, "check_number",
+        wf_text_in(first, "number"), "is_undo", is_undo, "has_others", json_array_size(parts) > 1,
+        "back", wf_text_in(first, "url"), "returned_on",
+        page->web.is_post ? page_field(page, "on") : staff_iso(page, page->today), "narrow", true);
+    page_show(page, "book_returned.html", is_undo ? TEXT_UNRETURN_TITLE : TEXT_RETURN_TITLE, model);
+}

@@ -1,0 +1,200 @@
+"""What a treasurer, an employer, and a funder get.  See services/staff/book/SPEC.md."""
+import re
+
+from card_office import card_office, cards_test, checkout_of
+from cash_book import WHY, book, erase, rows_of, save
+from portals import HttpPortal, cloud_event
+from renewal_office import ASSOCIATION, answer, email_of, sees, stranger
+
+AVERY, BLAKE, CASEY, DEVON, EMERY, FINLEY = RENEWERS = [
+    f"{name} Example" for name in ("Avery", "Blake", "Casey", "Devon", "Emery", "Finley")]
+
+
+def lines_of(office, name):
+    return [(one.on[5:], one.entry, one.method, one.reference, one.cents, one.aside) for one in book(office) if one.name == name]
+
+
+def receipts(office, name):
+    office.advance("3h")
+    return [text for one in office.texts_to(email_of(name)) if "keep this email as" in (text := " ".join(one.split()))]
+
+
+def is_even(office, name):
+    assert re.search(r"Not for endorsement.* Balance \$0 ", text := office.person(name).text), text
+
+
+def today(office):
+    office.system.wait_quiet()
+    return office.get("/today")
+
+
+def a_later_event_changes_no_earlier_line(office):
+    year = office.year
+    sees(office.get("/figures").follow("cash book"), "No money came in")
+    save(office.person(AVERY).follow("Enter a payment"), amount="80", aside="55", reference="1042", on=f"{year}-10-02")
+    first = ("10-02", "Payment", "Check", "1042", 8000, 5500)
+    assert lines_of(office, AVERY) == [first]
+    is_even(office, AVERY)
+    receipt, = receipts(office, AVERY)
+    for words in "$80", f"October 2, {year}", "renewal of your endorsement", "Method of payment: check", "$55 is for something other":
+        assert words in receipt, receipt
+    for amount, day in ("10", "04"), ("30", "06"):
+        save(office.person(AVERY).follow("Record a refund"), amount=amount, on=f"{year}-10-{day}", reason=WHY)
+    refunds = [("10-04", "Refund", "Check", "1042", -1000, 0), ("10-06", "Refund", "Check", "1042", -3000, -1500)]
+    assert lines_of(office, AVERY) == [first, *refunds]
+    assert [one.cents for one in book(office, f"{year}-10-03", f"{year}-10-05")] == [-1000]
+    sees(office.get(f"/payments?from={year}-10-05&until={year}-10-04"), "before the first day", status=422)
+
+    save(office.person(BLAKE).follow("Enter a payment"), amount="52", method="METHOD_CASH")
+    assert "The check was returned" not in office.person(BLAKE).text
+    save(office.person(BLAKE).follow("Undo: Remove"), "Remove", reason=WHY)
+    assert lines_of(office, BLAKE) == []
+
+    erase(office, AVERY)
+    assert lines_of(office, "Someone who was erased") == [(*one[:3], "", *one[4:]) for one in (first, *refunds)]
+
+
+def one_check_for_three_is_returned_at_once(office):
+    ada, day = office.applicant("Ada Sample"), f"{office.year}-10-05"
+    stack = {f"{name}-{line}": value for line, check in enumerate(((BLAKE, "25"), (CASEY, "60"), ("Ada Sample", "95")), 1)
+             for name, value in zip(("person", "amount", "number", "date"), (*check, "7710", day))}
+    preview = sees(office.get("/renewals").follow("Enter checks").submit("Preview and add lines", **stack), "$35")
+    sees(preview.submit("Preview and add lines", **{"aside-2": "3500"}).submit("Save"))
+    assert "Method of payment: check" in receipts(office, CASEY)[0]
+    is_even(office, CASEY)
+    assert len(receipts(office, "Ada Sample")) == 1
+    found = sees(office.get("/payments").submit("Find the check", number="#07710"), "4 lines", "$180")
+    form = sees(found.follow("The check was returned"), BLAKE, CASEY, "Ada Sample")
+    assert len(office.person(BLAKE).follow("The check was returned").fields("Save")["part"]) == 4
+    for answer_text in "We recorded $180 as returned", "We did nothing twice":
+        sees(form.submit("Save", on=f"{office.year}-10-09"), answer_text)
+    assert sum(one.cents for one in book(office) if one.entry == "Returned check" and one.on.endswith("10-09")) == -18000
+    assert lines_of(office, CASEY)[0] == ("10-05", "Payment", "Check", "7710", 6000, 3500)
+    sees(ada.fees(), "How to pay $95", "The bank returned it")
+    sees(office.robin.get(ada.staff_url + "/exceptions").follow("Undo the return").submit("Undo"), "The $180 counts again")
+    assert not [one for one in book(office) if one.entry == "Returned check"]
+    sees(ada.fees(), "You owe nothing")
+
+
+def invoice_of(payer):
+    invoice = sees(payer.fees().submit("Show the invoice", payer="Example <County>\nAccounts", order="PO-7"), "Example <County>", "PO-7")
+    assert "/renew/" not in invoice.html and "/my/" not in invoice.html
+    return invoice, invoice.named("a", "/invoice/").attributes["href"]
+
+
+def an_invoice_lets_its_holder_pay_and_no_more(office):
+    for name, payer, owed in ("Bo Sample", office.applicant("Bo Sample"), "$95"), (DEVON, office.renewer(DEVON), "$25"):
+        invoice, link = invoice_of(payer)
+        sees(invoice, name, f"Amount due {owed}")
+        employer, token = stranger(office), link.rpartition("/")[2]
+        for path in link[:-2] + "xy", link.replace(ASSOCIATION, "VAIMH"), f"/renew/{token}":
+            assert employer.get(path).status == 404, path
+        page = sees(employer.get(link), owed)
+        ready = page.submit("Pay by card")
+        payment = office.stripe.pay(checkout_of(ready))
+        thanks = sees(office.back(ready), "Your payment has arrived")
+        after = sees(thanks.follow("Back to the invoice"), "nothing to pay")
+        assert not any(word in one.html for one in (page, ready, thanks, after) for word in (name, "home.example"))
+        assert token not in str(office.stripe.calls)
+        assert {one[2:4] for one in lines_of(office, name)} == {("Card, through Stripe", payment)}
+        assert all("Method of payment: card" in text for text in receipts(office, name)) and receipts(office, name)
+    return link
+
+
+def a_fund_pays_for_many(office):
+    people = [office.applicant(f"{name} Scholar") for name in ("Cy", "Di", "Ed")]
+    form = office.get("/applications").submit("Give a scholarship", file=[one.id for one in people])
+    sees(form.submit("Continue", amountMinor="0", fund="Example Fund", reason=WHY), status=422)
+    check = sees(form.submit("Continue", amountMinor="60", fund="Example Fund", reason=WHY), "3 of 3 can go ahead", "up to $60")
+    for _ in range(2):
+        sees(check.submit("Give the scholarship"), "3 of 3 went through")
+    sees(people[0].fees(), "How to pay $35", "A scholarship covers $40")
+    save(office.robin.get(people[0].staff_url + "/do/waive"), "Waive it", requirement="processing-fee", fund="example  fund.", reason=WHY)
+    sees(people[0].fees(), "You owe nothing")
+    sees(people[1].get(people[1].url + "/withdraw").submit("Withdraw"))
+    report = sees(office.get("/scholarships").follow("Example Fund"), "$215")
+    assert sorted((row[1], row[3], row[5]) for row in rows_of(report.follow("As CSV"))) == [
+        ("Cy Scholar", "In progress", "35"), ("Cy Scholar", "In progress", "60"), ("Di Scholar", "Closed", "60"),
+        ("Ed Scholar", "In progress", "60")]
+    sees(office.get(f"/scholarships?from={office.year}-01-01&until={office.year}-10-09"), "No scholarship was awarded")
+    assert not [one for one in book(office) if "Scholar" in one.name]
+    chosen = re.search(f'value="({people[2].id}/[^"]+)"', report.html)[1]
+    sees(report.submit("Take them back", file=chosen).submit("Take the scholarships back"), "1 of 1 went through")
+    sees(people[2].fees(), "How to pay $95")
+
+
+def an_import_sets_dues_aside_and_sends_nothing(office):
+    trial = office.trial(["Name", "Email", "Amount", "Dues", "Paid on", "Payment method"],
+                         [EMERY, email_of(EMERY), "70", "45", f"{office.year}-10-03", "ACH"], kind="payments")
+    answer(sees(trial, 'under "Dues" part of those under "Amount"'), "Import", {2: "included"})
+    assert lines_of(office, EMERY) == [("10-03", "Payment", "Bank transfer", "", 7000, 4500)]
+    is_even(office, EMERY)
+    assert not receipts(office, EMERY)
+
+
+def a_portal_cannot_make_a_card_payment(office):
+    office.system.add_portal("books", ASSOCIATION)
+    portal = HttpPortal(office.system, "books")
+    for event in (cloud_event("0", "person.name.changed", "person/PER-9", displayName="Pia Portal"),
+                  cloud_event("1", "person.address.changed", "person/PER-9", email=email_of("Pia Portal")),
+                  cloud_event("2", "application.registered", "application/APP-9", personId="PER-9", association=ASSOCIATION,
+                              category="FS", ageLine="IMH", registeredOn=f"{office.year}-10-01"),
+                  cloud_event("3", "application.fee.paid", "application/APP-9", paymentId="pi_1", kind="FEE_REGISTRATION",
+                              amountMinor=2000, currency="USD", paidOn=f"{office.year}-10-01")):
+        assert portal.post(event).json["result"] == "applied", event
+    assert lines_of(office, "Pia Portal") == [("10-01", "Payment", "Not recorded", "", 2000, 0)] and not receipts(office, "Pia Portal")
+    save(office.get("/applications/APP-9/do/payment"), kind="FEE_PROCESSING", amountMinor="75", method="METHOD_TRANSFER")
+    receipt, = receipts(office, "Pia Portal")
+    assert "$75 for the processing fee" in receipt and "bank transfer" in receipt, receipt
+
+
+def stripe_has_not_always_moved_the_money(office):
+    stripe = office.stripe
+    form = list(stripe.forms.values())[-1]
+    assert form["managed_payments"] == form["automatic_tax"] == {"enabled": "false"}, form
+    payment, _ = office.pay(office.renewer(FINLEY).fees())
+    refund, inquiry = stripe.refund(payment, 1000, "pending"), stripe.dispute(payment, "warning_needs_response")
+    office.sweep()
+    page = sees(today(office), f"A refund of $10 to {FINLEY} waits at Stripe", f"The bank of {FINLEY} asks about $25").follow("Open the payment")
+    assert "Record the refund" not in page.text
+    stripe.conclude(inquiry, "warning_closed")
+    stripe.conclude(refund, "succeeded")
+    office.sweep()
+    assert "asks about" not in today(office).text
+    office.robin.get(page.path).submit("Record the refund")
+    stripe.conclude(refund, "failed")
+    office.advance("2d")
+    office.sweep()
+    office.robin.sign_in()
+    sees(today(office), f"{FINLEY} did not get a refund of $10")
+    office.robin.get(page.path).submit("Record the payment")
+    lines = lines_of(office, FINLEY)
+    assert [(one[1], one[4]) for one in lines] == [("Payment", 2500), ("Refund", -1000), ("Refund came back", 1000)]
+    assert lines[2][0] > lines[1][0]
+
+
+def the_test_of_cards_says_what_stripe_did(office):
+    office.stripe.tax = 8
+    assert "the checkout's total was 108" in cards_test(office.system)["summary"]
+    office.stripe.tax, office.stripe.unknown = 0, "automatic_tax[enabled]"
+    assert "code parameter_unknown, parameter automatic_tax[enabled]" in str(cards_test(office.system)["steps"])
+
+
+def main():
+    with card_office() as office:
+        office.endorse(*map(office.row, RENEWERS))
+        a_later_event_changes_no_earlier_line(office)
+        office.advance("2d")
+        office.robin.sign_in()
+        one_check_for_three_is_returned_at_once(office)
+        link = an_invoice_lets_its_holder_pay_and_no_more(office)
+        for check in (a_fund_pays_for_many, an_import_sets_dues_aside_and_sends_nothing, a_portal_cannot_make_a_card_payment,
+                      stripe_has_not_always_moved_the_money, the_test_of_cards_says_what_stripe_did):
+            office.robin.sign_in()
+            check(office)
+        office.advance("121d")
+        sees(stranger(office).get(link), "has expired", status=404)
+
+
+if __name__ == "__main__":
+    main()
