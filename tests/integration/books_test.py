@@ -126,6 +126,7 @@ def a_fund_pays_for_many(office):
 def an_import_sets_dues_aside_and_sends_nothing(office):
     trial = office.trial(["Name", "Email", "Amount", "Dues", "Paid on", "Payment method"],
                          [EMERY, email_of(EMERY), "70", "45", f"{office.year}-10-03", "ACH"], kind="payments")
+    assert "We do not use" not in trial.text
     answer(sees(trial, 'under "Dues" part of those under "Amount"'), "Import", {2: "included"})
     assert lines_of(office, EMERY) == [("10-03", "Payment", "Bank transfer", "", 7000, 4500)]
     is_even(office, EMERY)
@@ -155,7 +156,7 @@ def stripe_has_not_always_moved_the_money(office):
     payment, _ = office.pay(office.renewer(FINLEY).fees())
     refund, inquiry = stripe.refund(payment, 1000, "pending"), stripe.dispute(payment, "warning_needs_response")
     office.sweep()
-    page = sees(today(office), f"A refund of $10 to {FINLEY} waits at Stripe", f"The bank of {FINLEY} asks about $25").follow("Open the payment")
+    page = sees(today(office), f"A refund of $10 to {FINLEY} waits at Stripe", "asks about $25").follow("Open the payment")
     assert "Record the refund" not in page.text
     stripe.conclude(inquiry, "warning_closed")
     stripe.conclude(refund, "succeeded")

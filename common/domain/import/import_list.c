@@ -468,6 +468,8 @@ int import_list_read(struct wf_table *table, const struct import_answers *answer
     import_status_survey(&reading);
     import_notes_survey(&reading);
     import_listing_survey(&reading);
+    if (answers->kind == IMPORT_PAYMENTS)
+        import_methods_survey(&reading);
     import_remark_columns(&reading);
     if (answers->kind == IMPORT_PAYMENTS)
         import_payments_survey(&reading);

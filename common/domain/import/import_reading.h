@@ -38,6 +38,7 @@ struct import_reading {
     uint8_t watches[WF_TABLE_COLUMNS_MAX];  /* how import_row_status.c looks at each column */
     uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_note_columns.c expects in each column */
     struct import_unused unused[WF_TABLE_COLUMNS_MAX];
+    size_t methods; /* the place + 1 of the column that says how each payment was made */
     size_t preferred[IMPORT_COLUMN_COUNT]; /* the place + 1 of a column that an answer puts first */
     GHashTable *harmless; /* lower-case headings whose notes an answer calls irrelevant */
     bool is_in_cents;
@@ -264,6 +265,7 @@ bool import_purpose_takes_note(const struct import_reading *reading, struct impo
 
 /* ---- import_payment_row.c ---- */
 void import_payments_survey(struct import_reading *reading);
+void import_methods_survey(struct import_reading *reading);
 /* The amount, and whether it was received, kept, and meant for a fee.  It reads the row's status too. */
 void import_payment_read(struct import_reading *reading, struct import_row *row);
 /* Whether its sign or a bank's column says that the money went out. */

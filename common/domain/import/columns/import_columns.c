@@ -40,7 +40,7 @@ static const struct {
     [IMPORT_MEMBERSHIPS] = {BIT(UNTIL), BIT(STATUS) | BIT(PAID)},
     [IMPORT_PAYMENTS] = {BIT(DATE) | BIT(AMOUNT), BIT(STATUS) | BIT(PAID) | BIT(REFUND) |
                                                       BIT(CURRENCY) | BIT(PURPOSE) | BIT(TITLE) |
-                                                      BIT(TIME) | BIT(ZONE)},
+                                                      BIT(TIME) | BIT(ZONE) | BIT(SET_ASIDE)},
     [IMPORT_HOURS] = {BIT(DATE) | BIT(AMOUNT),
                       BIT(TOPIC) | BIT(UNTIL) | BIT(PROVIDER) | BIT(STATUS) | BIT(TITLE)},
 };

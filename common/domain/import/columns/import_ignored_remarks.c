@@ -122,7 +122,7 @@ void import_remark_columns(const struct import_reading *reading)
             is_unused[reading->preferred[column] - 1] = false;
     }
     for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++) {
-        if (!is_unused[place])
+        if (!is_unused[place] || place + 1 == reading->methods)
             continue;
         struct import_remark *remark = import_remark(list, 0, TEXT_UNUSED_COLUMNS);
         remark->change = IMPORT_BY_COLUMNS;

@@ -239,25 +239,42 @@ static void read_set_aside(const struct import_reading *reading, struct import_r
         row->set_aside = dues;
 }
 
-/* Only a cell that says nothing else counts, under a heading that speaks of the method. */
-static void read_method(const struct import_reading *reading, struct import_row *row)
+/* The method of a cell that says nothing else, or 0. */
+static int32_t method_in(const char *text)
 {
     static const char *const methods[] = {
         [WF_METHOD_CHECK] = "check|cheque",
         [WF_METHOD_CASH] = "cash",
         [WF_METHOD_TRANSFER] = "ach|eft|wire|banktransfer|wiretransfer",
         [WF_METHOD_CARD] = "card|creditcard|debitcard|paypal|stripe|square|online"};
-    row->method = row->has_check_number && strpbrk(row->title, "0123456789") ? WF_METHOD_CHECK : 0;
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
-        g_autofree char *heading = import_words(
-                            wf_table_cell(reading->table, reading->list->header, place)),
-                        *words = import_words(wf_table_cell(reading->table, row->place, place));
-        for (int32_t method = WF_METHOD_CHECK; method < (int32_t)G_N_ELEMENTS(methods); method++) {
-            if (import_has_any(heading, "method|tender|payment type|paid by|paid with") &&
-                import_rank(words, methods[method]))
-                row->method = method;
-        }
+    g_autofree char *words = import_words(text);
+    for (int32_t method = WF_METHOD_CHECK; method < (int32_t)G_N_ELEMENTS(methods); method++) {
+        if (import_rank(words, methods[method]))
+            return method;
     }
+    return 0;
+}
+
+void import_methods_survey(struct import_reading *reading)
+{
+    const struct wf_table *table = reading->table;
+    size_t header = reading->list->header;
+    for (size_t column = 0; column < wf_table_cells(table, header); column++) {
+        g_autofree char *heading = import_words(wf_table_cell(table, header, column));
+        if (!import_has_any(heading, "method|tender|payment type|paid by|paid with"))
+            continue;
+        for (size_t row = header + 1; !reading->methods && row < wf_table_rows(table); row++)
+            reading->methods = method_in(wf_table_cell(table, row, column)) ? column + 1 : 0;
+    }
+}
+
+static void read_method(const struct import_reading *reading, struct import_row *row)
+{
+    row->method = reading->methods
+                      ? method_in(wf_table_cell(reading->table, row->place, reading->methods - 1))
+                      : 0;
+    if (!row->method && row->has_check_number && strpbrk(row->title, "0123456789"))
+        row->method = WF_METHOD_CHECK;
 }
 
 static void read_currency(const struct import_reading *reading, struct import_row *row)
