@@ -65,7 +65,7 @@ static struct wf_refund unlisted(const struct wf_payment *payment)
     for (int32_t i = 0; i < WF_REFUNDS_MAX; i++)
         rest -= payment->refunds.each[i].minor;
     return (struct wf_refund){payment->refunded_on != 0 ? payment->refunded_on : payment->paid_on,
-                              (int32_t)rest};
+                              (int32_t)rest, 0};
 }
 
 /* Refunds can only come back all together, and those that stand are then entered again for that day.  The two are
@@ -76,24 +76,63 @@ static void append(struct wf_refunds *refunds, struct wf_refund refund)
     struct wf_refund *last = &refunds->each[count > 0 ? count - 1 : 0];
     if (last->on == refund.on && last->minor < 0) {
         last->minor += refund.minor;
+        last->set_aside_minor += refund.set_aside_minor;
         last->on = last->minor != 0 ? last->on : 0;
     } else if (count < WF_REFUNDS_MAX && refund.minor != 0) {
         refunds->each[count] = refund;
     }
 }
 
-struct wf_refunds wf_refunds_with(const struct wf_payment *payment, wf_date on, int64_t minor)
+int64_t wf_refunds_set_aside(const struct wf_refunds *refunds)
+{
+    int64_t sum = 0;
+    for (int32_t i = 0; i < WF_REFUNDS_MAX; i++)
+        sum += refunds->each[i].set_aside_minor;
+    return sum;
+}
+
+/* What is left of a payment's fee, and of the part that was set aside, after refunds with these sums. */
+struct left {
+    int64_t fee, set_aside;
+};
+static struct left left_after(const struct wf_payment *payment, int64_t refunded,
+                              int64_t of_set_aside)
+{
+    int64_t fee = payment->amount_minor - payment->set_aside_minor;
+    fee -= within(refunded - of_set_aside, fee);
+    return (struct left){fee,
+                         within(payment->amount_minor - refunded - fee, payment->set_aside_minor)};
+}
+
+static struct left left_now(const struct wf_payment *payment)
+{
+    return left_after(payment, payment->refunded_minor, wf_refunds_set_aside(&payment->refunds));
+}
+
+static struct wf_refunds with(const struct wf_payment *payment, struct wf_refund refund)
 {
     struct wf_refunds refunds = payment->refunds;
     append(&refunds, unlisted(payment));
-    append(&refunds, (struct wf_refund){on, (int32_t)minor});
+    append(&refunds, refund);
     return refunds;
+}
+
+struct wf_refunds wf_refunds_with(const struct wf_payment *payment, wf_date on, int64_t minor,
+                                  bool is_of_set_aside)
+{
+    int64_t part = is_of_set_aside ? within(minor, left_now(payment).set_aside) : 0;
+    return with(payment, (struct wf_refund){on, (int32_t)minor, (int32_t)part});
+}
+
+struct wf_refunds wf_refunds_reversed(const struct wf_payment *payment, wf_date on)
+{
+    return with(payment, (struct wf_refund){on, (int32_t)-payment->refunded_minor,
+                                            (int32_t)-wf_refunds_set_aside(&payment->refunds)});
 }
 
 int64_t wf_payment_held(const struct wf_payment *payment)
 {
-    int64_t fee = payment->amount_minor - payment->set_aside_minor;
-    return payment->returned_on != 0 ? 0 : fee - within(payment->refunded_minor, fee);
+    return payment->returned_on != 0 ? 0 : left_now(payment).fee;
 }
 
 /* ---- the cash book ---- */
@@ -110,20 +149,22 @@ static void add_line(struct wf_cash_lines *lines, struct wf_cash_line line)
 struct wf_cash_lines wf_cash_lines_of(const struct wf_payment *payment)
 {
     struct wf_cash_lines lines = {0};
-    int64_t amount = payment->amount_minor, aside = payment->set_aside_minor, refunded = 0;
+    int64_t amount = payment->amount_minor, aside = payment->set_aside_minor, refunded = 0,
+            of_set_aside = 0;
     add_line(&lines, (struct wf_cash_line){WF_CASH_PAYMENT, payment->paid_on, amount, aside});
     for (int32_t i = 0; i <= WF_REFUNDS_MAX; i++) {
         struct wf_refund one = i < WF_REFUNDS_MAX ? payment->refunds.each[i] : unlisted(payment);
-        int64_t aside_before = within(amount - refunded, aside);
+        int64_t aside_before = aside;
         refunded += one.minor;
+        of_set_aside += one.set_aside_minor;
+        aside = left_after(payment, refunded, of_set_aside).set_aside;
         if (one.minor != 0)
-            add_line(&lines, (struct wf_cash_line){
-                                 one.minor > 0 ? WF_CASH_REFUND : WF_CASH_REVERSAL, one.on,
-                                 -one.minor, within(amount - refunded, aside) - aside_before});
+            add_line(&lines,
+                     (struct wf_cash_line){one.minor > 0 ? WF_CASH_REFUND : WF_CASH_REVERSAL,
+                                           one.on, -one.minor, aside - aside_before});
     }
     if (payment->returned_on != 0)
-        add_line(&lines,
-                 (struct wf_cash_line){WF_CASH_RETURNED, payment->returned_on, refunded - amount,
-                                       -within(amount - refunded, aside)});
+        add_line(&lines, (struct wf_cash_line){WF_CASH_RETURNED, payment->returned_on,
+                                               refunded - amount, -aside});
     return lines;
 }

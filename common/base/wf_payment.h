@@ -34,7 +34,8 @@ enum { WF_REFUNDS_MAX = 8 };
 struct wf_refunds {
     struct wf_refund {
         wf_date on;
-        int32_t minor; /* 0: the list ends here */
+        int32_t minor;           /* 0: the list ends here */
+        int32_t set_aside_minor; /* the part of that which staff took from what was set aside */
     } each[WF_REFUNDS_MAX];
 };
 
@@ -44,9 +45,14 @@ struct wf_payment {
     int64_t amount_minor, set_aside_minor, refunded_minor;
     struct wf_refunds refunds;
 };
-/* Its refunds after one more, or with a negative amount, after refunded money came back. */
-struct wf_refunds wf_refunds_with(const struct wf_payment *payment, wf_date on, int64_t minor);
-/* What the association holds of it for endorsement.  A refund comes out of that first, and then out of what was set aside. */
+/* Its refunds after one more.  A refund comes out of the fee first, unless it `is_of_set_aside`. */
+struct wf_refunds wf_refunds_with(const struct wf_payment *payment, wf_date on, int64_t minor,
+                                  bool is_of_set_aside);
+/* Its refunds after all refunded money came back. */
+struct wf_refunds wf_refunds_reversed(const struct wf_payment *payment, wf_date on);
+/* The sum of the refunds that staff took from what was set aside. */
+int64_t wf_refunds_set_aside(const struct wf_refunds *refunds);
+/* What the association holds of it for endorsement. */
 int64_t wf_payment_held(const struct wf_payment *payment);
 
 /* Stored. */

@@ -472,6 +472,7 @@ fields:
   reinstatedOn: If the endorsement had a break, the day since which it is active again.
   FeePaid.method: How it was paid, for the association's cash book.
   setAsideMinor: The part of `amountMinor` that is not for endorsement, such as membership dues. It pays no fee and leaves no credit. It must be less than `amountMinor`.
+  ofSetAside: The refund comes out of `setAsideMinor` first. Otherwise, it comes out of the fee first.
   forEarlier: Only for a renewal fee. It paid a renewal that was complete before the import, so it counts in the figures and pays nothing here.
   reportedOn: The day the sanction takes effect.
   requestedOn: The day of the request.

@@ -72,9 +72,10 @@ void gateway_frame_model(const struct gateway_frame *frame, json_t *model)
     json_t *wrapper = json_object();
     wf_put(wrapper, "each", links);
     wf_put(model, "links", wrapper);
-    wf_put_text(
-        model, "footer",
-        wf_in(frame->locale, frame->quiet && !frame->is_own ? TEXT_FOOTER_PRIVATE : TEXT_FOOTER));
+    wf_put_text(model, "footer",
+                wf_in(frame->locale, frame->quiet && !frame->is_own && !frame->is_for_passing_on
+                                         ? TEXT_FOOTER_PRIVATE
+                                         : TEXT_FOOTER));
     wf_put_flag(model, "is_own", frame->is_own);
     wf_put_text(model, "script", frame->script);
     wf_put_text(model, "style", frame->style);

@@ -19,6 +19,7 @@ struct gateway_frame {
     const char *here;           /* path of the page in the main links, or NULL */
     const char *script, *style; /* the page's own files in templates/, or NULL */
     bool is_own;                /* an applicant's page, which has apply.css too */
+    bool is_for_passing_on;     /* although it is quiet, its link may be shared */
     bool is_unlisted;           /* search engines should leave it out */
     bool is_embedded;           /* other sites may frame it */
     const char *picture;        /* URL for previews of a shared link, or NULL */

@@ -593,6 +593,7 @@ struct standing_event {
     int64_t amount_minor;
     int64_t set_aside_minor; /* FEE */
     int32_t method;          /* FEE: enum wf_method */
+    bool is_of_set_aside;    /* FEE_REFUNDED */
     char currency[4];
     char check[STANDING_CHECK_MAX + 1]; /* FEE */
     bool is_by_staff;                   /* a coordinator or an operator, and no portal */

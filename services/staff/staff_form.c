@@ -222,6 +222,8 @@ void staff_form_add_fields(const struct staff_form *form)
 {
     json_t *fields = staff_put_list(form->facts, "fields");
     for (const struct staff_row *row = form->row + 1; is_inside(row); row++) {
+        if (row->if_number && wf_number_in(form->facts, row->if_number) == 0)
+            continue;
         if (row->kind == STAFF_FIELD && (row->label[0] || row->type == &reason_field))
             wf_append(fields, field_model(form, row));
     }

@@ -45,10 +45,11 @@ struct staff_row {
     bool (*send)(struct staff_form *form, struct page_call call); /* in place of the form's */
     /* Of a field */
     const struct staff_field *type;
-    const char *field;    /* its name on the page, if that is not the member's */
-    const char *replaces; /* the fact with its stored value: its source, or else words for it */
-    const char *if_empty; /* in place of "Please fill in" */
-    size_t most;          /* bytes, for a type that has no limit of its own */
+    const char *field;     /* its name on the page, if that is not the member's */
+    const char *replaces;  /* the fact with its stored value: its source, or else words for it */
+    const char *if_number; /* it is drawn only if this fact is not 0 */
+    const char *if_empty;  /* in place of "Please fill in" */
+    size_t most;           /* bytes, for a type that has no limit of its own */
     bool is_optional, is_only_drawn;
 };
 #define FORM(its_name, back, title, lead, its_button, its_did, ...)                                \

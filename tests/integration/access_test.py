@@ -465,7 +465,7 @@ class Trial:
         for who in visitors:
             where = path
             if who == "forger":
-                token, visitors[who].cookies = self.places[0], dict(visitors[first].cookies)
+                token, visitors[who].cookies = max(self.places, key=len), dict(visitors[first].cookies)
                 where = path.replace(token, token[:-9] + ("1" if token[-9] == "0" else "0") + token[-8:])
             yield Attempt(who, where, functools.partial(send, who, where))
             if can_move and who.startswith("other-"):

@@ -6,8 +6,8 @@ from cash_book import WHY, book, erase, rows_of, save
 from portals import HttpPortal, cloud_event
 from renewal_office import ASSOCIATION, answer, email_of, sees, stranger
 
-AVERY, BLAKE, CASEY, DEVON, EMERY, FINLEY = RENEWERS = [
-    f"{name} Example" for name in ("Avery", "Blake", "Casey", "Devon", "Emery", "Finley")]
+AVERY, BLAKE, CASEY, DEVON, EMERY, FINLEY, GRAY, HARPER = RENEWERS = [
+    f"{name} Example" for name in ("Avery", "Blake", "Casey", "Devon", "Emery", "Finley", "Gray", "Harper")]
 
 
 def lines_of(office, name):
@@ -44,6 +44,11 @@ def a_later_event_changes_no_earlier_line(office):
     assert lines_of(office, AVERY) == [first, *refunds]
     assert [one.cents for one in book(office, f"{year}-10-03", f"{year}-10-05")] == [-1000]
     sees(office.get(f"/payments?from={year}-10-05&until={year}-10-04"), "before the first day", status=422)
+
+    save(office.person(GRAY).follow("Enter a payment"), amount="80", aside="55")
+    save(office.person(GRAY).follow("Record a refund"), amount="55", ofSetAside="yes", reason=WHY)
+    assert [one[4:] for one in lines_of(office, GRAY)] == [(8000, 5500), (-5500, -5500)]
+    is_even(office, GRAY)
 
     save(office.person(BLAKE).follow("Enter a payment"), amount="52", method="METHOD_CASH")
     assert "The check was returned" not in office.person(BLAKE).text
@@ -131,6 +136,10 @@ def an_import_sets_dues_aside_and_sends_nothing(office):
     assert lines_of(office, EMERY) == [("10-03", "Payment", "Bank transfer", "", 7000, 4500)]
     is_even(office, EMERY)
     assert not receipts(office, EMERY)
+    trial = office.trial(["Name", "Email", "Date", "Renewal fee", "Dues", "Method", "Ref"],
+                         [HARPER, email_of(HARPER), f"{office.year}-10-03", "25", "55", "Check", "618"], kind="payments")
+    answer(trial, "Import", {2: "added"})
+    assert lines_of(office, HARPER) == [("10-03", "Payment", "Check", "618", 8000, 5500)]
 
 
 def a_portal_cannot_make_a_card_payment(office):
@@ -144,9 +153,13 @@ def a_portal_cannot_make_a_card_payment(office):
                               amountMinor=2000, currency="USD", paidOn=f"{office.year}-10-01")):
         assert portal.post(event).json["result"] == "applied", event
     assert lines_of(office, "Pia Portal") == [("10-01", "Payment", "Not recorded", "", 2000, 0)] and not receipts(office, "Pia Portal")
-    save(office.get("/applications/APP-9/do/payment"), kind="FEE_PROCESSING", amountMinor="75", method="METHOD_TRANSFER")
+    save(office.get("/applications/APP-9/do/payment"), kind="FEE_PROCESSING", amountMinor="105", aside="30", method="METHOD_TRANSFER")
     receipt, = receipts(office, "Pia Portal")
-    assert "$75 for the processing fee" in receipt and "bank transfer" in receipt, receipt
+    assert "$75 for the processing fee" in receipt and "bank transfer" in receipt and "another $30" in receipt, receipt
+    entry = re.search(r'do/refund\?item=(?!pi_1)([^"]+)', office.get("/applications/APP-9/exceptions").html)[1]
+    save(office.get(f"/applications/APP-9/do/refund?item={entry}"), "Save the refund", amountMinor="30", ofSetAside="yes", reason=WHY)
+    assert lines_of(office, "Pia Portal")[-1][4:] == (-3000, -3000)
+    assert "processing-fee" not in portal.get("/v1/applications/APP-9").json["missing"]
 
 
 def stripe_has_not_always_moved_the_money(office):

@@ -49,7 +49,8 @@ class Walk:
 
     def refund(self, name):
         amount, form = dollars(self.random.randrange(100, 3000)), self.form(name, "Record a refund")
-        return form and form.submit("Save", amount=amount, amountMinor=amount, reason=WHY).status == 200
+        dues = {"ofSetAside": "yes"} if form and "ofSetAside" in form.html and self.random.random() < 0.5 else {}
+        return form and form.submit("Save", amount=amount, amountMinor=amount, reason=WHY, **dues).status == 200
 
     def bounce(self, name):
         form = self.form(name, "The check was returned")

@@ -7,7 +7,8 @@
 
 static void refund(struct wf_payment *payment, wf_date on, int64_t minor)
 {
-    payment->refunds = wf_refunds_with(payment, on, minor);
+    payment->refunds =
+        minor < 0 ? wf_refunds_reversed(payment, on) : wf_refunds_with(payment, on, minor, false);
     payment->refunded_minor += minor;
     payment->refunded_on = payment->refunded_minor > 0 ? on : 0;
 }

@@ -65,7 +65,7 @@ static bool open_invoice(struct page *page, struct invoice *invoice)
         wf_policy_association(page->gateway->policies, page->web.params.values[0]);
     struct wf_link link;
     gateway_page_for(page, association);
-    page->frame.quiet = page->frame.is_unlisted = true;
+    page->frame.quiet = page->frame.is_unlisted = page->frame.is_for_passing_on = true;
     if (!association ||
         !wf_link_open_as(invoices, page->gateway->person_key, page->web.params.values[1], &link) ||
         link.generation != g_str_hash(association->id) ||

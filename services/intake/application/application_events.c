@@ -427,6 +427,7 @@ DECODING(fee_refunded, FeeRefunded)
     PAYLOAD_FIELD(reader, is->correction.reason, fee_refunded, from, reason);
     PAYLOAD_DATE(reader, is->correction.on, from, refunded_on);
     is->correction.amount_minor = from->amount_minor;
+    is->correction.is_of_set_aside = from->of_set_aside;
 }
 DECODING(decision_withdrawn, DecisionWithdrawn)
 {

@@ -725,6 +725,12 @@ static bool is_counted(const struct requirement_list *list, int32_t entry)
     return is;
 }
 
+static int64_t held_of(const struct application_fee *fee)
+{
+    struct wf_payment money = application_fee_money(fee);
+    return wf_payment_held(&money);
+}
+
 static json_t *count_entries(const struct application_state *state)
 {
     json_t *counts = json_object();

@@ -48,5 +48,7 @@ enum wf_method standing_method(const struct standing_payment *payment);
 /* What came in for endorsement, and what the association still holds of that. */
 int64_t standing_brought(const struct standing_payment *payment);
 int64_t standing_held(const struct standing_payment *payment);
+/* Its refunds, except those of the part that was set aside. */
+int64_t standing_refunded(const struct standing_payment *payment);
 
 #endif

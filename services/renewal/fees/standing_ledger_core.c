@@ -50,6 +50,11 @@ int64_t standing_held(const struct standing_payment *payment)
     return wf_payment_held(&money);
 }
 
+int64_t standing_refunded(const struct standing_payment *payment)
+{
+    return payment->refunded_minor - wf_refunds_set_aside(&payment->refunds);
+}
+
 static bool is_for_return(const struct standing_payment *payment)
 {
     return payment->kind == STANDING_FEE_REINSTATEMENT;
@@ -253,7 +258,7 @@ void standing_settle(const struct standing *standing, wf_date out_since,
         account->uses[i] =
             (struct standing_use){.left = standing_held(payment) - gift, .gift = gift};
         int64_t refunded =
-            least(payment->refunded_minor - payment->lost_minor, standing_brought(payment));
+            least(standing_refunded(payment) - payment->lost_minor, standing_brought(payment));
         all.lots[all.lot_count++] = (struct lot){payment, &account->uses[i], refunded};
     }
     FOR_EACH (line, lines, account) {

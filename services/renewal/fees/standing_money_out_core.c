@@ -13,7 +13,7 @@ static void forfeit_refunds(struct standing_work *work, const struct standing_pa
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         struct standing_payment *one = &work->after->payments[i];
         if (only == NULL || one == only)
-            one->lost_minor = one->refunded_minor - account.uses[i].given_back;
+            one->lost_minor = standing_refunded(one) - account.uses[i].given_back;
     }
 }
 
@@ -153,9 +153,8 @@ static struct wf_verdict undo_refunds(struct standing_work *work, struct standin
     if (payment->refunded_minor == 0)
         return wf_ignored();
     struct wf_payment money = standing_money(payment);
-    payment->refunds = work->event->on != 0
-                           ? wf_refunds_with(&money, work->event->on, -money.refunded_minor)
-                           : (struct wf_refunds){0};
+    payment->refunds = work->event->on != 0 ? wf_refunds_reversed(&money, work->event->on)
+                                            : (struct wf_refunds){0};
     payment->refunded_minor = payment->lost_minor = 0;
     payment->refunded_on = payment->refund_heard_on = 0;
     payment->is_refund_undated = false;
@@ -174,7 +173,8 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
     struct wf_payment money = standing_money(payment);
     if (money.returned_on != 0 || event->amount_minor > money.amount_minor - money.refunded_minor)
         return standing_refuse(STANDING_BECAUSE_REFUND_TOO_HIGH);
-    payment->refunds = wf_refunds_with(&money, standing_change_day(work), event->amount_minor);
+    payment->refunds = wf_refunds_with(&money, standing_change_day(work), event->amount_minor,
+                                       event->is_of_set_aside);
     payment->refunded_minor += event->amount_minor;
     payment->refunded_on = standing_later(payment->refunded_on, standing_change_day(work));
     payment->refund_heard_on = work->today;

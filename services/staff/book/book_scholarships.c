@@ -121,6 +121,7 @@ void book_scholarships_page(struct page *page)
     wf_put(model, "funds",
            chosen[0] ? THOSE_IN(one, funds, staff_is(one, "key", chosen)) : json_incref(funds));
     wf_put(model, "awards", json_incref(awards));
+    wf_put_text(model, "awarded_by", page->policy->name);
     wf_put_text(model, "chosen_fund",
                 chosen[0] ? wf_text_in(json_array_get(awards, 0), "fund") : "");
     wf_put_flag(model, "is_incomplete", wf_flag_in(list, "isIncomplete"));

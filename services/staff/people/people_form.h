@@ -17,6 +17,11 @@ extern const struct staff_field method_field, set_aside_field, check_field;
     OFFER(set_aside, "setAsideMinor", "", "Part that is not for endorsement",                      \
           "Such as membership dues. It is in the cash book, and pays no fee.", .field = "aside")
 
+#define REFUND_OF_SET_ASIDE                                                                        \
+    OFFER(flag, "ofSetAside", "",                                                                  \
+          "This pays back the part that is not for endorsement, such as dues", "",                 \
+          .if_number = "setAsideMinor")
+
 /* person_ends.c */
 extern const struct staff_field cause_field, association_field, offered_field, elsewhere_field,
     held_field, language_field, origin_field;

@@ -215,9 +215,8 @@ static int64_t paid_ahead(const json_t *person)
         const json_t *one = json_array_get(payments, i);
         if (people_int(one, "due") < due)
             sum += wf_number_in(one, "left");
-        else if (people_int(one, "returnedOn") == 0)
-            sum += MAX(0, wf_number_in(one, "amount") - wf_number_in(one, "refunded") -
-                              wf_number_in(one, "setAsideMinor"));
+        else
+            sum += wf_number_in(one, "heldMinor");
     }
     return sum;
 }

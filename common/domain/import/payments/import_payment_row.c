@@ -219,15 +219,19 @@ static void read_set_aside(const struct import_reading *reading, struct import_r
         import_note_judge(reading, row, heading, text);
         return;
     }
-    const char *answer = import_choose(
-        reading, row,
-        &(struct import_question){
-            .code = "dues-unclear",
-            .about = import_shape(reading, heading, "amounts"),
-            .text = import_say(reading->list, TEXT_ARE_DUES_IN, {"dues", heading},
-                               {"amount", import_heading(reading, IMPORT_AMOUNT)}),
-            .choices = {{"included", TEXT_DUES_ARE_IN}, {"separate", TEXT_DUES_ARE_APART}}});
-    if (g_strcmp0(answer, "included") != 0)
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "dues-unclear",
+                          .about = import_shape(reading, heading, "amounts"),
+                          .text = import_say(reading->list, TEXT_ARE_DUES_IN, {"dues", heading},
+                                             {"amount", import_heading(reading, IMPORT_AMOUNT)}),
+                          .choices = {{"included", TEXT_DUES_ARE_IN},
+                                      {"added", TEXT_DUES_ARE_ADDED},
+                                      {"separate", TEXT_DUES_ARE_APART}}});
+    if (g_strcmp0(answer, "added") == 0)
+        row->hundredths += dues;
+    else if (g_strcmp0(answer, "included") != 0)
         return;
     if (dues == row->hundredths)
         import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE, {"text", heading}));

@@ -139,9 +139,9 @@ static enum watch watch_of(const char *heading, enum import_kind kind)
 static void choose_watches(struct import_reading *reading)
 {
     static const enum import_column read_elsewhere[] = {
-        IMPORT_NAME,   IMPORT_FIRST,  IMPORT_LAST,     IMPORT_CATEGORY,    IMPORT_CATEGORY_2,
-        IMPORT_STATUS, IMPORT_PAID,   IMPORT_REFUND,   IMPORT_DATE,        IMPORT_ENDORSED,
-        IMPORT_UNTIL,  IMPORT_LISTED, IMPORT_UNLISTED, IMPORT_LEAVE_UNTIL, IMPORT_SET_ASIDE};
+        IMPORT_NAME,   IMPORT_FIRST,  IMPORT_LAST,     IMPORT_CATEGORY,   IMPORT_CATEGORY_2,
+        IMPORT_STATUS, IMPORT_PAID,   IMPORT_REFUND,   IMPORT_DATE,       IMPORT_ENDORSED,
+        IMPORT_UNTIL,  IMPORT_LISTED, IMPORT_UNLISTED, IMPORT_LEAVE_UNTIL};
     const struct import_list *list = reading->list;
     for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++)
         reading->watches[place] = (uint8_t)watch_of(

@@ -212,7 +212,7 @@ static void mail_about_payment(struct application_work *work, enum application_m
     if (place == work->effects->count)
         return;
     struct application_effect *effect = &work->effects->list[place];
-    effect->payment.minor = fee->amount_minor;
+    effect->payment.minor = fee->amount_minor - fee->set_aside_minor;
     effect->payment.set_aside_minor = fee->set_aside_minor;
     effect->payment.method = application_fee_method(fee);
     effect->payment.kind = fee->kind;

@@ -43,6 +43,7 @@ int64_t application_fee_counted(const struct application_fee *fee)
 {
     struct wf_payment money = application_fee_money(fee);
     money.refunded_minor = fee->repaid_minor;
+    money.refunds = (struct wf_refunds){0};
     return wf_payment_held(&money);
 }
 
@@ -124,8 +125,7 @@ static struct wf_verdict undo_refunds(struct application_work *work, struct appl
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     struct wf_payment money = application_fee_money(fee);
     wf_date on = work->event->is.correction.on;
-    fee->refunds =
-        on > 0 ? wf_refunds_with(&money, on, -money.refunded_minor) : (struct wf_refunds){0};
+    fee->refunds = on > 0 ? wf_refunds_reversed(&money, on) : (struct wf_refunds){0};
     fee->refunded_minor = fee->repaid_minor = fee->repaid_late_minor = 0;
     fee->refunded_on = WF_NO_DATE;
     application_corrected(work);
@@ -156,13 +156,15 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
     struct wf_payment money = application_fee_money(fee);
     fee->refunds =
         wf_refunds_with(&money, refund->on == WF_NO_DATE ? application_today(work) : refund->on,
-                        refund->amount_minor);
+                        refund->amount_minor, refund->is_of_set_aside);
+    int64_t of_fee = refund->amount_minor -
+                     (wf_refunds_set_aside(&fee->refunds) - wf_refunds_set_aside(&money.refunds));
     fee->refunded_minor += refund->amount_minor;
     fee->refunded_on = refund->on;
     if (is_file_act && is_settled(work->after, fee)) {
-        fee->repaid_late_minor += refund->amount_minor;
-    } else if (is_file_act) {
-        fee->repaid_minor += refund->amount_minor;
+        fee->repaid_late_minor += of_fee;
+    } else if (is_file_act && of_fee > 0) {
+        fee->repaid_minor += of_fee;
         application_require_recheck(work->after);
     }
     application_corrected(work);

@@ -79,7 +79,7 @@ static int64_t add_fee(struct page *page, json_t *rows, const json_t *fee, int64
     wf_date on = staff_date_in(fee, "paidOn", 0), returned_on = staff_date_in(fee, "returnedOn", 0);
     int64_t paid = wf_number_in(fee, "amountMinor"), aside = wf_number_in(fee, "setAsideMinor"),
             back = returned_on ? paid : wf_number_in(fee, "refundedMinor"),
-            kept = MAX(0, paid - aside - back), aside_back = MAX(0, back - (paid - aside)),
+            kept = wf_number_in(fee, "heldMinor"), aside_back = back - (paid - aside - kept),
             over = MAX(0, kept - cost);
     wf_date back_on = returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
     (void)add_row(rows, on,
