@@ -76,6 +76,8 @@ def one_check_for_three_is_returned_at_once(office):
     assert sum(one.cents for one in book(office) if one.entry == "Returned check" and one.on.endswith("10-09")) == -18000
     assert lines_of(office, CASEY)[0] == ("10-05", "Payment", "Check", "7710", 6000, 3500)
     sees(ada.fees(), "How to pay $95", "The bank returned it")
+    office.advance("3h")
+    assert any("bank returned" in " ".join(text.split()) for text in office.texts_to(email_of("Ada Sample")))
     sees(office.robin.get(ada.staff_url + "/exceptions").follow("Undo the return").submit("Undo"), "The $180 counts again")
     assert not [one for one in book(office) if one.entry == "Returned check"]
     sees(ada.fees(), "You owe nothing")
@@ -126,6 +128,11 @@ def a_fund_pays_for_many(office):
     chosen = re.search(f'value="({people[2].id}/[^"]+)"', report.html)[1]
     sees(report.submit("Take them back", file=chosen).submit("Take the scholarships back"), "1 of 1 went through")
     sees(people[2].fees(), "How to pay $95")
+    chosen = re.search(f'value="({people[1].id}/[^"]+)"', report.html)[1]
+    sees(report.submit("Take them back", file=chosen).submit("Take the scholarships back"), "1 of 1 went through")
+    save(office.robin.get(people[0].staff_url + "/do/category"), category="FA-IMH")
+    office.system.wait_quiet()
+    assert sum(float(row[5]) for row in rows_of(office.get("/scholarships?format=csv"))) < 95, "the fee has fallen"
 
 
 def an_import_sets_dues_aside_and_sends_nothing(office):

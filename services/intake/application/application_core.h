@@ -810,6 +810,7 @@ struct application_effect {
         int64_t minor, set_aside_minor;
         int32_t kind;
         enum wf_method method;
+        wf_date returned_on; /* by the bank; 0: it was not */
         char currency[4];
     } payment; /* of a receipt's MAIL, as the state may lack it by now; `event` has its ID */
 };

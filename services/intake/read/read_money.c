@@ -81,8 +81,30 @@ static json_t *payment_row(const struct read_asked *asked, const struct applicat
     return row;
 }
 
+/* A fee can fall after the award, as when the category is corrected.  The earlier scholarships then cover it first. */
+static int64_t covered_by(const struct read_asked *asked, const struct application_state *state,
+                          const struct application_exception *scholarship)
+{
+    struct requirement_list list;
+    int64_t covered = 0;
+    if (state->removed_on || requirements_bar(state) != SANCTION_NONE ||
+        !application_judge(&asked->intake->policy, state, wf_worker_now(asked->intake->worker),
+                           &list))
+        return scholarship->amount_minor;
+    for (int32_t i = 0; i < list.count; i++) {
+        if (strcmp(requirement_row(list.results[i].id)->code, scholarship->requirement) == 0)
+            covered = list.results[i].covered;
+    }
+    for (const struct application_exception *one = state->exceptions; one < scholarship; one++) {
+        if (strcmp(one->requirement, scholarship->requirement) == 0)
+            covered -= one->amount_minor;
+    }
+    return CLAMP(covered, 0, scholarship->amount_minor);
+}
+
 /* {id, fund, on, minor, status, category, ageLine} */
-static json_t *scholarship_row(const struct application_state *state, int32_t place)
+static json_t *scholarship_row(const struct read_asked *asked,
+                               const struct application_state *state, int32_t place)
 {
     const char *status = state->state == APPLICATION_ENDORSED       ? "endorsed"
                          : application_state_is_final(state->state) ? "closed"
@@ -90,8 +112,8 @@ static json_t *scholarship_row(const struct application_state *state, int32_t pl
     FOR_EACH (one, exceptions, state) {
         if (application_is_scholarship(one) && place-- == 0)
             return json_pack("{s:s s:s s:i s:I s:s s:i s:i}", "id", one->id, "fund", one->fund,
-                             "on", one->on, "minor", (json_int_t)one->amount_minor, "status",
-                             status, "category", state->registration.category, "ageLine",
+                             "on", one->on, "minor", (json_int_t)covered_by(asked, state, one),
+                             "status", status, "category", state->registration.category, "ageLine",
                              state->registration.age_line);
     }
     return NULL;
@@ -111,7 +133,7 @@ static int load(const struct read_asked *asked, const char *id, struct applicati
 json_t *read_money(const struct read_asked *asked, struct wf_error *error)
 {
     g_autoptr(GArray) sources = g_array_new(FALSE, FALSE, sizeof(struct source));
-    g_autofree struct application_state *state = g_new(struct application_state, 1);
+    g_autofree struct application_state *state = g_new0(struct application_state, 1);
     const char *loaded = NULL;
     uint32_t mark = 0;
     if (find_sources(asked, sources, error))
@@ -125,7 +147,7 @@ json_t *read_money(const struct read_asked *asked, struct wf_error *error)
         if (source->id != loaded && load(asked, loaded = source->id, state, error))
             return NULL;
         json_t *row = asks_for(asked, "book") ? payment_row(asked, state, source->place)
-                                              : scholarship_row(state, source->place);
+                                              : scholarship_row(asked, state, source->place);
         if (!row)
             continue;
         wf_put_text(row, "application", source->id);

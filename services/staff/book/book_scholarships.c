@@ -70,8 +70,7 @@ static void add_words(struct page *page, json_t *award)
     wf_put_text(award, "endorsement", people_title(page, award));
     wf_put_text(award, "state", staff_look_up(statuses, wf_text_in(award, "status")));
     wf_put_text(award, "amount", staff_money(page, wf_number_in(award, "minor")));
-    wf_put_flag(award, "can_undo",
-                wf_text_in(award, "url")[0] && !staff_is(award, "status", "closed"));
+    wf_put_flag(award, "can_undo", wf_text_in(award, "url")[0]);
 }
 
 static void download(struct page *page, const json_t *awards, const json_t *model)

@@ -45,6 +45,11 @@ static const char *day(const struct comparing *at, int64_t date)
                                        wf_day(import_locale(at->source), (wf_date)date));
 }
 
+static int64_t for_fees(const struct import_row *row)
+{
+    return row->hundredths - row->set_aside;
+}
+
 static const char *amount(const struct comparing *at, int64_t hundredths)
 {
     return g_string_chunk_insert_const(
@@ -857,7 +862,7 @@ static json_t *fees_of(const struct import_row *row, const json_t *open, const j
     bool can_renew =
         row->is_endorsed && (!must_apply || row->on <= wf_number_in(standing, "lastDay"));
     FOR_EACH_IN (fee, open) {
-        bool is_for_another = is_unsaid ? wf_number_in(fee, "owed") != row->hundredths
+        bool is_for_another = is_unsaid ? wf_number_in(fee, "owed") != for_fees(row)
                                         : row->purpose == IMPORT_FOR_REINSTATEMENT && way_back;
         if (wf_flag_in(fee, "isClosed") && is_for_another)
             continue;
@@ -889,7 +894,7 @@ static const json_t *fee_meant(const struct comparing *at, const struct import_r
             count += 2;
         bool is_named =
             wf_number_in(fee, "kind") == named_fee(row) && wf_number_in(fee, "owed") > 0;
-        if (is_standings || ((is_named || wf_number_in(fee, "owed") == row->hundredths) &&
+        if (is_standings || ((is_named || wf_number_in(fee, "owed") == for_fees(row)) &&
                              !json_object_get(at->paid, fee_value(at, fee)))) {
             meant = fee;
             count++;
@@ -909,7 +914,7 @@ static const char *fee_question(const struct import_row *row, const json_t *fees
     FOR_EACH_IN (fee, fees) {
         const char *application = wf_text_in(fee, "application");
         int64_t before = wf_number_in(sums, application), owed = wf_number_in(fee, "owed");
-        if (before > 0 && owed > 0 && before + owed == row->hundredths)
+        if (before > 0 && owed > 0 && before + owed == for_fees(row))
             return wf_flag_in(fee, "isReturn") ? TEXT_WHICH_FEE_OF_RETURN : TEXT_WHICH_FEE_OF_TWO;
         wf_put_number(sums, application, before + owed);
     }
@@ -979,7 +984,7 @@ static void judge_day(const struct comparing *at, struct import_row *row, const 
 /* Asks about an amount far above the debt. Rows with the same amount and debt share the answer. */
 static void judge_amount(const struct comparing *at, struct import_row *row, int64_t owed)
 {
-    if (!row->has_more_than_fee && import_is_far_above(row->hundredths - row->set_aside, owed))
+    if (!row->has_more_than_fee && import_is_far_above(for_fees(row), owed))
         (void)is_confirmed(
             at, row, "amount-high",
             import_say(at->list, "{{amount}} for {{owed}}",
@@ -1038,7 +1043,7 @@ static void note_excess(const struct comparing *at, struct import_row *row, cons
     g_autofree char *key = g_strconcat("sum ", fee_value(at, fee), NULL);
     (void)set_rest_aside(at->source, at->list, row,
                          wf_number_in(at->paid, key) + row->hundredths - owed);
-    int64_t paid = row->hundredths - row->set_aside, sum = wf_number_in(at->paid, key) + paid,
+    int64_t paid = for_fees(row), sum = wf_number_in(at->paid, key) + paid,
             excess = MIN(sum - owed, paid);
     wf_put_number(at->paid, key, sum);
     note_balance(at->source, at->list, row, TEXT_PAYS_TOO_MUCH, excess);

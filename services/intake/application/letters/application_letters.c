@@ -211,6 +211,8 @@ static void put_payment(struct draft *draft, const struct application_effect *ef
             wf_money(application_locale(draft->policy, draft->state), effect->payment.currency,
                      effect->payment.set_aside_minor));
     put_day(draft, "paid-on", effect->day);
+    if (effect->payment.returned_on)
+        put_day(draft, "returned-on", effect->payment.returned_on);
     put(draft, "case", wf_number(g_str_hash(effect->event)));
 }
 

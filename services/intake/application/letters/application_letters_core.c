@@ -216,6 +216,7 @@ static void mail_about_payment(struct application_work *work, enum application_m
     effect->payment.set_aside_minor = fee->set_aside_minor;
     effect->payment.method = application_fee_method(fee);
     effect->payment.kind = fee->kind;
+    effect->payment.returned_on = fee->returned_on;
     memcpy(effect->payment.currency, fee->currency, sizeof effect->payment.currency);
     memcpy(effect->event, fee->payment, sizeof effect->event);
 }
@@ -269,7 +270,7 @@ static void correct_receipt(struct application_work *work)
             mail_about_payment(work,
                                was->returned_on ? APPLICATION_MAIL_RECEIPT
                                                 : APPLICATION_MAIL_RECEIPT_WITHDRAWN,
-                               was);
+                               is_withdrawn ? was : &work->after->fees[i]);
     }
 }
 
