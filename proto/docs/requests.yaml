@@ -618,6 +618,23 @@ shapes:
     +Page
   DetailedEntry: |
     +Entry
+    level?               EducationLevel The level of the degree.
+    field?               string The code of the field of study.
+    role?                string The code of the role at work.
+    workKind?            WorkKind The `kind` of `application.work.added`.
+    hoursPerWeek?        integer The hours of work in a week.
+    hoursPerWeekHundredths? integer The same times 100, if they are not whole.
+    paid?                boolean The work was paid.
+    families?            integer The number of families served.
+    supervisorId?        string The supervisor of an internship.
+    topic?               TrainingTopic The topic of the training.
+    monthOnly?           boolean Only the month of `completedOn` is known.
+    providerId?          string The provider of the supervision.
+    providerCategory?    Category The provider's category, as you sent it.
+    providerAgeLine?     AgeLine The provider's age line, as you sent it.
+    group?               boolean It was supervision in a group.
+    peer?                boolean It was peer supervision.
+    aboutGivenRsc?       boolean It was about the supervision that the applicant gives.
     title?               string The title of the degree, job, or training.
     school?              string The college or other school.
     fieldOfStudy?        string The field of study, in the applicant's words.

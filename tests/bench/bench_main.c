@@ -239,6 +239,7 @@ static void print_list(FILE *stream)
         "  sittings the exam office with 2,000 readers and 1,000 papers, and its imports\n"
         "  redaction what is caught in essays with known details, and the false alarms\n"
         "  doors    events a second through each door of the shipped programs\n"
+        "  outcomes how soon a portal that waits hears the outcome of its event\n"
         "  idle     what an installation costs while no one uses it\n"
         "  registry how long ten people wait for a search among 20,000 names\n"
         "  store    an installation that has had 1,000 applications, or as many as you say\n"

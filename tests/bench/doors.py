@@ -30,9 +30,7 @@ def events_of(first, count, whole):
 def over_zeromq(system, events):
     """As many at a time as the credit allows."""
     portal = ZmqPortal(system, PORTAL)
-    with open(os.path.join(ROOT, "proto", "endorse", "v1", "messages.def"), encoding="utf-8") as file:
-        messages = dict(re.findall(r'"(org\.endorse\.\S+)",\s+(\w+)', file.read()))
-    frames = [portal.door.DoorRequest(request=number, publish=portal.packed(event, messages[event["type"]])).SerializeToString()
+    frames = [portal.door.DoorRequest(request=number, publish=portal.packed(event)).SerializeToString()
               for number, event in enumerate(events)]
     portal.ask(hello={"client": "bench"})
     portal.socket.rcvtimeo = 60000

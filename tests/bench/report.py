@@ -40,6 +40,8 @@ BENCHES = {bench.command.split()[0]: bench for bench in (
     Bench("commits", 3, "{chains_per_s} chains a second, {ratio~} of the limit"),
     Bench("doors", 3, "HTTP: {http_per_s} events a second, whole files {whole_http_share~} of that. "
           "ZeroMQ: {zeromq_per_s}, and {whole_zeromq_share~}"),
+    Bench("outcomes", 3, "a receipt takes {one_worker[receipt_ms]} ms, and its outcome {one_worker[outcome_ms]} ms more: {one_worker[share]~} "
+          "times as long. With two workers: {two_workers[share]~}"),
     Bench("idle", 1, "{commands_per_s} Redis commands a second; {log_mib_per_day} MiB of its log a day"),
     Bench("store 1000 2000 5000 10000 --journals 50", 1, "{bytes_per_application} bytes each among {applications}; "
           "Redis loads in {load_s} s; an event takes {event_ms} ms"),

@@ -28,8 +28,9 @@ static const ProtobufCMessageDescriptor *types[TYPES] = {
     &endorse__v1__door_pong__descriptor,     &endorse__v1__door_request__descriptor,
     &endorse__v1__door_reply__descriptor,    &endorse__v1__event_result__descriptor,
     &endorse__v1__event_request__descriptor, &endorse__v1__restore__descriptor,
+    &endorse__v1__read_request__descriptor,  &endorse__v1__record__descriptor,
 };
-static size_t type_count = 24;
+static size_t type_count = 26;
 /* One bit for each field that some sample gives a value to. */
 static uint64_t covered[TYPES];
 

@@ -15,11 +15,14 @@ COMMIT = "43bc138e"
 EXPECTED = released.expected(COMMIT)
 CAST, NAMES = EXPECTED["cast"], EXPECTED["names"]
 
+FULL_PAGE = "Entries read back with all that the portal sent, so the last of a full page of long ones is on the next page."
 # The rows are as in released_format_4_test.py.
 CORRECTED = [
     ("facts/own rules/*/categories/6/exam/forms/0", MISSING, "That release offered the sample exam beside Prairie's own, which replaces it."),
     ("facts/season/imported-lapsed/copies/*/renewals/0/endorsements/0/sinceOn", MISSING,
      "That release told the person that they had lapsed on the day of the import, which had no date."),
+    ("facts/portals/prairie/applications/Prairie-0705/entries/entries/27", MISSING, FULL_PAGE),
+    ("facts/portals/prairie/applications/Prairie-0705/entries/next", "education-26-" + 51 * "x", FULL_PAGE),
 ]
 
 

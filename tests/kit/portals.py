@@ -2,8 +2,10 @@
 and python3-protobuf and nothing of ours but the .proto files."""
 import contextlib
 import datetime
+import functools
 import json
 import os
+import re
 import socket
 import subprocess
 import sys
@@ -129,6 +131,12 @@ class HttpPortal:
             outcomes += answer.json["outcomes"]
 
 
+@functools.cache
+def message_names():
+    with open(os.path.join(ROOT, "proto", "endorse", "v1", "messages.def"), encoding="utf-8") as file:
+        return dict(re.findall(r'"(org\.endorse\.\S+)",\s+(\w+)', file.read()))
+
+
 class ZmqPortal:
     modules = None
 
@@ -190,9 +198,9 @@ class ZmqPortal:
         assert reply.request == number, "the reply names another request"
         return reply
 
-    def packed(self, event, message):
+    def packed(self, event, message=None):
         """The event over ZeroMQ: its data as the protobuf message whose JSON mapping it is."""
-        data = self.json_format.ParseDict(event["data"], getattr(self.events, message)())
+        data = self.json_format.ParseDict(event["data"], getattr(self.events, message or message_names()[event["type"]])())
         return self.door.Publish(id=event["id"], type=event["type"], subject=event["subject"],
                                  data=data.SerializeToString())
 

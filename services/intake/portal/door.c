@@ -1,22 +1,15 @@
 /* The portals' ZeroMQ door: turns their frames into events and queries, and sends the replies. */
-#include "door.h"
+#include "door_inner.h"
 
-#include "portal_cards.h"
-#include "portal_codec.h"
-#include "wf_arena.h"
 #include "wf_cloudevent.h"
 #include "wf_config.h"
 #include "wf_log.h"
 #include "wf_messages.h"
-#include "wf_outcomes.h"
 #include "wf_results.h"
 #include "wf_say.h"
 #include "wf_share.h"
 #include "wf_validate.h"
 
-#include "endorse/v1/door.pb-c.h"
-
-#include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -24,26 +17,11 @@
 #include "door_texts.def"
 
 enum {
-    DOOR_CREDIT = 256,
     DOOR_HEARTBEAT_MS = 5000,
     DOOR_BUSY_MS = 500,
-    DOOR_ASK_MS = 10 * 1000,
     DOOR_FRAME_MAX = 96 * 1024,
     DOOR_ARENA = 256 * 1024,
-    DOOR_CHAINS = 16384,
     CARDS_LOOK_MS = 2000
-};
-
-struct door {
-    struct wf_worker *worker;
-    struct portal_cards cards;
-    struct wf_arena arena, results;
-    unsigned instance, instances;
-    wf_time look_at;     /* monotonic; for cards of other instances */
-    const char *speaker; /* the portal whose frame is in hand, or NULL */
-    bool stale;          /* cards have changed here */
-    uint32_t
-        chains[DOOR_CHAINS]; /* by the hash of a subject: CHAIN_WHOLE, CHAIN_BROKEN, or a mark */
 };
 
 /* ---- the order of a subject's events ---- */
@@ -147,10 +125,13 @@ static void refuse(struct door *door, const struct wf_peer *peer,
     send_receipt(door, peer, request->request, &receipt);
 }
 
-#define ACCEPTED ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_ACCEPTED
-#define INVALID ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_INVALID
-#define DENIED ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DENIED
-#define BUSY ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY
+void door_refuse(const struct door_call *call, Endorse__V1__ReceiptStatus status, const char *field,
+                 const char *reason, const char *text)
+{
+    Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
+    request.request = call->request;
+    refuse(call->door, &call->peer, &request, status, field, reason, text);
+}
 
 /* ---- a publish on its way ---- */
 
@@ -332,17 +313,16 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
     wf_door_event_fini(&event);
 }
 
-enum { PAGE_DEFAULT = 100, PAGE_MOST = 500, PAGE_BYTES = 256 * 1024 };
+/* ---- pages ---- */
 
-static size_t page_size(uint32_t asked)
+enum { PAGE_DEFAULT = 100, PAGE_MOST = 500 };
+
+size_t door_page_size(uint32_t asked)
 {
     return asked == 0 ? PAGE_DEFAULT : asked > PAGE_MOST ? PAGE_MOST : asked;
 }
 
-/* ---- outcomes ---- */
-
-/* Appends an already packed message as a field of another one.  The field's number is below 16. */
-static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)
+void door_append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)
 {
     uint8_t head[11] = {(uint8_t)(field << 3 | 2)};
     size_t length = 1;
@@ -355,17 +335,15 @@ static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_byte
     wf_buffer_append(bytes, item.data, item.length);
 }
 
-/* Appends the packed OutcomesPage. */
-static void door_outcomes_page(const struct wf_outcome_rows *rows,
-                               const struct portal_restore *latest, struct wf_buffer *page)
+void door_reply(const struct door_call *call, unsigned body, const struct wf_buffer *packed)
 {
-    Endorse__V1__OutcomesPage end = ENDORSE__V1__OUTCOMES_PAGE__INIT;
-    for (size_t i = 0; i < rows->count; i++)
-        append_field(page, 1, rows->rows[i].value);
-    end.last = rows->last;
-    Endorse__V1__Restore restored = portal_restore_message(latest);
-    end.restored = latest->at ? &restored : NULL;
-    wf_pack(&end.base, page);
+    Endorse__V1__DoorReply reply = ENDORSE__V1__DOOR_REPLY__INIT;
+    struct wf_buffer frame = {0};
+    reply.request = call->request;
+    wf_pack(&reply.base, &frame);
+    door_append_field(&frame, body, wf_buffer_bytes(packed));
+    send_packed(call->door, &call->peer, wf_buffer_bytes(&frame));
+    wf_buffer_fini(&frame);
 }
 
 /* ---- held events ---- */
@@ -432,7 +410,7 @@ static int door_held(struct wf_store *store, const char *portal,
                      struct wf_error *error)
 {
     Endorse__V1__HeldPage end = ENDORSE__V1__HELD_PAGE__INIT;
-    struct held_page items = {.bytes = page, .room = page_size(request->limit)};
+    struct held_page items = {.bytes = page, .room = door_page_size(request->limit)};
     struct held_place *place = &items.place;
     char name[WF_ID_MAX + 8];
     char cursor[64] = "";
@@ -463,68 +441,18 @@ static int door_held(struct wf_store *store, const char *portal,
 
 /* ---- readings ---- */
 
-/* Sends a reply whose field number `body` is already packed. */
-static void send_page(struct door *door, const struct wf_peer *peer, uint64_t request,
-                      unsigned body, const struct wf_buffer *page)
-{
-    Endorse__V1__DoorReply reply = ENDORSE__V1__DOOR_REPLY__INIT;
-    struct wf_buffer packed = {0};
-    reply.request = request;
-    wf_pack(&reply.base, &packed);
-    append_field(&packed, body, wf_buffer_bytes(page));
-    send_packed(door, peer, wf_buffer_bytes(&packed));
-    wf_buffer_fini(&packed);
-}
-
-/* A pending request for outcomes. */
-struct asked {
-    struct door *door;
-    struct wf_peer peer;
-    uint64_t request;
-    struct portal_restore restored;
-};
-
-static void tell_outcomes(void *context, const struct wf_outcome_rows *rows,
-                          const struct wf_error *error)
-{
-    struct asked *asked = context;
-    Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
-    struct wf_buffer page = {0};
-    request.request = asked->request;
-    if (error) {
-        refuse(asked->door, &asked->peer, &request, BUSY, "", "busy",
-               rows->is_lost ? error->text : TEXT_OUTCOMES_UNREADABLE);
-    } else {
-        door_outcomes_page(rows, &asked->restored, &page);
-        send_page(asked->door, &asked->peer, asked->request, ENDORSE__V1__DOOR_REPLY__BODY_OUTCOMES,
-                  &page);
-    }
-    wf_buffer_fini(&page);
-    g_free(asked);
-}
-
-static void read_outcomes(struct door *door, const struct wf_peer *peer,
-                          const Endorse__V1__DoorRequest *request, const struct portal_card *portal)
-{
-    struct asked *asked = g_new(struct asked, 1);
-    *asked = (struct asked){door, *peer, request->request, portal->restored};
-    wf_outcomes_read(door->worker, wf_worker_store(door->worker), portal->id,
-                     request->outcomes->after, page_size(request->outcomes->limit), PAGE_BYTES,
-                     tell_outcomes, asked);
-}
-
-static void read_held(struct door *door, const struct wf_peer *peer,
-                      const Endorse__V1__DoorRequest *request, const char *portal)
+static void read_held(const struct door_call *call, const Endorse__V1__HeldRequest *request,
+                      const char *portal)
 {
     struct wf_buffer page = {0};
     struct wf_error error = {0};
-    int result = door_held(wf_worker_store(door->worker), portal, request->held, &page, &error);
+    int result = door_held(wf_worker_store(call->door->worker), portal, request, &page, &error);
     if (result == 0)
-        send_page(door, peer, request->request, ENDORSE__V1__DOOR_REPLY__BODY_HELD, &page);
+        door_reply(call, ENDORSE__V1__DOOR_REPLY__BODY_HELD, &page);
     else if (error.code == WF_INVALID)
-        refuse(door, peer, request, INVALID, "held.cursor", "invalid", error.text);
+        door_refuse(call, INVALID, "held.cursor", "invalid", error.text);
     else
-        refuse(door, peer, request, BUSY, "", "busy", TEXT_HELD_UNREADABLE);
+        door_refuse(call, BUSY, "", "busy", TEXT_HELD_UNREADABLE);
     wf_buffer_fini(&page);
 }
 
@@ -569,9 +497,13 @@ static void pong(struct door *door, const struct wf_peer *peer, uint64_t request
 
 /* ---- frames ---- */
 
-static void serve(struct door *door, const struct wf_peer *peer,
+static void serve(struct door *door, const struct wf_frame *frame,
                   const Endorse__V1__DoorRequest *request, int portal)
 {
+    const struct wf_peer *peer = &frame->peer;
+    struct door_call call = {
+        .door = door, .peer = *peer, .request = request->request, .portal = portal};
+    (void)g_strlcpy(call.key.z85, frame->identity, sizeof call.key.z85);
     const char *id = door->cards.list[portal].id;
     switch (request->body_case) {
     case ENDORSE__V1__DOOR_REQUEST__BODY_HELLO:
@@ -581,10 +513,13 @@ static void serve(struct door *door, const struct wf_peer *peer,
         publish_event(door, peer, request, portal);
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_OUTCOMES:
-        read_outcomes(door, peer, request, &door->cards.list[portal]);
+        door_read_outcomes(&call, request->outcomes);
+        return;
+    case ENDORSE__V1__DOOR_REQUEST__BODY_READ:
+        door_read_record(&call, request->read);
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_HELD:
-        read_held(door, peer, request, id);
+        read_held(&call, request->held, id);
         return;
     case ENDORSE__V1__DOOR_REQUEST__BODY_EVENT:
         read_event(door, peer, request, id);
@@ -606,6 +541,18 @@ static void refresh_cards(struct door *door)
         door->stale = false;
     else /* keep the cached cards and retry next turn */
         wf_log(WF_LOG_DECISION, "door=cards code=%s", wf_error_name(error.code));
+}
+
+/* Another worker may have revoked the portal since the last poll. */
+bool door_still_admits(const struct door_call *call)
+{
+    struct door *door = call->door;
+    if (door->stale || door->instances > 1)
+        refresh_cards(door);
+    if (portal_cards_find(&door->cards, call->key.z85) == call->portal)
+        return true;
+    door_refuse(call, DENIED, "", "key-unknown", TEXT_KEY_UNKNOWN);
+    return false;
 }
 
 /* The answer names the request and the event if the frame can be read. */
@@ -650,7 +597,7 @@ void door_frame(struct door *door, const struct wf_frame *frame)
         refuse(door, &frame->peer, request, INVALID, path,
                strchr(path, '#') ? "unknown-field" : "invalid", error.text);
     else
-        serve(door, &frame->peer, request, portal);
+        serve(door, frame, request, portal);
     door->speaker = NULL;
 }
 
@@ -671,20 +618,23 @@ wf_time door_turn(struct door *door, wf_time now)
 {
     if (door->stale)
         refresh_cards(door);
+    wf_time next = door_outcomes_turn(door, now);
     if (door->instances == 1)
-        return WF_NEVER;
+        return next;
     if (now >= door->look_at) {
         refresh_cards(door);
         door->look_at = now + CARDS_LOOK_MS;
     }
-    return door->look_at;
+    return MIN(next, door->look_at);
 }
 
-int door_open(struct door **door, struct wf_worker *worker, const char *endpoint,
+int door_open(struct door **door, struct intake *intake, const char *endpoint,
               const char *secret_key_z85, struct wf_error *error)
 {
+    struct wf_worker *worker = intake->worker;
     const struct wf_config *config = wf_worker_config(worker);
     struct door *opened = g_new0(struct door, 1);
+    opened->intake = intake;
     opened->worker = worker;
     opened->instance = (unsigned)wf_config_number(config, "instance");
     opened->instances = wf_config_instances(config, WF_INTAKE);
@@ -704,6 +654,7 @@ void door_close(struct door **door)
 {
     if (!*door)
         return;
+    g_queue_clear_full(&(*door)->waiting, g_free);
     portal_cards_fini(&(*door)->cards);
     wf_arena_fini(&(*door)->results);
     wf_arena_fini(&(*door)->arena);

@@ -13,6 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "door_texts.def"
+
 #define PORTAL_ACTOR "portal/"
 enum { HELD_CUT_EVERY = 8 };
 static const wf_time held_for = 30 * WF_DAY;
@@ -52,6 +54,9 @@ static void set_result(struct outcome_plan *outcomes, Endorse__V1__ResultKind ki
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
     result.kind = kind;
     result.judged_by = (char *)(judge ? judge : "");
+    if (kind == RESULT(PENDING) && wf_plan_is_dry(outcomes->plan) &&
+        portal_id(outcomes->meta->actor))
+        result.text = (char *)TEXT_NOT_JUDGED;
     wf_plan_result(outcomes->plan, outcomes->meta->actor, outcomes->meta->message_id, &result.base);
 }
 

@@ -15,7 +15,8 @@ struct portal_card {
     struct portal_type types[PORTAL_TYPES];
     struct portal_key keys[PORTAL_GOOD];
     struct portal_restore restored;
-    uint32_t unanswered; /* publishes, over all connections */
+    uint32_t unanswered; /* publishes and reads, over all connections */
+    uint32_t waiting;    /* requests for outcomes */
 };
 #define COUNT_OF_associations association_count
 

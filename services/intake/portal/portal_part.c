@@ -21,11 +21,15 @@ static int start(struct intake *intake, const struct wf_config *config, struct w
     const char *endpoint = wf_config_text(config, "door_endpoint");
     const char *secret = wf_config_secret(config, "door-secret-key");
     watch_portals(intake->worker);
-    if (!endpoint[0] || wf_config_number(config, "instance") != 0)
+    if (!endpoint[0])
         return 0;
+    if (wf_config_number(config, "instance") != 0) {
+        intake->portal->changed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        return 0;
+    }
     if (!secret)
         return wf_fail(error, WF_CONFIG, "the door needs door-secret-key in intake's secrets");
-    if (door_open(&intake->portal->door, intake->worker, endpoint, secret, error))
+    if (door_open(&intake->portal->door, intake, endpoint, secret, error))
         return -1;
     intake->holds_door = true;
     return 0;
@@ -33,7 +37,9 @@ static int start(struct intake *intake, const struct wf_config *config, struct w
 
 static void follow_change(struct intake *intake, const struct wf_address *portal, const void *job)
 {
-    (void)portal, (void)job;
+    door_news_add(intake, portal->id);
+    if (*(const enum portal_job *)job != PORTAL_JOB_CARD)
+        return;
     portal_cards_doubt(intake);
     if (intake->holds_door)
         door_cards_changed(intake->portal->door);
@@ -59,10 +65,12 @@ static void close_floor(struct intake *intake)
 {
     door_close(&intake->portal->door);
     portal_cards_fini(&intake->portal->served);
+    g_clear_pointer(&intake->portal->changed, g_hash_table_destroy);
 }
 
 static const struct intake_machine machines[] = {
-    {&portal_machine, .decode = portal_decode, .perform = follow_change},
+    {&portal_machine, .decode = portal_decode, .perform = follow_change,
+     .job_size = sizeof(enum portal_job)},
     {&request_key_machine, .decode = request_key_decode},
     {0},
 };
@@ -74,6 +82,7 @@ static const struct wf_handler handlers[] = {
 
 static const struct wf_question questions[] = {
     {WF_MESSAGE_PORTAL_LIST, NULL, NULL, portal_list},
+    {WF_MESSAGE_PORTAL_CHANGED, NULL, NULL, door_news_answer},
     {WF_MESSAGE_WEBHOOK_WANTED, &portal_machine, NULL, portal_webhook_answer},
     {0},
 };
@@ -84,6 +93,7 @@ const struct intake_part portal_part = {
     .questions = questions,
     .state_size = sizeof(struct portal_floor),
     .start = start,
+    .turns = {door_news_turn},
     .door_turns = {turn},
     .closes = {close_floor},
 };

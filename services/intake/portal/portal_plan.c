@@ -28,6 +28,11 @@ struct planning {
     const char *id;
 };
 
+static void add_job(struct planning *planning, enum portal_job job)
+{
+    wf_plan_perform(planning->plan, &job, sizeof job);
+}
+
 /* The doors, and the courier at each attempt, read this instead of the aggregate. */
 static void put_card(struct planning *planning)
 {
@@ -78,7 +83,7 @@ static void put_card(struct planning *planning)
     struct wf_index mark = {.op = WF_INDEX_COUNT_UP, .name = wf_bytes_of("portals:changed")};
     wf_plan_index(planning->plan, &put);
     wf_plan_index(planning->plan, &mark);
-    wf_plan_perform(planning->plan, planning->id, strlen(planning->id) + 1);
+    add_job(planning, PORTAL_JOB_CARD);
     wf_buffer_fini(&packed);
 }
 
@@ -129,6 +134,7 @@ static void log_outcome(struct planning *planning)
                              .value = wf_buffer_bytes(&packed),
                              .score = (int64_t)planning->after->outcomes};
     wf_plan_index(planning->plan, &index);
+    add_job(planning, PORTAL_JOB_OUTCOME);
     wf_buffer_fini(&packed);
 }
 

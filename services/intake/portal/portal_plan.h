@@ -16,6 +16,9 @@ intake_answer_f portal_list;
  * startup and after a portal changes. */
 int portal_watch(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
+/* What a commit has changed, of which the door and the cached cards must learn. */
+enum portal_job { PORTAL_JOB_CARD, PORTAL_JOB_OUTCOME };
+
 /* Answers WebhookWanted (portal_webhook.c). */
 intake_answer_f portal_webhook_answer;
 

@@ -752,11 +752,21 @@ static json_t *entry_in_words(void *showing, int32_t i)
     return entry ? json_string(SAID(say_item, entry)) : NULL;
 }
 
+/* A portal reads back every field that it sent. */
+static json_t *entry_for_portal(void *showing, int32_t i)
+{
+    json_t *entry = entry_view(showing, i);
+    json_auto_t *sent = entry ? as_sent_view(showing, i) : NULL;
+    (void)json_object_update_missing(entry, sent);
+    return entry;
+}
+
 static json_t *portfolio_view(SHOWING *at, enum read_part part)
 {
     if (part == READ_COMPETENCIES)
         return read_competencies(at);
     return read_entries(at, at->audience == TO_APPLICANT ? entry_in_words
+                            : at->audience == TO_PORTAL  ? entry_for_portal
                             : at->audience == TO_SELF    ? own_entry_view
                                                          : entry_view);
 }

@@ -7,6 +7,9 @@
 
 struct portal_floor {
     struct door *door; /* owned; NULL where another instance holds it */
+    GHashTable *
+        changed; /* portals of which the door's worker has yet to hear; NULL in that worker, or without a door */
+    bool had_store; /* in the last turn */
     struct portal_silence silence;
     struct portal_cards served; /* whom each portal serves; see person_sender.h */
     wf_time served_until;       /* monotonic: so long, portal_cards_now() trusts them */
