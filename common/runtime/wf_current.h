@@ -4,8 +4,8 @@
 
 #include "wf_domain.h"
 
-/* Fills the whole state, which stays zeroed if there is no such aggregate.  One that this instance has in memory takes
- * no round trip, and includes the decisions of this turn that are not stored yet. */
+/* `state` must be zeroed, or hold an earlier state of this machine.  It ends up zeroed if there is no such aggregate.  One that
+ * this instance has in memory takes no round trip, and includes the decisions of this turn that are not stored yet. */
 int wf_current_read(struct wf_worker *worker, const struct wf_machine *machine, const char *id,
                     void *state, struct wf_error *error) WF_MUST_CHECK;
 /* Its fields, borrowed until the next step; NULL if this instance does not have it in memory. */

@@ -15,6 +15,7 @@
 #include "wf_error.h"
 #include "wf_messages.h"
 #include "wf_queue.h"
+#include "wf_sparse.h"
 #include "wf_step.h"
 #include "wf_store.h"
 
@@ -30,17 +31,15 @@ struct wf_machine {
     size_t event_size; /* begins with struct wf_event_meta */
     size_t effects_size;
     /* Zeroing large structs would be most of a step's work.  So the runtime leaves alone the last bytes of the event and
-     * of the effects, which their writers zero as far as they use them, and `after` if the step assigns it whole. */
+     * of the effects, which their writers zero as far as they use them. */
     size_t event_tail, effects_tail;
-    bool assigns_after;
+    const struct wf_sparse *layout; /* of a large state; NULL: it is cleared whole */
     /* true: an aggregate takes one message of one lane in its life (a mail); senders then keep no
      * sequence for it and always send 1. */
     bool one_shot;
     /* true: nobody is told its story or state, whoever asks (a half-scored exam); the service answers
      * its own questions about it. */
     bool discreet;
-    /* true: its handlers seal with the key "<kind>:<id>", so a batch reads those keys together. */
-    bool has_key;
 
     struct wf_verdict (*step)(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);
@@ -76,6 +75,15 @@ struct wf_machine {
      * what meets it, by which rule) and "notCounted".  Nothing is written where nothing is judged. */
     void (*judged)(const void *policy, const void *state, wf_time now, struct wf_buffer *json);
 };
+
+/* The memory must be zeroed, or hold an earlier state of this machine. */
+static inline void wf_machine_clear(const struct wf_machine *machine, void *memory)
+{
+    if (machine->layout)
+        wf_sparse_clear(machine->layout, memory);
+    else
+        memset(memory, 0, machine->state_size);
+}
 
 /* ---- what a message does ---- */
 struct wf_handler {
@@ -205,6 +213,10 @@ struct wf_domain {
     int (*seal_text)(void *service, const struct wf_event_meta *meta,
                      const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
                      struct wf_error *error);
+    /* Calls wf_store_foresee() for the keys with which this act, and those right after it for the same aggregate, may be
+     * sealed.  The payload is not validated yet.  NULL: each key is read when it is needed. */
+    void (*foresee_keys)(void *service, const struct wf_address *aggregate, const char *actor,
+                         enum wf_message message, struct wf_bytes payload);
     /* Appends a stored value as a reader may see it: sealed texts are opened, except those of
      * someone who was erased. NULL: values are shown as stored. */
     int (*show)(void *service, const struct wf_address *aggregate, enum wf_shown_as form,

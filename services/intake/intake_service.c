@@ -114,6 +114,7 @@ const struct wf_domain *intake_domain(void)
         .screen = portal_admit,
         .aside = lay_aside,
         .seal_text = erasure_seal_text,
+        .foresee_keys = erasure_foresee_keys,
         .show = erasure_show,
         .show_outcome = erasure_show_outcome,
         .discard = application_discard_essay,

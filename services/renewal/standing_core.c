@@ -255,6 +255,15 @@ static bool notes_refused_fee(struct standing_work *work, struct wf_verdict verd
     return true;
 }
 
+const struct wf_sparse standing_layout = {
+    sizeof(struct standing),
+    {WF_SPARSE_LIST(standing, payments, payment_count),
+     WF_SPARSE_LIST(standing, designations, designation_count),
+     WF_SPARSE_LIST(standing, replaced, replaced_count),
+     WF_SPARSE_LIST(standing, returned, returned_count),
+     WF_SPARSE_LIST(standing, activities, activity_count),
+     WF_SPARSE_LIST(standing, exceptions, exception_count)}};
+
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects)
 {

@@ -11,6 +11,7 @@
 #include "wf_policy.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
+#include "wf_sparse.h"
 #include "wf_step.h"
 
 enum {
@@ -554,6 +555,7 @@ struct standing {
     struct wf_removed removed_payments, removed_exceptions;
 };
 
+extern const struct wf_sparse standing_layout;
 #define COUNT_OF_designations designation_count
 #define COUNT_OF_replaced replaced_count
 #define COUNT_OF_returned returned_count

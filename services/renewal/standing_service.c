@@ -55,6 +55,7 @@ const struct wf_machine standing_machine = {
     .kind = "standing",
     .is_ruled = true,
     .state_size = sizeof(struct standing),
+    .layout = &standing_layout,
     .event_size = sizeof(struct standing_event),
     .effects_size = sizeof(struct standing_effects),
     .step = step,

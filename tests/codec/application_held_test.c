@@ -85,8 +85,10 @@ START_TEST(a_held_event_keeps_its_fields_and_its_type)
             continue;
         held++;
         store_and_load();
+        size_t size = sizeof script.state.held[0].is;
         const void *sent = &event.is, *kept = &script.state.held[0].is;
-        ck_assert_msg(memcmp(sent, kept, sizeof event.is) == 0,
+        ck_assert_msg(memcmp(sent, kept, size) == 0 &&
+                          wf_is_zeros((const uint8_t *)sent + size, sizeof event.is - size),
                       "%s loses a field: see application_events.def and application_fields.def",
                       type);
         application_script_play(&script, "@2026-06-01; tick");

@@ -441,6 +441,39 @@ START_TEST(results_announce_themselves_and_come_in_order)
 }
 END_TEST
 
+static bool exists(const char *id)
+{
+    struct wf_load load = {.kind = "application", .id = id};
+    ck_assert_int_eq(wf_store_load(store, &load, 1, &error), 0);
+    bool has_fields = load.fields.count > 0;
+    wf_fields_fini(&load.fields);
+    return has_fields;
+}
+
+/* In loop 1 an overtaking read fails, which must not cost the queued commit its result. */
+START_LOOP_TEST(only_an_overtaking_read_passes_a_queued_commit, 0, 2)
+{
+    start(NULL);
+    struct whole whole;
+    make_whole(&whole, "A-1", 1);
+    struct wf_commit queued = whole.commit;
+    struct wf_secret_read read = {.partition = 1, .name = "list"};
+    redis_fixture_do(&fixture, NULL, NULL, &read.value,
+                     (const char *[]){"RPUSH", "{intake:1}:s:list", "x"}, 3);
+    ck_assert(wf_store_queue(store, &queued, 1));
+    store->overtakes = true;
+    ck_assert(!exists("A-1"));
+    if (_i)
+        ck_assert_int_eq(wf_store_secrets(store, &read, 1, &error), -1);
+    store->overtakes = false;
+    ck_assert(exists("A-1"));
+    ck_assert_int_eq(wf_store_collect(store, &queued, &error), 0);
+    ck_assert_int_eq(queued.result, WF_COMMIT_OK);
+    wf_buffer_fini(&read.value);
+    stop();
+}
+END_TEST
+
 /* Each piece alone would use another number of connections; versions tell whether one overtook. */
 START_TEST(commits_sent_in_many_pieces_keep_their_order)
 {

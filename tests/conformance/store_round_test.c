@@ -14,8 +14,10 @@ static void begin(int loop)
     open_store(loop);
     other = loop ? redis_fixture_store(&fixture, WF_INTAKE) : mem_store_join(store, WF_INTAKE);
     ck_assert_int_eq(wf_store_secret(other, 1, "old", text("O"), &value, &error), 0);
-    wf_store_begin_round(store);
-    ck_assert_int_eq(wf_store_foresee(store, reads, 4, &error), 0);
+    wf_store_begin_round(store, false);
+    for (size_t i = 0; i < 4; i++)
+        wf_store_foresee(store, reads[i].partition, reads[i].name);
+    ck_assert_int_eq(wf_store_secret(store, 1, "old", text(""), &value, &error), 0);
 }
 
 static void end(int loop)

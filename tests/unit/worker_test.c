@@ -452,11 +452,9 @@ END_TEST
 static int seal_with_key(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                          struct wf_buffer *kept, struct wf_error *error)
 {
-    const struct wf_secret_read key = {.name = meta->self.id};
     (void)service;
-    return wf_store_foresee(intake->store, &key, 1, error)
-               ? -1
-               : wf_store_accepted_secret(intake->store, 0, key.name, payload, kept, error);
+    wf_store_foresee(intake->store, 0, meta->self.id);
+    return wf_store_accepted_secret(intake->store, 0, meta->self.id, payload, kept, error);
 }
 
 static int refuse_keys(struct wf_store *store, const struct wf_secret_read *keys, size_t count,

@@ -116,21 +116,21 @@ static void write_head(const struct wf_about *about, char head[static HEAD_SIZE]
                    about->application);
 }
 
-/* Prefetches every secret and erasure mark that making a key will read. */
-static int foresee(struct wf_store *intake, const struct wf_about *about, struct wf_error *error)
+void wf_personal_foresee(struct wf_store *intake, const struct wf_about *about)
 {
-    enum { MOST = MARKS + SECRETS + 1 };
-    char names[MOST][NAME_SIZE];
-    struct wf_secret_read reads[MOST] = {{.partition = wf_partition(about->person)}};
-    size_t count = about->person[0] != '\0';
-    wf_people_key_name(names[0], about->person);
-    for (enum mark mark = 0; mark < MARKS; mark++)
-        count += find_mark(about, mark, names[count], &reads[count].partition);
-    for (enum secret secret = 0; secret < SECRETS; secret++)
-        count += find_secret(about, secret, names[count], &reads[count].partition);
-    for (size_t i = 0; i < count; i++)
-        reads[i].name = names[i];
-    return wf_store_foresee(intake, reads, count, error);
+    char name[NAME_SIZE];
+    unsigned partition = 0;
+    wf_people_key_name(name, about->person);
+    if (about->person[0])
+        wf_store_foresee(intake, wf_partition(about->person), name);
+    for (enum mark mark = 0; mark < MARKS; mark++) {
+        if (find_mark(about, mark, name, &partition))
+            wf_store_foresee(intake, partition, name);
+    }
+    for (enum secret secret = 0; secret < SECRETS; secret++) {
+        if (find_secret(about, secret, name, &partition))
+            wf_store_foresee(intake, partition, name);
+    }
 }
 
 /* Derives a text's key. If the text has no person, `key` must hold an installation key on entry. */
@@ -139,8 +139,9 @@ static int derive(struct wf_store *intake, const uint8_t *master_key, const stru
 {
     uint8_t own[KEY_SIZE];
     bool is_erased = false;
-    if (fresh &&
-        (foresee(intake, about, error) || wf_personal_is_erased(intake, about, &is_erased, error)))
+    if (fresh)
+        wf_personal_foresee(intake, about);
+    if (fresh && wf_personal_is_erased(intake, about, &is_erased, error))
         return -1;
     if (is_erased)
         return wf_fail(error, WF_NOT_FOUND, "no key is made after an erasure");

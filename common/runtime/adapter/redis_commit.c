@@ -419,8 +419,16 @@ static void read_pending_results(struct redis_store *redis)
 struct redis_store *redis_of(struct wf_store *store)
 {
     struct redis_store *redis = redis_bare(store);
-    read_pending_results(redis);
     redis_spread(redis, 1);
+    read_pending_results(redis);
+    return redis;
+}
+
+struct redis_store *redis_for_reads(struct wf_store *store, size_t count)
+{
+    struct redis_store *redis = store->overtakes ? redis_bare(store) : redis_of(store);
+    redis->first_link = store->overtakes ? 1 : 0;
+    redis->spread = (unsigned)MIN(count / REDIS_PER_LINK + 1, REDIS_LINKS - redis->first_link);
     return redis;
 }
 
@@ -433,8 +441,12 @@ bool redis_send(struct wf_store *store, struct wf_commit *commits, size_t count)
         return false;
     for (size_t done = 0; done < count;)
         done += put_call(redis, commits + done, count - done);
-    redis_send_all(redis);
     return true;
+}
+
+void redis_flush(struct wf_store *store)
+{
+    redis_link_send(&redis_bare(store)->links[0]);
 }
 
 /* Reads what has arrived on any link, without waiting. */
@@ -472,6 +484,7 @@ int redis_collect(struct wf_store *store, const struct wf_commit *until, struct 
 {
     struct redis_store *redis = redis_bare(store);
     size_t taken = 0;
+    redis_spread(redis, 1);
     int status = redis->sent_status ? take_sent(redis, 0, error) : 0;
     if (!status)
         status = take_arrived(redis, &taken, error);
@@ -503,6 +516,7 @@ int redis_commit(struct wf_store *store, struct wf_commit *commits, size_t count
     struct redis_store *redis = redis_bare(store);
     size_t done = 0;
     int status = 0;
+    redis_spread(redis, 1);
     do {
         while (done < count && redis->sent_count < REDIS_SENT_MAX &&
                redis->links[0].out.length < BATCH_BYTES)

@@ -26,7 +26,7 @@ struct redis_store {
     struct wf_store base;
     struct redis_link links[REDIS_LINKS];
     int ready;                              /* an epoll descriptor, readable when any link is */
-    unsigned spread;                        /* how many links this batch of reads uses */
+    unsigned first_link, spread;            /* the links that this batch of reads uses */
     struct wf_buffer call;                  /* the words of the call that is being laid out */
     struct redis_call sent[REDIS_SENT_MAX]; /* in flight, in order */
     size_t sent_count;
@@ -36,15 +36,16 @@ struct redis_store {
 
 static inline struct redis_link *redis_link_of(struct redis_store *redis, unsigned partition)
 {
-    return &redis->links[partition % redis->spread];
+    return &redis->links[redis->first_link + partition % redis->spread];
 }
 /* Chooses how many links a batch of reads uses. Call it before the batch's first command. */
 static inline void redis_spread(struct redis_store *redis, size_t commands)
 {
     size_t wanted = commands / REDIS_PER_LINK + 1;
+    redis->first_link = 0;
     redis->spread = wanted < REDIS_LINKS ? (unsigned)wanted : REDIS_LINKS;
 }
-/* Flushes every link before the first reply is awaited. */
+/* Flushes the links of this batch before the first reply is awaited. */
 void redis_send_all(struct redis_store *redis);
 /* Returns the partition's next reply if it has this `type` (or is nil, where allowed); the caller frees
  * it.  Otherwise returns NULL with the error and leaves no reply pending: they are discarded, or all
@@ -59,6 +60,9 @@ static inline struct redis_store *redis_bare(struct wf_store *store)
 }
 /* Every call except a commit starts with this, because pending commit results arrive before its replies. */
 struct redis_store *redis_of(struct wf_store *store);
+
+/* The same for a batch of reads that honors wf_store.overtakes, by leaving the commits' link alone. */
+struct redis_store *redis_for_reads(struct wf_store *store, size_t count);
 
 /* The beginning of a key, "{intake:12}:a:"; what follows is written by redis_put_pair. */
 struct redis_prefix {
@@ -84,6 +88,7 @@ int redis_commit(struct wf_store *store, struct wf_commit *commits, size_t count
                  struct wf_error *error);
 bool redis_send(struct wf_store *store, struct wf_commit *commits, size_t count);
 int redis_collect(struct wf_store *store, const struct wf_commit *until, struct wf_error *error);
+void redis_flush(struct wf_store *store);
 size_t redis_under_way(const struct wf_store *store);
 int redis_trim(struct wf_store *store, const struct wf_trim *trims, struct wf_error *error);
 
@@ -119,6 +124,8 @@ int redis_secret(struct wf_store *store, unsigned partition, const char *name,
                  struct wf_error *error);
 int redis_value(struct wf_store *store, unsigned partition, const char *prefix, const char *name,
                 struct wf_buffer *value, struct wf_error *error);
+int redis_values(struct wf_store *store, const char *prefix, struct wf_secret_read *reads,
+                 size_t count, struct wf_error *error);
 int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
                   struct wf_error *error);
 int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys, size_t count,

@@ -103,7 +103,7 @@ static int check_format(struct redis_link *link, struct wf_error *error)
 
 void redis_send_all(struct redis_store *redis)
 {
-    for (size_t i = 0; i < REDIS_LINKS; i++)
+    for (size_t i = redis->first_link; i < REDIS_LINKS; i++)
         redis_link_send(&redis->links[i]);
 }
 
@@ -121,8 +121,11 @@ static bool is_whole(const struct redis_store *redis)
     return true;
 }
 
+/* After an overtaking read has failed, the commits' link still owes their results, which must not be discarded unread. */
 void redis_settle(struct redis_store *redis)
 {
+    if (redis->first_link > 0)
+        (void)redis_of(&redis->base);
     for (size_t i = 0; i < REDIS_LINKS; i++)
         redis_link_skip(&redis->links[i]);
     if (!is_whole(redis))
@@ -199,6 +202,7 @@ static const struct wf_store_ops redis_ops = {
     .load = redis_load,
     .commit = redis_commit,
     .send = redis_send,
+    .flush = redis_flush,
     .collect = redis_collect,
     .under_way = redis_under_way,
     .trim = redis_trim,
@@ -215,6 +219,7 @@ static const struct wf_store_ops redis_ops = {
     .counts = redis_counts,
     .secret = redis_secret,
     .value = redis_value,
+    .values = redis_values,
     .secrets = redis_secrets,
     .add_secrets = redis_add_secrets,
     .forget = redis_forget,

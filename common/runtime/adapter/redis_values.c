@@ -78,11 +78,10 @@ static int take_secret(struct redis_store *redis, struct wf_secret_read *read,
     return 0;
 }
 
-int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
-                  struct wf_error *error)
+int redis_values(struct wf_store *store, const char *prefix, struct wf_secret_read *reads,
+                 size_t count, struct wf_error *error)
 {
-    struct redis_store *redis = redis_of(store);
-    redis_spread(redis, count);
+    struct redis_store *redis = redis_for_reads(store, count);
     for (size_t done = 0; done < count;) {
         size_t end = count - done < SECRETS_BATCH ? count : done + SECRETS_BATCH;
         for (size_t i = done; i < end; i++) {
@@ -90,7 +89,7 @@ int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t c
             wf_buffer_clear(&reads[i].value);
             redis_put_head(link, 2);
             redis_put_text(link, "GET");
-            redis_put_key(redis, reads[i].partition, "s:", reads[i].name);
+            redis_put_key(redis, reads[i].partition, prefix, reads[i].name);
         }
         redis_send_all(redis);
         for (; done < end; done++) {
@@ -99,6 +98,12 @@ int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t c
         }
     }
     return 0;
+}
+
+int redis_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
+                  struct wf_error *error)
+{
+    return redis_values(store, "s:", reads, count, error);
 }
 
 int redis_add_secrets(struct wf_store *store, const struct wf_secret_read *keys, size_t count,

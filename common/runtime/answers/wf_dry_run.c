@@ -39,7 +39,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_erro
 {
     const struct wf_machine *machine = work->machine;
     const char *broken = "";
-    memset(worker->after, 0, machine->state_size);
+    wf_worker_clear_after(worker, machine);
     memset(worker->effects, 0, machine->effects_size);
     struct wf_verdict verdict =
         machine->step(worker->domain->policy(worker->service), worker->before, worker->event,

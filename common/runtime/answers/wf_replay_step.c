@@ -36,7 +36,7 @@ static bool restore(struct wf_worker *worker, const struct wf_address *self,
 static int read_state(struct wf_worker *worker, const struct wf_machine *machine,
                       const struct wf_replayed *state, struct wf_error *error)
 {
-    memset(worker->before, 0, machine->state_size);
+    wf_worker_clear_before(worker, machine);
     return state->fields.count ? machine->read(&state->fields, worker->before, error) : 0;
 }
 
@@ -76,7 +76,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, wf_time now,
 {
     const struct wf_machine *machine = work->machine;
     const char *broken = "";
-    memset(worker->after, 0, machine->state_size);
+    wf_worker_clear_after(worker, machine);
     memset(worker->effects, 0, machine->effects_size);
     struct wf_verdict verdict =
         machine->step(worker->domain->policy(worker->service), worker->before, worker->event, now,

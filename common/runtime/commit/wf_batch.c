@@ -47,9 +47,15 @@ static int load_missing(struct wf_worker *worker, struct wf_error *error)
         work->entity->is_awaited = true;
         missing[count++] = work->entity;
     }
-    for (size_t i = 0; i < count; i++)
+    worker->has_loaded = count > 0;
+    worker->store->overtakes = worker->has_queued;
+    for (size_t i = 0; i < count; i++) {
         missing[i]->is_awaited = false;
-    return count ? load(worker, missing, count, error) : 0;
+        worker->store->overtakes &= !missing[i]->was_loaded;
+    }
+    int status = count ? load(worker, missing, count, error) : 0;
+    worker->store->overtakes = false;
+    return status;
 }
 
 /* Ends the batch after the store was lost. The result of an unanswered commit is unknown, so every
@@ -88,23 +94,20 @@ static void step_open(struct wf_worker *worker)
     }
 }
 
-static int foresee_keys(struct wf_worker *worker, struct wf_error *error)
+/* Names the keys that the batch's acts may seal with, so that one round trip reads them all. */
+static void foresee_keys(struct wf_worker *worker)
 {
-    struct wf_secret_read *reads =
-        wf_pool_take(&worker->pool, (worker->work_count + 1) * sizeof *reads);
     const struct wf_entity *last = NULL;
-    size_t count = 0;
-    for (size_t i = 0; i < worker->work_count; i++) {
+    for (size_t i = 0;
+         worker->domain->foresee_keys && worker->work_count > 1 && i < worker->work_count; i++) {
         const struct wf_work *work = &worker->works[i];
         if (work->end != WF_END_OPEN || work->source != WF_WORK_ACT || !work->handler ||
-            !work->handler->seal || !work->handler->machine->has_key || work->entity == last)
+            work->is_kept || work->entity == last)
             continue;
         last = work->entity;
-        reads[count++] = (struct wf_secret_read){
-            .partition = last->partition,
-            .name = wf_pool_format(&worker->pool, "%s:%s", last->kind, last->id)};
+        worker->domain->foresee_keys(worker->service, &work->self, work->actor,
+                                     work->handler->message, work->payload);
     }
-    return count > 1 ? wf_store_foresee(worker->store, reads, count, error) : 0;
 }
 
 /* Decides the batch, within a store round (wf_store_round.h) if this is the service's only
@@ -112,11 +115,16 @@ static int foresee_keys(struct wf_worker *worker, struct wf_error *error)
 static int step_in_round(struct wf_worker *worker, struct wf_error *error)
 {
     if (worker->instances > 1) {
+        wf_flight_flush(worker);
         step_open(worker);
         return 0;
     }
-    wf_store_begin_round(worker->store);
-    int status = foresee_keys(worker, error);
+    wf_store_begin_round(worker->store, worker->monotonic < worker->room_until);
+    foresee_keys(worker);
+    worker->store->overtakes = true; /* no commit writes a key */
+    int status = worker->has_queued ? wf_store_read_foreseen(worker->store, error) : 0;
+    worker->store->overtakes = false;
+    wf_flight_flush(worker);
     if (!status)
         step_open(worker);
     return wf_store_end_round(worker->store, error) ? -1 : status;
@@ -265,6 +273,18 @@ static bool is_sendable(const struct wf_worker *worker)
     return open == worker->commit_count;
 }
 
+/* A large batch that had to read is probably followed by another.  Redis would answer that one's reads only after these
+ * commits, and the two programs would take turns.  So the commits stay queued until those reads are done, and Redis then
+ * writes while the next batch is decided. */
+enum { QUEUED_MIN = 32 };
+
+void wf_flight_flush(struct wf_worker *worker)
+{
+    if (worker->has_queued)
+        wf_store_flush(worker->store);
+    worker->has_queued = false;
+}
+
 /* Sends the batch's commits without waiting for their results. False if that is not possible, and
  * the caller must commit synchronously. */
 static bool send_batch_ahead(struct wf_worker *worker)
@@ -272,8 +292,11 @@ static bool send_batch_ahead(struct wf_worker *worker)
     /* Questions and retries must see this turn's commits, and a draining worker must finish them. */
     if (worker->flight_count == WF_FLIGHTS || worker->ask_count || worker->is_draining ||
         worker->works[0].is_from_parked || !is_sendable(worker) ||
-        !wf_store_send(worker->store, worker->commits, worker->commit_count))
+        !wf_store_queue(worker->store, worker->commits, worker->commit_count))
         return false;
+    worker->has_queued = true;
+    if (!worker->has_loaded || worker->commit_count < QUEUED_MIN)
+        wf_flight_flush(worker);
     struct wf_flight *flight = flight_at(worker, worker->flight_count++);
     flight->since = worker->monotonic;
     exchange(worker, flight);
@@ -345,6 +368,7 @@ int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait, struct wf
 
 void wf_flight_lose(struct wf_worker *worker)
 {
+    worker->has_queued = false;
     for (; worker->flight_count; worker->flight_count--) {
         struct wf_flight *flight = flight_at(worker, 0);
         exchange(worker, flight);
@@ -380,6 +404,8 @@ wf_time wf_flight_wake(const struct wf_worker *worker)
 {
     if (!worker->flight_count)
         return WF_NEVER;
+    if (worker->has_queued)
+        return 0;
     bool is_announced = wf_store_fd(worker->store) >= 0 && wf_store_under_way(worker->store) > 0;
     return is_announced ? worker->flights[worker->flight_first].since + overdue : 0;
 }

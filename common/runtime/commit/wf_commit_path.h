@@ -113,6 +113,8 @@ int wf_flight_land(struct wf_worker *worker, enum wf_flight_wait wait,
 /* At the start of a turn, settles batches in flight. It waits for them only if the turn needs
  * that. */
 int wf_flight_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+/* Sends the batch that was queued, if there is one. */
+void wf_flight_flush(struct wf_worker *worker);
 /* Ends all batches in flight with BUSY, because the store stopped answering. */
 void wf_flight_lose(struct wf_worker *worker);
 wf_time wf_flight_wake(const struct wf_worker *worker);

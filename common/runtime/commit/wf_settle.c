@@ -9,7 +9,7 @@
 
 /* ---- results ---- */
 
-enum { TICK_REPEATS_MAX = 100 };
+enum { TICK_REPEATS_MAX = 100, ROOM_BELIEVED_MS = 100 };
 
 static void settle_timer(struct wf_worker *worker, const struct wf_work *work)
 {
@@ -97,8 +97,10 @@ static void written(struct wf_worker *worker, struct wf_work *work)
     work->is_written = true;
     worker->progress_at = worker->monotonic;
     wf_count(&worker->metrics, WF_METRIC_COMMITS);
-    if (commit->must_fit)
-        worker->full_until = 0; /* there is room again */
+    if (commit->must_fit) {
+        worker->full_until = 0;
+        worker->room_until = worker->monotonic + ROOM_BELIEVED_MS;
+    }
     worker->parked_count += commit->park.length > 0;
     worker->parked_count -= commit->unpark && worker->parked_count > 0;
     bool had_letter = work->dead_since || work->operator_act == WF_OPERATOR_DISCARDS;
@@ -150,6 +152,7 @@ static void full(struct wf_worker *worker, struct wf_work *work)
     if (worker->full_until <= worker->monotonic)
         wf_log(WF_LOG_STORE_FULL, "retry_after_ms=%d", WF_FULL_MS);
     worker->full_until = worker->monotonic + WF_SECOND;
+    worker->room_until = 0;
     wf_work_busy(worker, work, WF_FULL_MS);
 }
 

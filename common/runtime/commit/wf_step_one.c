@@ -14,7 +14,7 @@
 int wf_step_read(struct wf_worker *worker, const struct wf_machine *machine,
                  const struct wf_entity *entity, struct wf_error *error)
 {
-    memset(worker->before, 0, machine->state_size);
+    wf_worker_clear_before(worker, machine);
     if (!entity->fields.count)
         return 0;
     return machine->read(&entity->fields, worker->before, error);
@@ -233,8 +233,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_byte
                   const uint8_t entropy[32], struct wf_error *error)
 {
     const struct wf_machine *machine = work->machine;
-    if (!machine->assigns_after)
-        memset(worker->after, 0, machine->state_size);
+    wf_worker_clear_after(worker, machine);
     memset(worker->effects, 0, machine->effects_size - machine->effects_tail);
     struct wf_verdict verdict =
         machine->step(worker->domain->policy(worker->service), worker->before, worker->event,

@@ -256,6 +256,8 @@ static int land(struct wf_worker *worker, struct wf_error *error)
 static int work_with_store(struct wf_worker *worker, struct wf_error *error)
 {
     worker->batches += worker->work_count > 0;
+    if (!worker->work_count)
+        wf_flight_flush(worker);
     if (wf_rules_turn(worker, error) || (worker->work_count && wf_batch_run(worker, error)))
         return -1;
     if (worker->ask_count && wf_flight_land(worker, WF_FLIGHT_ALL, error))

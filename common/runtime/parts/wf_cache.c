@@ -128,7 +128,7 @@ int wf_entity_fill(struct wf_entity *entity, const struct wf_fields *stored, str
                            entity->id);
     }
     wf_fields_sort(&entity->fields);
-    entity->is_loaded = true;
+    entity->is_loaded = entity->was_loaded = true;
     return 0;
 }
 

@@ -21,6 +21,7 @@ struct wf_entity {
     char id[WF_ID_MAX + 1];
     unsigned partition;
     bool is_loaded;
+    bool was_loaded; /* since it entered the cache, so it may have commits in flight */
     bool is_awaited; /* while the loads of a round are collected */
     /* Its version times 2^20, plus 20 bits of its chain hash.  With several commits in flight, a later one
      * then fits only behind the decision it was based on.  0: does not exist. */

@@ -144,7 +144,7 @@ static void ready_commits(struct wf_commit *commits, size_t count)
     }
 }
 
-bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t count)
+bool wf_store_queue(struct wf_store *store, struct wf_commit *commits, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         if (is_too_large(&commits[i]))
@@ -153,6 +153,19 @@ bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t cou
         return false;
     ready_commits(commits, count);
     return store->ops->send(store, commits, count);
+}
+
+void wf_store_flush(struct wf_store *store)
+{
+    if (store->ops->flush)
+        store->ops->flush(store);
+}
+
+bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t count)
+{
+    bool is_queued = wf_store_queue(store, commits, count);
+    wf_store_flush(store);
+    return is_queued;
 }
 
 int wf_store_collect(struct wf_store *store, const struct wf_commit *until, struct wf_error *error)
@@ -337,6 +350,19 @@ int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_
                      struct wf_error *error)
 {
     return store->ops->secrets(store, reads, count, error);
+}
+
+int wf_store_values(struct wf_store *store, struct wf_secret_read *reads, size_t count,
+                    struct wf_error *error)
+{
+    if (store->ops->values)
+        return store->ops->values(store, "x:v:", reads, count, error);
+    for (size_t i = 0; i < count; i++) {
+        if (wf_store_value(store, reads[i].partition, WF_VALUE_INDEX, reads[i].name,
+                           &reads[i].value, error))
+            return -1;
+    }
+    return 0;
 }
 
 int wf_store_forget(struct wf_store *store, unsigned partition, const char *name,

@@ -171,6 +171,10 @@ bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t cou
  * NULL.  On -1, commits without a result stay WF_COMMIT_UNKNOWN. */
 int wf_store_collect(struct wf_store *store, const struct wf_commit *until,
                      struct wf_error *error) WF_MUST_CHECK;
+/* Like wf_store_send(), but the commits only leave with wf_store_flush() or with the next call that must follow them.  Until
+ * then the store is free, so a read with `overtakes` is answered at once. */
+bool wf_store_queue(struct wf_store *store, struct wf_commit *commits, size_t count) WF_MUST_CHECK;
+void wf_store_flush(struct wf_store *store);
 /* The number of commits in flight. */
 size_t wf_store_under_way(const struct wf_store *store);
 
@@ -271,6 +275,9 @@ struct wf_secret_read {
 };
 int wf_store_secrets(struct wf_store *store, struct wf_secret_read *reads, size_t count,
                      struct wf_error *error) WF_MUST_CHECK;
+/* The same for the values of VALUE_PUT indexes. */
+int wf_store_values(struct wf_store *store, struct wf_secret_read *reads, size_t count,
+                    struct wf_error *error) WF_MUST_CHECK;
 int wf_store_forget(struct wf_store *store, unsigned partition, const char *name,
                     struct wf_error *error) WF_MUST_CHECK;
 /* Destroys many keys with one write to the disk. */
@@ -330,8 +337,9 @@ void wf_store_destroy(struct wf_store **store);
 struct wf_store_ops {
     int (*load)(struct wf_store *, struct wf_load *, size_t, struct wf_error *);
     int (*commit)(struct wf_store *, struct wf_commit *, size_t, struct wf_error *);
-    /* These three are NULL in a store that only commits synchronously. */
-    bool (*send)(struct wf_store *, struct wf_commit *, size_t);
+    /* These four are NULL in a store that only commits synchronously. */
+    bool (*send)(struct wf_store *, struct wf_commit *, size_t); /* it may wait for `flush` */
+    void (*flush)(struct wf_store *); /* also NULL if `send` never waits */
     int (*collect)(struct wf_store *, const struct wf_commit *, struct wf_error *);
     size_t (*under_way)(const struct wf_store *);
     int (*trim)(struct wf_store *, const struct wf_trim *, struct wf_error *);
@@ -349,7 +357,9 @@ struct wf_store_ops {
                 struct wf_error *);
     int (*zset)(struct wf_store *, unsigned, const char *, int64_t, size_t, wf_store_zset_f *,
                 void *, struct wf_error *);
-    /* These two are NULL where a round trip costs nothing. */
+    /* These three are NULL where a round trip costs nothing. */
+    int (*values)(struct wf_store *, const char *prefix, struct wf_secret_read *, size_t,
+                  struct wf_error *);
     int (*hashes)(struct wf_store *, const bool *, const char *, wf_store_hash_f *, void *,
                   struct wf_error *);
     int (*zsets)(struct wf_store *, const bool *, const char *, int64_t, size_t, wf_store_zset_f *,
@@ -382,7 +392,9 @@ struct wf_store_ops {
 struct wf_store {
     const struct wf_store_ops *ops;
     enum wf_service service;
-    bool is_dry;          /* during a dry run: a fresh key is given back without being stored */
+    bool is_dry; /* during a dry run: a fresh key is given back without being stored */
+    /* The loads and keys that are read now are changed by no commit in flight, so they need not follow those. */
+    bool overtakes;
     unsigned walks;       /* begun and not ended */
     bool has_unconfirmed; /* a read in this walk still awaits the replicas' confirmation */
     /* Whoever loads a damaged aggregate tells the store's worker through this.  NULL without a worker. */

@@ -7,10 +7,11 @@
 struct round {
     struct wf_store_ops ops; /* first, so that the store's pointer to them leads here */
     const struct wf_store_ops *adapter;
-    GHashTable *keys;  /* a set of struct wf_secret_read; an empty value means that there is none */
-    GArray *unwritten; /* struct wf_secret_read, whose memory belongs to `keys` */
-    GHashTable *marks; /* name -> a count for each partition */
-    bool has_room;     /* the store was not full when a new key was last written */
+    GHashTable *keys; /* a set of struct wf_secret_read; an empty value means that there is none */
+    GHashTable *foreseen; /* the same, of keys that have yet to be read */
+    GArray *unwritten;    /* struct wf_secret_read, whose memory belongs to `keys` */
+    GHashTable *marks;    /* name -> a count for each partition */
+    bool has_room;        /* the store was not full when a new key was last written */
     bool has_failed;
     struct wf_error failure;
 };
@@ -57,26 +58,45 @@ static void copy_value(const struct wf_buffer *from, struct wf_buffer *to)
         wf_buffer_append(to, from->data, from->length);
 }
 
-static int read_unknown(struct wf_store *store, const struct wf_secret_read *reads, size_t count,
-                        struct wf_error *error)
+static void foresee(struct round *round, unsigned partition, const char *name)
+{
+    struct wf_secret_read read = {.partition = partition, .name = name};
+    if (g_hash_table_contains(round->keys, &read) || g_hash_table_contains(round->foreseen, &read))
+        return;
+    read.name = g_strdup(name);
+    (void)g_hash_table_add(round->foreseen, g_memdup2(&read, sizeof read));
+}
+
+int wf_store_read_foreseen(struct wf_store *store, struct wf_error *error)
 {
     struct round *round = round_of(store);
-    struct wf_secret_read *unknown = g_new(struct wf_secret_read, count);
-    size_t wanted = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (!g_hash_table_contains(round->keys, &reads[i]))
-            unknown[wanted++] =
-                (struct wf_secret_read){.partition = reads[i].partition, .name = reads[i].name};
-    }
+    guint wanted = 0;
+    g_autofree void **foreseen = g_hash_table_get_keys_as_array(round->foreseen, &wanted);
+    g_autofree struct wf_secret_read *unknown = g_new(struct wf_secret_read, wanted);
+    for (guint i = 0; i < wanted; i++)
+        unknown[i] = *(const struct wf_secret_read *)foreseen[i];
     int status = wanted ? round->adapter->secrets(store, unknown, wanted, error) : 0;
-    for (size_t i = 0; i < wanted; i++) {
+    for (guint i = 0; i < wanted; i++) {
         if (status)
             wf_buffer_fini(&unknown[i].value);
         else
             remember(round, unknown[i]);
     }
-    g_free(unknown);
+    g_hash_table_remove_all(round->foreseen);
     return status;
+}
+
+/* If any of these keys is not cached, reads it together with all that were foreseen. */
+static int read_unknown(struct wf_store *store, const struct wf_secret_read *reads, size_t count,
+                        struct wf_error *error)
+{
+    struct round *round = round_of(store);
+    bool is_needed = false;
+    for (size_t i = 0; i < count; i++) {
+        is_needed |= !g_hash_table_contains(round->keys, &reads[i]);
+        foresee(round, reads[i].partition, reads[i].name);
+    }
+    return is_needed ? wf_store_read_foreseen(store, error) : 0;
 }
 
 /* Writes the keys that were made in this round. A failure is remembered until the round ends,
@@ -107,7 +127,7 @@ static int round_secrets(struct wf_store *store, struct wf_secret_read *reads, s
 }
 
 /* Gets or creates a key. A new key is written later, with the others, only if the cache shows that
- * its name is unused. The first key with `must_fit` is written at once, so that a full store
+ * its name is unused. Unless the store is known to have room, the first key with `must_fit` is written at once, so that a full store
  * refuses that one event, and not the whole batch. */
 static int round_secret(struct wf_store *store, unsigned partition, const char *name,
                         struct wf_bytes fresh, bool must_fit, struct wf_buffer *value,
@@ -115,6 +135,8 @@ static int round_secret(struct wf_store *store, unsigned partition, const char *
 {
     struct round *round = round_of(store);
     struct wf_secret_read wanted = {.partition = partition, .name = name};
+    if (g_hash_table_contains(round->foreseen, &wanted) && read_unknown(store, &wanted, 1, error))
+        return -1;
     struct wf_secret_read *key = g_hash_table_lookup(round->keys, &wanted);
     if (key && !key->value.length && fresh.length && (round->has_room || !must_fit)) {
         wf_buffer_append(&key->value, fresh.data, fresh.length);
@@ -168,7 +190,7 @@ static bool is_in_round(const struct wf_store *store)
     return store->ops->secret == round_secret;
 }
 
-void wf_store_begin_round(struct wf_store *store)
+void wf_store_begin_round(struct wf_store *store, bool has_room)
 {
     WF_ASSERT(!is_in_round(store));
     struct round *round = g_new(struct round, 1);
@@ -176,6 +198,8 @@ void wf_store_begin_round(struct wf_store *store)
         (struct round){.ops = *store->ops,
                        .adapter = store->ops,
                        .keys = g_hash_table_new_full(hash_key, is_same_key, free_key, NULL),
+                       .foreseen = g_hash_table_new_full(hash_key, is_same_key, free_key, NULL),
+                       .has_room = has_room,
                        .unwritten = g_array_new(FALSE, FALSE, sizeof(struct wf_secret_read)),
                        .marks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free)};
     round->ops.secret = round_secret;
@@ -185,10 +209,10 @@ void wf_store_begin_round(struct wf_store *store)
     store->ops = &round->ops;
 }
 
-int wf_store_foresee(struct wf_store *store, const struct wf_secret_read *reads, size_t count,
-                     struct wf_error *error)
+void wf_store_foresee(struct wf_store *store, unsigned partition, const char *name)
 {
-    return is_in_round(store) ? read_unknown(store, reads, count, error) : 0;
+    if (is_in_round(store))
+        foresee(round_of(store), partition, name);
 }
 
 int wf_store_end_round(struct wf_store *store, struct wf_error *error)
@@ -199,6 +223,7 @@ int wf_store_end_round(struct wf_store *store, struct wf_error *error)
     store->ops = round->adapter;
     g_array_unref(round->unwritten);
     g_hash_table_destroy(round->keys);
+    g_hash_table_destroy(round->foreseen);
     g_hash_table_destroy(round->marks);
     g_free(round);
     return status;

@@ -2,8 +2,6 @@
 
 #include "wf_worker_state.h"
 
-#include <string.h>
-
 uint64_t wf_current_mark(const struct wf_worker *worker)
 {
     const uint64_t *counts = worker->metrics.counts;
@@ -28,7 +26,7 @@ int wf_current_read(struct wf_worker *worker, const struct wf_machine *machine, 
     const struct wf_fields *fields = wf_current_fields(worker, machine->kind, id);
     int result = fields ? 0 : wf_store_load(worker->store, &load, 1, error);
     fields = fields ? fields : &load.fields;
-    memset(state, 0, machine->state_size);
+    wf_machine_clear(machine, state);
     if (result == 0 && fields->count > 0)
         result = machine->read(fields, state, error);
     wf_fields_fini(&load.fields);

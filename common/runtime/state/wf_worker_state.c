@@ -31,6 +31,20 @@ const char *wf_actor_portal(const char *actor)
     return actor && g_str_has_prefix(actor, "portal/") ? actor + strlen("portal/") : NULL;
 }
 
+void wf_worker_clear_before(struct wf_worker *worker, const struct wf_machine *machine)
+{
+    if (worker->before_machine)
+        wf_machine_clear(worker->before_machine, worker->before);
+    worker->before_machine = machine;
+}
+
+void wf_worker_clear_after(struct wf_worker *worker, const struct wf_machine *machine)
+{
+    if (worker->after_machine)
+        wf_machine_clear(worker->after_machine, worker->after);
+    worker->after_machine = machine;
+}
+
 void wf_worker_report(struct wf_worker *worker)
 {
     worker->next_beat = 0;

@@ -114,6 +114,7 @@ struct wf_worker {
     bool is_store_lost;
     wf_time next_bad_log;
     wf_time reconnect_at, reconnect_ms, lost_since, full_until, progress_at;
+    wf_time room_until;            /* so long, the store is believed to have room for new work */
     struct wf_error store_loading; /* what Redis last told of its progress (wf_loading.h) */
     wf_time store_loading_until;   /* how long that is believed */
     int watched_fd;
@@ -144,6 +145,8 @@ struct wf_worker {
     size_t commit_count;
     struct wf_flight flights[WF_FLIGHTS]; /* a ring: flight_count from flight_first on */
     size_t flight_first, flight_count;
+    bool has_queued; /* the newest batch in flight waits for wf_flight_flush() */
+    bool has_loaded; /* this batch needed the store before it could be decided */
     struct wf_ack *acks;
     size_t ack_count, ack_capacity;
     struct wf_ask_in *asks;
@@ -151,6 +154,8 @@ struct wf_worker {
     struct wf_fields scratch;
     struct wf_buffer kept, frame;
     void *before, *after, *event, *effects;
+    const struct wf_machine *before_machine,
+        *after_machine; /* whose state each held last, or NULL */
 
     /* slow work and figures */
     uint64_t parked_count, dead_count;
@@ -214,6 +219,10 @@ static inline bool wf_owns(const struct wf_worker *worker, unsigned partition)
 /* ---- wf_worker_state.c ---- */
 /* The portal's id if the actor is one, else NULL. */
 const char *wf_actor_portal(const char *actor);
+
+/* Zero worker->before and worker->after, for a state of this machine. */
+void wf_worker_clear_before(struct wf_worker *worker, const struct wf_machine *machine);
+void wf_worker_clear_after(struct wf_worker *worker, const struct wf_machine *machine);
 
 /* ---- wf_work.c ---- */
 /* The portal whose event began this work, for the log; "" if none did. */

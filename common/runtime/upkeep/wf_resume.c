@@ -268,15 +268,17 @@ static bool lacks_timers(const struct wf_worker *worker, unsigned partition)
            worker->timers.partitions[partition].load_after <= worker->monotonic;
 }
 
-/* The trims of all partitions that have waited long enough share one write to the disk. */
+/* The trims of all partitions that have waited long enough share one write to the disk.  They wait longer while commits
+ * are in flight, since the loop would stand still until those are done. */
 static int trim_overdue(struct wf_worker *worker, struct wf_error *error)
 {
     struct wf_outbox *outbox = &worker->outbox;
+    wf_time wait = worker->flight_count ? 10 * trim_after : trim_after;
     for (;;) {
         struct wf_trim trims[WF_PARTITIONS] = {0};
         size_t count = 0;
         for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-            if (outbox->trims[p].since + trim_after <= worker->monotonic)
+            if (outbox->trims[p].since + wait <= worker->monotonic)
                 trims[p].entries = wf_outbox_trims(outbox, p, &trims[p].count);
             count += trims[p].count;
         }

@@ -50,8 +50,8 @@ void competency_lists_choose(const struct intake *intake, const struct applicati
         choose(intake, wish->association, (int)wish->category, (int)wish->age_line, lists);
         FOR_EACH (held, held, file) {
             if (held->kind == APPLICATION_EVENT_CATEGORY)
-                choose(intake, wish->association, held->is.category.category,
-                       held->is.category.age_line, lists);
+                choose(intake, wish->association, held->is.category_change.category,
+                       held->is.category_change.age_line, lists);
         }
     } else if (event->descriptor == &endorse__v1__application_category_changed__descriptor) {
         const Endorse__V1__ApplicationCategoryChanged *wish = (const void *)event;

@@ -1,5 +1,6 @@
 #include "person_sender_check.h"
 
+#include "admission_floor.h"
 #include "application_codec.h"
 #include "application_core.h"
 #include "application_same_reviewer.h"
@@ -179,8 +180,8 @@ static int check_transcript(struct checking *checking, struct wf_error *error)
     struct intake *intake = checking->intake;
     if (!sent->confirmed_in[0])
         return 0;
-    g_autofree struct application_state *file = g_malloc(sizeof *file);
-    g_autofree struct application_state *other = g_malloc(sizeof *other);
+    g_autofree struct application_state *file = g_malloc0(sizeof *file);
+    g_autofree struct application_state *other = g_malloc0(sizeof *other);
     if (person_check_record(intake, &application_machine, checking->meta->self.id, file, error) ||
         person_check_record(intake, &application_machine, sent->confirmed_in, other, error) ||
         person_directory_refresh(intake, error))
@@ -211,7 +212,7 @@ static int check_application(struct checking *checking, struct wf_error *error)
     const char *id = member ? wf_named_text(checking->message, member) : "";
     if (member && member[0] && !id[0])
         return 0;
-    g_autofree struct application_state *file = g_malloc(sizeof *file);
+    struct application_state *file = &checking->intake->admission->application;
     if (person_check_record(checking->intake, &application_machine, meta->self.id, file, error))
         return -1;
     competency_lists_choose(checking->intake, file, checking->message, &checking->lists);
@@ -456,9 +457,10 @@ static void append_varint(struct wf_buffer *bytes, size_t number)
 /* The seal steps of the handlers themselves. */
 static intake_seal_f *own_seals[WF_MESSAGE_COUNT];
 
-static int seal_and_check(void *intake, const struct wf_event_meta *meta, struct wf_bytes payload,
+static int seal_and_check(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
                           struct wf_buffer *kept, struct wf_error *error)
 {
+    struct intake *intake = service;
     if (!own_seals[meta->message])
         wf_buffer_append(kept, payload.data, payload.length);
     else if (own_seals[meta->message](intake, meta, payload, kept, error))
@@ -471,7 +473,7 @@ static int seal_and_check(void *intake, const struct wf_event_meta *meta, struct
         .intake = intake,
         .meta = meta,
         .message = wf_unpack(wf_message_row(meta->message)->descriptor, payload, &arena),
-        .person = g_malloc(sizeof *checking.person),
+        .person = &intake->admission->person,
         .found = ENDORSE__V1__SENDER_CHECKED__INIT};
     WF_ASSERT(checking.message); /* the runtime has validated it */
     bool is_report = is_a_report((enum wf_message)meta->message);
@@ -486,7 +488,6 @@ static int seal_and_check(void *intake, const struct wf_event_meta *meta, struct
         append_varint(kept, size);
         wf_pack(&checking.found.base, kept);
     }
-    g_free(checking.person);
     wf_arena_clear(&arena);
     wf_arena_fini(&arena);
     return result;

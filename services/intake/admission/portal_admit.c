@@ -31,7 +31,7 @@ struct act {
 static int is_new_person(const struct act *act, const char *id, bool must_be_owned, bool *is,
                          struct wf_error *error)
 {
-    g_autofree struct person_state *person = g_new(struct person_state, 1);
+    g_autofree struct person_state *person = g_new0(struct person_state, 1);
     if (wf_current_read(act->worker, &person_machine, id, person, error))
         return -1;
     *is = person->state == PERSON_NONE ||
@@ -42,7 +42,7 @@ static int is_new_person(const struct act *act, const char *id, bool must_be_own
 static int is_new_application(const struct act *act, const char *id, bool *is,
                               struct wf_error *error)
 {
-    g_autofree struct application_state *application = g_new(struct application_state, 1);
+    g_autofree struct application_state *application = g_new0(struct application_state, 1);
     if (wf_current_read(act->worker, &application_machine, id, application, error))
         return -1;
     *is = !application->registration.person[0];
@@ -124,7 +124,7 @@ static int admit_vendor(const struct act *act, const struct wf_event_meta *meta,
         *act->reason = "exam-events-only";
         return wf_fail(error, WF_DENIED, "%s", TEXT_EXAM_EVENTS_ONLY);
     }
-    g_autofree struct application_state *application = g_new(struct application_state, 1);
+    g_autofree struct application_state *application = g_new0(struct application_state, 1);
     if (wf_current_read(act->worker, &application_machine, meta->self.id, application, error))
         return -1;
     for (int32_t i = 0; i < act->sender->vendor_count; i++) {

@@ -72,11 +72,11 @@ struct application_effect *application_push(struct application_work *work,
 }
 
 static void say_about(struct application_effect *effect, enum application_event_id kind,
-                      const union application_content *is)
+                      const struct application_entry *entry)
 {
     effect->about = kind;
     if (kind == APPLICATION_EVENT_ENTRY)
-        effect->entry = is->entry.kind;
+        effect->entry = entry->kind;
 }
 
 struct wf_verdict application_unchanged(struct application_work *work,
@@ -87,7 +87,7 @@ struct wf_verdict application_unchanged(struct application_work *work,
     struct application_effect *effect = application_push(work, APPLICATION_TELL);
     effect->outcome = INTAKE_OUTCOME_EVENT_UNCHANGED;
     effect->reason = reason;
-    say_about(effect, work->event->kind, &work->event->is);
+    say_about(effect, work->event->kind, &work->event->is.entry);
     if (application_by_staff(work) || work->event->is_by_vendor) {
         /* The outcome goes to the sender, not to the portal that owns the application. */
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
@@ -277,13 +277,13 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     held->at = work->now;
     held->happened = work->event->meta.happened;
     held->kind = work->event->kind;
-    held->is = work->event->is;
+    memcpy(&held->is, &work->event->is, sizeof held->is);
     memcpy(held->event, work->event->meta.message_id, sizeof held->event);
     memcpy(held->portal, work->event->meta.actor, sizeof held->portal);
     after->due = held_until(work, &after->held[0]);
     application_tell(work, INTAKE_OUTCOME_EVENT_HELD, 0);
     struct application_effect *effect = &work->effects->list[work->effects->count - 1];
-    say_about(effect, held->kind, &held->is);
+    say_about(effect, held->kind, &held->is.entry);
     effect->until = held_until(work, held);
     memcpy(effect->portal, held->portal, sizeof effect->portal);
     return wf_applied();
@@ -295,7 +295,7 @@ static void tell_refused(struct application_work *work, const struct application
     struct application_effect *effect = application_push(work, APPLICATION_TELL);
     effect->outcome = INTAKE_OUTCOME_EVENT_REFUSED;
     effect->reason = reason;
-    say_about(effect, held->kind, &held->is);
+    say_about(effect, held->kind, &held->is.entry);
     memcpy(effect->event, held->event, sizeof effect->event);
     memcpy(effect->portal, held->portal, sizeof effect->portal);
 }
@@ -324,7 +324,8 @@ static void apply_held(struct application_work *work)
 {
     const struct application_event *registration = work->event;
     FOR_EACH (held, held, work->before) {
-        struct application_event event = {.kind = held->kind, .is = held->is};
+        struct application_event event = {.kind = held->kind};
+        memcpy(&event.is, &held->is, sizeof held->is);
         event.meta = registration->meta;
         event.meta.happened = held->happened;
         memcpy(event.meta.message_id, held->event, sizeof event.meta.message_id);
@@ -427,7 +428,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
     enum application_reason_id reason = may_register(work, association, &edition, &on);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    memset(after, 0, sizeof *after);
+    wf_sparse_clear(&application_layout, after);
     application_forget_dates(after);
     after->takes_later_checks = true;
     after->registered_at = work->now;
@@ -702,6 +703,22 @@ static struct wf_verdict take_event(struct application_work *work)
     return wf_applied();
 }
 
+const struct wf_sparse application_layout = {
+    sizeof(struct application_state),
+    {WF_SPARSE_LIST(application_state, advice, advice_count),
+     WF_SPARSE_TEXT(application_state, ruling.words),
+     WF_SPARSE_TEXT(application_state, pending.ruling.words),
+     WF_SPARSE_TEXT(application_state, written_feedback.text),
+     WF_SPARSE_LIST(application_state, early, early_count),
+     WF_SPARSE_LIST(application_state, exceptions, exception_count),
+     WF_SPARSE_LIST(application_state, fees, fee_count),
+     WF_SPARSE_LIST(application_state, raters, rater_count),
+     WF_SPARSE_LIST(application_state, reviewers, reviewer_count),
+     WF_SPARSE_LIST(application_state, providers, provider_count),
+     WF_SPARSE_LIST(application_state, spans, span_count),
+     WF_SPARSE_LIST(application_state, entries, entry_count),
+     WF_SPARSE_LIST(application_state, held, held_count)}};
+
 struct wf_verdict application_step(const void *policy, const void *before, const void *event,
                                    wf_time now, void *after, void *effects)
 {
@@ -711,11 +728,13 @@ struct wf_verdict application_step(const void *policy, const void *before, const
                                     .now = now,
                                     .after = after,
                                     .effects = effects};
-    *work.after = *work.before;
+    wf_sparse_copy(&application_layout, after, before);
     struct wf_verdict verdict = take_event(&work);
     if (verdict.step != WF_APPLIED) {
-        memset(after, 0, sizeof *work.after);
-        memset(effects, 0, sizeof *work.effects);
+        wf_sparse_clear(&application_layout, after);
+        memset(work.effects->list, 0, (size_t)work.effects->count * sizeof work.effects->list[0]);
+        work.effects->count = 0;
+        work.effects->overflow = false;
     }
     return verdict;
 }

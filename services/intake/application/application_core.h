@@ -13,6 +13,7 @@
 #include "wf_payment.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
+#include "wf_sparse.h"
 #include "wf_step.h"
 
 enum {
@@ -546,13 +547,24 @@ struct application_event {
     struct application_list lists[APPLICATION_LISTS];
 };
 
+/* The contents of application_fields.def, which are all that can be held.  The others are up to twenty times as large. */
+union application_held_content {
+/* clang-format off */
+#define CONTENT(content) struct application_##content content;
+#define FIELD(content, held, listed, type, name)
+#define FIELD_TEXT(content, held, listed, most, name)
+#define FIELD_CODES(content, held, listed, name)
+#define CONTENT_END
+#include "application_fields.def"
+    /* clang-format on */
+};
 struct application_held {
     wf_time at;
     wf_time happened;
     char event[WF_ID_MAX + 1];
     char portal[WF_ID_MAX + 1]; /* the sender, as an actor */
     enum application_event_id kind;
-    union application_content is;
+    union application_held_content is;
 };
 
 /* The latest extension of a deadline. */
@@ -701,11 +713,10 @@ struct application_state {
     struct application_reviewer reviewers[APPLICATION_REVIEWERS];
     struct application_provider providers[APPLICATION_PROVIDERS];
     struct application_span spans[APPLICATION_SPANS];
-    union { /* only an unregistered one has held events, only a registered one entries */
-        struct application_entry entries[APPLICATION_ENTRIES];
-        struct application_held held[APPLICATION_HELD_EVENTS];
-    };
+    struct application_entry entries[APPLICATION_ENTRIES];
+    struct application_held held[APPLICATION_HELD_EVENTS]; /* only before the registration */
 };
+extern const struct wf_sparse application_layout;
 #define COUNT_OF_transcripts transcript_count
 #define COUNT_OF_reviewers reviewer_count
 #define COUNT_OF_raters rater_count

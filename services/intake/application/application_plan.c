@@ -271,7 +271,7 @@ static int recheck_paper_conflicts(const struct planning *planning,
     if (!has_new_reader || !after->registration.person[0] || after->removed_on ||
         !planning->intake->worker)
         return 0;
-    g_autofree struct person_state *person = g_malloc(sizeof *person);
+    g_autofree struct person_state *person = g_malloc0(sizeof *person);
     if (wf_current_read(planning->intake->worker, &person_machine, holder(after), person, error))
         return error->code == WF_BROKEN ? 0 : -1;
     message.person_id = (char *)holder(after);
@@ -556,7 +556,8 @@ const struct wf_machine application_machine = {
     .state_size = sizeof(struct application_state),
     .event_size = sizeof(struct application_event),
     .effects_size = sizeof(struct application_effects),
-    .assigns_after = true,
+    .effects_tail = sizeof(struct application_effects) - offsetof(struct application_effects, list),
+    .layout = &application_layout,
     .step = application_step,
     .next_deadline = application_next_deadline,
     .holds = application_holds,

@@ -1,5 +1,5 @@
-/* Carries out one part of a bulk act at a time.  Nothing here is stored: after a crash the part
- * starts over, and its steps get their earlier results through their idempotency keys. */
+/* Carries out the next few parts of a bulk act, and reports them in order.  Nothing here is stored: after a crash those parts
+ * start over, and their steps get their earlier results through their idempotency keys. */
 #include "bulk.h"
 
 #include "bulk_floor.h"
@@ -7,6 +7,7 @@
 #include "wf_bulk_key.h"
 #include "wf_results.h"
 #include "wf_say.h"
+#include "wf_work.h"
 
 #include <glib.h>
 
@@ -16,6 +17,8 @@
 #define WHEN(name) ENDORSE__V1__BULK_WHEN__BULK_##name
 
 enum {
+    PARTS_AT_ONCE =
+        4, /* so that intake, renewal, and Redis each have work while the others have theirs */
     REFRESH_EVERY = 8, /* parts */
     QUIET_MS = 5,      /* the usual gap between two questions of one page */
     YIELD_MOST_MS = 60,
@@ -38,8 +41,9 @@ struct task { /* an item on its way */
     char reason[WF_ID_MAX + 1], text[TEXT_MOST];
 };
 
-struct bulk_run {
-    struct bulk_run *next;
+struct bulk_run {          /* of one part */
+    struct bulk_run *next; /* the runs of one bulk act are in the order of their parts */
+    int32_t number;
     struct intake *intake;
     char id[WF_ID_MAX + 1];
     struct bulk bulk;
@@ -64,7 +68,7 @@ static void make_key(const struct task *task, char key[static WF_ID_MAX + 1])
     const struct bulk_head *head = &run->bulk.head;
     bool brings_rows = strcmp(head->kind, "undo") != 0 && strcmp(head->kind, "release") != 0;
     (void)g_snprintf(key, WF_ID_MAX + 1, WF_BULK_KEY "%.16s:%d.%d.%zu:%s", run->id,
-                     (int)run->bulk.parts_done, (int)(task - run->tasks), task->step,
+                     (int)run->number, (int)(task - run->tasks), task->step,
                      brings_rows ? head->import : "");
 }
 
@@ -153,6 +157,11 @@ static void on_reply(void *context, const struct wf_outcome *outcome)
     wf_arena_fini(&arena);
 }
 
+static const char *kind_of_step(const struct task *task)
+{
+    return wf_message_row(wf_message_find(task->item->steps[task->step]->type))->kind;
+}
+
 static void send_step(struct task *task)
 {
     const Endorse__V1__BulkStep *step = task->item->steps[task->step];
@@ -178,9 +187,44 @@ static void send_step(struct task *task)
                                    .context = task});
 }
 
+/* Reads in one round trip the results that have come for pending steps.  Whatever this does not settle, such as a result
+ * that a joined record holds, is left to look_for_result(). */
+static void take_stored_results(struct bulk_run *run, wf_time now)
+{
+    g_autofree struct wf_secret_read *reads = g_new0(struct wf_secret_read, run->count);
+    g_autofree struct task **pending = g_new(struct task *, run->count);
+    g_autofree char(*names)[WF_ACT_KEY] = g_malloc(run->count * sizeof *names);
+    size_t count = 0;
+    bool is_time = false;
+    for (struct task *task = run->tasks; task < run->tasks + run->count; task++) {
+        char key[WF_ID_MAX + 1];
+        if (task->phase != PENDING)
+            continue;
+        struct wf_address to = wf_address_make(WF_INTAKE, kind_of_step(task), task->item->id);
+        make_key(task, key);
+        wf_work_act_key(run->bulk.actor, &to, key, names[count]);
+        reads[count] = (struct wf_secret_read){wf_partition(to.id), names[count], {0}};
+        pending[count++] = task;
+        is_time |= task->due <= now;
+    }
+    bool has_read = is_time && !wf_store_values(wf_worker_store(run->intake->worker), reads, count,
+                                                &(struct wf_error){0});
+    for (size_t i = 0; i < count; i++) {
+        Endorse__V1__EventResult *result =
+            has_read && reads[i].value.length
+                ? endorse__v1__event_result__unpack(NULL, reads[i].value.length,
+                                                    reads[i].value.data)
+                : NULL;
+        if (result && result->kind != RESULT(PENDING))
+            take_result(pending[i], result);
+        endorse__v1__event_result__free_unpacked(result, NULL);
+        wf_buffer_fini(&reads[i].value);
+    }
+}
+
 static void look_for_result(struct task *task)
 {
-    const char *kind = wf_message_row(wf_message_find(task->item->steps[task->step]->type))->kind;
+    const char *kind = kind_of_step(task);
     Endorse__V1__EventRequest event = ENDORSE__V1__EVENT_REQUEST__INIT;
     Endorse__V1__Receipt receipt = ENDORSE__V1__RECEIPT__INIT;
     struct wf_error error = {0};
@@ -214,7 +258,7 @@ static void report(struct bulk_run *run)
         g_new(Endorse__V1__BulkResult *, run->count);
     for (size_t i = 0; i < run->count; i++)
         results[i] = &run->tasks[i].result;
-    progress.number = (uint32_t)run->bulk.parts_done;
+    progress.number = (uint32_t)run->number;
     progress.n_results = run->count;
     submit(run->intake, run->id, WF_MESSAGE_BULK_PROGRESS, &progress.base);
     run->is_reported = true;
@@ -223,10 +267,16 @@ static void report(struct bulk_run *run)
 /* Items for one record keep their order, so each waits for the one before it. */
 static bool is_behind_another(const struct bulk_run *run, size_t place)
 {
-    for (size_t i = 0; i < place; i++) {
-        if (run->tasks[i].phase != FINISHED &&
-            strcmp(run->tasks[i].item->id, run->tasks[place].item->id) == 0)
-            return true;
+    for (const struct bulk_run *earlier = run->intake->bulk->runs; earlier != run->next;
+         earlier = earlier->next) {
+        size_t count = earlier == run                      ? place
+                       : strcmp(earlier->id, run->id) == 0 ? earlier->count
+                                                           : 0;
+        for (size_t i = 0; i < count; i++) {
+            if (earlier->tasks[i].phase != FINISHED &&
+                strcmp(earlier->tasks[i].item->id, run->tasks[place].item->id) == 0)
+                return true;
+        }
     }
     return false;
 }
@@ -240,6 +290,7 @@ static wf_time advance(struct bulk_run *run, wf_time now)
     if (now < yields_until)
         return yields_until;
     run->sent_at = now;
+    take_stored_results(run, now);
     for (size_t i = 0; i < run->count; i++) {
         struct task *task = &run->tasks[i];
         /* Results come in order, so while an item has none, it is too early to look for the later ones. */
@@ -255,7 +306,7 @@ static wf_time advance(struct bulk_run *run, wf_time now)
             next = MIN(next, task->due);
         open += task->phase != FINISHED;
     }
-    if (open == 0 && !run->is_reported) {
+    if (open == 0 && !run->is_reported && run->number <= run->bulk.parts_done) {
         report(run);
         next = now;
     }
@@ -275,7 +326,7 @@ static void free_run(struct bulk_run **link)
 static int load(struct bulk_run *run, struct wf_error *error)
 {
     Endorse__V1__BulkPart *part = NULL;
-    if (bulk_read_part(run->intake, run->id, run->bulk.parts_done, &run->arena, &part, error))
+    if (bulk_read_part(run->intake, run->id, run->number, &run->arena, &part, error))
         return -1;
     bool is_lost = part && part->n_items && bulk_open_part(run->intake, part, &run->arena, error);
     if (is_lost && error->code != WF_NOT_FOUND)
@@ -294,35 +345,50 @@ static int load(struct bulk_run *run, struct wf_error *error)
     return 0;
 }
 
-void bulk_perform(struct intake *intake, const struct wf_address *aggregate, const void *job)
+static bool start_run(struct intake *intake, struct bulk_run **link, const char *id,
+                      const struct bulk *bulk, int32_t number)
 {
-    const char *id = aggregate->id;
-    const struct bulk *bulk = job;
-    struct bulk_run **link = &intake->bulk->runs;
     struct wf_error error = {0};
-    while (*link && strcmp((*link)->id, id) != 0)
-        link = &(*link)->next;
-    if (*link && !(*link)->is_reported)
-        return;
-    if (*link)
-        free_run(link);
-    if (bulk->parts_done == bulk->head.parts) {
-        submit(intake, id, WF_MESSAGE_BULK_CLOSED, NULL);
-        return;
-    }
-    struct bulk_run *run = g_new(struct bulk_run, 1);
-    *run = (struct bulk_run){intake->bulk->runs, intake, .bulk = *bulk};
+    struct bulk_run *run = *link = g_new(struct bulk_run, 1);
+    *run = (struct bulk_run){.intake = intake, .bulk = *bulk, .number = number};
     run->sent_at = monotonic(run);
-    intake->bulk->runs = run;
     (void)g_strlcpy(run->id, id, sizeof run->id);
     wf_arena_init(&run->arena, BULK_ARENA);
     /* Refresh the directory now and then, or the next page would pay for the changes of all parts. */
-    if (load(run, &error) ||
-        (bulk->parts_done % REFRESH_EVERY == 0 && person_directory_is_read(intake) &&
-         person_directory_refresh(intake, &error) && error.code != WF_AGAIN))
-        free_run(&intake->bulk->runs);
-    else
-        (void)advance(run, monotonic(run));
+    bool has_failed =
+        load(run, &error) || (number % REFRESH_EVERY == 0 && person_directory_is_read(intake) &&
+                              person_directory_refresh(intake, &error) && error.code != WF_AGAIN);
+    if (has_failed)
+        free_run(link);
+    return !has_failed;
+}
+
+/* Runs after each commit of a bulk act, also that of its deadline, which is how a lost report or a failed start is repaired. */
+void bulk_perform(struct intake *intake, const struct wf_address *aggregate, const void *job)
+{
+    const struct bulk *bulk = job;
+    struct bulk_run **link = &intake->bulk->runs;
+    int32_t next = bulk->parts_done;
+    while (*link) {
+        struct bulk_run *run = *link;
+        bool is_own = strcmp(run->id, aggregate->id) == 0;
+        if (is_own && run->number < bulk->parts_done && run->is_reported) {
+            free_run(link);
+            continue;
+        }
+        if (is_own) {
+            run->bulk = *bulk;
+            run->is_reported = false;
+            next = MAX(next, run->number + 1);
+        }
+        link = &run->next;
+    }
+    if (bulk->parts_done == bulk->head.parts)
+        submit(intake, aggregate->id, WF_MESSAGE_BULK_CLOSED, NULL);
+    for (; next < MIN(bulk->parts_done + PARTS_AT_ONCE, bulk->head.parts) &&
+           start_run(intake, link, aggregate->id, bulk, next);
+         next++)
+        link = &(*link)->next;
 }
 
 wf_time bulk_runs_turn(struct intake *intake, wf_time now)

@@ -90,7 +90,7 @@ static int admit(struct visit *visit, const char *id, struct wf_error *error)
     if (strcmp(shelf, id) != 0 || !wf_id_is_valid(owner) ||
         !visit->portal[0] == !visit->staff_of[0])
         return refuse(error);
-    void *state = g_malloc(machine->state_size);
+    void *state = g_malloc0(machine->state_size);
     int result = wf_current_read(visit->intake->worker, machine, owner, state, error);
     if (!result)
         result = is_person ? admit_to_person(visit, state, error)

@@ -107,7 +107,7 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
     memcpy(after->keeper, before->keeper, sizeof after->keeper);
     after->state = before->state;
     /* States start zeroed and are copied whole, so their padding is equal. */
-    bool is_same = memcmp(before, after, sizeof *before) == 0; // NOLINT
+    bool is_same = wf_sparse_equal(&person_layout, before, after);
     memcpy(after->keeper, keeper.portal, sizeof after->keeper);
     after->state = state;
     after->known = known;
@@ -182,6 +182,20 @@ static void finish(struct person_work *work, const struct person_state *before)
     after->is_listed = after->name.length > 0 || after->email.length > 0;
 }
 
+const struct wf_sparse person_layout = {
+    sizeof(struct person_state),
+    {WF_SPARSE_TEXT(person_state, profile.bytes),
+     WF_SPARSE_LIST(person_state, enrolments, enrolment_count),
+     WF_SPARSE_LIST(person_state, links, link_count),
+     WF_SPARSE_LIST(person_state, opposed, opposed_count),
+     WF_SPARSE_LIST(person_state, standings, standing_count),
+     WF_SPARSE_LIST(person_state, sanctions, sanction_count),
+     WF_SPARSE_LIST(person_state, activities, activity_count),
+     WF_SPARSE_LIST(person_state, contacts, contact_count),
+     WF_SPARSE_LIST(person_state, known.claims, known.claim_count),
+     WF_SPARSE_LIST(person_state, erasures, erasure_count),
+     WF_SPARSE_LIST(person_state, changes, change_count)}};
+
 struct wf_verdict person_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects)
 {
@@ -196,7 +210,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
         (work.event->kind == PERSON_EVENT_NAME || work.event->kind == PERSON_EVENT_ADDRESS);
     if (reason != PERSON_REASON_NONE && !is_compared)
         return person_refuse(reason);
-    *work.after = *person;
+    wf_sparse_copy(&person_layout, after, person);
     if (!is_compared && person_is_outdated(&work)) {
         person_push(&work, PERSON_TELL_UNCHANGED, 1);
         return wf_applied();
@@ -204,7 +218,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     struct wf_verdict verdict =
         is_compared ? person_compare_only(&work) : cells[work.event->kind][person->state](&work);
     if (verdict.step != WF_APPLIED)
-        memset(after, 0, sizeof *work.after);
+        wf_sparse_clear(&person_layout, after);
     else if (!is_compared)
         finish(&work, before);
     else if (person->other_count > 0)

@@ -11,6 +11,7 @@
 #include "wf_lists.h"
 #include "wf_removed.h"
 #include "wf_sealed_text.h"
+#include "wf_sparse.h"
 #include "wf_step.h"
 
 enum {
@@ -294,6 +295,7 @@ struct person_state {
     struct person_change changes[PERSON_CHANGES]; /* oldest first */
     struct wf_removed removed_hours;
 };
+extern const struct wf_sparse person_layout;
 #define COUNT_OF_standings standing_count
 #define COUNT_OF_spans span_count
 #define COUNT_OF_portals portal_count

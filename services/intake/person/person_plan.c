@@ -1124,13 +1124,12 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
 
 const struct wf_machine person_machine = {
     .kind = "person",
-    .has_key = true,
     .state_size = sizeof(struct person_state),
     .event_size = sizeof(struct person_event),
     .effects_size = sizeof(struct person_effects),
     .event_tail = sizeof(struct person_event) - offsetof(struct person_event, said),
     .effects_tail = sizeof(struct person_effects) - offsetof(struct person_effects, list),
-    .assigns_after = true,
+    .layout = &person_layout,
     .step = person_step,
     .next_deadline = person_next_deadline,
     .holds = person_holds,

@@ -30,7 +30,7 @@ static json_t *row_json(const struct wf_store *store, const struct wf_load *load
 static int write_page(const struct wf_store *store, const struct wf_load *loads, size_t count,
                       const char *next, struct wf_buffer *reply, struct wf_error *error)
 {
-    struct application_state *state = g_new(struct application_state, 1);
+    struct application_state *state = g_new0(struct application_state, 1);
     json_auto_t *page = json_pack("{s:[] s:s}", "rows", "next", next);
     char path[WF_PATH_MAX];
     struct wf_arena arena;

@@ -13,7 +13,7 @@ enum { SUGGESTIONS_MOST = 10 };
 /* {id, periods}.  What other associations verified or linked is theirs. */
 static json_t *person_json(const struct read_asked *asked, const char *id, struct wf_error *error)
 {
-    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    g_autofree struct person_state *state = g_new0(struct person_state, 1);
     const char *here = asked->association->id;
     if (person_check_read(asked->intake, id, state, error))
         return NULL;

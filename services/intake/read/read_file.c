@@ -63,7 +63,7 @@ static void answer_grant(const struct application_showing *file, struct trial *t
 /* Gives the dry run the findings that the real event would get, if the person's record loads. */
 static void check_grant(const struct application_showing *file, struct application_event *event)
 {
-    struct person_state *person = g_malloc(sizeof *person);
+    struct person_state *person = g_malloc0(sizeof *person);
     struct wf_error error = {0};
     event->has_findings = true;
     if (event->kind == APPLICATION_EVENT_RECALL &&

@@ -112,7 +112,7 @@ static int add_choices(const struct person_showing *at, json_t *person, struct w
 /* Adds the IDs of joined records, except those that only another association had. */
 static int add_joined_ids(const struct person_showing *at, json_t *ids, struct wf_error *error)
 {
-    struct person_state *ended = g_new(struct person_state, 1);
+    struct person_state *ended = g_new0(struct person_state, 1);
     int result = person_check_refresh(at->intake, error);
     for (int32_t i = 0; i < at->state->other_count && result == 0; i++) {
         struct wf_load load = {.kind = "person", .id = at->state->others[i].id};

@@ -328,7 +328,7 @@ json_t *person_entries(struct intake *intake, const char *association, const cha
     struct own own;
     if (own_open(&own, intake, account, association, error))
         return NULL;
-    struct looking *at = g_new(struct looking, 1);
+    struct looking *at = g_new0(struct looking, 1);
     at->intake = intake;
     at->association = association;
     json_auto_t *ended = at->ended = json_object();

@@ -71,7 +71,7 @@ static json_t *person_json(const struct read_asked *asked, const struct person_e
 static int gather_people(const struct read_asked *asked, const char *email, json_t *people,
                          struct wf_error *error)
 {
-    struct person_state *state = g_new(struct person_state, 1);
+    struct person_state *state = g_new0(struct person_state, 1);
     int result = 0;
     const char *here = asked->association->id;
     for (const GSList *one = person_directory_ever_at(asked->intake, email); one && !result;
@@ -201,7 +201,7 @@ bool read_own_can_submit(const struct application_showing *at)
 {
     const struct application_registration *whose = &at->state->registration;
     g_autofree struct application_event *event = g_new0(struct application_event, 1);
-    g_autofree struct application_state *after = g_new(struct application_state, 1);
+    g_autofree struct application_state *after = g_new0(struct application_state, 1);
     g_autofree struct application_effects *effects = g_new0(struct application_effects, 1);
     event->kind = APPLICATION_EVENT_SUBMITTED;
     event->is.submission.on = at->asked->today;

@@ -399,7 +399,7 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
          person_directory_require(service, wf_text_in(asked, "person"), wf_text_in(asked, "find"),
                                   error)))
         return -1;
-    struct person_state *room = g_new(struct person_state, 1);
+    struct person_state *room = g_new0(struct person_state, 1);
     struct wf_error unread = {0};
     struct viewing viewing = {
         service, question->association, is_staff, room, question->account, question, &unread};

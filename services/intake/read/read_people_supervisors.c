@@ -60,7 +60,7 @@ static void note_file(void *context, const char *id, const struct read_brief *br
 static int add_from_files(struct naming *at, struct wf_error *error)
 {
     struct intake *intake = at->viewing->intake;
-    g_autofree struct application_state *file = g_new(struct application_state, 1);
+    g_autofree struct application_state *file = g_new0(struct application_state, 1);
     if (read_files_each(intake, at->viewing->association, note_file, at, error))
         return -1;
     FOR_EACH_IN (id, at->files) {

@@ -42,7 +42,7 @@ static bool read_standing(const struct wf_fields *fields, struct standing *stand
 {
     struct wf_error damage = {0};
     const char *broken = NULL;
-    memset(standing, 0, sizeof *standing);
+    wf_sparse_clear(&standing_layout, standing);
     return standing_read(fields, standing, &damage) == 0 && standing->person[0] != '\0' &&
            standing_holds(standing, &broken);
 }

@@ -330,6 +330,15 @@ static void say_verdict(struct told *told, const struct aggregate *aggregate,
                                               : "later");
 }
 
+/* Whatever a step leaves where the layout does not look would turn up in the next record. */
+static void check_layout(const struct wf_machine *machine, const void *state)
+{
+    g_autofree uint8_t *copy = g_memdup2(state, machine->state_size);
+    wf_machine_clear(machine, copy);
+    ck_assert_msg(wf_is_zeros(copy, machine->state_size), "a %s has bytes outside its layout",
+                  machine->kind);
+}
+
 static void decide(struct told *told, struct aggregate *aggregate, struct wf_work *inner,
                    const void *event)
 {
@@ -342,6 +351,7 @@ static void decide(struct told *told, struct aggregate *aggregate, struct wf_wor
         machine->step(told->program->policy, before, event, told->now, after, effects);
     bool applied = verdict.step == WF_APPLIED;
     say_verdict(told, aggregate, verdict);
+    check_layout(machine, after);
     if (applied || verdict.step == WF_REFUSED) {
         ck_assert_msg(!applied || machine->holds(after, &broken), "%s", broken);
         struct wf_plan *plan = wf_plan_begin(&told->pool, inner, aggregate->entity, told->now);

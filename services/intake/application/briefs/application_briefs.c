@@ -35,7 +35,7 @@ static int take_files(void *context, const struct wf_load *loads, size_t count,
     (void)error;
     for (size_t i = 0; i < count; i++) {
         struct wf_error damage = {0};
-        memset(&all->state, 0, sizeof all->state);
+        wf_sparse_clear(&application_layout, &all->state);
         if (application_read(&loads[i].fields, &all->state, &damage))
             wf_mirror_damaged(all->mirror, loads[i].id);
         else

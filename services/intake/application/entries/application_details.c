@@ -1,6 +1,7 @@
 #include "application_details.h"
 
 #include "application_codec.h"
+#include "application_floor.h"
 #include "application_judge.h"
 #include "erasure_texts.h"
 #include "wf_current.h"
@@ -499,7 +500,7 @@ json_t *application_advice_find(const struct intake *intake, const struct applic
 int application_find_owner(const struct intake *intake, const char *id, bool is_current,
                            struct wf_about *about, struct wf_error *error)
 {
-    g_autofree struct application_state *state = g_new(struct application_state, 1);
+    struct application_state *state = &intake->application->looked_up;
     int result = 0;
     if (!is_current ||
         wf_current_read(intake->worker, &application_machine, id, state, &(struct wf_error){0}))

@@ -2,11 +2,13 @@
 #ifndef APPLICATION_FLOOR_H
 #define APPLICATION_FLOOR_H
 
+#include "application_core.h"
 #include "intake.h"
 
 struct application_floor {
     struct read_shelves *files;              /* owned; NULL until someone needs the briefs */
     struct application_retention *retention; /* owned; NULL until a policy limits what is kept */
+    struct application_state looked_up;      /* room that each lookup reuses (wf_sparse.h) */
 };
 
 #endif

@@ -33,10 +33,11 @@ static bool judge_by(const struct application_work *work, wf_date submitted, wf_
                                      .looks_back = looks_back,
                                      .today = application_today(work),
                                      .category = work->after->registration.category};
-    memset(list, 0, sizeof *list);
     rules.association = application_association(work);
-    if (!rules.association || rules.category <= 0 || rules.category >= WF_CATEGORIES)
+    if (!rules.association || rules.category <= 0 || rules.category >= WF_CATEGORIES) {
+        memset(list, 0, sizeof *list);
         return false;
+    }
     rules.edition = wf_policy_edition(
         rules.association,
         application_day_that_judges(work->after, rules.association->judged_by, submitted, on));

@@ -49,7 +49,7 @@ int operator_load_record(const struct intake *intake, char id[static WF_ID_MAX +
 static int follow_joins(const struct intake *intake, char id[static WF_ID_MAX + 1],
                         struct wf_error *error)
 {
-    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    g_autofree struct person_state *state = g_new0(struct person_state, 1);
     return operator_load_record(intake, id, state, error);
 }
 

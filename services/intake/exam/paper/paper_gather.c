@@ -180,7 +180,7 @@ static int gather_reader(struct gathering *gathering, const char *id, struct wf_
 static int gather_readers_of(struct gathering *gathering, const char *id, struct wf_error *error)
 {
     struct wf_worker *worker = gathering->intake->worker;
-    g_autofree struct application_state *state = g_malloc(sizeof *state);
+    g_autofree struct application_state *state = g_malloc0(sizeof *state);
     json_auto_t *log = json_array();
     if (wf_current_read(worker, &application_machine, id, state, error) ||
         application_log_read(wf_worker_store(worker), id, log, error))

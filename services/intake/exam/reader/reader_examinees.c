@@ -41,7 +41,7 @@ void examinee_form_tokens(const struct wf_exam_form *form, struct conflict_set *
 static int add_applications(const struct intake *intake, const char *person,
                             struct conflict_set *set, struct wf_error *error)
 {
-    g_autofree struct person_state *record = g_new(struct person_state, 1);
+    g_autofree struct person_state *record = g_new0(struct person_state, 1);
     const struct person_link *open = NULL;
     char id[WF_ID_MAX + 1];
     (void)g_strlcpy(id, person, sizeof id);

@@ -6,12 +6,17 @@
 #include "wf_applicant.h"
 #include "wf_current.h"
 
+#include "wf_config.h"
+
 #include <string.h>
 
 _Static_assert((int)PORTAL_ASSOCIATIONS <= (int)PERSON_ASSOCIATIONS, "a portal's associations fit");
 
+/* A sole worker knows when a portal changes.  With several, the check must not rely on cards that are a second old. */
 int person_check_refresh(struct intake *intake, struct wf_error *error)
 {
+    if (wf_config_instances(wf_worker_config(intake->worker), WF_INTAKE) == 1)
+        return portal_cards_now(intake, error) ? 0 : -1;
     return portal_cards_refresh(portal_cards_as_read(intake), wf_worker_store(intake->worker),
                                 error);
 }

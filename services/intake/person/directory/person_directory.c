@@ -671,7 +671,7 @@ static int take_person(struct intake *intake, const struct wf_load *load,
     const struct wf_field *sealed = wf_fields_find(&load->fields, "profile");
     struct wf_buffer profile = {0};
     struct wf_error damage = {0};
-    memset(state, 0, sizeof *state);
+    wf_sparse_clear(&person_layout, state);
     if (person_read(&load->fields, state, &damage) < 0) {
         state->state = PERSON_NONE;
         state->other_count = state->contact_count = 0;

@@ -69,7 +69,7 @@ int person_cards_limit(struct intake *intake, const char *association, json_t *r
 {
     size_t count = json_array_size(rows);
     struct wf_load *loads = g_new0(struct wf_load, count + 1);
-    struct person_state *state = g_malloc(sizeof *state);
+    struct person_state *state = g_malloc0(sizeof *state);
     for (size_t i = 0; i < count; i++)
         loads[i] =
             (struct wf_load){.kind = "person", .id = wf_text_in(json_array_get(rows, i), "id")};

@@ -6,7 +6,10 @@
 #include "person_floor.h"
 #include "portal_codec.h"
 #include "wf_arena.h"
+#include "wf_people.h"
+#include "wf_sealed_fields.h"
 #include "wf_staff.h"
+#include "wf_store_round.h"
 
 #include "endorse/v1/journal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
@@ -88,6 +91,41 @@ int erasure_seal_text(void *service, const struct wf_event_meta *meta,
         find_association(store, meta->actor, message, &about, error))
         return -1;
     return erasure_seal(intake, &about, text, sealed, error);
+}
+
+/* An application that this batch registers has no owner on record yet. */
+static void find_applicant(struct wf_bytes payload, struct wf_about *about)
+{
+    Endorse__V1__ApplicationRegistered *registered =
+        endorse__v1__application_registered__unpack(NULL, payload.length, payload.data);
+    if (registered && wf_id_is_valid(registered->person_id) &&
+        wf_id_is_valid(registered->association)) {
+        (void)g_strlcpy(about->person, registered->person_id, sizeof about->person);
+        (void)g_strlcpy(about->association, registered->association, sizeof about->association);
+    }
+    endorse__v1__application_registered__free_unpacked(registered, NULL);
+}
+
+void erasure_foresee_keys(void *service, const struct wf_address *aggregate, const char *actor,
+                          enum wf_message message, struct wf_bytes payload)
+{
+    const struct intake *intake = service;
+    struct wf_store *store = wf_worker_store(intake->worker);
+    struct wf_about about;
+    bool is_person = strcmp(aggregate->kind, "person") == 0;
+    if (is_person && !wf_has_sealed_fields(wf_message_row(message)->descriptor)) {
+        char name[WF_KEY_NAME];
+        wf_people_key_name(name, aggregate->id);
+        wf_store_foresee(store, wf_partition(aggregate->id), name);
+    } else if ((is_person || strcmp(aggregate->kind, "application") == 0) &&
+               !erasure_find_owner(intake, aggregate->kind, aggregate->id, true, &about,
+                                   &(struct wf_error){0})) {
+        if (message == WF_MESSAGE_APPLICATION_REGISTERED)
+            find_applicant(payload, &about);
+        else if (is_person && wf_is_staff(actor))
+            (void)wf_staff_association(actor, about.association);
+        wf_personal_foresee(store, &about);
+    }
 }
 
 /* ---- showing ---- */

@@ -21,6 +21,8 @@ int erasure_seal(const struct intake *intake, const struct wf_about *about, cons
                  struct wf_buffer *sealed, struct wf_error *error) WF_MUST_CHECK;
 
 /* wf_domain.seal_text, wf_domain.show, and wf_domain.show_outcome. */
+void erasure_foresee_keys(void *service, const struct wf_address *aggregate, const char *actor,
+                          enum wf_message message, struct wf_bytes payload);
 int erasure_seal_text(void *service, const struct wf_event_meta *meta,
                       const ProtobufCMessage *message, const char *text, struct wf_buffer *sealed,
                       struct wf_error *error);

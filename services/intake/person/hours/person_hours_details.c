@@ -79,7 +79,7 @@ GPtrArray *person_hours_records(const struct intake *intake, const char *id,
     add_others(state, records);
     /* Others may have ended in the ended records before. */
     for (guint i = 1; i < records->len; i++) {
-        g_autofree struct person_state *ended = g_new(struct person_state, 1);
+        g_autofree struct person_state *ended = g_new0(struct person_state, 1);
         if (wf_current_read(intake->worker, &person_machine, records->pdata[i], ended, error) == 0)
             add_others(ended, records);
         else if (error->code != WF_BROKEN)

@@ -193,7 +193,7 @@ static int put_whose(struct intake *intake, const char *association, json_t *ans
 {
     if (!wf_id_is_valid(id))
         return 0;
-    g_autofree struct person_state *state = g_new(struct person_state, 1);
+    g_autofree struct person_state *state = g_new0(struct person_state, 1);
     if (person_check_read(intake, id, state, error))
         return -1;
     wf_put(answer, name, whose_json(intake, association, id, state));

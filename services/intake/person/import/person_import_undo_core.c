@@ -231,7 +231,7 @@ static struct wf_verdict undo_record(struct person_work *work)
     memset(added->import, 0, sizeof added->import);
     if (is_needed(after, association))
         return wf_applied();
-    memset(after, 0, sizeof *after);
+    wf_sparse_clear(&person_layout, after);
     person_push(work, PERSON_DROP_KEY, 0);
     return wf_applied();
 }

@@ -98,7 +98,7 @@ static int take_people(void *context, const struct wf_load *loads, size_t count,
         return -1;
     for (size_t i = 0; i < count; i++) {
         struct wf_error damage = {0};
-        memset(&doubts->state, 0, sizeof doubts->state);
+        wf_sparse_clear(&person_layout, &doubts->state);
         if (person_read(&loads[i].fields, &doubts->state, &damage))
             wf_mirror_damaged(doubts->mirror, loads[i].id);
         else

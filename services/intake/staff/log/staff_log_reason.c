@@ -33,6 +33,15 @@ static const char *subject_of(const Endorse__V1__Deed *line, size_t i)
     return tilde ? tilde + 1 : line->people[i];
 }
 
+static struct wf_about about_one(const Endorse__V1__Deed *line, size_t i)
+{
+    struct wf_about one = {0};
+    (void)g_strlcpy(one.person, subject_of(line, i), sizeof one.person);
+    memcpy(one.application, one.person, sizeof one.application);
+    name_association(line, &one);
+    return one;
+}
+
 /* One reason for several records may name any of them, so it has a secret of its own, which the erasure of any
  * destroys.  `about` names nobody if one was erased already. */
 static int find_group(const struct intake *intake, const Endorse__V1__Deed *line,
@@ -41,11 +50,12 @@ static int find_group(const struct intake *intake, const Endorse__V1__Deed *line
     g_autofree char *entry = g_strconcat(line->association, "/", line->id, NULL);
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, entry, -1);
     bool is_erased = false;
+    for (size_t i = 0; i < line->n_people; i++) {
+        struct wf_about one = about_one(line, i);
+        wf_personal_foresee(wf_worker_store(intake->worker), &one);
+    }
     for (size_t i = 0; i < line->n_people && !is_erased; i++) {
-        struct wf_about one = {0};
-        (void)g_strlcpy(one.person, subject_of(line, i), sizeof one.person);
-        memcpy(one.application, one.person, sizeof one.application);
-        name_association(line, &one);
+        struct wf_about one = about_one(line, i);
         if (wf_personal_is_erased(wf_worker_store(intake->worker), &one, &is_erased, error))
             return -1;
     }
