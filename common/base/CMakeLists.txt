@@ -1,1 +1,3 @@
-wf_library(wf_base DEPENDS PkgConfig::JANSSON)
+file(GLOB sources CONFIGURE_DEPENDS *.c money/*.c)
+wf_library(wf_base SOURCES ${sources} DEPENDS PkgConfig::JANSSON)
+target_include_directories(wf_base PUBLIC money)

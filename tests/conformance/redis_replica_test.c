@@ -84,7 +84,7 @@ START_TEST(what_was_answered_is_on_the_replica)
         commits[i] = first_commit(ids[i]);
     }
     for (size_t sent = 0, piece = 1; sent < MANY; sent += piece++)
-        ck_assert(wf_store_send(store, commits + sent, piece));
+        ck_assert(queue_and_flush(store, commits + sent, piece));
     ck_assert_msg(!collect_all(), "%s", error.text);
     for (int i = 0; i < MANY; i++)
         ck_assert_int_eq(commits[i].result, WF_COMMIT_OK);
@@ -101,7 +101,7 @@ static int commit_and_wait(struct wf_commit *commit)
 
 static int commit_in_flight(struct wf_commit *commit)
 {
-    ck_assert(wf_store_send(store, commit, 1));
+    ck_assert(queue_and_flush(store, commit, 1));
     return collect_all();
 }
 

@@ -393,7 +393,7 @@ START_TEST(what_was_under_way_when_the_server_died_is_unknown)
     }
     for (int reads_between = 0; reads_between < 2; reads_between++) {
         ck_assert_int_eq(kill(fixture.pid, SIGSTOP), 0);
-        ck_assert(wf_store_send(store, batch, 1));
+        ck_assert(queue_and_flush(store, batch, 1));
         redis_fixture_kill(&fixture);
         if (reads_between)
             ck_assert_int_eq(wf_store_load(store, &load, 1, &error), -1);
@@ -424,7 +424,7 @@ START_TEST(results_announce_themselves_and_come_in_order)
     }
     struct pollfd answer = {.fd = wf_store_fd(store), .events = POLLIN};
     ck_assert_int_eq(kill(fixture.pid, SIGSTOP), 0);
-    ck_assert(wf_store_send(store, batch, 2));
+    ck_assert(queue_and_flush(store, batch, 2));
     ck_assert_int_eq(poll(&answer, 1, 50), 0);
     ck_assert_int_eq(wf_store_collect(store, NULL, &error), 0);
     ck_assert_int_eq(batch[0].result, WF_COMMIT_UNKNOWN);
@@ -487,7 +487,7 @@ START_TEST(commits_sent_in_many_pieces_keep_their_order)
     }
     for (size_t done = 0, size = 1; done < COUNT; done += size, size = size % 60 + 7) {
         size = size < COUNT - done ? size : COUNT - done;
-        ck_assert(wf_store_send(store, &batch[done], size));
+        ck_assert(queue_and_flush(store, &batch[done], size));
     }
     ck_assert_int_eq(wf_store_collect(store, &batch[COUNT - 1], &error), 0);
     for (size_t i = 0; i < COUNT; i++)
@@ -509,7 +509,7 @@ static void send_to_many(size_t first, size_t count)
         wholes[i].commit.index_count = 0;
         batch[i] = wholes[i].commit;
     }
-    ck_assert(wf_store_send(store, &batch[first], count));
+    ck_assert(queue_and_flush(store, &batch[first], count));
     ck_assert_int_eq(wf_store_collect(store, &batch[first + count - 1], &error), 0);
     for (size_t i = first; i < first + count; i++)
         ck_assert_int_eq(batch[i].result, WF_COMMIT_OK);

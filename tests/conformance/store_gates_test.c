@@ -47,7 +47,7 @@ START_LOOP_TEST(a_commit_may_be_long_but_not_without_end, 0, 2)
     three[0].put_count = MOST;
     three[1].put_count = MOST + 1;
     three[2].put_count = 1;
-    ck_assert(!wf_store_send(store, three, 3));
+    ck_assert(!queue_and_flush(store, three, 3));
     ck_assert_int_eq(wf_store_commit(store, three, 3, &error), 0);
     ck_assert_int_eq(three[0].result, WF_COMMIT_OK);
     ck_assert_int_eq(three[1].result, WF_COMMIT_BROKEN);
@@ -214,11 +214,11 @@ START_LOOP_TEST(what_is_under_way_has_the_results_of_a_commit, 0, 2)
     struct wf_commit batch[6] = {base("A-1", 0), base("A-2", 9), base("A-1", 1),
                                  base("A-3", 0), base("A-1", 2), base("A-1", 9)};
     struct wf_load load = {.kind = "application", .id = "A-3"};
-    ck_assert(wf_store_send(store, batch, 2));
-    ck_assert(wf_store_send(store, &batch[2], 2));
+    ck_assert(queue_and_flush(store, batch, 2));
+    ck_assert(queue_and_flush(store, &batch[2], 2));
     /* A machine may need a key in the middle of a turn. */
     ck_assert_int_eq(wf_store_load(store, &load, 1, &error), 0);
-    ck_assert(wf_store_send(store, &batch[4], 1));
+    ck_assert(queue_and_flush(store, &batch[4], 1));
     ck_assert_int_eq(wf_store_commit(store, &batch[5], 1, &error), 0);
     ck_assert_int_eq(wf_store_collect(store, &batch[4], &error), 0);
     ck_assert_uint_eq(wf_store_under_way(store), 0);
@@ -231,7 +231,7 @@ START_LOOP_TEST(what_is_under_way_has_the_results_of_a_commit, 0, 2)
     assert_field("A-3", "_v", "1");
     batch[0] = base("A-3", 1);
     batch[1] = base("A-3", 2);
-    ck_assert(wf_store_send(store, batch, 2));
+    ck_assert(queue_and_flush(store, batch, 2));
     ck_assert_int_eq(wf_store_collect(store, &batch[0], &error), 0);
     ck_assert_int_eq(batch[0].result, WF_COMMIT_OK);
     ck_assert_int_eq(wf_store_collect(store, &batch[1], &error), 0);

@@ -130,7 +130,7 @@ def a_fund_pays_for_many(office):
     sees(people[2].fees(), "How to pay $95")
     chosen = re.search(f'value="({people[1].id}/[^"]+)"', report.html)[1]
     sees(report.submit("Take them back", file=chosen).submit("Take the scholarships back"), "1 of 1 went through")
-    save(office.robin.get(people[0].staff_url + "/do/category"), category="FA-IMH")
+    save(office.robin.get(people[0].staff_url + "/do/category"), category="FA-IMH", reason="She chose the wrong one")
     office.system.wait_quiet()
     assert sum(float(row[5]) for row in rows_of(office.get("/scholarships?format=csv"))) < 95, "the fee has fallen"
 

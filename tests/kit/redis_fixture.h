@@ -44,4 +44,11 @@ void redis_fixture_cut(struct redis_fixture *fixture, off_t length);
 void redis_fixture_do(struct redis_fixture *fixture, const char *user, const char *password,
                       struct wf_buffer *reply, const char *const *words, size_t count);
 
+static inline bool queue_and_flush(struct wf_store *to, struct wf_commit *commits, size_t count)
+{
+    bool is_queued = wf_store_queue(to, commits, count);
+    wf_store_flush(to);
+    return is_queued;
+}
+
 #endif

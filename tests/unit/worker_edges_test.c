@@ -470,7 +470,7 @@ START_LOOP_TEST(each_list_of_a_commit_has_the_same_limit, 0, 5)
         *one = (struct wf_commit){.puts = fields, .indexes = indexes};
         *counts[_i] = WF_COMMIT_ROWS_MAX + 1 - i;
     }
-    ck_assert(!wf_store_send(&store, commits, 2) && !wf_store_commit(&store, commits, 2, NULL));
+    ck_assert(!wf_store_queue(&store, commits, 2) && !wf_store_commit(&store, commits, 2, NULL));
     ck_assert(commits[0].result == WF_COMMIT_BROKEN && commits[1].result == WF_COMMIT_OK);
 }
 END_TEST

@@ -161,13 +161,6 @@ void wf_store_flush(struct wf_store *store)
         store->ops->flush(store);
 }
 
-bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t count)
-{
-    bool is_queued = wf_store_queue(store, commits, count);
-    wf_store_flush(store);
-    return is_queued;
-}
-
 int wf_store_collect(struct wf_store *store, const struct wf_commit *until, struct wf_error *error)
 {
     return store->ops->collect ? store->ops->collect(store, until, error) : 0;

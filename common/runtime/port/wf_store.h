@@ -163,18 +163,16 @@ struct wf_commit {
 };
 int wf_store_commit(struct wf_store *store, struct wf_commit *commits, size_t count,
                     struct wf_error *error) WF_MUST_CHECK;
-/* Sends commits without waiting, after those already in flight.  They must stay in place until each has
- * a result other than WF_COMMIT_UNKNOWN.  Every later call is ordered after them.  False: nothing was
- * sent, because the store cannot pipeline or has too many in flight. */
-bool wf_store_send(struct wf_store *store, struct wf_commit *commits, size_t count) WF_MUST_CHECK;
+/* Queues commits after those already in flight.  They must stay in place until each has a result other than
+ * WF_COMMIT_UNKNOWN.  Every later call is ordered after them, except a read with `overtakes`.  False: nothing was
+ * queued, because the store cannot pipeline or has too many in flight. */
+bool wf_store_queue(struct wf_store *store, struct wf_commit *commits, size_t count) WF_MUST_CHECK;
+/* Sends the queued commits without waiting.  So does any call that must follow them. */
+void wf_store_flush(struct wf_store *store);
 /* Takes the results that have arrived, in sending order, and waits for that of `until` unless it is
  * NULL.  On -1, commits without a result stay WF_COMMIT_UNKNOWN. */
 int wf_store_collect(struct wf_store *store, const struct wf_commit *until,
                      struct wf_error *error) WF_MUST_CHECK;
-/* Like wf_store_send(), but the commits only leave with wf_store_flush() or with the next call that must follow them.  Until
- * then the store is free, so a read with `overtakes` is answered at once. */
-bool wf_store_queue(struct wf_store *store, struct wf_commit *commits, size_t count) WF_MUST_CHECK;
-void wf_store_flush(struct wf_store *store);
 /* The number of commits in flight. */
 size_t wf_store_under_way(const struct wf_store *store);
 

@@ -193,7 +193,7 @@ static void take_stored_results(struct bulk_run *run, wf_time now)
 {
     g_autofree struct wf_secret_read *reads = g_new0(struct wf_secret_read, run->count);
     g_autofree struct task **pending = g_new(struct task *, run->count);
-    g_autofree char(*names)[WF_ACT_KEY] = g_malloc(run->count * sizeof *names);
+    g_autofree char *names = g_malloc_n(run->count, WF_ACT_KEY);
     size_t count = 0;
     bool is_time = false;
     for (struct task *task = run->tasks; task < run->tasks + run->count; task++) {
@@ -202,8 +202,9 @@ static void take_stored_results(struct bulk_run *run, wf_time now)
             continue;
         struct wf_address to = wf_address_make(WF_INTAKE, kind_of_step(task), task->item->id);
         make_key(task, key);
-        wf_work_act_key(run->bulk.actor, &to, key, names[count]);
-        reads[count] = (struct wf_secret_read){wf_partition(to.id), names[count], {0}};
+        char *name = names + count * WF_ACT_KEY;
+        wf_work_act_key(run->bulk.actor, &to, key, name);
+        reads[count] = (struct wf_secret_read){wf_partition(to.id), name, {0}};
         pending[count++] = task;
         is_time |= task->due <= now;
     }

@@ -151,8 +151,8 @@ json_t *read_money(const struct read_asked *asked, struct wf_error *error)
         if (!row)
             continue;
         wf_put_text(row, "application", source->id);
-        wf_put_text(row, "person",
-                    person_directory_continued(asked->intake, state->registration.person));
+        const char *person = person_directory_continued(asked->intake, state->registration.person);
+        wf_put_text(row, "person", person);
         wf_append(slice.rows, row);
     }
     if (read_files_are_incomplete(asked->intake))

@@ -146,11 +146,13 @@ static void save(struct page *page, const json_t *parts, bool is_undo)
         return;
     FOR_EACH_IN (problem, problems)
         page_problem(page, NULL, json_string_value(problem));
+    int64_t minor = 0;
+    FOR_EACH_IN (part, chosen)
+        minor += wf_number_in(part, "minor");
     if (!page_has_problems(page))
         page_done(page, wf_text_in(json_array_get(parts, 0), "url"),
                   page_say(page, is_undo ? TEXT_DONE_UNRETURNED : TEXT_DONE_RETURNED,
-                           {"amount",
-                            staff_money(page, SUM_IN(part, chosen, wf_number_in(part, "minor")))}));
+                           {"amount", staff_money(page, minor)}));
 }
 
 void book_returned_page(struct page *page)

@@ -11,6 +11,7 @@
 #include "wf_staff.h"
 #include "wf_store_round.h"
 
+#include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/journal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
 

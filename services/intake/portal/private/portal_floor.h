@@ -5,10 +5,12 @@
 #include "portal_cards.h"
 #include "portal_silence.h"
 
+#include <glib.h>
+
 struct portal_floor {
     struct door *door; /* owned; NULL where another instance holds it */
-    GHashTable *
-        changed; /* portals of which the door's worker has yet to hear; NULL in that worker, or without a door */
+    /* The portals of which the door's worker has yet to hear.  NULL in that worker, or without a door. */
+    GHashTable *changed;
     bool had_store; /* in the last turn */
     struct portal_silence silence;
     struct portal_cards served; /* whom each portal serves; see person_sender.h */
