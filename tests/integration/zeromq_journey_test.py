@@ -146,8 +146,15 @@ def a_revoked_portal_hears_no_more(system, portal, name):
         portal.next_reply()
 
 
+def a_new_key_works_at_once(system):
+    for name in (f"new-{number}" for number in range(6)):
+        system.add_portal(name, ASSOCIATION)
+        assert ZmqPortal(system, name).ask(hello={}).HasField("welcome"), name
+
+
 def main():
     with System("--workers", "intake=2") as system:
+        a_new_key_works_at_once(system)
         go_to_renewal_season(system)
         cast.TODAY = system.doors.today()
         # One of these belongs to the door's worker, and one to the other.

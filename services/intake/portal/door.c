@@ -604,7 +604,8 @@ void door_frame(struct door *door, const struct wf_frame *frame)
 static bool is_allowed(void *context, const char *public_key_z85)
 {
     struct door *door = context;
-    if (door->stale)
+    /* ZeroMQ does not repeat a refused handshake, and another worker may have added the portal since the last poll. */
+    if (door->stale || (door->instances > 1 && portal_cards_find(&door->cards, public_key_z85) < 0))
         refresh_cards(door);
     return portal_cards_find(&door->cards, public_key_z85) >= 0;
 }
