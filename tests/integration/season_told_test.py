@@ -22,7 +22,7 @@ def registration(office, application, person, association):
 
 
 def all_boxes(page):
-    return {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises"}
+    return {box.attributes["name"]: box.attributes["value"] for box in page.all("input") if box.attributes["name"] != "supervises" and "value" in box.attributes}
 
 
 def check_import(office):

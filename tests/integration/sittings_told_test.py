@@ -200,9 +200,9 @@ def wrong_addresses_and_searches(office):
         form.submit("Find", name=name)
     office.registrar.post(f"{office.sitting}/do/hold", examinee=["nobody", "no id", office.sitter.id])
     office.registrar.post(f"{BASE}/examinees/{office.sitter.id}/do/appeal", kind="APPEAL_LOUD")
-    for count in (0, 150, 151):
+    for count in (0, 500, 501):
         page = office.coordinator.unseen.post(f"{BASE}/applications-chosen", act="remind", file=[office.sitter.id] * count)
-        assert ("for up to 150 files" in page.text) == (count != 150), page
+        assert ("for up to 500 files" in page.text) == (count != 500), page
 
 
 def scoring_takes_long(office):
