@@ -1,7 +1,7 @@
 /* wf_lists.h - loops over an array in a struct that also holds its count, and questions about it.  Pure.
  *
  * The struct's header names the count: `#define COUNT_OF_payments payment_count`.  `one` names the pointer to each entry,
- * which `test` and `value` may use: ANY(one, payments, standing, one->is_untold). */
+ * which `test` may use: ANY(one, payments, standing, one->is_untold). */
 #ifndef WF_LISTS_H
 #define WF_LISTS_H
 
@@ -20,16 +20,6 @@
     one##_found; })
 #define ANY(one, list, owner, test) (FIRST(one, list, owner, test) != NULL)
 #define WITH_ID(list, owner, its_id) FIRST(entry, list, owner, strcmp(entry->id, its_id) == 0)
-
-/* Of the entries that pass the test: the sum, the highest amount, the latest date, and the earliest date.  None gives 0. */
-#define FOLD(one, list, owner, test, next) __extension__({                                         \
-    int64_t one##_result = 0;                                                                      \
-    FOR_EACH(one, list, owner) if (test) one##_result = (next);                                    \
-    one##_result; })
-#define SUM(one, list, owner, test, value) FOLD(one, list, owner, test, one##_result + (value))
-#define MOST(one, list, owner, test, value) FOLD(one, list, owner, test, wf_most(one##_result, value))
-#define LATEST(one, list, owner, test, value) ((int32_t)MOST(one, list, owner, test, value))
-#define EARLIEST(one, list, owner, test, value) ((int32_t)FOLD(one, list, owner, test, wf_earlier(one##_result, value)))
 
 /* Removes an entry, and keeps the order of the others. */
 #define DROP(one, list, owner) wf_drop(one, (owner)->list + --(owner)->COUNT_OF_##list, sizeof (owner)->list[0])

@@ -328,7 +328,12 @@ struct wf_verdict standing_step(const void *policy, const void *before, const vo
 
 wf_date standing_earliest_due(const struct standing *standing)
 {
-    return EARLIEST(one, designations, standing, one->status == STANDING_IS_ACTIVE, one->term.due);
+    wf_date due = 0;
+    FOR_EACH (one, designations, standing) {
+        if (one->status == STANDING_IS_ACTIVE)
+            due = (wf_date)wf_earlier(due, one->term.due);
+    }
+    return due;
 }
 
 static const char *broken_rule(const struct standing *standing)

@@ -568,8 +568,12 @@ extern const struct wf_sparse standing_layout;
 
 /* A set of designations has one bit for each place in their list.  THOSE is the set of those that pass a test. */
 #define standing_bit(standing, one) (1u << PLACE_OF(one, designations, standing))
-#define THOSE(one, standing, test)                                                                 \
-    ((unsigned)SUM(one, designations, standing, test, standing_bit(standing, one)))
+/* clang-format off */
+#define THOSE(one, standing, test) __extension__({                                                 \
+    unsigned one##_set = 0;                                                                        \
+    FOR_EACH(one, designations, standing) if (test) one##_set |= standing_bit(standing, one);      \
+    one##_set; })
+/* clang-format on */
 #define FOR_EACH_OF(one, standing, set)                                                            \
     FOR_EACH (one, designations, standing)                                                         \
         if (((set)&standing_bit(standing, one)) != 0)

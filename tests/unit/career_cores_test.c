@@ -75,7 +75,10 @@ static void check_entries(void)
     int32_t needed = 0;
     for (int32_t i = 0; i < entered_count; i++)
         needed += entered[i] >= from;
-    ck_assert_int_eq(SUM(hours, activities, &state, hours->until >= from, 1), needed);
+    int64_t kept = 0;
+    FOR_EACH (hours, activities, &state)
+        kept += hours->until >= from;
+    ck_assert_int_eq(kept, needed);
     ck_assert_int_eq(state.activity_count, person.activity_count);
     ck_assert_int_eq(person.activity_count + archived_count, entered_count);
     ck_assert_int_eq(person.archived_count, archived_count);

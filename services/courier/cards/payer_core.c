@@ -23,7 +23,10 @@ static int64_t least(int64_t a, int64_t b)
 
 int64_t order_total(const struct order *order)
 {
-    return SUM(fee, fees, order, true, fee->amount_minor);
+    int64_t total = 0;
+    FOR_EACH (fee, fees, order)
+        total += fee->amount_minor;
+    return total;
 }
 
 const struct card_task *payer_refused(const struct payer *payer, const char *order)
@@ -39,8 +42,12 @@ static bool has_left(const struct card_task *task)
 
 int64_t payer_went_back(const struct payer *payer, const char *order)
 {
-    return SUM(task, tasks, payer, has_left(task) && strcmp(task->order, order) == 0,
-               task->amount_minor);
+    int64_t total = 0;
+    FOR_EACH (task, tasks, payer) {
+        if (has_left(task) && strcmp(task->order, order) == 0)
+            total += task->amount_minor;
+    }
+    return total;
 }
 
 static bool has_open_task(const struct payer *payer, const struct order *order)
@@ -362,7 +369,9 @@ wf_time payer_next_deadline(const void *policy, const void *state)
 {
     const struct payer *payer = state;
     (void)policy;
-    wf_time next = FOLD(one, orders, payer, true, wf_earlier(one_result, one->due));
+    wf_time next = 0;
+    FOR_EACH (one, orders, payer)
+        next = wf_earlier(next, one->due);
     return next ? next : WF_NEVER;
 }
 
@@ -370,7 +379,10 @@ bool payer_holds(const void *state, const char **broken)
 {
     const struct payer *payer = state;
     *broken = NULL;
-    if (SUM(one, orders, payer, one->state == ORDER_CREATING || one->state == ORDER_OPEN, 1) > 1)
+    int32_t payable = 0;
+    FOR_EACH (one, orders, payer)
+        payable += one->state == ORDER_CREATING || one->state == ORDER_OPEN;
+    if (payable > 1)
         *broken = "two checkouts can be paid";
     FOR_EACH (one, orders, payer) {
         bool calls = one->state >= ORDER_CREATING && one->state <= ORDER_PAID;

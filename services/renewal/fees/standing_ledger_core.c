@@ -230,9 +230,12 @@ static void hold_surplus(struct settling *all, const struct standing_line *line)
 static void add_up(struct settling *all, wf_date out_since)
 {
     struct standing_account *account = all->account;
-    account->owed = SUM(line, lines, account, true, line->owed);
-    account->debt = SUM(line, lines, account, !line->is_open, line->owed);
-    account->credit = account->held = 0;
+    account->owed = account->debt = account->credit = account->held = 0;
+    FOR_EACH (line, lines, account) {
+        account->owed += line->owed;
+        if (!line->is_open)
+            account->debt += line->owed;
+    }
     FOR_EACH (lot, lots, all) {
         const struct standing_payment *payment = lot->payment;
         lot->use->is_held |= !is_free(payment) && is_for_return(payment) &&

@@ -193,8 +193,11 @@ static struct wf_verdict undo_decision(struct standing_work *work)
 {
     struct standing *after = work->after;
     bool is_gift = work->event->is_gift;
-    wf_date latest = LATEST(one, payments, after, is_gift ? one->gift_minor > 0 : one->is_freed,
-                            one->decided_on);
+    wf_date latest = 0;
+    FOR_EACH (one, payments, after) {
+        if (is_gift ? one->gift_minor > 0 : one->is_freed)
+            latest = standing_later(latest, one->decided_on);
+    }
     if (latest == 0)
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     FOR_EACH (one, payments, after) {

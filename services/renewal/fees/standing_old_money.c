@@ -13,10 +13,13 @@ static wf_date day_of(const struct standing_payment *payment)
 static int64_t counted(const struct standing *standing, bool is_for_return, wf_date from,
                        wf_date until)
 {
-    return SUM(one, payments, standing,
-               (one->kind == STANDING_FEE_REINSTATEMENT) == is_for_return && day_of(one) >= from &&
-                   day_of(one) <= until,
-               one->amount_minor - one->lost_minor);
+    int64_t total = 0;
+    FOR_EACH (one, payments, standing) {
+        if ((one->kind == STANDING_FEE_REINSTATEMENT) == is_for_return && day_of(one) >= from &&
+            day_of(one) <= until)
+            total += one->amount_minor - one->lost_minor;
+    }
+    return total;
 }
 
 /* Adds a cycle's charge, at the amount paid. standing_price_stored() applies the policy later. */
@@ -66,7 +69,10 @@ static wf_date returns_until(const struct standing *standing)
         return standing_out_since(standing) - 1;
     if (standing->cycle.due != 0 || standing->before_return.on != 0)
         return INT32_MAX;
-    return LATEST(one, designations, standing, true, one->active_since);
+    wf_date latest = 0;
+    FOR_EACH (one, designations, standing)
+        latest = standing_later(latest, one->active_since);
+    return latest;
 }
 
 static void add_return(struct standing *standing, wf_date from)

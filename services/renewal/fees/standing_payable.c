@@ -92,9 +92,13 @@ int64_t standing_owed_for(const struct standing_case *at, wf_date due)
 wf_date standing_next_paid_due(const struct standing_case *at)
 {
     wf_date missed = standing_missed_due(at), due = missed != 0 ? missed : at->standing->cycle.due;
-    return due != 0 ? due
-                    : LATEST(one, designations, at->standing, one->status != STANDING_IS_NOTHING,
-                             one->term.due);
+    if (due != 0)
+        return due;
+    FOR_EACH (one, designations, at->standing) {
+        if (one->status != STANDING_IS_NOTHING)
+            due = standing_later(due, one->term.due);
+    }
+    return due;
 }
 
 /* The account has no charge for the renewal before an import or a transfer, for one before a grant
@@ -125,8 +129,12 @@ wf_date standing_earlier_until(const struct standing_case *at)
 
 wf_date standing_leave_ended_on(const struct standing *standing)
 {
-    return LATEST(one, designations, standing, standing_leave_ran_out(standing, one),
-                  one->leave_until);
+    wf_date ended_on = 0;
+    FOR_EACH (one, designations, standing) {
+        if (standing_leave_ran_out(standing, one))
+            ended_on = standing_later(ended_on, one->leave_until);
+    }
+    return ended_on;
 }
 
 struct standing_removal standing_removal(const struct standing_case *at, enum standing_kind kind,

@@ -5,9 +5,11 @@
 
 wf_date standing_left_on(const struct standing *standing)
 {
-    wf_date on =
-        LATEST(one, designations, standing,
-               one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_LAPSED, one->since);
+    wf_date on = 0;
+    FOR_EACH (one, designations, standing) {
+        if (one->status != STANDING_IS_NOTHING && one->status != STANDING_IS_LAPSED)
+            on = standing_later(on, one->since);
+    }
     return standing->cycle.due == 0 ? on : 0;
 }
 

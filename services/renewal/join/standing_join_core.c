@@ -258,9 +258,12 @@ static wf_date last_return_attempt_on(const struct standing_work *work,
 {
     struct standing_work view = standing_view(work->policy, record, work->today);
     bool can_renew = one->overdue && work->today <= standing_last_day(&view, one->term.due);
-    wf_date paid_on =
-        LATEST(payment, payments, record, can_renew || payment->kind == STANDING_FEE_REINSTATEMENT,
-               standing_held(payment) > 0 && payment->paid_on >= one->since ? payment->paid_on : 0);
+    wf_date paid_on = 0;
+    FOR_EACH (payment, payments, record) {
+        bool is_for_return = can_renew || payment->kind == STANDING_FEE_REINSTATEMENT;
+        if (is_for_return && standing_held(payment) > 0 && payment->paid_on >= one->since)
+            paid_on = standing_later(paid_on, payment->paid_on);
+    }
     wf_date asked_on = standing_later(record->return_on, can_renew ? one->term.renewal_on : 0);
     return standing_later(asked_on, paid_on);
 }
@@ -449,7 +452,12 @@ static void take_cycles(struct standing_work *work, const struct standing *their
  * another association. */
 static wf_date brought_due(const struct standing *record)
 {
-    return LATEST(one, designations, record, one->moved.on != 0, one->term.brought);
+    wf_date due = 0;
+    FOR_EACH (one, designations, record) {
+        if (one->moved.on != 0)
+            due = standing_later(due, one->term.brought);
+    }
+    return due;
 }
 
 /* If one record shows the last renewal as made but has no charge, adds one. Otherwise, what the

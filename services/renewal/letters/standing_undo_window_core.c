@@ -56,9 +56,11 @@ static uint32_t cycle_digest(const struct standing_cycle *cycle)
 
 static uint32_t facts_digest(const struct standing *standing)
 {
+    int64_t unchecked = 0;
+    FOR_EACH (one, activities, standing)
+        unchecked += standing_is_unchecked(one);
     uint32_t digest = DIGEST(standing_later(standing->member_until, 0), standing->activity_count,
-                             SUM(one, activities, standing, standing_is_unchecked(one), 1),
-                             standing->exception_count, cycle_digest(&standing->cycle));
+                             unchecked, standing->exception_count, cycle_digest(&standing->cycle));
     FOR_EACH (one, designations, standing) {
         if (one->term.renewal_on != 0)
             digest += DIGEST(one->category, one->age_line, standing_form_day(&one->term));
@@ -104,7 +106,12 @@ static bool can_cancel(const struct standing_recent_act *act, wf_time now)
 
 wf_time standing_letters_wait_until(const struct standing *standing, wf_time now)
 {
-    return MOST(act, recent_acts, standing, can_cancel(act, now), act->letters_at);
+    wf_time until = 0;
+    FOR_EACH (act, recent_acts, standing) {
+        if (can_cancel(act, now))
+            until = wf_most(until, act->letters_at);
+    }
+    return until;
 }
 
 /* The act that put this tick's deadline in the past, such as a corrected due date that opens the

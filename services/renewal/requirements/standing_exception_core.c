@@ -71,9 +71,14 @@ static bool forgive_debts(struct standing_work *work, const struct standing_exce
 /* What has been paid toward the renewal due on a day, or with 0 toward a return. */
 static int64_t paid_toward(const struct standing_work *work, wf_date due)
 {
-    return due == 0 ? standing_return_line(work).paid
-                    : MOST(one, designations, work->after, standing_is_open(one, due),
-                           standing_fee_line(work, one, false).paid);
+    if (due == 0)
+        return standing_return_line(work).paid;
+    int64_t paid = 0;
+    FOR_EACH (one, designations, work->after) {
+        if (standing_is_open(one, due))
+            paid = wf_most(paid, standing_fee_line(work, one, false).paid);
+    }
+    return paid;
 }
 
 /* Removes a withdrawn waiver from the charges that it covered. Their other waivers stay. */

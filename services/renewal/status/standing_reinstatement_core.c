@@ -7,7 +7,12 @@
 
 wf_date standing_out_since(const struct standing *standing)
 {
-    return EARLIEST(one, designations, standing, standing_can_return(one), one->since);
+    wf_date since = 0;
+    FOR_EACH (one, designations, standing) {
+        if (standing_can_return(one))
+            since = (wf_date)wf_earlier(since, one->since);
+    }
+    return since;
 }
 
 static bool is_from_leave(const struct standing *standing)
@@ -23,16 +28,22 @@ static int32_t training_owed(const struct standing *standing, const struct wf_ed
 {
     if (!is_from_leave(standing))
         return edition->reinstate_training_hundredths;
-    return (int32_t)MOST(one, designations, standing,
-                         edition->leave_return_hours && one->status == STANDING_IS_ON_LEAVE,
-                         edition->categories[one->category].renewal_training_hundredths);
+    int64_t owed = 0;
+    FOR_EACH (one, designations, standing) {
+        if (edition->leave_return_hours && one->status == STANDING_IS_ON_LEAVE)
+            owed = wf_most(owed, edition->categories[one->category].renewal_training_hundredths);
+    }
+    return (int32_t)owed;
 }
 
 /* The processing fee pays for handling a reinstatement, so a return from leave does not owe it. */
 static int64_t fee_owed(const struct standing *standing, const struct wf_fee_case *at)
 {
-    int64_t processing = MOST(one, designations, standing, standing_can_return(one),
-                              wf_fee_of(at, WF_FEE_PROCESSING, one->category).minor);
+    int64_t processing = 0;
+    FOR_EACH (one, designations, standing) {
+        if (standing_can_return(one))
+            processing = wf_most(processing, wf_fee_of(at, WF_FEE_PROCESSING, one->category).minor);
+    }
     bool owes_processing = at->edition->reinstate_processing_fee && !is_from_leave(standing);
     return wf_fee_of(at, WF_FEE_REINSTATEMENT, 0).minor + (owes_processing ? processing : 0);
 }
@@ -40,9 +51,12 @@ static int64_t fee_owed(const struct standing *standing, const struct wf_fee_cas
 int64_t standing_return_paid(const struct standing *standing)
 {
     wf_date since = standing_out_since(standing);
-    return SUM(one, payments, standing,
-               one->kind == STANDING_FEE_REINSTATEMENT && one->paid_on >= since,
-               standing_held(one));
+    int64_t paid = 0;
+    FOR_EACH (one, payments, standing) {
+        if (one->kind == STANDING_FEE_REINSTATEMENT && one->paid_on >= since)
+            paid += standing_held(one);
+    }
+    return paid;
 }
 
 struct standing_charge standing_return_charge(const struct standing_work *work)
@@ -270,9 +284,13 @@ static wf_date completed_on(const struct standing_work *work)
     wf_date on =
         standing_later(standing_later(after->return_on, after->lifted_on),
                        standing_later(after->cycle.ethics_on, after->cycle.no_sanction_on));
-    on = standing_later(on, LATEST(one, designations, after, standing_can_return(one), one->since));
+    FOR_EACH (one, designations, after) {
+        if (standing_can_return(one))
+            on = standing_later(on, one->since);
+    }
     on = standing_later(on, standing_return_line(work).paid_on);
-    on = standing_later(on, LATEST(one, exceptions, after, true, one->on));
+    FOR_EACH (one, exceptions, after)
+        on = standing_later(on, one->on);
     return on < work->today && standing_return_needs(work->policy, after, on).missing == 0
                ? on
                : work->today;

@@ -17,8 +17,11 @@ void standing_list_old_sanction(struct standing *standing)
     bool is_in_force = standing->phase == STANDING_SANCTIONED;
     if (standing->sanction_count != 0)
         return;
-    wf_date on = EARLIEST(one, designations, standing, one->status != STANDING_IS_ARCHIVED,
-                          one->sanctioned_on);
+    wf_date on = 0;
+    FOR_EACH (one, designations, standing) {
+        if (one->status != STANDING_IS_ARCHIVED)
+            on = (wf_date)wf_earlier(on, one->sanctioned_on);
+    }
     wf_date lifted_on = standing->lifted_on != 0 ? standing->lifted_on : on;
     if (is_in_force || lifted_on != 0)
         standing->sanctions[standing->sanction_count++] =
@@ -84,8 +87,11 @@ static wf_date first_day_under(const struct standing_work *work,
                                const struct standing_designation *one)
 {
     wf_date lifted_on = work->after->phase == STANDING_SANCTIONED ? 0 : work->after->lifted_on;
-    wf_date first =
-        EARLIEST(sanction, sanctions, work->after, sanction->lifted_on == lifted_on, sanction->on);
+    wf_date first = 0;
+    FOR_EACH (sanction, sanctions, work->after) {
+        if (sanction->lifted_on == lifted_on)
+            first = (wf_date)wf_earlier(first, sanction->on);
+    }
     return standing_later((wf_date)wf_earlier(first, work->today), one->since);
 }
 
@@ -249,6 +255,10 @@ void standing_undo_further_sanction(struct standing_work *work,
                                     const struct standing_sanction *last)
 {
     standing_tell_unsanctioned(work, last->on);
-    if (work->after->phase == STANDING_SANCTIONED && !is_any_in_force(work->after))
-        end_sanctions(work, LATEST(one, sanctions, work->after, true, one->lifted_on));
+    if (work->after->phase != STANDING_SANCTIONED || is_any_in_force(work->after))
+        return;
+    wf_date lifted_on = 0;
+    FOR_EACH (one, sanctions, work->after)
+        lifted_on = standing_later(lifted_on, one->lifted_on);
+    end_sanctions(work, lifted_on);
 }

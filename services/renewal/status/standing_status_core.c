@@ -105,8 +105,11 @@ enum standing_phase standing_resting(const struct standing *standing)
 void standing_rest(struct standing_work *work)
 {
     struct standing *after = work->after;
-    wf_date until =
-        LATEST(one, designations, after, one->status == STANDING_IS_ON_LEAVE, one->leave_until);
+    wf_date until = 0;
+    FOR_EACH (one, designations, after) {
+        if (one->status == STANDING_IS_ON_LEAVE)
+            until = standing_later(until, one->leave_until);
+    }
     after->phase = standing_resting(after);
     after->leave_until = after->phase == STANDING_LEAVE ? standing_later(until, work->today) : 0;
 }

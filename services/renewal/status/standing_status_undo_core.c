@@ -176,7 +176,9 @@ static wf_date forget_all(struct standing_work *work, int32_t spared)
 /* Bits of the designations whose leave or retirement is not the latest. An Undo skips them. */
 static int32_t left_earlier(const struct standing *standing, enum standing_change change)
 {
-    wf_date last = LATEST(one, designations, standing, true, day_of_change(one, change));
+    wf_date last = 0;
+    FOR_EACH (one, designations, standing)
+        last = standing_later(last, day_of_change(one, change));
     return (int32_t)THOSE(one, standing,
                           day_of_change(one, change) != 0 && day_of_change(one, change) < last);
 }

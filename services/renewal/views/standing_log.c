@@ -236,9 +236,11 @@ static int find_returns(struct wf_store *store, const char *kind, const char *id
 /* Appends the end of the last day on which a designation left with a completed renewal, unless it is back. */
 static void find_move(const struct standing_case *at, json_t *moves)
 {
-    wf_date last =
-        LATEST(one, designations, at->standing, standing_has_moved(one) && one->left_last.due != 0,
-               MAX(one->moved.on, one->since));
+    wf_date last = 0;
+    FOR_EACH (one, designations, at->standing) {
+        if (standing_has_moved(one) && one->left_last.due != 0)
+            last = standing_later(last, MAX(one->moved.on, one->since));
+    }
     if (last != 0)
         wf_append(moves, json_integer(standing_midnight(VIEW_OF(at), last + 1)));
 }

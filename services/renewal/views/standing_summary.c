@@ -56,10 +56,12 @@ static enum standing_stage stage_of(const struct standing_case *at,
 
 static wf_date latest_form(const struct standing *standing)
 {
-    return standing_later(
-        standing->return_on,
-        LATEST(one, designations, standing, true,
-               one->term.renewal_on != 0 ? one->term.renewal_on : one->last.renewal_on));
+    wf_date latest = standing->return_on;
+    FOR_EACH (one, designations, standing) {
+        wf_date sent_on = one->term.renewal_on != 0 ? one->term.renewal_on : one->last.renewal_on;
+        latest = standing_later(latest, sent_on);
+    }
+    return latest;
 }
 
 /* The day of the latest completed renewal. Older records lack it, so the form's date is used. */
@@ -86,9 +88,12 @@ static wf_date paid_and_waiting_since(const struct standing_case *at)
         return 0;
     if (standing->phase == STANDING_RETURNING)
         return at->today - standing->return_on >= WAIT_DAYS ? standing->return_on : 0;
-    return LATEST(one, payments, standing,
-                  standing->cycle.due == 0 && one->kind == STANDING_FEE_REINSTATEMENT,
-                  one->paid_on);
+    wf_date paid_on = 0;
+    FOR_EACH (one, payments, standing) {
+        if (standing->cycle.due == 0 && one->kind == STANDING_FEE_REINSTATEMENT)
+            paid_on = standing_later(paid_on, one->paid_on);
+    }
+    return paid_on;
 }
 
 static bool lacks_only_entries(unsigned missing)
@@ -168,6 +173,26 @@ static void note_money(const struct standing_case *at, struct standing_summary *
 /* Staff cannot make someone who has transferred pay, so that task leaves Today by itself. */
 enum { UNSETTLED_DAYS = 90 };
 
+static wf_date last_reopened_on(const struct standing *standing, wf_date due)
+{
+    wf_date on = 0;
+    FOR_EACH (one, designations, standing) {
+        if (standing_is_reopened(one) && one->term.due == due)
+            on = standing_later(on, one->reopened.on);
+    }
+    return on;
+}
+
+static wf_date just_arrived_on(const struct standing_case *at)
+{
+    wf_date on = 0;
+    FOR_EACH (one, designations, at->standing) {
+        if (one->status == STANDING_IS_ACTIVE && standing_has_just_moved(one, at->today))
+            on = standing_later(on, one->moved.on);
+    }
+    return on;
+}
+
 struct standing_summary standing_summarize(const struct standing_case *at)
 {
     const struct standing *standing = at->standing;
@@ -216,12 +241,8 @@ struct standing_summary standing_summarize(const struct standing_case *at)
         .is_unlisted = standing->is_unlisted,
         .is_unindexed = standing_is_unindexed(standing),
         .doubted_since = doubted != NULL ? doubted->doubted.heard_on : 0,
-        .reopened_on = LATEST(one, designations, standing,
-                              standing_is_reopened(one) && one->term.due == owed, one->reopened.on),
-        .arrived_on =
-            LATEST(one, designations, standing,
-                   one->status == STANDING_IS_ACTIVE && standing_has_just_moved(one, at->today),
-                   one->moved.on),
+        .reopened_on = last_reopened_on(standing, owed),
+        .arrived_on = just_arrived_on(at),
         .unsettled_on = unsettled_on,
         .reminded_on = standing->reminded_on,
         .audit_until = standing->audit_until,

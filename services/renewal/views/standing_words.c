@@ -90,13 +90,23 @@ static wf_date first_full_due(const struct standing_case *at)
     return is_free ? standing_due_after(at->association, due) : 0;
 }
 
+static wf_date first_sanction_in_force(const struct standing *standing)
+{
+    wf_date on = 0;
+    FOR_EACH (one, sanctions, standing) {
+        if (one->lifted_on == 0)
+            on = (wf_date)wf_earlier(on, one->on);
+    }
+    return on;
+}
+
 /* The first day of an inactive state, from the facts, since an Undo resets `phase_since`. */
 static wf_date state_since(const struct standing *standing)
 {
     enum standing_phase phase = standing->phase;
     wf_date since = phase == STANDING_LIFTED ? standing->lifted_on : standing->return_on;
     if (phase == STANDING_SANCTIONED)
-        since = EARLIEST(one, sanctions, standing, one->lifted_on == 0, one->on);
+        since = first_sanction_in_force(standing);
     FOR_EACH (one, designations, standing) {
         bool is_its = (phase == STANDING_LAPSED && one->status != STANDING_IS_NOTHING) ||
                       (phase == STANDING_LEAVE && one->status == STANDING_IS_ON_LEAVE) ||

@@ -188,6 +188,20 @@ static void add_log(const struct story *story, enum wf_message message, const ch
         add_step(story, step);
 }
 
+/* A day of this year goes without its year, which is the last word of both "Jan 4, 2027" and "4 Jan 2027". */
+static const char *format_day(struct page *page, wf_date on)
+{
+    if (on == page->today)
+        return TEXT_WHEN_TODAY;
+    const char *day = people_short_day(page, on);
+    if (wf_date_to_civil(on).year != wf_date_to_civil(page->today).year)
+        return day;
+    const char *end = strrchr(day, ' ');
+    if (end[-1] == ',')
+        end--;
+    return page_format(page, "%.*s", (int)(end - day), day);
+}
+
 /* The newest lines stay in sight, as far as they are few, short, and have few links. */
 static void divide(struct page *page, json_t *model, const json_t *lines)
 {
@@ -196,12 +210,7 @@ static void divide(struct page *page, json_t *model, const json_t *lines)
     size_t links = 0, bytes = 0;
     for (size_t i = 0; i < json_array_size(lines); i++) {
         json_t *line = json_array_get(lines, i);
-        wf_date on = staff_date_of(page, wf_number_in(line, "at"));
-        const char *day = people_short_day(page, on);
-        if (wf_date_to_civil(on).year == wf_date_to_civil(page->today).year)
-            day =
-                page_format(page, "%.*s", (int)(strrchr(day, ' ') - day) - !!strchr(day, ','), day);
-        wf_put_text(line, "when", on == page->today ? TEXT_WHEN_TODAY : day);
+        wf_put_text(line, "when", format_day(page, staff_date_of(page, wf_number_in(line, "at"))));
         links += json_object_get(line, "undo_form") != NULL;
         bytes += strlen(wf_text_in(line, "text"));
         bool fits = i < LINES_MOST && links <= UNDOS_MOST && bytes <= BYTES_MOST;

@@ -126,8 +126,9 @@ static void add_payments(struct read_brief *brief, const struct application_stat
         brief->cash_last_on = MAX(brief->cash_last_on, lines.last_on);
     }
     brief->payment_count = state->fee_count;
-    brief->scholarship_count =
-        (int32_t)SUM(one, exceptions, state, application_is_scholarship(one), 1);
+    brief->scholarship_count = 0;
+    FOR_EACH (one, exceptions, state)
+        brief->scholarship_count += application_is_scholarship(one);
 }
 
 /* The amount paid beyond all fees, or 0 if it is at most a tenth of them (a card's surcharge) or

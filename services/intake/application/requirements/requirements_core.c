@@ -208,8 +208,12 @@ static int64_t fee_needed(const struct judging *judging, enum wf_fee_kind kind)
 
 static int64_t covered_by_scholarships(const struct judging *judging, enum requirement_id id)
 {
-    return SUM(one, exceptions, judging->state,
-               strcmp(one->requirement, requirement_row(id)->code) == 0, one->amount_minor);
+    int64_t covered = 0;
+    FOR_EACH (one, exceptions, judging->state) {
+        if (strcmp(one->requirement, requirement_row(id)->code) == 0)
+            covered += one->amount_minor;
+    }
+    return covered;
 }
 
 /* People call everything that a return costs its reinstatement fee, so what they pay beyond that
