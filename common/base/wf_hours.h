@@ -40,9 +40,9 @@ static inline void wf_hours_add(struct wf_hours *sum, struct wf_hours more)
  * as 0.67, 0.67, and 0.66. Their plain sum is then used, clamped to the two nearest minutes. */
 static inline int64_t wf_hours_total(struct wf_hours sum)
 {
-    int64_t least = wf_hundredths_of_minutes(sum.ticks / 5),
-            most = wf_hundredths_of_minutes((sum.ticks + 4) / 5);
-    return sum.hundredths < least ? least : sum.hundredths > most ? most : sum.hundredths;
+    int64_t min = wf_hundredths_of_minutes(sum.ticks / 5),
+            max = wf_hundredths_of_minutes((sum.ticks + 4) / 5);
+    return sum.hundredths < min ? min : sum.hundredths > max ? max : sum.hundredths;
 }
 
 /* How much of the hours from day `first` through `last` lies from `from` through `until`, if they are spread evenly.  It is

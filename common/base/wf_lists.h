@@ -25,7 +25,7 @@
 #define DROP(one, list, owner) wf_drop(one, (owner)->list + --(owner)->COUNT_OF_##list, sizeof (owner)->list[0])
 /* clang-format on */
 
-static inline int64_t wf_most(int64_t a, int64_t b)
+static inline int64_t wf_max(int64_t a, int64_t b)
 {
     return a > b ? a : b;
 }

@@ -23,15 +23,15 @@ static const struct {
 static struct {
     const char *program;
     unsigned instance;
-    enum wf_log_level least;
+    enum wf_log_level min;
     time_t turned_away; /* when that was last logged */
-} speaker = {.program = "endorse", .least = WF_LOG_INFO};
+} speaker = {.program = "endorse", .min = WF_LOG_INFO};
 
-void wf_log_open(const char *program, unsigned instance, enum wf_log_level least)
+void wf_log_open(const char *program, unsigned instance, enum wf_log_level min)
 {
     speaker.program = program;
     speaker.instance = instance;
-    speaker.least = least;
+    speaker.min = min;
 }
 
 static bool is_number(const char *text, size_t length)
@@ -96,7 +96,7 @@ static void append_pairs(struct wf_buffer *line, const char *pairs)
 void wf_log(enum wf_log_id id, const char *format, ...)
 {
     static const char *const names[] = {"debug", "info", "warn", "error"};
-    if (lines[id].level < speaker.least)
+    if (lines[id].level < speaker.min)
         return;
     struct timespec now;
     char time[WF_TIME_TEXT];

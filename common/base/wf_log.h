@@ -17,7 +17,7 @@ enum wf_log_id {
 };
 
 /* Program and instance that every line carries; call once, before the first line. */
-void wf_log_open(const char *program, unsigned instance, enum wf_log_level least);
+void wf_log_open(const char *program, unsigned instance, enum wf_log_level min);
 
 /* wf_log(WF_LOG_STORE_LOST, "redis=%s attempts=%d", path, n): the format is a list of key=value
  * pairs separated by single spaces; each becomes a JSON member (a number where the text is one). */

@@ -118,9 +118,9 @@ static void host_of(const char *url, char host[static 256])
 static bool is_this_machine(const char *host)
 {
     static const char name[] = "localhost";
-    size_t length = strlen(host), most = sizeof name - 1;
-    return length >= most && strcasecmp(host + length - most, name) == 0 &&
-           (length == most || host[length - most - 1] == '.');
+    size_t length = strlen(host), max = sizeof name - 1;
+    return length >= max && strcasecmp(host + length - max, name) == 0 &&
+           (length == max || host[length - max - 1] == '.');
 }
 
 enum wf_reach wf_reach_of_url(const char *url)

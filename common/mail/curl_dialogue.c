@@ -71,8 +71,8 @@ static wf_time monotonic(void)
 static wf_time longest(const struct curl_dialogue *dialogue, enum phase phase)
 {
     const struct curl_mailer_settings *settings = dialogue->settings;
-    wf_time most = phase == CONNECTING ? settings->connect_timeout : settings->timeout;
-    return most && most < waits[phase].longest ? most : waits[phase].longest;
+    wf_time max = phase == CONNECTING ? settings->connect_timeout : settings->timeout;
+    return max && max < waits[phase].longest ? max : waits[phase].longest;
 }
 
 static void enter(struct curl_dialogue *dialogue, enum phase phase)
@@ -143,7 +143,7 @@ static int keep_time(void *context, curl_off_t a, curl_off_t b, curl_off_t c, cu
     return is_over || is_cut;
 }
 
-wf_time curl_dialogue_patience(struct curl_dialogue *dialogue)
+wf_time curl_dialogue_timeout(struct curl_dialogue *dialogue)
 {
     pthread_mutex_lock(&dialogue->lock);
     wf_time noticed = waits[dialogue->phase].noticed;

@@ -18,7 +18,7 @@ bool curl_dialogue_is_open(const struct curl_dialogue *dialogue);
 /* Ends the connection, if there is one. */
 void curl_dialogue_hang_up(struct curl_dialogue *dialogue);
 /* Any thread: the time until the relay's answer is overdue; 0 if it is, WF_NEVER if none is expected. */
-wf_time curl_dialogue_patience(struct curl_dialogue *dialogue);
+wf_time curl_dialogue_timeout(struct curl_dialogue *dialogue);
 /* Any thread: cuts the connection, so `send` returns soon.  Nothing more is sent. */
 void curl_dialogue_cut(struct curl_dialogue *dialogue);
 void curl_dialogue_destroy(struct curl_dialogue **dialogue);

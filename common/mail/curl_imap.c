@@ -16,7 +16,7 @@
 enum {
     OPEN_SECONDS = 30,
     COMMAND_SECONDS = 120,
-    LINE_MOST = 8 * 1024 * 1024 /* SEARCH answers in one line */
+    LINE_LENGTH_MAX = 8 * 1024 * 1024 /* SEARCH answers in one line */
 };
 
 struct curl_imap {
@@ -77,7 +77,7 @@ static bool read_byte(struct curl_imap *imap, char *byte)
 
 static bool append_line(struct curl_imap *imap, GString *line)
 {
-    for (char byte; line->len < LINE_MOST && read_byte(imap, &byte);) {
+    for (char byte; line->len < LINE_LENGTH_MAX && read_byte(imap, &byte);) {
         if (byte == '\n')
             return true;
         if (byte && byte != '\r')
@@ -107,7 +107,7 @@ static bool read_response(struct curl_imap *imap, GString *line, GString *litera
         for (char byte; length; length--) {
             if (!read_byte(imap, &byte))
                 return false;
-            if (literal->len < WF_MAIL_RETURN_MOST)
+            if (literal->len < WF_MAIL_RETURN_MAX)
                 g_string_append_c(literal, byte);
         }
     }

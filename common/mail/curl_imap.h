@@ -7,7 +7,7 @@
 struct curl_imap;
 
 enum curl_imap_end { CURL_IMAP_OK, CURL_IMAP_NO, CURL_IMAP_BAD, CURL_IMAP_LOST };
-/* One untagged response.  `literal` is NULL without one, and is cut at WF_MAIL_RETURN_MOST; `line` is all the rest. */
+/* One untagged response.  `literal` is NULL without one, and is cut at WF_MAIL_RETURN_MAX; `line` is all the rest. */
 typedef void curl_imap_response_f(void *context, const char *line, const struct wf_bytes *literal);
 
 struct curl_imap *curl_imap_create(const struct curl_mailbox_settings *settings);

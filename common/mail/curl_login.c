@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define REQUEST_TIMEOUT (15 * WF_SECOND)
-enum { ANSWER_MOST = 4 * WF_MAIL_TOKEN_MOST };
+enum { ANSWER_MAX = 4 * WF_MAIL_TOKEN_MAX };
 
 struct curl_login {
     struct wf_mail_login settings;
@@ -52,7 +52,7 @@ static void write_form(const struct wf_mail_login *settings, struct wf_buffer *f
 static size_t take_body(char *data, size_t size, size_t count, void *context)
 {
     struct wf_buffer *body = context;
-    if (body->length + size * count > ANSWER_MOST)
+    if (body->length + size * count > ANSWER_MAX)
         return 0;
     wf_buffer_append(body, data, size * count);
     return size * count;

@@ -16,7 +16,7 @@ enum {
      * fewer than the 30 for which idempotency keys stop a bounce from counting twice. */
     RECENT_DAYS = 28,
     HEADERS_AT_ONCE = 200,
-    MESSAGES_MOST = 1000 * 1000
+    MESSAGES_MAX = 1000 * 1000
 };
 
 struct message {
@@ -81,7 +81,7 @@ static void take_list(void *context, const char *line, const struct wf_bytes *li
         return;
     line += strlen(head);
     for (char *end;
-         listed->len <= MESSAGES_MOST && (message.uid = (uint32_t)strtoul(line, &end, 10));
+         listed->len <= MESSAGES_MAX && (message.uid = (uint32_t)strtoul(line, &end, 10));
          line = end)
         g_array_append_val(listed, message);
 }
@@ -136,7 +136,7 @@ static bool list_recent(struct curl_mailbox *box, struct wf_mailbox_scan *found)
                    gmtime_r(&since, &day));
     if (!is_ok(curl_imap_ask(box->imap, command, take_list, listed), "search refused", found))
         return false;
-    if (listed->len > MESSAGES_MOST)
+    if (listed->len > MESSAGES_MAX)
         return is_ok(CURL_IMAP_NO, "over a million recent messages; use another folder", found);
     g_array_sort(listed, by_uid);
     for (unsigned i = 0; i < listed->len; i++) {
@@ -179,7 +179,7 @@ static void offer_reports(struct curl_mailbox *box, wf_mailbox_offer_f *offer, v
         if (message->state != REPORT)
             continue;
         (void)snprintf(command, sizeof command, "UID FETCH %u (BODY.PEEK[]<0.%d>)", message->uid,
-                       WF_MAIL_RETURN_MOST);
+                       WF_MAIL_RETURN_MAX);
         bool is_given = is_ok(curl_imap_ask(box->imap, command, take_text, &text),
                               "the server withholds a report", found);
         enum wf_mailbox_fate fate =

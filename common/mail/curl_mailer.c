@@ -72,7 +72,7 @@ static bool has_work(const struct sender *sender)
 {
     const struct curl_mailer *mailer = sender->mailer;
     const GList *letter = mailer->waiting.head;
-    for (unsigned i = 0; letter && !sender->is_ready && i < mailer->settings.most; i++) {
+    for (unsigned i = 0; letter && !sender->is_ready && i < mailer->settings.max; i++) {
         if (mailer->senders[i].is_ready)
             letter = letter->next;
     }
@@ -164,7 +164,7 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
     struct curl_mailer *mailer = (struct curl_mailer *)port;
     if (!wf_mail_address_is_safe(mail->to) || !wf_mail_address_is_safe(mail->return_path))
         return wf_fail(error, WF_INVALID, "mail %s: an address is not valid for SMTP", mail->id);
-    if (mailer->on_the_way >= mailer->settings.most)
+    if (mailer->on_the_way >= mailer->settings.max)
         return wf_fail(error, WF_LIMIT, "the limit of %u emails in flight is reached",
                        mailer->on_the_way);
     /* Senders are started on demand, up to the peak number of letters in flight. */
@@ -191,19 +191,19 @@ static int send_mail(struct wf_mailer *port, const struct wf_mail *mail, wf_mail
     return 0;
 }
 
-static wf_time patience(struct curl_mailer *mailer)
+static wf_time time_left(struct curl_mailer *mailer)
 {
-    wf_time least = WF_NEVER;
+    wf_time min = WF_NEVER;
     for (unsigned i = 0; i < mailer->sender_count; i++) {
-        wf_time its = curl_dialogue_patience(mailer->senders[i].dialogue);
-        least = its < least ? its : least;
+        wf_time its = curl_dialogue_timeout(mailer->senders[i].dialogue);
+        min = its < min ? its : min;
     }
-    return least;
+    return min;
 }
 
 static bool is_stuck(struct wf_mailer *port)
 {
-    return patience((struct curl_mailer *)port) == 0;
+    return time_left((struct curl_mailer *)port) == 0;
 }
 
 static wf_time turn(struct wf_mailer *port, wf_time now)
@@ -218,8 +218,8 @@ static wf_time turn(struct wf_mailer *port, wf_time now)
         letter->done(letter->context, letter->id, letter->attempt, &letter->answer);
         letter_free(letter);
     }
-    wf_time least = mailer->on_the_way ? patience(mailer) : WF_NEVER;
-    return least == WF_NEVER ? WF_NEVER : now + (least ? least : WF_SECOND);
+    wf_time min = mailer->on_the_way ? time_left(mailer) : WF_NEVER;
+    return min == WF_NEVER ? WF_NEVER : now + (min ? min : WF_SECOND);
 }
 
 static void note_answers(void *context, int fd, int ready)
@@ -304,7 +304,7 @@ int curl_mailer_create(struct wf_mailer **mailer_at, struct wf_bus *bus,
         return wf_fail(error, WF_AGAIN, "no eventfd for the mailer");
     struct curl_mailer *mailer = calloc(1, sizeof *mailer);
     WF_ASSERT(mailer && curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK);
-    mailer->senders = calloc(settings->most, sizeof *mailer->senders);
+    mailer->senders = calloc(settings->max, sizeof *mailer->senders);
     WF_ASSERT(mailer->senders);
     mailer->port.ops = &ops;
     mailer->bus = bus;

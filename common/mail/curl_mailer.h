@@ -19,7 +19,7 @@ struct curl_mailer_settings {
     enum curl_mailer_tls tls;
     struct wf_mail_login login;
     bool login_needs_tls; /* without TLS, neither the login nor a letter is sent */
-    unsigned most;        /* mails on the way at once */
+    unsigned max;         /* mails on the way at once */
     /* Timeouts for connecting and for one answer; 0: those of RFC 5321 4.5.3.2. */
     wf_time connect_timeout, timeout;
 };

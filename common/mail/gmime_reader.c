@@ -44,7 +44,7 @@ static struct wf_bytes without_mbox_line(struct wf_bytes message)
 static size_t length_to_read(struct wf_bytes message)
 {
     const uint8_t *at = message.data, *end = at + message.length;
-    for (unsigned i = 0; at && i <= WF_MIME_BOUNDARIES_MOST; i++)
+    for (unsigned i = 0; at && i <= WF_MIME_BOUNDARIES_MAX; i++)
         at = memmem(at + 1, (size_t)(end - at - 1), "\n--", 3);
     return at ? (size_t)(at + 1 - message.data) : message.length;
 }
@@ -52,7 +52,7 @@ static size_t length_to_read(struct wf_bytes message)
 static void walk(GMimeObject *object, unsigned depth, wf_mime_f *visit, void *context)
 {
     visit(context, &(struct wf_mime_part){object}, depth);
-    if (!GMIME_IS_MULTIPART(object) || depth == WF_MIME_DEPTH_MOST)
+    if (!GMIME_IS_MULTIPART(object) || depth == WF_MIME_DEPTH_MAX)
         return;
     GMimeMultipart *parts = (GMimeMultipart *)object;
     for (int i = 0; i < g_mime_multipart_get_count(parts); i++)

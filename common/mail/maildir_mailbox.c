@@ -14,7 +14,7 @@ struct maildir {
     struct wf_mailbox port;
     const char *path;
     atomic_bool is_cut;
-    uint8_t text[WF_MAIL_RETURN_MOST];
+    uint8_t text[WF_MAIL_RETURN_MAX];
 };
 
 static int read_file(struct maildir *box, int folder, const char *name, struct wf_bytes *text)

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-enum { ID_LENGTH = 32, BLOCKS_MOST = 64, CONTENT_MOST = 32 * 1024, PROSE_MOST = 1024 };
+enum { ID_LENGTH = 32, BLOCKS_MAX = 64, CONTENT_MAX = 32 * 1024, PROSE_MAX = 1024 };
 
 struct reading {
     struct wf_mail_return *result;
@@ -79,7 +79,7 @@ static void take_quoted_letter(struct reading *reading, const struct wf_mime_par
     size_t length = header ? (size_t)(header - prose) : text.length;
     reading->names_limit |= names_our_limit(prose, length);
     if (!reading->prose)
-        reading->prose = g_strndup(prose, MIN(length, PROSE_MOST));
+        reading->prose = g_strndup(prose, MIN(length, PROSE_MAX));
     if (header)
         find_id(header, reading->hint);
     wf_buffer_fini(&text);
@@ -186,8 +186,8 @@ static bool blames_another(const struct reading *reading)
 static void read_content(struct reading *reading, const struct wf_mime_part *part, wf_mime_f *take)
 {
     wf_mime_content(part, &reading->rest);
-    reading->rest.length = MIN(reading->rest.length, CONTENT_MOST);
-    while (reading->rest.length && reading->blocks++ < BLOCKS_MOST) {
+    reading->rest.length = MIN(reading->rest.length, CONTENT_MAX);
+    while (reading->rest.length && reading->blocks++ < BLOCKS_MAX) {
         struct wf_buffer text = reading->rest;
         reading->rest = (struct wf_buffer){0};
         wf_mime_read(wf_buffer_bytes(&text), take, reading);
@@ -264,7 +264,7 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
 {
     struct reading reading = {.result = result};
     *result = (struct wf_mail_return){0};
-    message.length = MIN(message.length, WF_MAIL_RETURN_MOST);
+    message.length = MIN(message.length, WF_MAIL_RETURN_MAX);
     wf_mime_read(message, take_part, &reading);
     wf_buffer_fini(&reading.rest);
     if (!result->key[0])

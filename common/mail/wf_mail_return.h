@@ -7,7 +7,7 @@
 #include "wf_mail_judge.h"
 
 enum {
-    WF_MAIL_RETURN_MOST = 256 * 1024
+    WF_MAIL_RETURN_MAX = 256 * 1024
 }; /* the rest is ignored: the report comes before the returned letter */
 
 /* Repeats a letter's Message-ID, which Amazon SES replaces. */

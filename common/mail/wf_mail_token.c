@@ -67,7 +67,7 @@ static bool is_token(const char *text)
     size_t length = 0;
     while (text[length] > ' ' && text[length] <= '~')
         length++;
-    return length && length <= WF_MAIL_TOKEN_MOST && !text[length];
+    return length && length <= WF_MAIL_TOKEN_MAX && !text[length];
 }
 
 /* The token's lifetime, or an hour if the answer gives none. If that is too long, the relay rejects

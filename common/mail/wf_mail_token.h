@@ -5,11 +5,11 @@
 
 #include "wf_mailer.h"
 
-enum { WF_MAIL_TOKEN_MOST = 16384 };
+enum { WF_MAIL_TOKEN_MAX = 16384 };
 
 /* Zero-initialize it. */
 struct wf_mail_token {
-    char text[WF_MAIL_TOKEN_MOST + 1];
+    char text[WF_MAIL_TOKEN_MAX + 1];
     unsigned serial; /* counts the tokens so far */
     wf_time expires_at, ask_at;
     wf_time pause;                 /* after the last request, if it failed */

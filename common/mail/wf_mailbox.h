@@ -15,7 +15,7 @@ enum wf_mailbox_fate {
     WF_MAILBOX_NOT_MINE, /* it is left for another reader */
     WF_MAILBOX_UNREAD    /* it is kept, and counted until a person removes it */
 };
-/* `message` has at most WF_MAIL_RETURN_MOST bytes. */
+/* `message` has at most WF_MAIL_RETURN_MAX bytes. */
 typedef enum wf_mailbox_fate wf_mailbox_offer_f(void *context, struct wf_bytes message);
 
 /* What a scan found.  The texts hold no personal data and no words of a server; empty: nothing to tell. */

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 
 /* What lies deeper, or beyond that many lines that look like a boundary, is ignored.  The caller limits the bytes. */
-enum { WF_MIME_DEPTH_MOST = 4, WF_MIME_BOUNDARIES_MOST = 1000 };
+enum { WF_MIME_DEPTH_MAX = 4, WF_MIME_BOUNDARIES_MAX = 1000 };
 
 struct wf_mime_part;
 /* The part is valid during the call, which may read another message. */

@@ -260,10 +260,9 @@ static int take(struct wf_config *config, size_t index, const char *text, struct
         break;
     case WF_SETTING_NUMBER:
         number = strtoll(text, &end, 10);
-        if (end == text || *end || number < setting->least || number > setting->most)
+        if (end == text || *end || number < setting->min || number > setting->max)
             return wf_fail(error, WF_CONFIG, "%s takes a number from %lld to %lld, not '%.40s'",
-                           setting->name, (long long)setting->least, (long long)setting->most,
-                           text);
+                           setting->name, (long long)setting->min, (long long)setting->max, text);
         break;
     }
     g_free(config->values[index]);

@@ -121,7 +121,7 @@ struct wf_setting {
     const char *name; /* "smtp_url": file key, --smtp-url, ENDORSE_SMTP_URL */
     enum wf_setting_type type;
     const char *fallback; /* default; NULL: must be given */
-    int64_t least, most;  /* numbers only */
+    int64_t min, max;     /* numbers only */
     const char *sentence; /* for --help and the README */
 };
 
@@ -144,7 +144,7 @@ struct wf_watched {
     const char *
         index; /* a ZSET index of its own, by the business time since when; NULL: of wf_plan_watch */
     bool is_number_secret; /* only that there are any is told */
-    wf_time patience;      /* how long one may wait before it counts */
+    wf_time timeout;       /* how long one may wait before it counts */
 };
 
 /* ---- a request of the workspace, before it is served or passed on ---- */

@@ -7,16 +7,16 @@
 
 #include "endorse/v1/internal.pb-c.h"
 
-enum { WF_MAIL_VALUES_MOST = 8 };
+enum { WF_MAIL_VALUES_MAX = 8 };
 
 /* The values become the letter's arguments.  `ordinal` tells it from the decision's other effects. */
 static inline void wf_plan_mail(struct wf_plan *plan, unsigned ordinal,
                                 Endorse__V1__MailRequested mail, const struct wf_value *values,
                                 size_t count)
 {
-    Endorse__V1__MailArgument rows[WF_MAIL_VALUES_MOST], *list[WF_MAIL_VALUES_MOST];
+    Endorse__V1__MailArgument rows[WF_MAIL_VALUES_MAX], *list[WF_MAIL_VALUES_MAX];
     char id[33];
-    WF_ASSERT(count <= WF_MAIL_VALUES_MOST);
+    WF_ASSERT(count <= WF_MAIL_VALUES_MAX);
     for (size_t i = 0; i < count; i++) {
         endorse__v1__mail_argument__init(list[i] = &rows[i]);
         rows[i].name = (char *)values[i].name;

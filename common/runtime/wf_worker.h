@@ -31,10 +31,9 @@ int wf_worker_create(struct wf_worker **worker, const struct wf_domain *domain,
                      struct wf_clock *clock, struct wf_error *error) WF_MUST_CHECK;
 /* Resumes outbox and timers of the owned partitions, starts the service. */
 int wf_worker_resume(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
-/* One turn; waits at most `patience` ms (0: not at all).  Returns -1 only for what a restart must
- * mend. */
-int wf_worker_turn(struct wf_worker *worker, wf_time patience,
-                   struct wf_error *error) WF_MUST_CHECK;
+/* One turn; waits at most `timeout` ms (0: not at all).  Returns -1 only for what a restart must
+ * repair. */
+int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *error) WF_MUST_CHECK;
 /* Turns until wf_worker_stop, then drains: takes nothing new, finishes what is in hand. */
 int wf_worker_run(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 void wf_worker_stop(struct wf_worker *worker); /* safe in a signalfd callback */

@@ -10,8 +10,8 @@
 
 #define SECRET_PREFIX "whsec_"
 
-enum { BASE64 = sodium_base64_VARIANT_ORIGINAL, DIGEST = 32, SECRET_LEAST = 24, SECRET_MOST = 64 };
-_Static_assert(WF_WEBHOOK_SECRET_TEXT == 6 + sodium_base64_ENCODED_LEN(SECRET_MOST, BASE64),
+enum { BASE64 = sodium_base64_VARIANT_ORIGINAL, DIGEST = 32, SECRET_MIN = 24, SECRET_MAX = 64 };
+_Static_assert(WF_WEBHOOK_SECRET_TEXT == 6 + sodium_base64_ENCODED_LEN(SECRET_MAX, BASE64),
                "the longest secret");
 _Static_assert(WF_WEBHOOK_SEALED_TEXT == 2 * (WF_WEBHOOK_SECRET_TEXT - 1 + WF_SEAL_EXTRA) + 1,
                "the longest secret, sealed");
@@ -31,11 +31,11 @@ static void encode(const char *prefix, const uint8_t *bytes, size_t length, char
 }
 
 /* Returns the length of the key, or 0 if the secret is malformed. */
-static size_t decode(const char *secret, uint8_t key[static SECRET_MOST])
+static size_t decode(const char *secret, uint8_t key[static SECRET_MAX])
 {
     size_t length = 0, prefix = strlen(SECRET_PREFIX);
     if (strncmp(secret, SECRET_PREFIX, prefix) != 0 ||
-        sodium_base642bin(key, SECRET_MOST, secret + prefix, strlen(secret) - prefix, NULL, &length,
+        sodium_base642bin(key, SECRET_MAX, secret + prefix, strlen(secret) - prefix, NULL, &length,
                           NULL, BASE64) != 0)
         return 0;
     return length;
@@ -43,10 +43,10 @@ static size_t decode(const char *secret, uint8_t key[static SECRET_MOST])
 
 bool wf_webhook_secret_is_valid(const char *secret)
 {
-    uint8_t key[SECRET_MOST];
+    uint8_t key[SECRET_MAX];
     size_t length = decode(secret, key);
     sodium_memzero(key, sizeof key);
-    return length >= SECRET_LEAST;
+    return length >= SECRET_MIN;
 }
 
 void wf_webhook_seal(const uint8_t webhook_key[static 32], const char *portal, const char *secret,
@@ -117,7 +117,7 @@ static struct wf_buffer signed_content(const char *id, int64_t seconds, struct w
 void wf_webhook_sign(const char *secret, const char *id, int64_t seconds, struct wf_bytes body,
                      char signature[static WF_WEBHOOK_SIGNATURE_TEXT])
 {
-    uint8_t key[SECRET_MOST] = {0}, digest[DIGEST];
+    uint8_t key[SECRET_MAX] = {0}, digest[DIGEST];
     crypto_auth_hmacsha256_state state;
     struct wf_buffer content = signed_content(id, seconds, body);
     crypto_auth_hmacsha256_init(&state, key, decode(secret, key));

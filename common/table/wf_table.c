@@ -360,11 +360,11 @@ static int read_table(struct wf_bytes file, unsigned headings, unsigned rows_max
     return -1;
 }
 
-static int check_size(size_t size, size_t most, struct wf_error *error)
+static int check_size(size_t size, size_t max, struct wf_error *error)
 {
-    return size <= most ? 0
-                        : wf_fail(error, WF_INVALID,
-                                  "the file has more than %zu MiB; please split it", most >> 20);
+    return size <= max ? 0
+                       : wf_fail(error, WF_INVALID,
+                                 "the file has more than %zu MiB; please split it", max >> 20);
 }
 
 int wf_table_read(struct wf_bytes file, struct wf_table **table, struct wf_error *error)
@@ -392,19 +392,19 @@ int table_read_prose(struct wf_bytes file, unsigned rows_max, size_t *work_left,
     return result;
 }
 
-static int load(const char *path, size_t most, struct wf_buffer *bytes, struct wf_error *error)
+static int load(const char *path, size_t max, struct wf_buffer *bytes, struct wf_error *error)
 {
     enum { PIECE = 1 << 16 };
     FILE *file = fopen(path, "rbe");
     if (!file)
         return wf_fail(error, WF_CONFIG, "cannot open %.120s: %s", path, strerror(errno));
-    while (bytes->length <= most && !feof(file) && !ferror(file)) {
+    while (bytes->length <= max && !feof(file) && !ferror(file)) {
         wf_buffer_reserve(bytes, PIECE);
         bytes->length += fread(bytes->data + bytes->length, 1, PIECE, file);
     }
     int result = ferror(file)
                      ? wf_fail(error, WF_CONFIG, "cannot read %.120s: %s", path, strerror(errno))
-                     : check_size(bytes->length, most, error);
+                     : check_size(bytes->length, max, error);
     (void)fclose(file);
     return result;
 }

@@ -51,12 +51,12 @@ static const char *take_table(struct wf_unpacking *unpacking, const char *name,
 
 /* No more is unpacked than the archive declares, so a size that is untrue costs nothing. */
 static const char *read_entry(struct wf_unpacking *unpacking, zip_t *archive, zip_int64_t index,
-                              size_t most, struct wf_buffer *bytes)
+                              size_t max, struct wf_buffer *bytes)
 {
     zip_stat_t declared;
     if (zip_stat_index(archive, (zip_uint64_t)index, 0, &declared))
         return TEXT_UNPACK_DAMAGED;
-    if (declared.size > most)
+    if (declared.size > max)
         return TEXT_UNPACK_LARGE;
     if (declared.size > WF_UNPACK_BYTES_MAX - unpacking->bytes)
         return TEXT_UNPACK_TOO_MUCH;

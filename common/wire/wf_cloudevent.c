@@ -48,7 +48,7 @@ static const struct attribute {
     const char *name;
     bool required;
     int offset; /* where it is copied to, or one of the two above */
-    size_t most;
+    size_t max;
     bool (*holds)(const char *text);
     const char *allowed;
 } attributes[] = {
@@ -81,7 +81,7 @@ static int take(const struct attribute *attribute, const char *value, struct wf_
         return 0;
     if (!value)
         return refuse(attribute->name, "is missing", path, error);
-    if (strnlen(value, attribute->most + 1) > attribute->most || !attribute->holds(value))
+    if (strnlen(value, attribute->max + 1) > attribute->max || !attribute->holds(value))
         return refuse(attribute->name, attribute->allowed, path, error);
     if (attribute->offset == AS_TIME)
         (void)wf_time_parse(value, &event->time);

@@ -42,15 +42,15 @@ static int find_row(const char *type, const char *subject, struct wf_door_event 
 static int judge(const ProtobufCMessage *message, struct wf_door_event *result,
                  char path[static WF_PATH_MAX], struct wf_error *error)
 {
-    uint32_t most = wf_message_row((enum wf_message)result->message)->bytes_max;
+    uint32_t max = wf_message_row((enum wf_message)result->message)->bytes_max;
     if (wf_validate(message, path, error) != 0 ||
         wf_validate_subject(message, result->kind, path, error) != 0) {
         wf_path_name(path, "data");
         return -1;
     }
-    if (protobuf_c_message_get_packed_size(message) > most) {
+    if (protobuf_c_message_get_packed_size(message) > max) {
         (void)snprintf(path, WF_PATH_MAX, "data");
-        return wf_fail(error, WF_INVALID, "data must be at most %u bytes when packed.", most);
+        return wf_fail(error, WF_INVALID, "data must be at most %u bytes when packed.", max);
     }
     wf_pack(message, &result->payload);
     return 0;

@@ -26,13 +26,13 @@
 
 static const struct wf_field_row rows[] = {
 #define WF_FIELD(...) WF_TEXT_FIELD(__VA_ARGS__, IMPERSONAL)
-#define WF_TEXT_FIELD(message, its_field, its_rule, its_least, its_most, its_items, its_presence,  \
+#define WF_TEXT_FIELD(message, its_field, its_rule, its_min, its_max, its_items, its_presence,     \
                       its_privacy)                                                                 \
     {.descriptor = &endorse__v1__##message##__descriptor,                                          \
      .field = #its_field,                                                                          \
      .rule = WF_RULE_##its_rule,                                                                   \
-     .least = its_least,                                                                           \
-     .most = its_most,                                                                             \
+     .min = its_min,                                                                               \
+     .max = its_max,                                                                               \
      .items = its_items,                                                                           \
      .presence = WF_PRESENCE_##its_presence,                                                       \
      .privacy = WF_PRIVACY_##its_privacy},

@@ -65,8 +65,8 @@ struct wf_field_row {
     const ProtobufCMessageDescriptor *descriptor;
     const char *field; /* its name in the .proto file */
     enum wf_rule rule;
-    int64_t least;
-    int64_t most;
+    int64_t min;
+    int64_t max;
     uint32_t items;
     enum wf_presence presence;
     enum wf_privacy privacy;

@@ -66,9 +66,9 @@ static json_t *write_text(const char *text)
     json_t *json = json_string(text);
     if (json)
         return json;
-    char *mended = g_utf8_make_valid(text, -1); /* only what was never validated */
-    json = json_string(mended);
-    g_free(mended);
+    char *repaired = g_utf8_make_valid(text, -1); /* only what was never validated */
+    json = json_string(repaired);
+    g_free(repaired);
     return json;
 }
 

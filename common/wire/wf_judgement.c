@@ -85,15 +85,15 @@ json_t *wf_judged_rule_json(const Endorse__V1__JudgedRule *rule, const char *tex
                      rule->unit, "text", text, "rule", rule->rule, "edition", edition);
 }
 
-void wf_judged_by_json(json_t *object, const Endorse__V1__JudgedRule *rule, size_t most)
+void wf_judged_by_json(json_t *object, const Endorse__V1__JudgedRule *rule, size_t max)
 {
     json_t *ids = json_array();
-    for (size_t i = 0; i < rule->n_by && i < most; i++)
+    for (size_t i = 0; i < rule->n_by && i < max; i++)
         wf_append(ids, json_string(rule->by[i]));
     wf_put_number(object, "items", (json_int_t)rule->n_by);
     wf_put(object, "by", ids);
-    if (rule->n_by > most)
-        wf_put_number(object, "byLeftOut", (json_int_t)(rule->n_by - most));
+    if (rule->n_by > max)
+        wf_put_number(object, "byLeftOut", (json_int_t)(rule->n_by - max));
 }
 
 json_t *wf_judged_doubt_json(const Endorse__V1__JudgedDoubt *doubt, const char *text)

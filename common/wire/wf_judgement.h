@@ -36,8 +36,8 @@ int64_t wf_judged_short(const Endorse__V1__JudgedRule *rule);
 /* {requirement, met, needed, have, short, unit, text, rule, edition} */
 json_t *wf_judged_rule_json(const Endorse__V1__JudgedRule *rule, const char *text,
                             const char *edition);
-/* Adds `items`, `by` with the first `most` IDs, and `byLeftOut` if there are more. */
-void wf_judged_by_json(json_t *object, const Endorse__V1__JudgedRule *rule, size_t most);
+/* Adds `items`, `by` with the first `max` IDs, and `byLeftOut` if there are more. */
+void wf_judged_by_json(json_t *object, const Endorse__V1__JudgedRule *rule, size_t max);
 /* {id, why, text}, with `rule` and `edition` if an association's rule is the cause. */
 json_t *wf_judged_doubt_json(const Endorse__V1__JudgedDoubt *doubt, const char *text);
 

@@ -12,11 +12,11 @@
 
 /* The most bytes that each field of fields.def may have as it is kept, for the compiler. */
 enum {
-#define WF_FIELD(message, field, rule, least, most, items, presence)                               \
-    WF_MOST_##message##_##field = (int)((most) > INT32_MAX ? INT32_MAX : (most)),
-#define WF_TEXT_FIELD(message, field, rule, least, most, items, presence, privacy)                 \
-    WF_MOST_##message##_##field =                                                                  \
-        WF_PRIVACY_##privacy == WF_PRIVACY_SEALED ? WF_SEALED_MAX(most) : (most),
+#define WF_FIELD(message, field, rule, min, max, items, presence)                                  \
+    WF_MAX_##message##_##field = (int)((max) > INT32_MAX ? INT32_MAX : (max)),
+#define WF_TEXT_FIELD(message, field, rule, min, max, items, presence, privacy)                    \
+    WF_MAX_##message##_##field =                                                                   \
+        WF_PRIVACY_##privacy == WF_PRIVACY_SEALED ? WF_SEALED_MAX(max) : (max),
 #include "endorse/v1/fields.def"
 #undef WF_TEXT_FIELD
 #undef WF_FIELD
@@ -42,14 +42,14 @@ void wf_payload_date(struct wf_payload_reader *reader, wf_date *to, const char *
  * shorter than the doors allow. */
 #define PAYLOAD_FIELD(reader, to, row, message, member)                                            \
     do {                                                                                           \
-        _Static_assert(sizeof(to) > (size_t)WF_MOST_##row##_##member,                              \
+        _Static_assert(sizeof(to) > (size_t)WF_MAX_##row##_##member,                               \
                        #row "." #member " may be longer than " #to);                               \
         PAYLOAD_TEXT(reader, to, message, member);                                                 \
     } while (0)
 /* The same for item `i` of a repeated field. */
 #define PAYLOAD_ITEM(reader, to, row, message, member, i)                                          \
     do {                                                                                           \
-        _Static_assert(sizeof(to) > (size_t)WF_MOST_##row##_##member,                              \
+        _Static_assert(sizeof(to) > (size_t)WF_MAX_##row##_##member,                               \
                        #row "." #member " may be longer than " #to);                               \
         wf_payload_text(reader, to, sizeof(to), (message)->member[i], #member);                    \
     } while (0)

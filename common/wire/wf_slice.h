@@ -17,9 +17,9 @@ struct wf_slice {
     size_t from, to;
     json_t *answer, *rows;
 };
-/* Chooses the slice of a list of `count` rows, of which `most` fit one answer. `mark` is a checksum
+/* Chooses the slice of a list of `count` rows, of which `max` fit one answer. `mark` is a checksum
  * that detects a changed list: begin with 0, and add each row's ID with wf_slice_mark(). */
-struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t most, uint32_t mark);
+struct wf_slice wf_slice_of(const json_t *asked, size_t count, size_t max, uint32_t mark);
 uint32_t wf_slice_mark(uint32_t mark, const char *id);
 
 /* Parses a URL's parameter `page`: 1 if it is "", and 0 if it is no valid page number. */

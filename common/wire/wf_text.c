@@ -74,9 +74,9 @@ uint32_t wf_text_unseen(const char *text)
     return 0;
 }
 
-bool wf_text_is_clean(const char *text, size_t length, size_t most)
+bool wf_text_is_clean(const char *text, size_t length, size_t max)
 {
-    return length >= 1 && length <= most && wf_text_is_readable(text, length, false);
+    return length >= 1 && length <= max && wf_text_is_readable(text, length, false);
 }
 
 static bool only(const char *text, const char *allowed)

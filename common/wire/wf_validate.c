@@ -55,7 +55,7 @@ static bool is_date(const char *text, const struct wf_field_row *row)
     if (!wf_date_parse(text, &date))
         return false;
     int32_t year = wf_date_to_civil(date).year;
-    return year >= row->least && year <= row->most;
+    return year >= row->min && year <= row->max;
 }
 
 /* A leading or trailing space is an invisible typo. */
@@ -70,7 +70,7 @@ static bool text_fits(const char *text, size_t length, const struct wf_field_row
         return is_date(text, row);
     if (row->rule == WF_RULE_TRACE)
         return wf_text_is_traceparent(text);
-    if (length < (size_t)row->least || length > (size_t)row->most)
+    if (length < (size_t)row->min || length > (size_t)row->max)
         return false;
     static bool (*const predicates[WF_RULE_COUNT])(const char *) = {
         [WF_RULE_ID] = wf_id_is_valid,
@@ -121,12 +121,12 @@ static void explain(const struct wf_field_row *row, char text[static 120])
     };
     if (row->rule == WF_RULE_DATE)
         (void)snprintf(text, 120, "a valid date as YYYY-MM-DD, year %" PRId64 " to %" PRId64,
-                       row->least, row->most);
+                       row->min, row->max);
     else if (row->rule == WF_RULE_NUMBER)
-        (void)snprintf(text, 120, "a whole number from %" PRId64 " to %" PRId64, row->least,
-                       row->most);
+        (void)snprintf(text, 120, "a whole number from %" PRId64 " to %" PRId64, row->min,
+                       row->max);
     else if (bounded[row->rule])
-        (void)snprintf(text, 120, "%" PRId64 " to %" PRId64 " %s", row->least, row->most,
+        (void)snprintf(text, 120, "%" PRId64 " to %" PRId64 " %s", row->min, row->max,
                        bounded[row->rule]);
     else
         (void)snprintf(text, 120, "%s", fixed[row->rule] ? fixed[row->rule] : "valid");
@@ -221,13 +221,13 @@ static bool check_number(const struct value *value, struct fault *fault)
     if (!row || row->rule == WF_RULE_ANY)
         return true;
     int64_t number = number_of(value);
-    if (number == 0 && row->least > 0) { /* protobuf cannot tell 0 from absent */
+    if (number == 0 && row->min > 0) { /* protobuf cannot tell 0 from absent */
         char allowed[120];
         explain(row, allowed);
         (void)snprintf(fault->what, sizeof fault->what, "is missing or 0. It must be %s", allowed);
         return false;
     }
-    return (number >= row->least && number <= row->most) || refuse(row, fault);
+    return (number >= row->min && number <= row->max) || refuse(row, fault);
 }
 
 static bool check_bytes(const struct value *value, struct fault *fault)
@@ -236,7 +236,7 @@ static bool check_bytes(const struct value *value, struct fault *fault)
     size_t length = ((const ProtobufCBinaryData *)value->at)->len;
     if (!row || row->rule == WF_RULE_ANY || (length == 0 && row->presence == WF_PRESENCE_OPTIONAL))
         return true;
-    return length == (size_t)row->most || refuse(row, fault);
+    return length == (size_t)row->max || refuse(row, fault);
 }
 
 static bool check_message(const ProtobufCMessage *message, struct fault *fault);
@@ -271,11 +271,11 @@ static bool check_value(const struct value *value, struct fault *fault)
 
 static bool check_count(const struct wf_field_row *row, size_t count, struct fault *fault)
 {
-    size_t least = row->presence == WF_PRESENCE_REQUIRED;
-    if (count >= least && count <= row->items)
+    size_t min = row->presence == WF_PRESENCE_REQUIRED;
+    if (count >= min && count <= row->items)
         return true;
     (void)snprintf(fault->what, sizeof fault->what, "%smust have %zu to %u items",
-                   count ? "" : "is missing. It ", least, row->items);
+                   count ? "" : "is missing. It ", min, row->items);
     return false;
 }
 

@@ -28,8 +28,8 @@ int wf_validate_subject(const ProtobufCMessage *message, const char *kind,
  * it. */
 bool wf_subject_parse(const char *subject, char kind[static 17], char id[static 65]);
 
-/* For texts outside protobuf: UTF-8, no control or bidi characters, 1 to `most` bytes. */
-bool wf_text_is_clean(const char *text, size_t length, size_t most);
+/* For texts outside protobuf: UTF-8, no control or bidi characters, 1 to `max` bytes. */
+bool wf_text_is_clean(const char *text, size_t length, size_t max);
 /* Accepts real, deliverable addresses such as "o'neil+imh@buero.example": one '@', an unquoted RFC
  * 6531 local part (quotes could smuggle SMTP commands), a valid DNS domain, and at most 254 bytes. */
 bool wf_email_is_valid(const char *text);

@@ -33,7 +33,7 @@ const struct wf_setting audit_settings[] = {
      "Most minutes between signed checkpoints, even when nothing is new."},
     {"audit_file_mib", WF_SETTING_NUMBER, "64", 1, 1024,
      "Size in MiB at which a file of the copy ends and the next begins."},
-    {"audit_reread_lines", WF_SETTING_NUMBER, "50", 0, AUDIT_REREAD_MOST,
+    {"audit_reread_lines", WF_SETTING_NUMBER, "50", 0, AUDIT_REREAD_MAX,
      "Copied lines that each check compares with Redis again; 0: none."},
     {"backup_dir", WF_SETTING_TEXT, "", 0, 0,
      "Folder of the backups; empty: /var/backups/endorse for the service, else "
@@ -282,8 +282,8 @@ static int reread(struct audit *audit, bool *is_disk, struct wf_error *error)
 {
     struct audit_reread_result result;
     wf_time wall = audit_wall(audit);
-    size_t most = (size_t)setting(audit, "audit_reread_lines");
-    if (audit_reread_step(&audit->reread, audit->writer, audit->key.public, audit->journals, most,
+    size_t max = (size_t)setting(audit, "audit_reread_lines");
+    if (audit_reread_step(&audit->reread, audit->writer, audit->key.public, audit->journals, max,
                           wall, &result, is_disk, error))
         return -1;
     count(audit, WF_METRIC_AUDIT_ROUNDS, result.rounds);
@@ -569,7 +569,7 @@ void audit_report(const void *service, struct wf_buffer *json)
     WF_ASSERT(text);
     wf_buffer_format(
         json, ",\"audit\":%s,\"store\":{\"used\":%" PRIu64 ",\"most\":%" PRIu64 ",\"over\":[%s]}",
-        text, audit->memory.used, audit->memory.most, audit->over);
+        text, audit->memory.used, audit->memory.max, audit->over);
     const struct wf_config *config = wf_worker_config(audit->worker);
     wf_buffer_format(json,
                      ",\"backup\":{\"saved_ms\":%" PRId64 ",\"checked_ms\":%" PRId64

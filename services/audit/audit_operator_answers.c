@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { TOLD_MOST = 200 }; /* an answer lists at most this many alarms, oldest first */
+enum { TOLD_MAX = 200 }; /* an answer lists at most this many alarms, oldest first */
 
 struct told {
     Endorse__V1__AuditAlarm row;
@@ -33,8 +33,8 @@ static void fill(struct told *told, const struct audit_alarm *alarm)
 
 static void answer_state(const struct audit *audit, struct wf_buffer *reply)
 {
-    struct told told[TOLD_MOST];
-    Endorse__V1__AuditAlarm *rows[TOLD_MOST];
+    struct told told[TOLD_MAX];
+    Endorse__V1__AuditAlarm *rows[TOLD_MAX];
     Endorse__V1__AuditState answer = ENDORSE__V1__AUDIT_STATE__INIT;
     bool has_state = audit->writer && !audit->is_reading;
     answer.state = (char *)audit_word(audit);
@@ -44,7 +44,7 @@ static void answer_state(const struct audit *audit, struct wf_buffer *reply)
     if (has_state) {
         const struct audit_state *state = audit_writer_state(audit->writer);
         answer.generation = state->generation;
-        for (size_t i = 0; i < state->open_count && i < TOLD_MOST; i++) {
+        for (size_t i = 0; i < state->open_count && i < TOLD_MAX; i++) {
             fill(&told[i], &state->open[i]);
             rows[answer.n_alarms++] = &told[i].row;
         }

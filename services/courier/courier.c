@@ -116,7 +116,7 @@ static int read_settings(struct courier *courier, const struct wf_config *config
     courier->links_fail =
         wf_config_text(config, "smtp_url")[0] && mail_relay_is_here(courier->public_url);
     courier->bounce_domain = wf_config_text(config, "mail_bounce_domain");
-    courier->in_hand_most = (unsigned)wf_config_number(config, "mails_in_hand_most");
+    courier->in_hand_max = (unsigned)wf_config_number(config, "mails_in_hand_most");
     courier->desk_url = wf_config_text(config, "desk_url");
     courier->names_cases =
         wf_config_flag(config, "sandbox") && !wf_config_text(config, "smtp_url")[0];
@@ -234,7 +234,7 @@ const void *courier_policy(void *service)
 {
     struct courier *courier = service;
     courier->policy.full =
-        courier->mail_sender && mail_sender_in_hand(courier->mail_sender) >= courier->in_hand_most;
+        courier->mail_sender && mail_sender_in_hand(courier->mail_sender) >= courier->in_hand_max;
     return &courier->policy;
 }
 

@@ -18,7 +18,7 @@ struct webhook_sender;
 struct courier {
     struct mail_templates *templates;
     struct effect_policy policy; /* refreshed before every step */
-    unsigned in_hand_most;
+    unsigned in_hand_max;
     struct wf_materials *materials;
     const struct wf_policy_book *policies; /* names, contacts, and locales */
     const struct wf_config *config;        /* borrowed */

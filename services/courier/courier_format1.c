@@ -62,7 +62,7 @@ static bool read_effect_head(json_t *head, struct effect *effect)
 
 static bool read_arguments(json_t *list, struct effect_mail *mail)
 {
-    if (!json_is_array(list) || json_array_size(list) > EFFECT_ARGUMENTS_MOST)
+    if (!json_is_array(list) || json_array_size(list) > EFFECT_ARGUMENTS_MAX)
         return false;
     for (size_t i = 0; i < json_array_size(list); i++) {
         struct effect_argument *kept = &mail->arguments[i];

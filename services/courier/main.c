@@ -51,7 +51,7 @@ static int open_outside(struct courier_outside *outside, const struct courier *c
     struct curl_http_settings webhooks = {
         .reach = wf_reach_allowed(wf_config_flag(config, "sandbox"),
                                   wf_config_flag(config, "webhook_allow_private")),
-        .most = COURIER_WEBHOOKS_AT_ONCE,
+        .max = COURIER_WEBHOOKS_AT_ONCE,
         .timeout = 15 * WF_SECOND,
     };
     if (wf_program_open_reader(&outside->people, config, WF_COURIER, WF_INTAKE, error) ||

@@ -6,10 +6,10 @@
 #include "wf_reader_form.h"
 
 enum {
-    PEOPLE_MOST = 48,
-    WORKPLACES_MOST = 12,
+    PEOPLE_MAX = 48,
+    WORKPLACES_MAX = 12,
     LIST_BYTES = 2000,
-    PAIRS_MOST = 8 /* name pairs that intake matches */
+    PAIRS_MAX = 8 /* name pairs that intake matches */
 };
 
 static struct page_call call_about_reader(struct page *page, enum wf_message message, json_t *data)
@@ -22,21 +22,21 @@ static struct page_call call_about_reader(struct page *page, enum wf_message mes
 
 /* Checks a list of known people or workplaces.  A line that could never match a name is refused,
  * because the reader would otherwise rely on it. */
-static const char *read_lines(struct page *page, const char *field, int most, bool are_names)
+static const char *read_lines(struct page *page, const char *field, int max, bool are_names)
 {
     g_auto(GStrv) lines = g_strsplit_set(page_field(page, field), "\r\n", 0);
     struct wf_buffer text = {0};
     int count = 0;
-    for (char **line = lines; *line && count <= most; line++) {
+    for (char **line = lines; *line && count <= max; line++) {
         if (!g_strstrip(*line)[0])
             continue;
         g_auto(GStrv) pairs = wf_name_pairs(strlen(*line) <= LIST_BYTES ? *line : "");
-        if (are_names && (strpbrk(*line, ";@(") || !pairs[0] || g_strv_length(pairs) > PAIRS_MOST))
+        if (are_names && (strpbrk(*line, ";@(") || !pairs[0] || g_strv_length(pairs) > PAIRS_MAX))
             page_problem(page, field, page_say(page, TEXT_DETAILS_NAME, {"line", *line}));
         wf_buffer_format(&text, "%s%s", count++ ? "\n" : "", *line);
     }
-    if (count > most || text.length > LIST_BYTES)
-        page_problem(page, field, page_say(page, TEXT_DETAILS_LONG, {"most", wf_number(most)}));
+    if (count > max || text.length > LIST_BYTES)
+        page_problem(page, field, page_say(page, TEXT_DETAILS_LONG, {"most", wf_number(max)}));
     return page_own_buffer(page, &text);
 }
 
@@ -44,8 +44,8 @@ static void save(struct page *page)
 {
     json_t *data = json_pack("{s:I s:o}", "revision", wf_reader_form_revision(page), "terms",
                              wf_reader_form_read(page));
-    wf_put_optional(data, "people", read_lines(page, "people", PEOPLE_MOST, true));
-    wf_put_optional(data, "workplaces", read_lines(page, "workplaces", WORKPLACES_MOST, false));
+    wf_put_optional(data, "people", read_lines(page, "people", PEOPLE_MAX, true));
+    wf_put_optional(data, "workplaces", read_lines(page, "workplaces", WORKPLACES_MAX, false));
     struct page_call call = call_about_reader(page, WF_MESSAGE_READER_DETAILS_SET, data);
     call.is_optional = false;
     if (page_act(page, &call)->is_ok)

@@ -48,7 +48,7 @@ static void take_score(const struct wf_exam_form *form, const char *id, const ch
         return;
     }
     const struct wf_exam_criterion *criterion = &form->criteria[place];
-    if (!read_points(value, &points) || points < criterion->least || points > criterion->most)
+    if (!read_points(value, &points) || points < criterion->min || points > criterion->max)
         find(findings, criterion->id, TEXT_SCORE_OUTSIDE);
     else
         sheet->points[place] = points;

@@ -149,14 +149,14 @@ static json_t *criterion_model(const struct desk_view *view, int32_t place)
     if (view->sheet.points[place] != SEAT_NO_POINTS) {
         json_t *given = json_object();
         wf_put_number(given, "points", view->sheet.points[place]);
-        wf_put_text(given, "text", criterion->levels[view->sheet.points[place] - criterion->least]);
+        wf_put_text(given, "text", criterion->levels[view->sheet.points[place] - criterion->min]);
         wf_put(row, "given", given);
     }
     wf_put_optional(row, "error", finding);
     wf_put_number(row, "weight", rule->weights[place]);
     wf_put_flag(row, "is_weighted", rule->weights[place] > 1);
     wf_put_number(row, "floor", rule->floors[place]);
-    wf_put_flag(row, "has_floor", rule->floors[place] > criterion->least);
+    wf_put_flag(row, "has_floor", rule->floors[place] > criterion->min);
     return row;
 }
 
@@ -173,7 +173,7 @@ static json_t *total_model(const struct desk_view *view)
 {
     const struct seat_pass_rule *rule = &view->seat->pass_rule;
     struct adjudicate_pack pack = {.criteria_count = view->form->criterion_count,
-                                   .total_most = rule->total_max,
+                                   .total_max = rule->total_max,
                                    .pass_percent = rule->pass_percent};
     struct adjudicate_sheet sheet = {0};
     if (!rule->total_max)

@@ -202,7 +202,7 @@ static enum seat_reason check_score(const struct wf_exam_form *form, const struc
     bool scored = score->points != SEAT_NO_POINTS;
     if (*seen & 1u << place)
         return SEAT_CRITERION_TWICE;
-    if (scored && (score->points < criterion->least || score->points > criterion->most))
+    if (scored && (score->points < criterion->min || score->points > criterion->max))
         return SEAT_OUT_OF_RUBRIC;
     if (scored)
         *seen |= 1u << place;

@@ -4,7 +4,7 @@
 #include <gdk-pixbuf/gdk-pixbuf.h>
 #include <qrencode.h>
 
-enum { LOGO_WIDTH = 720, LOGO_HEIGHT = 200, LOGO_PIXELS_MOST = 25 * 1000 * 1000 };
+enum { LOGO_WIDTH = 720, LOGO_HEIGHT = 200, LOGO_PIXELS_MAX = 25 * 1000 * 1000 };
 
 const char *draw_member(const struct drawing *drawing, const char *member)
 {
@@ -83,7 +83,7 @@ static void choose_size(GdkPixbufLoader *loader, int width, int height, void *un
 {
     double scale = MIN((double)LOGO_WIDTH / width, (double)LOGO_HEIGHT / height);
     (void)unused;
-    if ((double)width * height > LOGO_PIXELS_MOST)
+    if ((double)width * height > LOGO_PIXELS_MAX)
         gdk_pixbuf_loader_set_size(loader, 0, 0);
     else
         gdk_pixbuf_loader_set_size(loader, MAX(1, (int)(width * scale)),

@@ -6,7 +6,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-enum { EXIT_USAGE = 2, EXIT_NO_FONT = 3, PATIENCE_S = 30, NICENESS = 5 };
+enum { EXIT_USAGE = 2, EXIT_NO_FONT = 3, TIMEOUT_S = 30, NICENESS = 5 };
 
 static int draw(const json_t *order)
 {
@@ -23,7 +23,7 @@ static int draw(const json_t *order)
 
 int main(int argc, char **argv)
 {
-    (void)alarm(PATIENCE_S);
+    (void)alarm(TIMEOUT_S);
     (void)setpriority(PRIO_PROCESS, 0, NICENESS);
     if (argc == 2 && strcmp(argv[1], "--version") == 0)
         return puts("endorse-draw " WF_VERSION) < 0;

@@ -41,7 +41,7 @@ struct ctl {
 
 /* A command returns its exit code, or -1 with an error, which is then printed and decides the code. */
 typedef int ctl_command_f(struct ctl *ctl, struct wf_error *error);
-#define CTL_COMMAND(words, function, least, most, usage, text) ctl_command_f function;
+#define CTL_COMMAND(words, function, min, max, usage, text) ctl_command_f function;
 #define CTL_GROUP(words, usual, text)
 #define CTL_NOTE(words, heading, text)
 #include "ctl_commands.def"

@@ -18,10 +18,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "mend_texts.def"
+#include "repair_texts.def"
 
 enum {
-    PATIENCE_MS = 5000,
+    TIMEOUT_MS = 5000,
     LOADING_PAUSE_MS = 100,
     LOADING_TOLD_MS = 2000,
     ARENA_BYTES = 16 * 1024 * 1024
@@ -147,8 +147,8 @@ static int await_reply(struct ctl *ctl, enum wf_service service, unsigned instan
                        struct ctl_answer *answer, struct wf_error *error)
 {
     struct ctl_client *client = ctl->client;
-    wf_time until = ctl_monotonic_ms() + PATIENCE_MS;
-    for (wf_time left = PATIENCE_MS; left > 0; left = until - ctl_monotonic_ms()) {
+    wf_time until = ctl_monotonic_ms() + TIMEOUT_MS;
+    for (wf_time left = TIMEOUT_MS; left > 0; left = until - ctl_monotonic_ms()) {
         struct wf_frame frame;
         while (wf_bus_receive(client->bus, &frame)) {
             const Endorse__V1__Reply *reply = read_reply(client, frame.bytes);
@@ -160,9 +160,9 @@ static int await_reply(struct ctl *ctl, enum wf_service service, unsigned instan
         if (wf_bus_wait(client->bus, MIN(left, WF_SECOND), error) < 0)
             return -1;
         /* The programs start only when Redis has loaded its data, and the request waits for them in its queue. */
-        while (ctl_monotonic_ms() >= until - PATIENCE_MS + WF_SECOND &&
+        while (ctl_monotonic_ms() >= until - TIMEOUT_MS + WF_SECOND &&
                waits_for_loading(client, ctl_store_loading(ctl)))
-            until = ctl_monotonic_ms() + PATIENCE_MS - WF_SECOND;
+            until = ctl_monotonic_ms() + TIMEOUT_MS - WF_SECOND;
     }
     return fail_silent(ctl, service, instance, error);
 }
@@ -360,8 +360,8 @@ int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl
                            wf_buffer_bytes(&ctl->client->frame), NULL);
     }
     wf_buffer_fini(&packed);
-    wf_time until = ctl_monotonic_ms() + PATIENCE_MS;
-    for (wf_time left = PATIENCE_MS; open && left > 0; left = until - ctl_monotonic_ms()) {
+    wf_time until = ctl_monotonic_ms() + TIMEOUT_MS;
+    for (wf_time left = TIMEOUT_MS; open && left > 0; left = until - ctl_monotonic_ms()) {
         if (wf_bus_wait(bus, left, error) < 0)
             return -1;
         while (wf_bus_receive(bus, &frame)) {
@@ -379,7 +379,7 @@ int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl
 
 /* ---- many acts ---- */
 
-enum { WINDOW = 256, TRIES_MOST = 12, BUSY_MS = 100 };
+enum { WINDOW = 256, TRIES_MAX = 12, BUSY_MS = 100 };
 
 /* One act under way. */
 struct flight {
@@ -403,14 +403,14 @@ static int send_flight(struct flights *flights, struct flight *flight, struct wf
     WF_ASSERT(wf_address_parse(flight->act.to, &address));
     unsigned instances = ctl_instances(flights->ctl, address.service);
     unsigned home = wf_partition(address.id);
-    if (flight->tries++ == TRIES_MOST)
+    if (flight->tries++ == TRIES_MAX)
         return wf_fail(error, WF_AGAIN,
                        "endorse-%s does not answer. See `endorsectl workers`. You can safely run "
                        "this command again later.",
                        wf_service_name(address.service));
     frame_request(flights->ctl, flight->request, flight->act.message, flight->act.to, home,
                   flight->act.key, wf_buffer_bytes(&flight->act.payload));
-    flight->again = ctl_monotonic_ms() + PATIENCE_MS;
+    flight->again = ctl_monotonic_ms() + TIMEOUT_MS;
     if (wf_bus_send(flights->ctl->client->bus, address.service, instances ? home % instances : 0,
                     wf_buffer_bytes(&flights->ctl->client->frame), error) == 0)
         return 0;

@@ -8,16 +8,16 @@
 
 #include "help_texts.def"
 
-enum { CTL_MANY = INT_MAX, NAME_MOST = 40 };
+enum { CTL_MANY = INT_MAX, NAME_LENGTH_MAX = 40 };
 
 static const struct command {
     const char *words, *usage, *text, *usual;
     ctl_command_f *run;
-    int least, most;
+    int min, max;
     bool is_note;
 } commands[] = {{"", "", "", "", NULL, 0, 0, false}, /* endorsectl itself */
-#define CTL_COMMAND(words, function, least, most, usage, text)                                     \
-    {words, usage, text, "", function, least, most, false},
+#define CTL_COMMAND(words, function, min, max, usage, text)                                        \
+    {words, usage, text, "", function, min, max, false},
 #define CTL_GROUP(words, usual, text) {words, "", text, usual, NULL, 0, 0, false},
 #define CTL_NOTE(words, heading, text) {words, heading, text, "", NULL, 0, 0, true},
 #include "ctl_commands.def"
@@ -267,17 +267,17 @@ static void check_line(struct reading *reading, const struct command *command)
         if (kind == OPTION_ONCE && ctl_value_at(ctl, each->name, 1))
             note_fault(reading, TEXT_ONLY_ONCE, each->name);
     }
-    if (ctl->word_count > command->most)
-        note_fault(reading, TEXT_EXTRA_WORD, ctl->words[command->most]);
+    if (ctl->word_count > command->max)
+        note_fault(reading, TEXT_EXTRA_WORD, ctl->words[command->max]);
 }
 
 static int run(struct ctl *ctl, const struct command *command)
 {
     const char *by = ctl_value(ctl, "--by");
     const char *user = by ? by : g_getenv(g_getenv("SUDO_USER") ? "SUDO_USER" : "USER");
-    if (by && (!*by || strlen(by) > NAME_MOST))
+    if (by && (!*by || strlen(by) > NAME_LENGTH_MAX))
         return ctl_refuse(CTL_USAGE, TEXT_BAD_NAME);
-    ctl->actor = ctl_format("operator/%.*s", NAME_MOST, user ? user : "local");
+    ctl->actor = ctl_format("operator/%.*s", NAME_LENGTH_MAX, user ? user : "local");
     ctl->json = ctl_flag(ctl, "--json");
     ctl->state_dir = ctl_value_or(ctl, "--state", g_getenv("ENDORSE_STATE"));
     ctl->state_dir = ctl->state_dir ? ctl->state_dir : ctl_default_state();
@@ -306,6 +306,6 @@ int ctl_run(struct ctl *ctl, char **arguments)
     check_line(&reading, command);
     if (reading.fault)
         (void)ctl_refuse(CTL_USAGE, reading.fault);
-    return reading.fault || !command->run || ctl->word_count < command->least ? ctl_usage(ctl)
-                                                                              : run(ctl, command);
+    return reading.fault || !command->run || ctl->word_count < command->min ? ctl_usage(ctl)
+                                                                            : run(ctl, command);
 }

@@ -82,8 +82,8 @@ int exam_lay_aside(void *service, enum wf_message message, ProtobufCMessage *pay
 void exam_take_scores(struct wf_payload_reader *reader, Endorse__V1__SeatScore **rows, size_t count,
                       struct exam_scores *scores)
 {
-    enum { MOST = sizeof scores->points / sizeof scores->points[0] };
-    if (count > MOST)
+    enum { COUNT_MAX = sizeof scores->points / sizeof scores->points[0] };
+    if (count > COUNT_MAX)
         exam_complain(reader, "there are too many scores");
     for (size_t i = 0; i < count && !reader->bad; i++) {
         EXAM_NEED(reader, scores->criterion[i], rows[i], criterion);

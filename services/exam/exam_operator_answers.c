@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ANSWER_MOST = 90 * 1024, PAGE_ROWS = 200, PAGE_BYTES = 32 * 1024 };
+enum { ANSWER_MAX = 90 * 1024, PAGE_ROWS = 200, PAGE_BYTES = 32 * 1024 };
 
 static int give_page(json_t *value, uint32_t next, struct wf_buffer *reply, struct wf_error *error)
 {
@@ -25,7 +25,7 @@ static int give_page(json_t *value, uint32_t next, struct wf_buffer *reply, stru
     int result = 0;
     answer.json = text;
     answer.next = next;
-    if (strlen(text) > ANSWER_MOST)
+    if (strlen(text) > ANSWER_MAX)
         result = wf_fail(error, WF_LIMIT, "the answer is too long");
     else
         wf_pack(&answer.base, reply);
@@ -106,8 +106,7 @@ static json_t *result_json(const struct paper *paper)
         wf_put_number(criteria, paper->pack.criteria[i].name, paper->result.criteria[i]);
     return json_pack("{s:i s:I s:i s:o s:b}", "resolution", (int)paper->resolution,
                      "score_hundredths", (json_int_t)paper->result.score, "most",
-                     paper_most(&paper->pack), "criteria", criteria, "passed",
-                     paper->result.passed);
+                     paper_max(&paper->pack), "criteria", criteria, "passed", paper->result.passed);
 }
 
 static void add_corrections(json_t *answer, const struct board_paper *paper)

@@ -19,8 +19,8 @@ enum exam_scores_problem exam_scores_take(const struct adjudicate_pack *pack,
         int32_t place = place_of(pack, scores->criterion[i]);
         if (place < 0 || given[place])
             return EXAM_SCORES_UNKNOWN;
-        if (scores->points[i] < pack->criteria[place].least ||
-            scores->points[i] > pack->criteria[place].most)
+        if (scores->points[i] < pack->criteria[place].min ||
+            scores->points[i] > pack->criteria[place].max)
             return EXAM_SCORES_RANGE;
         given[place] = true;
         points[place] = scores->points[i];

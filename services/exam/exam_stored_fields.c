@@ -6,8 +6,8 @@
 
 #define CRITERION(first, place)                                                                    \
     RECORD(first, TEXT, adjudicate_pack, criteria[place].name),                                    \
-        RECORD(first + 1, INT, adjudicate_pack, criteria[place].least),                            \
-        RECORD(first + 2, INT, adjudicate_pack, criteria[place].most),                             \
+        RECORD(first + 1, INT, adjudicate_pack, criteria[place].min),                              \
+        RECORD(first + 2, INT, adjudicate_pack, criteria[place].max),                              \
         RECORD(first + 3, INT, adjudicate_pack, criteria[place].weight),                           \
         RECORD(first + 4, INT, adjudicate_pack, criteria[place].floor),                            \
         RECORD(first + 5, BOOL, adjudicate_pack, criteria[place].core)
@@ -17,8 +17,8 @@ static const struct record_member pack_rows[] = {
     RECORD(2, INT, adjudicate_pack, version),
     RECORD(3, INT, adjudicate_pack, criteria_count),
     RECORD(4, INT, adjudicate_pack, total_column),
-    RECORD(5, INT, adjudicate_pack, total_least),
-    RECORD(6, INT, adjudicate_pack, total_most),
+    RECORD(5, INT, adjudicate_pack, total_min),
+    RECORD(6, INT, adjudicate_pack, total_max),
     RECORD(7, BOOL, adjudicate_pack, unit_criterion),
     RECORD(8, BOOL, adjudicate_pack, unit_total),
     RECORD(9, INT, adjudicate_pack, criterion_tolerance),

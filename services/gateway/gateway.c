@@ -19,7 +19,7 @@
 
 #include "gateway_texts.def"
 
-enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10, CHECKED_FILE_MOST = 1000 * 1000 };
+enum { RECONNECT_MS = 2000, DRAWING_LOOK_MS = 10, CHECKED_FILE_MAX = 1000 * 1000 };
 
 const struct wf_setting gateway_settings[] = {
     WF_SHARED_HTTP_ADDRESS,
@@ -251,7 +251,7 @@ static void on_head(void *context, const struct wf_http_request *request,
     }
     place->share = route->share;
     if (route->share == GATEWAY_UPLOADS)
-        place->longest_body = CHECKED_FILE_MOST;
+        place->longest_body = CHECKED_FILE_MAX;
     if (route->share == GATEWAY_OWN_DOCUMENTS && is_renewal(route))
         renew_admit_sheet(gateway, &params, place);
     else if (route->share == GATEWAY_OWN_DOCUMENTS)
@@ -345,7 +345,7 @@ bool gateway_read_went(struct gateway *gateway, struct gateway_reader *reader, i
     return false;
 }
 
-static void mend(struct gateway *gateway, struct gateway_reader *reader)
+static void repair(struct gateway *gateway, struct gateway_reader *reader)
 {
     struct wf_error error = {0};
     if (!reader->lost || gateway->monotonic < reader->retry_at)
@@ -383,8 +383,8 @@ static wf_time earlier(wf_time one, wf_time other)
 wf_time gateway_turn(struct gateway *gateway, wf_time now)
 {
     gateway->monotonic = now;
-    mend(gateway, &gateway->intake);
-    mend(gateway, &gateway->renewal);
+    repair(gateway, &gateway->intake);
+    repair(gateway, &gateway->renewal);
     wf_time next = feed_registry(gateway);
     gateway_read_beats(gateway);
     gateway_limits_turn(gateway);

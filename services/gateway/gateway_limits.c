@@ -8,7 +8,7 @@
 #include "gateway_texts.def"
 #include "limit_texts.def"
 
-enum { USES_KEPT = 100000, FEW_MAILS = 2000, LINKS_LEAST = 150, LINKS_PERCENT = 30 };
+enum { USES_KEPT = 100000, FEW_MAILS = 2000, LINKS_MIN = 150, LINKS_PERCENT = 30 };
 static const uint64_t disk_kept = (uint64_t)500 * 1000 * 1000;
 
 static const struct row {
@@ -60,7 +60,7 @@ static bool fits(struct gateway *gateway, enum gateway_limit limit, const struct
     if (limit >= LIMIT_LETTERS && (!per_day || per_day >= FEW_MAILS))
         row.of_client *= 2;
     if (limit == LIMIT_LINKS && per_day)
-        row.of_all = CLAMP(per_day / 100 * LINKS_PERCENT, LINKS_LEAST, row.of_all);
+        row.of_all = CLAMP(per_day / 100 * LINKS_PERCENT, LINKS_MIN, row.of_all);
     return (!row.of_mailbox || mailbox <= row.of_mailbox) &&
            (!row.of_client || client <= row.of_client) && (!row.of_all || all <= row.of_all) &&
            (limit != LIMIT_KILOBYTES || !is_disk_short(gateway));

@@ -14,14 +14,14 @@
 #include "privacy_texts.def"
 #include "registry_texts.def"
 
-enum { SERVED_PATIENCE_MS = 500 };
+enum { SERVED_TIMEOUT_MS = 500 };
 
 /* While intake is away or slow, its last answer stays in use. */
 static void ask_served(struct page *page)
 {
     const struct page_call call = {.message = WF_MESSAGE_SERVED_ASKED,
                                    .to = "intake",
-                                   .patience = SERVED_PATIENCE_MS,
+                                   .timeout = SERVED_TIMEOUT_MS,
                                    .is_optional = true};
     const struct page_answer *answer = registry_may_ask(page) ? page_query(page, &call) : NULL;
     if (answer && answer->is_ok && answer->json) {

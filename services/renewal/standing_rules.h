@@ -542,7 +542,7 @@ standing_rule_f standing_sign, standing_attest;
 /* ---- status/standing_ending_core.c ---- */
 standing_rule_f standing_end, standing_undo_end, standing_archive, standing_unarchive;
 /* Removes a designation that was never held, or puts back one that was taken out. */
-standing_rule_f standing_mend;
+standing_rule_f standing_repair;
 /* Called after each step: someone who has died holds nothing, and gets no letter. */
 void standing_apply_death(struct standing_work *work);
 /* Why an ending rules the event out; NONE if it does not. */

@@ -16,7 +16,7 @@
 #include <stdio.h>
 #include <sysexits.h>
 
-enum { PATIENCE_MS = 30000 };
+enum { TIMEOUT_MS = 30000 };
 
 struct reader {
     struct wf_config *config;
@@ -98,7 +98,7 @@ int main(int argc, char **argv)
         wf_config_key(reader.config, "person-key", reader.person_key, &reader.error) ||
         redis_store_open(&reader.store, WF_INTAKE, wf_config_text(reader.config, "redis_socket"),
                          wf_service_name(WF_INTAKE),
-                         wf_config_secret(reader.config, "redis-password"), PATIENCE_MS,
+                         wf_config_secret(reader.config, "redis-password"), TIMEOUT_MS,
                          &reader.error);
     while (!has_failed && scanf("%4s %32s", verb, shelf) == 2)
         has_failed = tell(&reader, shelf, strcmp(verb, "open") == 0);

@@ -104,8 +104,7 @@ void staff_ask_names(struct page *page)
     json_object_update(visit_of(page)->names, wanted);
     for (void *at = json_object_iter(wanted); at;) {
         json_t *ids = json_array();
-        for (; at && json_array_size(ids) < STAFF_NAMES_MOST;
-             at = json_object_iter_next(wanted, at))
+        for (; at && json_array_size(ids) < STAFF_NAMES_MAX; at = json_object_iter_next(wanted, at))
             wf_append(ids, json_string(json_object_iter_key(at)));
         g_ptr_array_add(
             visit_of(page)->name_answers,

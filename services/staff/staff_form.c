@@ -5,7 +5,7 @@
 
 #include "staff_texts.def"
 
-enum { DATE_MOST = 64, NEW_ID_DIGITS = 12 };
+enum { DATE_MAX = 64, NEW_ID_DIGITS = 12 };
 
 static bool is_inside(const struct staff_row *row)
 {
@@ -19,20 +19,20 @@ static const char *field_of(const struct staff_row *row)
 
 /* ---- fields ---- */
 
-const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t most)
+const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t max)
 {
     struct page *page = form->page;
     if (row->is_optional && !page_field(page, field_of(row))[0])
         return "";
-    return page_required(page, field_of(row), most,
+    return page_required(page, field_of(row), max,
                          row->if_empty ? row->if_empty
                                        : page_say(page, TEXT_FILL_IN, {"field", row->label}));
 }
 
 void staff_read_text(struct staff_form *form, const struct staff_row *row)
 {
-    size_t most = row->type->most ? row->type->most : row->most;
-    wf_put_optional(form->data, row->name, staff_typed(form, row, most));
+    size_t max = row->type->max ? row->type->max : row->max;
+    wf_put_optional(form->data, row->name, staff_typed(form, row, max));
 }
 
 static void read_fixed(struct staff_form *form, const struct staff_row *row)
@@ -61,7 +61,7 @@ static void read_flag(struct staff_form *form, const struct staff_row *row)
 static void read_date(struct staff_form *form, const struct staff_row *row)
 {
     char text[WF_DATE_TEXT];
-    if (!staff_typed(form, row, DATE_MOST)[0])
+    if (!staff_typed(form, row, DATE_MAX)[0])
         return;
     wf_date_format(page_date_field(form->page, field_of(row)), text);
     wf_put_text(form->data, row->name, text);

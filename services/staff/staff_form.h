@@ -27,7 +27,7 @@ struct staff_field {
     json_t *(*choices)(const struct staff_form *form,
                        const struct staff_row *row); /* of a <select> */
     const char *section;                             /* of fields.html, if it has neither */
-    size_t most;                                     /* bytes, for staff_read_text; 0: the row's */
+    size_t max;                                      /* bytes, for staff_read_text; 0: the row's */
 };
 extern const struct staff_field fixed_field, fact_field, reason_field, flag_field, date_field;
 
@@ -49,7 +49,7 @@ struct staff_row {
     const char *replaces;  /* the fact with its stored value: its source, or else words for it */
     const char *if_number; /* it is drawn only if this fact is not 0 */
     const char *if_empty;  /* in place of "Please fill in" */
-    size_t most;           /* bytes, for a type that has no limit of its own */
+    size_t max;            /* bytes, for a type that has no limit of its own */
     bool is_optional, is_only_drawn;
 };
 #define FORM(its_name, back, title, lead, its_button, its_did, ...)                                \
@@ -106,7 +106,7 @@ const struct page_answer *staff_form_act(struct staff_form *form, struct page_ca
 void staff_form_add_fields(const struct staff_form *form); /* the fact "fields" */
 void staff_form_show(const struct staff_form *form, const char *template_name);
 /* For readers: the field's text, with a problem if it is too long, or empty and not optional. */
-const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t most);
+const char *staff_typed(const struct staff_form *form, const struct staff_row *row, size_t max);
 staff_read_f staff_read_text; /* an empty one is left out */
 
 /* ---- the form's one act for many records: choose, check, do, count ---- */

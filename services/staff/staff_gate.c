@@ -39,7 +39,7 @@ static json_t *ask_for_operations(struct page *page, const char *session)
                                   .to = page_format(page, "intake/account/%s", page->account),
                                   .data = json_pack("{s:s, s:I}", "session", session, "wall",
                                                     (json_int_t)page->web.began),
-                                  .patience = may_do_without ? 2 * WF_SECOND : 0,
+                                  .timeout = may_do_without ? 2 * WF_SECOND : 0,
                                   .is_optional = may_do_without});
     if (answer->has_come && !answer->is_ok)
         return may_do_without ? known : NULL;

@@ -8,7 +8,7 @@
 #include "staff_texts.def"
 
 /* The act works while the courier is away, so its page does not wait long for it. */
-enum { PATIENCE_MS = 2000 };
+enum { TIMEOUT_MS = 2000 };
 
 static const char *say_wait(struct page *page, size_t count, wf_time wait)
 {
@@ -27,7 +27,7 @@ void staff_put_mail_pace(struct page *page, json_t *model, const char *letter, s
     struct page_call call = {.message = WF_MESSAGE_MAIL_PACE,
                              .to = "courier",
                              .payload = &question.base,
-                             .patience = PATIENCE_MS,
+                             .timeout = TIMEOUT_MS,
                              .is_optional = true};
     const Endorse__V1__MailPaceTold *told =
         page_unpack(page_query(page, &call), &endorse__v1__mail_pace_told__descriptor);

@@ -3,7 +3,7 @@
 
 #include "staff_texts.def"
 
-enum { CHANGES_SHOWN = 20, WORDS_MOST = 380, REASON_MOST = 1900 };
+enum { CHANGES_SHOWN = 20, WORDS_MAX = 380, REASON_MAX = 1900 };
 enum { PEOPLE_IN_ENTRY = 2000 }; /* as in fields.def */
 
 const char *staff_actor_name(struct page *page, const char *actor)
@@ -40,21 +40,21 @@ static void tell_changes(struct page *page, const char *about)
         page_problem(page, NULL, TEXT_CHANGED_NEXT);
 }
 
-/* A copy of `text`, cut to `most` bytes and made valid UTF-8, as the Record requires; "" for
+/* A copy of `text`, cut to `max` bytes and made valid UTF-8, as the Record requires; "" for
  * NULL. */
-static const char *cut(struct page *page, const char *text, int most)
+static const char *cut(struct page *page, const char *text, int max)
 {
-    return page_own(page, g_utf8_make_valid(page_format(page, "%.*s", most, text ? text : ""), -1));
+    return page_own(page, g_utf8_make_valid(page_format(page, "%.*s", max, text ? text : ""), -1));
 }
 
 void staff_record(struct page *page, const struct staff_record_entry *logged)
 {
     visit_of(page)->run.is_entry_begun = false;
     visit_of(page)->run.logged =
-        (struct staff_record_entry){.what = cut(page, logged->what, WORDS_MOST),
-                                    .about = cut(page, logged->about, WORDS_MOST),
-                                    .reason = cut(page, logged->reason, REASON_MOST),
-                                    .undoes = cut(page, logged->undoes, WORDS_MOST),
+        (struct staff_record_entry){.what = cut(page, logged->what, WORDS_MAX),
+                                    .about = cut(page, logged->about, WORDS_MAX),
+                                    .reason = cut(page, logged->reason, REASON_MAX),
+                                    .undoes = cut(page, logged->undoes, WORDS_MAX),
                                     .people = logged->people,
                                     .association = logged->association};
     /* Reviewers work side by side and must not hear of each other.  An import is judged anew when it is sent.
@@ -68,7 +68,7 @@ void staff_record(struct page *page, const struct staff_record_entry *logged)
 
 void staff_record_result(struct page *page, const char *sentence)
 {
-    visit_of(page)->run.record_result = cut(page, sentence, WORDS_MOST);
+    visit_of(page)->run.record_result = cut(page, sentence, WORDS_MAX);
 }
 
 void staff_record_kept(struct page *page, const char *sentence)
@@ -136,7 +136,7 @@ bool staff_record_begin(struct page *page)
     const struct page_answer *entered =
         enter(page, RECORD_STATE(BEGUN), "", staff_wall(visit->server));
     visit->run.is_entry_begun = entered->is_ok;
-    /* Operations must be able to mend whatever keeps the Record from being written. */
+    /* Operations must be able to repair whatever keeps the Record from being written. */
     if (entered->is_ok || (entered->has_come && page->role == STAFF_OPERATIONS))
         return true;
     if (entered->has_come)

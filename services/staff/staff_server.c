@@ -14,10 +14,10 @@ enum {
     PLACES = 128,
     UPLOAD_PLACES = 4,
     DOCUMENT_PLACES = 16,
-    VISITS_MOST = 256,
-    FORM_MOST = 512 * 1024,
-    UPLOAD_MOST = 8 * 1024 * 1024,
-    FILES_MOST = 32 * 1024 * 1024
+    VISITS_MAX = 256,
+    FORM_MAX = 512 * 1024,
+    UPLOAD_MAX = 8 * 1024 * 1024,
+    FILES_MAX = 32 * 1024 * 1024
 };
 
 int staff_open(struct wf_worker *worker, void **service, struct wf_error *error)
@@ -91,7 +91,7 @@ static void on_request(void *context, const struct wf_http_request *request)
     struct wf_http_request asked = *request;
     if (request->method != WF_HTTP_POST && serve_file(server, request))
         return;
-    if (server->site.pages.length >= VISITS_MOST) {
+    if (server->site.pages.length >= VISITS_MAX) {
         page_site_send_plain(&server->site, request->ticket, 503, TEXT_TRY_AGAIN);
         return;
     }
@@ -133,7 +133,7 @@ static void admit(void *context, const struct wf_http_request *request, struct w
     if (method == STAFF_UPLOAD || may_take_long(method))
         place->share = place->is_slow && method == STAFF_DOCUMENT ? SHARE_DOCUMENTS : SHARE_UPLOADS;
     if (!may_take_long(method))
-        place->longest_body = method == STAFF_UPLOAD ? UPLOAD_MOST : FORM_MOST;
+        place->longest_body = method == STAFF_UPLOAD ? UPLOAD_MAX : FORM_MAX;
     else if (method == STAFF_DOCUMENT || !place->is_slow)
         place->longest_body = MIN(place->longest_body, HTTP_UPLOAD_MAX);
 }
@@ -159,8 +159,8 @@ int staff_listen(struct staff_server *server, struct wf_error *error)
                                         .admit = admit,
                                         .refuse = refuse,
                                         .context = server,
-                                        .longest_body = UPLOAD_MOST,
-                                        .longest_upload = FILES_MOST,
+                                        .longest_body = UPLOAD_MAX,
+                                        .longest_upload = FILES_MAX,
                                         .places = {[SHARE_PAGES] = PLACES,
                                                    [SHARE_UPLOADS] = UPLOAD_PLACES,
                                                    [SHARE_DOCUMENTS] = DOCUMENT_PLACES}};

@@ -3,11 +3,11 @@
 
 #include "staff_texts.def"
 
-enum { REASON_MOST = 200 };
+enum { REASON_MAX = 200 };
 
 const char *staff_reason(struct page *page)
 {
-    const char *reason = page_required(page, "reason", REASON_MOST, TEXT_NO_REASON);
+    const char *reason = page_required(page, "reason", REASON_MAX, TEXT_NO_REASON);
     return page_own(page, g_strdelimit(g_strdup(reason), "\t\n", ' '));
 }
 

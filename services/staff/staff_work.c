@@ -2,7 +2,7 @@
 
 #include "staff_texts.def"
 
-enum { AWAITED_MOST = 500, PATIENCE_MS = 10000 };
+enum { AWAITED_MAX = 500, TIMEOUT_MS = 10000 };
 
 void staff_work_open(struct staff_work *work, const struct page *page)
 {
@@ -91,7 +91,7 @@ void staff_work_do(struct staff_work *work, const struct wf_bulk *bulk, struct w
     if (wf_bulk_is_idle(bulk, &head) || !wf_bulk_begin(bulk, &port, &head))
         return;
     work->begun = MAX(wf_bulk_items(bulk), 1);
-    if (work->begun <= AWAITED_MOST && wf_bulk_wait(&port, work->id, PATIENCE_MS))
+    if (work->begun <= AWAITED_MAX && wf_bulk_wait(&port, work->id, TIMEOUT_MS))
         work->results = wf_bulk_rows(&port, WF_MESSAGE_BULKS_READ, "items",
                                      json_pack("{s:s}", "bulk", work->id));
 }

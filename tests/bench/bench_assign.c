@@ -20,7 +20,7 @@ enum {
     PERSONAL_MAX = 3,
     ARRIVALS_PER_EXAMS = 100,
     LARGEST = 100000, /* exams */
-    RUNS_LEAST = 5,   /* of the largest; of the smaller ones more, up to RUNS_MAX */
+    RUNS_MIN = 5,     /* of the largest; of the smaller ones more, up to RUNS_MAX */
     RUNS_MAX = 51,
     EXAMS_PER_REVIEWER = 20,
     CAPACITY_MEAN = 54,   /* a third more than the 40 readings of each */
@@ -168,7 +168,7 @@ static struct assignment_plan *measure_runs(const struct population *population,
                                             struct times *times)
 {
     double place[RUNS_MAX], all[RUNS_MAX];
-    size_t runs = RUNS_LEAST * LARGEST / exams;
+    size_t runs = RUNS_MIN * LARGEST / exams;
     struct assignment_plan *plan = NULL;
     runs = runs > RUNS_MAX ? RUNS_MAX : runs;
     for (size_t i = 0; i < runs; i++) {

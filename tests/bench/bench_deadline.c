@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { QUIET_MS = 3000, LOOK_MS = 50, PATIENCE_S = 300 };
+enum { QUIET_MS = 3000, LOOK_MS = 50, TIMEOUT_S = 300 };
 
 static void pause_ms(int milliseconds)
 {
@@ -20,7 +20,7 @@ static void wait_for_total(unsigned port, long total)
 {
     uint64_t began = bench_now();
     while (bench_reads_total(port) != total) {
-        if (bench_now() - began > PATIENCE_S * 1000000000ull)
+        if (bench_now() - began > TIMEOUT_S * 1000000000ull)
             deadline_give_up("the registry never had as many entries as it should");
         pause_ms(LOOK_MS);
     }
@@ -30,7 +30,7 @@ static void wait_for_fall(struct deadline_day *day)
 {
     uint64_t began = bench_now();
     while (deadline_day_fallen(day) < day->standings) {
-        if (bench_now() - began > PATIENCE_S * 1000000000ull)
+        if (bench_now() - began > TIMEOUT_S * 1000000000ull)
             deadline_give_up("not every standing fell");
         pause_ms(LOOK_MS);
     }

@@ -18,7 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { PROGRAMS = 3, ARGUMENTS = 20, ARENA = 64 * 1024, PATIENCE_MS = 20000 };
+enum { PROGRAMS = 3, ARGUMENTS = 20, ARENA = 64 * 1024, TIMEOUT_MS = 20000 };
 
 struct run {
     struct redis_fixture *redis;
@@ -205,7 +205,7 @@ static void wait_for_b(const struct run *run)
 {
     struct pollfd finished = {.fd = run->shared->finished, .events = POLLIN};
     uint64_t count;
-    if (poll(&finished, 1, PATIENCE_MS) != 1 || read(finished.fd, &count, sizeof count) < 0)
+    if (poll(&finished, 1, TIMEOUT_MS) != 1 || read(finished.fd, &count, sizeof count) < 0)
         give_up("chains are missing: something was lost");
 }
 

@@ -10,7 +10,7 @@
 #include <time.h>
 
 enum { CLINICAL_MENTOR = 6, BATCH = 200 };
-static const double least_seconds = 3;
+static const double min_seconds = 3;
 
 struct mix {
     const char *name;
@@ -146,7 +146,7 @@ static json_t *measure(const struct intake_policy *policy, const struct mix *mix
     uint64_t evaluations = 0;
     double began = processor_seconds();
     double worked = 0;
-    for (; worked < least_seconds; worked = processor_seconds() - began) {
+    for (; worked < min_seconds; worked = processor_seconds() - began) {
         for (int32_t i = 0; i < BATCH; i++)
             WF_ASSERT(application_judge_on(policy, state, on - i % 30, at, list));
         evaluations += BATCH;

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { PORT_TEXT = 8, PATH_TEXT = 96, PAUSE_MS = 20, PATIENCE_MS = 60000 };
+enum { PORT_TEXT = 8, PATH_TEXT = 96, PAUSE_MS = 20, TIMEOUT_MS = 60000 };
 
 static bool reply_has(struct redis_fixture *redis, const char *const *words, size_t count,
                       const char *wanted)
@@ -35,7 +35,7 @@ static bool info_has(struct redis_fixture *redis, const char *wanted)
 static void wait_for_info(struct redis_fixture *redis, const char *wanted)
 {
     for (int waited_ms = 0; !info_has(redis, wanted); waited_ms += PAUSE_MS) {
-        WF_ASSERT(waited_ms < PATIENCE_MS);
+        WF_ASSERT(waited_ms < TIMEOUT_MS);
         (void)poll(NULL, 0, PAUSE_MS);
     }
 }

@@ -30,7 +30,7 @@ static ProtobufCMessage *filled(const ProtobufCMessageDescriptor *descriptor)
                 sizeof codes / sizeof codes[0];
         } else if (field->type == PROTOBUF_C_TYPE_STRING) {
             *(const char **)at = rule->rule == WF_RULE_DATE ? "2026-01-02"
-                                 : rule->most == 2          ? "es"
+                                 : rule->max == 2           ? "es"
                                                             : "abc";
         } else if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
             static const Endorse__V1__EntryKept kept = {.details = (char *)"abc",

@@ -4,7 +4,7 @@
  * told/audit.txt has an act on each line, and under it what the program logged, counted, and reported.  This file
  * stands in for the worker and the log.  TOLD_WRITE=1 writes the transcript anew. */
 #include "audit.h"
-#include "audit_mend.h"
+#include "audit_repair.h"
 #include "audit_streams.h"
 #include "check_main.h"
 #include "wf_config.h"
@@ -388,18 +388,18 @@ static void verify(void)
 }
 
 /* Without a source, the damage is given up. */
-static void mend(const char *folder, const char *source)
+static void repair(const char *folder, const char *source)
 {
     struct audit_survey survey;
-    g_autoptr(GArray) mended = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autoptr(GArray) repaired = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     audit_survey_init(&survey);
     (void)mkdir(folder, 0700);
     (void)mkdir("replaced", 0700);
     if (succeeds(*source
-                     ? audit_mend(folder, source, "replaced", kit->key.public, mended, &survey,
-                                  &world.error)
+                     ? audit_repair(folder, source, "replaced", kit->key.public, repaired, &survey,
+                                    &world.error)
                      : audit_give_up(folder, &kit->key, 0, kit->now, "ann", &survey, &world.error)))
-        SAY("  mended %u, damaged %u\n", mended->len, survey.damage->len);
+        SAY("  mended %u, damaged %u\n", repaired->len, survey.damage->len);
     audit_survey_fini(&survey);
 }
 
@@ -423,7 +423,7 @@ static void change_files(char words[3][100], int64_t second)
     else if (IS("append"))
         audit_kit_add(kit, words[1], wf_bytes_of(words[2]));
     else if (IS("mend") || IS("give-up"))
-        mend(words[1], words[2]);
+        repair(words[1], words[2]);
     else {
         ck_assert_str_eq(words[0], "hold");
         audit_hex(audit_writer_state(world.audit->writer)->last.chain, chain);

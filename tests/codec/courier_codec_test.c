@@ -441,9 +441,9 @@ START_TEST(format_1_needs_each_member_and_bounds_each_text)
         ck_assert(!reads_format_1(text, NULL, &(struct endpoint){0}));
     }
     g_autoptr(GString) text = g_string_new(texts[0]);
-    for (int count = 2; count <= EFFECT_ARGUMENTS_MOST + 1; count++) {
+    for (int count = 2; count <= EFFECT_ARGUMENTS_MAX + 1; count++) {
         (void)g_string_insert(text, (gssize)text->len - 2, ",['n','v']");
-        ck_assert(reads_format_1(text->str, &effect, NULL) == (count <= EFFECT_ARGUMENTS_MOST));
+        ck_assert(reads_format_1(text->str, &effect, NULL) == (count <= EFFECT_ARGUMENTS_MAX));
     }
 }
 END_TEST
@@ -453,14 +453,14 @@ START_TEST(each_invariant_is_checked_alone)
 {
     static const struct effect fullest = {
         LETTER(SENT),  .attempt = 10,        .uncounted = 1,
-        .missing = 10, .possibly_twice = 10, .mail.argument_count = EFFECT_ARGUMENTS_MOST};
+        .missing = 10, .possibly_twice = 10, .mail.argument_count = EFFECT_ARGUMENTS_MAX};
     static const struct effect effects[] = {
         {LETTER(STATE_COUNT), .attempt = 1},
         {LETTER(NONE), .attempt = 1},
         {LETTER(SENT)},
         {LETTER(SENT), .attempt = 10},
         {LETTER(HELD), .uncounted = UINT32_MAX},
-        {LETTER(HELD), .mail.argument_count = EFFECT_ARGUMENTS_MOST + 1},
+        {LETTER(HELD), .mail.argument_count = EFFECT_ARGUMENTS_MAX + 1},
         {LETTER(HELD), .missing = 1},
         {LETTER(HELD), .possibly_twice = 1},
         {LETTER(HELD), .unwanted = true},

@@ -24,7 +24,7 @@ static void release(struct wf_store *store, int number, char form, char language
                            .result.passed = number % 3,
                            .pack = {.name = "p",
                                     .criteria_count = 1,
-                                    .criteria = {{.name = "t", .most = 6, .weight = 1}}}};
+                                    .criteria = {{.name = "t", .max = 6, .weight = 1}}}};
     for (int i = 0; i < 2; i++)
         paper.seats[i] = (struct paper_seat){
             {"AB"[i]},

@@ -16,12 +16,12 @@
         "{'kind':'SEAT_TOLD_SUBMITTED','sheet':{'sheetVersion':1,'sheetSha256':"                   \
         "'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=','" list "':[%]}}"
 
-/* The "%" becomes so many items, or without an item the number itself.  With a `most` of -1, it is never taken. */
+/* The "%" becomes so many items, or without an item the number itself.  With a `max` of -1, it is never taken. */
 static const struct limit {
     enum wf_message message;
     int (*decode)(void *, const ProtobufCMessage *, void *, struct wf_error *);
     const char *json, *item;
-    int most;
+    int max;
 } limits[] = {
     {CARD("tokens"), TOKEN, EXAM_TOKENS_MAX},
     {CARD("avoids"), TOKEN, POOL_AVOIDS_MAX},
@@ -84,8 +84,8 @@ static bool is_taken(const struct limit *limit, int count)
 START_TEST(each_limit_is_exact)
 {
     for (const struct limit *limit = limits; limit < limits + G_N_ELEMENTS(limits); limit++) {
-        ck_assert_msg(limit->most < 0 || is_taken(limit, limit->most), "%s", limit->json);
-        ck_assert_msg(!is_taken(limit, limit->most + 1), "%s", limit->json);
+        ck_assert_msg(limit->max < 0 || is_taken(limit, limit->max), "%s", limit->json);
+        ck_assert_msg(!is_taken(limit, limit->max + 1), "%s", limit->json);
     }
 }
 END_TEST

@@ -51,9 +51,9 @@ static void write_letter(const Endorse__V1__MailRequested *mail)
 {
     enum { COMMON = 6 };
     const struct mail_template *template = mail_template_find(templates, mail->template_name);
-    char dates[EFFECT_ARGUMENTS_MOST][WF_LOCALE_DATE];
+    char dates[EFFECT_ARGUMENTS_MAX][WF_LOCALE_DATE];
     struct wf_buffer subject = {0}, body = {0};
-    struct wf_value values[COMMON + EFFECT_ARGUMENTS_MOST] = {
+    struct wf_value values[COMMON + EFFECT_ARGUMENTS_MAX] = {
         {"name", "Avery Example"},
         {"contact", "Pat Example at 555-0100"},
         {"signature", "Pat Example"},

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { PATIENCE = 5000 };
+enum { TIMEOUT = 5000 };
 
 static struct virtual_clock clock_of_test;
 static struct fake_network *network;
@@ -61,7 +61,7 @@ static void close_all(void)
 /* The next frame, waited for as the worker waits. */
 static bool receive(struct wf_bus *bus, struct wf_frame *frame)
 {
-    for (int waited = 0; waited < PATIENCE; waited += 10) {
+    for (int waited = 0; waited < TIMEOUT; waited += 10) {
         if (wf_bus_receive(bus, frame))
             return true;
         ck_assert_int_eq(wf_bus_wait(bus, 10, &error), 0);
@@ -72,7 +72,7 @@ static bool receive(struct wf_bus *bus, struct wf_frame *frame)
 /* A connection may need a moment; until then the bus says WF_LIMIT and keeps nothing. */
 static void send_to_owner(const char *words)
 {
-    for (int waited = 0; waited < PATIENCE; waited += 10) {
+    for (int waited = 0; waited < TIMEOUT; waited += 10) {
         if (wf_bus_send(asker, WF_REFERENCE, 0, text(words), &error) == 0)
             return;
         ck_assert_int_eq(error.code, WF_LIMIT);
@@ -148,7 +148,7 @@ START_LOOP_TEST(an_answer_to_a_gone_peer_is_told, 0, 2)
     struct wf_peer peer = frame.peer;
     wf_bus_destroy(&asker);
     int result = 0;
-    for (int waited = 0; waited < PATIENCE && !result; waited += 10) {
+    for (int waited = 0; waited < TIMEOUT && !result; waited += 10) {
         result = wf_bus_answer(owner, WF_FRAME_LOCAL, &peer, text("answer"), &error);
         ck_assert_int_eq(wf_bus_wait(owner, 10, NULL), 0);
     }
@@ -186,8 +186,8 @@ START_LOOP_TEST(instances_are_told_apart, 0, 2)
     struct wf_frame frame;
     open_all(_i);
     struct wf_bus *second = open_bus(_i, WF_REFERENCE, 1);
-    for (int waited = 0; wf_bus_send(asker, WF_REFERENCE, 1, text("to the second"), &error) < 0 &&
-                         waited < PATIENCE;
+    for (int waited = 0;
+         wf_bus_send(asker, WF_REFERENCE, 1, text("to the second"), &error) < 0 && waited < TIMEOUT;
          waited += 10)
         ck_assert_int_eq(wf_bus_wait(asker, 10, &error), 0);
     ck_assert(receive(second, &frame));
@@ -207,7 +207,7 @@ START_LOOP_TEST(a_program_can_send_to_itself, 0, 2)
     struct wf_frame frame;
     open_all(_i);
     for (int waited = 0;
-         wf_bus_send(owner, WF_REFERENCE, 0, text("self"), &error) < 0 && waited < PATIENCE;
+         wf_bus_send(owner, WF_REFERENCE, 0, text("self"), &error) < 0 && waited < TIMEOUT;
          waited += 10)
         ck_assert_int_eq(wf_bus_wait(owner, 10, &error), 0);
     ck_assert(receive(owner, &frame));
@@ -255,7 +255,7 @@ START_TEST(descriptors_are_watched)
     ck_assert_int_eq(pipe(ends), 0);
     wf_bus_watch(asker, ends[0], WF_WATCH_READ, readable, NULL);
     ck_assert_int_eq(write(ends[1], "x", 1), 1);
-    ck_assert_int_eq(wf_bus_wait(asker, PATIENCE, &error), 0);
+    ck_assert_int_eq(wf_bus_wait(asker, TIMEOUT, &error), 0);
     ck_assert_int_eq(readable_calls, 1);
     wf_bus_watch(asker, ends[0], 0, NULL, NULL);
     ck_assert_int_eq(write(ends[1], "x", 1), 1);

@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
-enum { PATIENCE = 5000 };
+enum { TIMEOUT = 5000 };
 
 static char folder[64], endpoint[64];
 static char door_public[ZMQ_PORTAL_KEY], door_secret[ZMQ_PORTAL_KEY];
@@ -54,9 +54,9 @@ static void close_door(void)
     ck_assert_int_eq(system(command), 0);
 }
 
-static bool receive(struct wf_frame *frame, int patience)
+static bool receive(struct wf_frame *frame, int timeout)
 {
-    for (int waited = 0; waited < patience; waited += 10) {
+    for (int waited = 0; waited < timeout; waited += 10) {
         if (wf_bus_receive(bus, frame))
             return true;
         ck_assert_int_eq(wf_bus_wait(bus, 10, &error), 0);
@@ -95,7 +95,7 @@ START_TEST(a_known_key_is_let_in_under_its_name)
     struct wf_frame frame;
     struct zmq_portal *portal = connect_portal(door_public, portal_secret);
     say_hello(portal);
-    ck_assert(receive(&frame, PATIENCE));
+    ck_assert(receive(&frame, TIMEOUT));
     ck_assert_int_eq(frame.source, WF_FRAME_DOOR);
     ck_assert_str_eq(frame.identity, portal_public);
     ck_assert_uint_ge(asked, 1);
@@ -110,7 +110,7 @@ START_TEST(a_known_key_is_let_in_under_its_name)
     ck_assert_int_eq(
         wf_bus_answer(bus, WF_FRAME_DOOR, &frame.peer, wf_buffer_bytes(&packed), &error), 0);
     wf_buffer_fini(&packed);
-    const Endorse__V1__DoorReply *got = zmq_portal_receive(portal, PATIENCE, &arena, &error);
+    const Endorse__V1__DoorReply *got = zmq_portal_receive(portal, TIMEOUT, &arena, &error);
     ck_assert_ptr_nonnull(got);
     ck_assert_uint_eq(got->request, 7);
     ck_assert(!was_refused(portal));

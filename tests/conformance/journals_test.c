@@ -62,9 +62,9 @@ static void note(void *context, size_t ask, uint64_t length,
     told->first[entries[0].line.length] = '\0';
 }
 
-static struct told ask(uint64_t ms, uint64_t n, size_t most, bool is_exact)
+static struct told ask(uint64_t ms, uint64_t n, size_t max, bool is_exact)
 {
-    struct wf_journals_ask one = {WF_EXAM, 5, ms, n, most, is_exact};
+    struct wf_journals_ask one = {WF_EXAM, 5, ms, n, max, is_exact};
     struct told told = {0};
     ck_assert_msg(!wf_journals_read(journals, &one, 1, note, &told, &error), "%s", error.text);
     ck_assert_uint_eq(told.answers, 1);
@@ -162,7 +162,7 @@ START_TEST(the_audits_user_cuts_the_journals_that_may_leave)
         ck_assert_msg((status == 0) == rows[i].is_cut, "%s", wf_service_name(rows[i].service));
     }
     ck_assert_int_eq(wf_journals_memory(own, &memory, &error), 0);
-    ck_assert_uint_eq(memory.most, 300 << 20);
+    ck_assert_uint_eq(memory.max, 300 << 20);
     ck_assert_uint_gt(memory.used, 500000);
     wf_journals_destroy(&own);
 }

@@ -75,7 +75,7 @@ static void set_up(void)
     settings =
         (struct curl_mailer_settings){.url = url,
                                       .tls = CURL_MAILER_TLS_OFFERED,
-                                      .most = 4,
+                                      .max = 4,
                                       .login = {.user = "no-reply@endorse.test",
                                                 .ca_file = ca_file,
                                                 .client_id = "invented-client",

@@ -112,7 +112,7 @@ static struct wf_mailer *open_mailer(wf_time timeout)
     struct curl_mailer_settings settings = {.url = url,
                                             .tls = tls,
                                             .login = {.user = user, .password = "wrong"},
-                                            .most = 4,
+                                            .max = 4,
                                             .timeout = timeout};
     ck_assert_msg(curl_mailer_create(&mailer, bus, &settings, &error) == 0, "%s", error.text);
     return mailer;
@@ -208,13 +208,13 @@ START_TEST(spec_2_2_a_newline_in_an_address_never_reaches_a_server)
 }
 END_TEST
 
-/* On a busy machine the server may be late with an earlier answer already: then more patience shows it. */
+/* On a busy machine the server may be late with an earlier answer already: then a longer timeout shows it. */
 static void check_silence(const char *to, enum wf_mail_result result)
 {
     struct told told = {0};
-    for (wf_time patience = 500; told.last.result != result; patience *= 2) {
-        ck_assert_int_lt(patience, 16001);
-        struct wf_mailer *mailer = open_mailer(patience);
+    for (wf_time timeout = 500; told.last.result != result; timeout *= 2) {
+        ck_assert_int_lt(timeout, 16001);
+        struct wf_mailer *mailer = open_mailer(timeout);
         ck_assert_int_eq(give(mailer, "e1", to, "e1@x.example", &told), 0);
         drive_mailer(mailer, &told, told.count + 1);
         ck_assert_str_eq(told.last.detail, "timeout");
@@ -229,7 +229,7 @@ START_TEST(spec_2_3_no_server_and_a_silent_server)
     check_silence("silent@mail.example", WF_MAIL_UNCERTAIN);
     struct told told = {0};
     struct wf_mailer *mailer = NULL;
-    struct curl_mailer_settings nobody = {.url = "smtp://127.0.0.1:1", .most = 1};
+    struct curl_mailer_settings nobody = {.url = "smtp://127.0.0.1:1", .max = 1};
     ck_assert_int_eq(curl_mailer_create(&mailer, bus, &nobody, &error), 0);
     ck_assert_int_eq(give(mailer, "e1", "ok@mail.example", "e1@x.example", &told), 0);
     drive_mailer(mailer, &told, 1);
@@ -421,7 +421,7 @@ START_TEST(spec_5_2_a_password_is_withheld_without_tls)
                                             .tls = CURL_MAILER_TLS_OFFERED,
                                             .login = {.user = "endorse", .password = "invented"},
                                             .login_needs_tls = true,
-                                            .most = 1};
+                                            .max = 1};
     ck_assert_int_eq(curl_mailer_probe(&settings).fault, WF_FAULT_LOGIN_WITHHELD);
     ck_assert_int_eq(curl_mailer_create(&mailer, bus, &settings, &error), 0);
     ck_assert_int_eq(give(mailer, "e1", "ok@mail.example", "e1@x.example", &told), 0);

@@ -57,7 +57,7 @@ START_LOOP_TEST(an_answer_is_awaited_for_its_minutes, 0, sizeof waits / sizeof w
     (void)snprintf(url, sizeof url, "smtp://127.0.0.1:%u/courier.example", smtp.port);
     (void)snprintf(sign, sizeof sign, "%s/%s", folder, waits[_i].sign);
     struct zmq_bus_settings place = {.run_dir = folder, .service = WF_COURIER};
-    struct curl_mailer_settings relay = {.url = url, .most = 1};
+    struct curl_mailer_settings relay = {.url = url, .max = 1};
     struct wf_mail mail = {.id = "e",
                            .attempt = 1,
                            .return_path = "e@x.example",

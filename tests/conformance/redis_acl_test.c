@@ -535,9 +535,9 @@ static void note_entries(void *context, size_t ask, uint64_t length,
 START_TEST(the_audit_can_do_its_whole_work)
 {
     const struct wf_journals_ask asks[] = {
-        {.service = WF_INTAKE, .partition = wf_partition("P-1"), .most = 9},
-        {.service = WF_EXAM, .partition = 5, .most = 9}};
-    const struct wf_journals_ask others = {.service = WF_GATEWAY, .partition = 5, .most = 9};
+        {.service = WF_INTAKE, .partition = wf_partition("P-1"), .max = 9},
+        {.service = WF_EXAM, .partition = 5, .max = 9}};
+    const struct wf_journals_ask others = {.service = WF_GATEWAY, .partition = 5, .max = 9};
     size_t seen = 0;
     wf_time offset;
     start();

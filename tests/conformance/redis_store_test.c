@@ -499,10 +499,10 @@ END_TEST
 
 static void send_to_many(size_t first, size_t count)
 {
-    enum { MOST = 200 };
-    static struct whole wholes[MOST];
-    static struct wf_commit batch[MOST];
-    static char ids[MOST][24];
+    enum { COUNT_MAX = 200 };
+    static struct whole wholes[COUNT_MAX];
+    static struct wf_commit batch[COUNT_MAX];
+    static char ids[COUNT_MAX][24];
     for (size_t i = first; i < first + count; i++) {
         (void)snprintf(ids[i], sizeof ids[i], "A-%zu", i);
         make_whole(&wholes[i], ids[i], 1);

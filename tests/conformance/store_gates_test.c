@@ -30,22 +30,22 @@ END_TEST
 /* What one event sets off may be much; what is too much is told of that commit alone. */
 START_LOOP_TEST(a_commit_may_be_long_but_not_without_end, 0, 2)
 {
-    enum { MOST = WF_COMMIT_ROWS_MAX };
-    static char names[MOST + 1][8];
-    static struct wf_field puts[MOST + 1];
-    static struct wf_bytes drops[MOST];
+    enum { COUNT_MAX = WF_COMMIT_ROWS_MAX };
+    static char names[COUNT_MAX + 1][8];
+    static struct wf_field puts[COUNT_MAX + 1];
+    static struct wf_bytes drops[COUNT_MAX];
     open_store(_i);
-    for (int i = 0; i <= MOST; i++) {
+    for (int i = 0; i <= COUNT_MAX; i++) {
         (void)snprintf(names[i], sizeof names[i], "n%05d", i % 100000);
         puts[i] = (struct wf_field){text(names[i]), text(names[i])};
     }
-    for (int i = 0; i < MOST; i++)
+    for (int i = 0; i < COUNT_MAX; i++)
         drops[i] = puts[i].name;
     struct wf_commit three[] = {base("A-1", 0), base("A-2", 0), base("A-3", 0)};
     for (int i = 0; i < 3; i++)
         three[i].puts = puts;
-    three[0].put_count = MOST;
-    three[1].put_count = MOST + 1;
+    three[0].put_count = COUNT_MAX;
+    three[1].put_count = COUNT_MAX + 1;
     three[2].put_count = 1;
     ck_assert(!queue_and_flush(store, three, 3));
     ck_assert_int_eq(wf_store_commit(store, three, 3, &error), 0);
@@ -58,7 +58,7 @@ START_LOOP_TEST(a_commit_may_be_long_but_not_without_end, 0, 2)
     assert_field("A-3", "n00000", "n00000");
     struct wf_commit one = base("A-1", 1);
     one.drops = drops;
-    one.drop_count = MOST;
+    one.drop_count = COUNT_MAX;
     ck_assert_int_eq(commit(&one), WF_COMMIT_OK);
     assert_field("A-1", "n00000", NULL);
     assert_field("A-1", "n19999", NULL);

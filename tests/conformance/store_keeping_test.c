@@ -177,13 +177,13 @@ START_LOOP_TEST(old_rows_leave_with_a_new_one, 0, 2)
     open_store(_i);
     unsigned partition = wf_partition("A-1");
     for (int i = 1; i <= 500; i++) {
-        char member[16], least[2][16];
+        char member[16], min[2][16];
         (void)snprintf(member, sizeof member, "m%d", i);
-        (void)snprintf(least[0], sizeof least[0], "%d", i - 2);
-        (void)snprintf(least[1], sizeof least[1], "%d", i > 50 ? i - 50 : 1);
+        (void)snprintf(min[0], sizeof min[0], "%d", i - 2);
+        (void)snprintf(min[1], sizeof min[1], "%d", i > 50 ? i - 50 : 1);
         const struct wf_index rows[] = {
-            {WF_INDEX_ZSET_PUT, text("held"), text(member), text(least[0]), i},
-            {WF_INDEX_LOG_APPEND, text("log"), text(least[1]), text("v"), i}};
+            {WF_INDEX_ZSET_PUT, text("held"), text(member), text(min[0]), i},
+            {WF_INDEX_LOG_APPEND, text("log"), text(min[1]), text("v"), i}};
         struct wf_commit one = base("A-1", (uint64_t)i - 1);
         one.indexes = rows;
         one.index_count = 2;

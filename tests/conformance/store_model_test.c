@@ -11,7 +11,7 @@
 #include <string.h>
 #include <time.h>
 
-enum { COMMITS = 2500, NAMES = 6, ROWS_MOST = 3 };
+enum { COMMITS = 2500, NAMES = 6, ROWS_MAX = 3 };
 
 static struct redis_fixture fixture;
 static struct wf_error error;
@@ -49,11 +49,11 @@ struct draft {
     unsigned id, lane;
     char names[40][16];
     size_t names_used;
-    struct wf_field puts[ROWS_MOST];
-    struct wf_bytes drops[ROWS_MOST];
-    struct wf_outgoing outgoing[ROWS_MOST];
-    struct wf_entry trims[ROWS_MOST];
-    struct wf_index indexes[ROWS_MOST];
+    struct wf_field puts[ROWS_MAX];
+    struct wf_bytes drops[ROWS_MAX];
+    struct wf_outgoing outgoing[ROWS_MAX];
+    struct wf_entry trims[ROWS_MAX];
+    struct wf_index indexes[ROWS_MAX];
 };
 
 static struct wf_bytes name(struct draft *draft, const char *prefix)
@@ -86,7 +86,7 @@ static uint64_t stored_version(struct wf_store *model, const char *id)
 static void draft_indexes(struct draft *draft)
 {
     static uint64_t sequence = 1;
-    size_t count = below(ROWS_MOST + 1);
+    size_t count = below(ROWS_MAX + 1);
     for (size_t i = 0; i < count; i++) {
         struct wf_index *index = &draft->indexes[i];
         *index = (struct wf_index){.op = (enum wf_index_op)below(WF_INDEX_HASH_NUMBER + 1),
@@ -109,16 +109,16 @@ static void draft_indexes(struct draft *draft)
 static void draft_rows(struct draft *draft)
 {
     struct wf_commit *commit = &draft->commit;
-    commit->put_count = below(ROWS_MOST + 1);
+    commit->put_count = below(ROWS_MAX + 1);
     for (size_t i = 0; i < commit->put_count; i++)
         draft->puts[i] = (struct wf_field){name(draft, "f"), name(draft, "v")};
-    commit->drop_count = below(ROWS_MOST);
+    commit->drop_count = below(ROWS_MAX);
     for (size_t i = 0; i < commit->drop_count; i++)
         draft->drops[i] = name(draft, "f");
-    commit->outgoing_count = below(ROWS_MOST);
+    commit->outgoing_count = below(ROWS_MAX);
     for (size_t i = 0; i < commit->outgoing_count; i++)
         draft->outgoing[i] = (struct wf_outgoing){entry(), name(draft, "envelope")};
-    commit->trim_count = below(ROWS_MOST);
+    commit->trim_count = below(ROWS_MAX);
     for (size_t i = 0; i < commit->trim_count; i++)
         draft->trims[i] = entry();
     commit->puts = draft->puts;

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { STANDINGS = 3000, KILLS = 9, PATIENCE_S = 120, LAPSED = 2 };
+enum { STANDINGS = 3000, KILLS = 9, TIMEOUT_S = 120, LAPSED = 2 };
 
 static struct deadline_day day;
 
@@ -20,7 +20,7 @@ static struct deadline_day day;
 
 static void wait_until(bool (*is_so)(size_t), size_t wanted, const char *what)
 {
-    for (int i = 0; i < PATIENCE_S * 100; i++) {
+    for (int i = 0; i < TIMEOUT_S * 100; i++) {
         if (is_so(wanted))
             return;
         (void)poll(NULL, 0, 10);

@@ -20,7 +20,7 @@ static void take_framed(struct audit_state *state, uint8_t kind, struct wf_bytes
     int status = audit_state_take(state, &read, NULL, &error);
     WF_ASSERT((status == 0) == (state->records == before + 1) && (status == 0 || error.text[0]));
     if (audit_checkpoint_read(body, NULL, &checkpoint, &error) == 0)
-        WF_ASSERT(body.length <= AUDIT_CHECKPOINT_MOST);
+        WF_ASSERT(body.length <= AUDIT_CHECKPOINT_MAX);
     wf_buffer_fini(&bytes);
 }
 

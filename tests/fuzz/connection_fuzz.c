@@ -13,7 +13,7 @@
 #define ZLIB_CONST
 #include <zlib.h>
 
-enum { BODY_MOST = 600 }; /* low enough to be reached */
+enum { BODY_MAX = 600 }; /* low enough to be reached */
 
 static struct wf_http *http;
 static struct sockaddr_un own;
@@ -90,7 +90,7 @@ static void answer(void)
 static void handle(void *context, const struct wf_http_request *request)
 {
     (void)context;
-    WF_ASSERT(!visit->waiting && request->body.length <= BODY_MOST);
+    WF_ASSERT(!visit->waiting && request->body.length <= BODY_MAX);
     WF_ASSERT(request->path[0] == '/' && fuzz_is_text(request->path) &&
               !strstr(request->path, "/../"));
     wf_buffer_format(&visit->requests, "%d %s?%s %zu\n", (int)request->method, request->path,
@@ -109,7 +109,7 @@ static void admit(void *context, const struct wf_http_request *request, struct w
 {
     (void)context;
     place->decodes = true;
-    place->longest_body = BODY_MOST;
+    place->longest_body = BODY_MAX;
     if (strcmp(request->path, "/closed") == 0)
         wf_http_answer(http, request->ticket, &(struct wf_http_response){.status = 401});
 }
@@ -185,7 +185,7 @@ static void send_as_body(struct wf_bytes body)
         WF_ASSERT(one.handled == 1 && one.last_body.length == body.length &&
                   (!body.length || memcmp(one.last_body.data, body.data, body.length) == 0));
     else
-        WF_ASSERT(MAX(body.length, request.length) > BODY_MOST &&
+        WF_ASSERT(MAX(body.length, request.length) > BODY_MAX &&
                   g_str_has_prefix(wf_buffer_string(&one.answers), "HTTP/1.1 413"));
     forget(&one);
     wf_buffer_fini(&request);

@@ -20,7 +20,7 @@ static const struct wf_exam_form *the_form(void)
         (void)snprintf(form.criteria[i].id, sizeof form.criteria[i].id, "trait%d", i + 1);
         (void)snprintf(form.comments[i].id, sizeof form.comments[i].id, "comment-%d", i + 1);
         (void)strcpy(form.comments[i].criterion, form.criteria[i].id);
-        form.criteria[i].most = 5;
+        form.criteria[i].max = 5;
     }
     return &form;
 }

@@ -14,7 +14,7 @@ static void guard(const uint8_t *data, size_t size)
     struct http_guard_verdict whole = http_guard(data, size);
     WF_ASSERT(whole.step != HTTP_GUARD_REFUSE || (whole.status >= 400 && whole.text));
     WF_ASSERT(whole.step != HTTP_GUARD_PASS ||
-              (whole.frame.block <= size && whole.frame.length <= whole.frame.most));
+              (whole.frame.block <= size && whole.frame.length <= whole.frame.max));
     size_t step = size < 200 ? 1 : size / 100;
     for (size_t length = 0; length < size; length += step) {
         struct http_guard_verdict part = http_guard(data, length);

@@ -58,7 +58,7 @@ CURLcode curl_easy_recv(CURL *curl, void *buffer, size_t buflen, size_t *n)
 
 static enum wf_mailbox_fate imap_script_offer(void *told, struct wf_bytes message)
 {
-    WF_ASSERT(message.length > 0 && message.length <= WF_MAIL_RETURN_MOST);
+    WF_ASSERT(message.length > 0 && message.length <= WF_MAIL_RETURN_MAX);
     wf_buffer_append(told, message.data, message.length);
     return message.length % 2 ? WF_MAILBOX_UNREAD : WF_MAILBOX_DONE;
 }

@@ -132,7 +132,7 @@ static const struct http_case {
 START_LOOP_TEST(spec_3_3_the_receivers_answers, 0, sizeof http_cases / sizeof http_cases[0])
 {
     const struct http_case *expected = &http_cases[_i];
-    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .most = 4, .timeout = 1500};
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .max = 4, .timeout = 1500};
     struct answered answered;
     char url[128];
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", http.port, expected->path);
@@ -147,7 +147,7 @@ END_TEST
 
 START_TEST(spec_3_2_headers_and_body_arrive_and_redirects_are_not_followed)
 {
-    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .most = 4, .timeout = 1500};
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .max = 4, .timeout = 1500};
     struct answered answered;
     char url[128];
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/redirect", http.port);
@@ -166,7 +166,7 @@ END_TEST
 static const struct kept_case {
     const char *path;
     bool is_get;
-    size_t answer_most;
+    size_t answer_max;
     const char *kept;
 } kept_cases[] = {{"/method", true, 3, "GET"},
                   {"/method", false, 100, "POST"},
@@ -177,24 +177,24 @@ static const struct kept_case {
 START_LOOP_TEST(a_body_is_kept_as_far_as_it_is_wanted, 0, sizeof kept_cases / sizeof kept_cases[0])
 {
     const struct kept_case *expected = &kept_cases[_i];
-    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .most = 4, .timeout = 5000};
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .max = 4, .timeout = 5000};
     struct answered answered;
     char url[128];
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", http.port, expected->path);
     struct wf_http_post post = {.url = url,
                                 .body = wf_bytes_of(""),
                                 .is_get = expected->is_get,
-                                .answer_most = expected->answer_most};
+                                .answer_max = expected->answer_max};
     call_and_wait(&settings, post, &answered);
     ck_assert_int_eq(answered.last.status, 200);
     ck_assert_str_eq(answered.body, expected->kept);
-    ck_assert_uint_le(answered.last.body.length, expected->answer_most);
+    ck_assert_uint_le(answered.last.body.length, expected->answer_max);
 }
 END_TEST
 
 START_TEST(spec_3_2_what_may_not_be_called)
 {
-    struct curl_http_settings settings = {.reach = WF_REACH_PUBLIC, .most = 4, .timeout = 1500};
+    struct curl_http_settings settings = {.reach = WF_REACH_PUBLIC, .max = 4, .timeout = 1500};
     struct answered answered;
     char url[128];
     /* Only our own server is named, in every way: nobody else would be called if the guard failed. */
@@ -220,7 +220,7 @@ END_TEST
 
 START_TEST(spec_3_2_a_proxy_of_the_environment_is_not_used)
 {
-    struct curl_http_settings settings = {.reach = WF_REACH_PUBLIC, .most = 4, .timeout = 1500};
+    struct curl_http_settings settings = {.reach = WF_REACH_PUBLIC, .max = 4, .timeout = 1500};
     struct answered answered;
     char proxy[64], url[64];
     (void)snprintf(proxy, sizeof proxy, "http://127.0.0.1:%u", http.port);
@@ -237,7 +237,7 @@ TEST_CASE("adapters", .before_all = start_servers, .after_all = stop_servers,
 
 START_TEST(a_client_takes_its_most_and_drops_them_all_at_its_end)
 {
-    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .most = 3, .timeout = 1500};
+    struct curl_http_settings settings = {.reach = WF_REACH_PRIVATE, .max = 3, .timeout = 1500};
     struct wf_http_client *client = NULL;
     struct answered answered = {0};
     char url[64];

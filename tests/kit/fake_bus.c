@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { IDENTITY = 41, QUEUE_MOST = 4096 };
+enum { IDENTITY = 41, QUEUE_MAX = 4096 };
 
 struct packet {
     struct packet *next;
@@ -149,7 +149,7 @@ static int fake_send(struct wf_bus *base, enum wf_service service, unsigned inst
 {
     struct fake_bus *bus = (struct fake_bus *)base;
     struct fake_bus *to = find_endpoint(bus->network, service, instance);
-    if (!to || bus->network->count >= QUEUE_MOST)
+    if (!to || bus->network->count >= QUEUE_MAX)
         return wf_fail(error, WF_LIMIT, "%s.%u takes nothing now", wf_service_name(service),
                        instance);
     transmit(bus, to->life, WF_FRAME_LOCAL, bytes);

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOST = 4096, INCARNATION = 77 };
+enum { COUNT_MAX = 4096, INCARNATION = 77 };
 
 struct taken {
     enum wf_message message;
@@ -24,9 +24,9 @@ struct lane_peer {
     enum wf_service service;
     struct wf_arena arena;
     uint64_t deliveries;
-    int statuses[MOST];
-    uint32_t retry_after_ms[MOST];
-    struct taken taken[MOST];
+    int statuses[COUNT_MAX];
+    uint32_t retry_after_ms[COUNT_MAX];
+    struct taken taken[COUNT_MAX];
     size_t taken_count;
 };
 
@@ -80,7 +80,7 @@ uint64_t lane_peer_send(struct lane_peer *peer, enum wf_message message,
     wf_pack(payload, &packed);
     Endorse__V1__Envelope envelope = ENDORSE__V1__ENVELOPE__INIT;
     envelope.delivery = ++peer->deliveries;
-    WF_ASSERT(envelope.delivery < MOST);
+    WF_ASSERT(envelope.delivery < COUNT_MAX);
     envelope.message_id = name;
     envelope.type = (char *)row->type;
     envelope.from = from_text;
@@ -105,7 +105,7 @@ uint64_t lane_peer_send(struct lane_peer *peer, enum wf_message message,
 
 static void note_status(struct lane_peer *peer, uint64_t delivery, int status, uint32_t retry)
 {
-    if (delivery < MOST) {
+    if (delivery < COUNT_MAX) {
         peer->statuses[delivery] = status;
         peer->retry_after_ms[delivery] = retry;
     }
@@ -140,7 +140,7 @@ static void take_envelope(struct lane_peer *peer, const struct wf_frame *frame,
         &endorse__v1__envelope__descriptor, body, &peer->arena);
     struct wf_buffer answer = {0};
     struct wf_error error = {0};
-    WF_ASSERT(envelope && peer->taken_count < MOST);
+    WF_ASSERT(envelope && peer->taken_count < COUNT_MAX);
     if (!is_known(peer, envelope->message_id)) {
         struct taken *taken = &peer->taken[peer->taken_count++];
         taken->message = wf_message_find(envelope->type);
@@ -175,7 +175,7 @@ void lane_peer_turn(struct lane_peer *peer)
 
 int lane_peer_status(const struct lane_peer *peer, uint64_t delivery, uint32_t *retry_after_ms)
 {
-    WF_ASSERT(delivery < MOST);
+    WF_ASSERT(delivery < COUNT_MAX);
     if (retry_after_ms)
         *retry_after_ms = peer->retry_after_ms[delivery];
     return peer->statuses[delivery];

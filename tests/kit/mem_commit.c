@@ -99,15 +99,15 @@ static void score_put(struct mem_store *mem, const char *key, struct wf_bytes me
     g_hash_table_replace(mem_make(mem, key)->scores, mem_bytes(member), copy);
 }
 
-static gboolean is_below(gpointer member, gpointer score, gpointer least)
+static gboolean is_below(gpointer member, gpointer score, gpointer min)
 {
     (void)member;
-    return *(const int64_t *)score < *(const int64_t *)least;
+    return *(const int64_t *)score < *(const int64_t *)min;
 }
 
-static void score_cut(struct mem_store *mem, const char *key, int64_t least)
+static void score_cut(struct mem_store *mem, const char *key, int64_t min)
 {
-    (void)g_hash_table_foreach_remove(mem_make(mem, key)->scores, is_below, &least);
+    (void)g_hash_table_foreach_remove(mem_make(mem, key)->scores, is_below, &min);
 }
 
 static void score_drop(struct mem_store *mem, const char *key, struct wf_bytes member)

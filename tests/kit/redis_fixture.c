@@ -16,7 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { PATIENCE_MS = 2000, PATH_MOST = 256 };
+enum { TIMEOUT_MS = 2000, PATH_LENGTH_MAX = 256 };
 
 static _Noreturn void give_up(const char *what)
 {
@@ -24,10 +24,10 @@ static _Noreturn void give_up(const char *what)
     abort();
 }
 
-static void join(char path[static PATH_MOST], const char *folder, const char *name)
+static void join(char path[static PATH_LENGTH_MAX], const char *folder, const char *name)
 {
-    int length = snprintf(path, PATH_MOST, "%s/%s", folder, name);
-    WF_ASSERT(length > 0 && length < PATH_MOST);
+    int length = snprintf(path, PATH_LENGTH_MAX, "%s/%s", folder, name);
+    WF_ASSERT(length > 0 && length < PATH_LENGTH_MAX);
 }
 
 /* ---- files ---- */
@@ -35,7 +35,7 @@ static void join(char path[static PATH_MOST], const char *folder, const char *na
 static void write_file(const struct redis_fixture *fixture, const char *name, const char *text,
                        size_t length)
 {
-    char path[PATH_MOST];
+    char path[PATH_LENGTH_MAX];
     join(path, fixture->folder, name);
     FILE *file = fopen(path, "wbe");
     if (!file || fwrite(text, 1, length, file) != length || fclose(file) != 0)
@@ -45,7 +45,7 @@ static void write_file(const struct redis_fixture *fixture, const char *name, co
 /* The shipped template with its folders filled in, and the test's own lines, which win. */
 static void write_settings(const struct redis_fixture *fixture)
 {
-    char line[PATH_MOST];
+    char line[PATH_LENGTH_MAX];
     struct wf_buffer text = {0};
     FILE *template = fopen(WF_SOURCE_DIR "/deploy/redis/redis.conf", "rbe");
     if (!template)
@@ -68,7 +68,7 @@ static void write_settings(const struct redis_fixture *fixture)
 
 static void make_folder(const struct redis_fixture *fixture, const char *name)
 {
-    char path[PATH_MOST];
+    char path[PATH_LENGTH_MAX];
     join(path, fixture->folder, name);
     if (mkdir(path, 0700) != 0)
         give_up("cannot make a folder");
@@ -78,7 +78,7 @@ static void make_folder(const struct redis_fixture *fixture, const char *name)
 
 static _Noreturn void become_server(const struct redis_fixture *fixture, int log)
 {
-    char settings[PATH_MOST];
+    char settings[PATH_LENGTH_MAX];
     join(settings, fixture->folder, "run/redis.conf");
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     (void)dup2(log, STDOUT_FILENO);
@@ -166,7 +166,7 @@ static void write_secrets(const struct redis_fixture *fixture)
 
 static void write_users(const struct redis_fixture *fixture)
 {
-    char command[PATH_MOST * 2];
+    char command[PATH_LENGTH_MAX * 2];
     (void)snprintf(command, sizeof command, "%s/deploy/redis/make-acl %s/secrets >%s/run/redis.acl",
                    WF_SOURCE_DIR, fixture->folder, fixture->folder);
     if (system(command) != 0) // NOLINT: the folder's name is ours
@@ -187,7 +187,7 @@ void redis_fixture_install(struct redis_fixture *fixture)
 {
     struct wf_error error;
     if (redis_store_install(fixture->socket, fixture->has_users ? "admin" : NULL, "pw-admin",
-                            PATIENCE_MS, WF_SOURCE_DIR "/deploy/redis/endorse.lua", &error))
+                            TIMEOUT_MS, WF_SOURCE_DIR "/deploy/redis/endorse.lua", &error))
         give_up(error.text);
 }
 
@@ -198,7 +198,7 @@ struct wf_store *redis_fixture_store(struct redis_fixture *fixture, enum wf_serv
     char password[40];
     const char *user = fixture->has_users ? wf_service_name(service) : NULL;
     (void)snprintf(password, sizeof password, "pw-%s", wf_service_name(service));
-    if (redis_store_open(&store, service, fixture->socket, user, password, PATIENCE_MS, &error))
+    if (redis_store_open(&store, service, fixture->socket, user, password, TIMEOUT_MS, &error))
         give_up(error.text);
     return store;
 }
@@ -227,7 +227,7 @@ static void remove_folder(const char *folder)
     if (!entries)
         return;
     for (struct dirent *entry; (entry = readdir(entries));) {
-        char path[PATH_MOST];
+        char path[PATH_LENGTH_MAX];
         if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)
             continue;
         join(path, folder, entry->d_name);
@@ -246,14 +246,14 @@ void redis_fixture_stop(struct redis_fixture *fixture)
 
 /* ---- the append-only file ---- */
 
-static void append_only_path(const struct redis_fixture *fixture, char path[static PATH_MOST])
+static void append_only_path(const struct redis_fixture *fixture, char path[static PATH_LENGTH_MAX])
 {
     join(path, fixture->folder, "data/appendonlydir/appendonly.aof.1.incr.aof");
 }
 
 off_t redis_fixture_synced(struct redis_fixture *fixture)
 {
-    char path[PATH_MOST];
+    char path[PATH_LENGTH_MAX];
     struct stat status;
     append_only_path(fixture, path);
     if (stat(path, &status) != 0)
@@ -263,7 +263,7 @@ off_t redis_fixture_synced(struct redis_fixture *fixture)
 
 void redis_fixture_cut(struct redis_fixture *fixture, off_t length)
 {
-    char path[PATH_MOST];
+    char path[PATH_LENGTH_MAX];
     WF_ASSERT(!fixture->pid);
     append_only_path(fixture, path);
     if (truncate(path, length) != 0)

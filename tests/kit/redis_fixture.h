@@ -25,7 +25,7 @@ void redis_fixture_start(struct redis_fixture *fixture, const char *settings);
 void redis_fixture_start_users(struct redis_fixture *fixture, const char *settings);
 /* Loads deploy/redis/endorse.lua. */
 void redis_fixture_install(struct redis_fixture *fixture);
-/* A store on it, as the service's own user where there are users; 2 s of patience. */
+/* A store on it, as the service's own user where there are users; a timeout of 2 s. */
 struct wf_store *redis_fixture_store(struct redis_fixture *fixture, enum wf_service service);
 
 void redis_fixture_kill(struct redis_fixture *fixture); /* SIGKILL, waits for its end */

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { WALKS = 32 / WF_FEWER, LIVES_MOST = 600, STEPS = 150, TRACE = 12000 };
+enum { WALKS = 32 / WF_FEWER, LIVES_MAX = 600, STEPS = 150, TRACE = 12000 };
 
 static struct wf_policy_book *book, *changed; /* as shipped; the same with other figures */
 static struct application_script script;
@@ -165,8 +165,8 @@ static void step(const char *word)
 
 static void pass_time(uint64_t *seed)
 {
-    uint64_t most = random_next(seed) % 4 == 0 ? 900 : 60;
-    wf_time until = script.now + (wf_time)(random_next(seed) % most) * WF_DAY;
+    uint64_t max = random_next(seed) % 4 == 0 ? 900 : 60;
+    wf_time until = script.now + (wf_time)(random_next(seed) % max) * WF_DAY;
     wf_time due = application_next_deadline(&script.policy, &script.state);
     while (due <= until && played_count < STEPS) {
         if (script.now < due)
@@ -322,7 +322,7 @@ static bool reached_all(void)
 START_TEST(lives_reach_every_state)
 {
     uint64_t seed = 11;
-    for (int walk = 0; walk < LIVES_MOST && !reached_all(); walk++) {
+    for (int walk = 0; walk < LIVES_MAX && !reached_all(); walk++) {
         trace[0] = '\0';
         played_count = 0;
         application_script_open_with(&script, book);

@@ -1,9 +1,9 @@
 /* links: wf_audit_kit */
 /* AUDIT 2.7, 2.8, 3.8, 5.3: folders are damaged at random.  Only what was hit is lost, nothing forged passes as proved,
- * the damage is named, and mending or giving up ends it.  The number of a loop is its seed. */
+ * the damage is named, and repairing or giving up ends it.  The number of a loop is its seed. */
 #include "audit_index.h"
 #include "audit_kit.h"
-#include "audit_mend.h"
+#include "audit_repair.h"
 #include "check_main.h"
 
 #include "wf_trail.h"
@@ -198,7 +198,7 @@ static int read_stories(void)
         struct wf_entity stored = {.stamp = wf_stamp_make(ALL / PEOPLE, kit.people[who].head)};
         struct audit_query query = {.stream = entries[who].stream,
                                     .aggregate = wf_pool_format(&kit.pool, "application/A-%u", who),
-                                    .most = ALL};
+                                    .max = ALL};
         bool is_all = false;
         memcpy(stored.head, kit.people[who].head, AUDIT_HASH);
         if (audit_index_lines(found_in, &query, take, &story, &is_all, &error))
@@ -227,13 +227,13 @@ static int blocks_left(size_t file)
     return count;
 }
 
-static guint mend(void)
+static guint repair(void)
 {
-    g_autoptr(GArray) mended = g_array_new(FALSE, FALSE, sizeof(uint64_t));
-    ck_assert_msg(!audit_mend(kit.folder, source.folder, replaced.folder, kit.key.public, mended,
-                              &survey, &error),
+    g_autoptr(GArray) repaired = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    ck_assert_msg(!audit_repair(kit.folder, source.folder, replaced.folder, kit.key.public,
+                                repaired, &survey, &error),
                   "%s", error.text);
-    return mended->len;
+    return repaired->len;
 }
 
 static void assert_as_written(void)
@@ -277,12 +277,12 @@ START_LOOP_TEST(damage_is_confined_named_and_ended, 0, SEEDS)
     ck_assert_int_eq(read_stories(), left);
     if (any(2))
         give_up();
-    ck_assert_uint_eq(mend(), other > file + 1 ? 2 : 1);
+    ck_assert_uint_eq(repair(), other > file + 1 ? 2 : 1);
     assert_as_written();
 }
 END_TEST
 
-START_LOOP_TEST(a_shorter_source_with_other_damage_mends, 0, 10)
+START_LOOP_TEST(a_shorter_source_with_other_damage_repairs, 0, 10)
 {
     g_random_set_seed((guint32)_i);
     size_t file = any(FILES), half = first_stretch[file] / 2,
@@ -290,13 +290,13 @@ START_LOOP_TEST(a_shorter_source_with_other_damage_mends, 0, 10)
     audit_kit_flip(&kit, name_of(file), places[_i % 2]);
     audit_kit_flip(&source, name_of(file), places[1 - _i % 2]);
     audit_kit_cut(&source, name_of(file), first_stretch[file]);
-    ck_assert_uint_eq(mend(), 1);
+    ck_assert_uint_eq(repair(), 1);
     ck_assert_uint_eq(audit_kit_size(&replaced, name_of(file)), written[file]->len);
     assert_as_written();
 }
 END_TEST
 
-START_TEST(a_forged_source_or_another_history_mends_nothing)
+START_TEST(a_forged_source_or_another_history_repairs_nothing)
 {
     g_autoptr(GString) forged = load(1);
     const struct audit_entry *entry = &entries[ALL / FILES];
@@ -306,7 +306,7 @@ START_TEST(a_forged_source_or_another_history_mends_nothing)
                  forged->str));
     forge(forged, entry);
     save(&source, 1, forged);
-    ck_assert_uint_eq(mend(), 0);
+    ck_assert_uint_eq(repair(), 0);
     for (size_t file = 1; file < FILES; file++)
         audit_kit_remove(&source, name_of(file));
     audit_kit_cut(&source, name_of(0), first_stretch[0]);
@@ -314,9 +314,9 @@ START_TEST(a_forged_source_or_another_history_mends_nothing)
     for (int i = 0; i < 30; i++)
         ck_assert(!audit_writer_flush(source.writer, source.now, true, &error));
     audit_kit_flip(&kit, name_of(0), first_stretch[0] + 50);
-    ck_assert_uint_eq(mend(), 0);
+    ck_assert_uint_eq(repair(), 0);
     audit_kit_remove(&kit, name_of(0));
-    ck_assert_uint_eq(mend(), 0);
+    ck_assert_uint_eq(repair(), 0);
 }
 END_TEST
 
@@ -327,7 +327,7 @@ START_LOOP_TEST(a_lost_folder_is_filled_again_also_after_giving_up, 0, 2)
     audit_kit_remove(&kit, "reached");
     if (_i)
         give_up();
-    ck_assert_uint_eq(mend(), FILES);
+    ck_assert_uint_eq(repair(), FILES);
     assert_as_written();
 }
 END_TEST
@@ -401,7 +401,7 @@ START_LOOP_TEST(what_was_given_up_comes_back_or_stays_missing, 0, 48)
         audit_kit_flush(&kit);
     }
     size_t before = read_folder(NULL);
-    (void)mend();
+    (void)repair();
     ck_assert_uint_eq(read_folder(NULL), before + saved);
     bool may_lack = is_backup_old || (is_redis_lost && strcmp(spared, "reached") != 0);
     ck_assert_int_eq(survey.damage->len > 0, may_lack);

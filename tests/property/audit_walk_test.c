@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { WALKS = 20 / WF_FEWER, STEPS = 60, ENTRIES_MOST = 4000, PEOPLE = 24, FLIPS = 25 };
+enum { WALKS = 20 / WF_FEWER, STEPS = 60, ENTRIES_MAX = 4000, PEOPLE = 24, FLIPS = 25 };
 
 static uint64_t random_state;
 
@@ -24,27 +24,27 @@ static uint32_t any(uint32_t below)
 /* What Redis holds: all entries in the order of their ids. */
 static struct {
     struct audit_kit kit;
-    struct audit_entry entries[ENTRIES_MOST];
+    struct audit_entry entries[ENTRIES_MAX];
     size_t count;
 } world;
 
 static void happen(unsigned count)
 {
-    for (unsigned i = 0; i < count && world.count < ENTRIES_MOST; i++)
+    for (unsigned i = 0; i < count && world.count < ENTRIES_MAX; i++)
         world.entries[world.count++] = any(30) ? audit_kit_line(&world.kit, any(PEOPLE))
                                                : audit_kit_last_line(&world.kit, any(PEOPLE));
 }
 
 /* As a cycle does: of each stream what is behind its last. */
-static void copy(size_t most)
+static void copy(size_t max)
 {
     const struct audit_state *state = audit_writer_state(world.kit.writer);
-    for (size_t i = 0; i < world.count && most; i++) {
+    for (size_t i = 0; i < world.count && max; i++) {
         const struct audit_entry *entry = &world.entries[i];
         if (entry->ms <= state->streams[entry->stream].last_ms)
             continue;
         ck_assert_int_eq(audit_kit_copy(&world.kit, entry), AUDIT_FITS);
-        most--;
+        max--;
     }
 }
 

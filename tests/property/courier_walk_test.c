@@ -98,7 +98,7 @@ START_TEST(every_mail_is_reported_once_and_ends)
             lives = effect_walk_step(&state, &now, &reports);
         /* left alone, its deadlines carry it to its end */
         for (unsigned i = 0; lives && state.state != EFFECT_NONE; i++) {
-            ck_assert_uint_lt(i, 3 * EFFECT_ATTEMPTS_MOST);
+            ck_assert_uint_lt(i, 3 * EFFECT_ATTEMPTS_MAX);
             struct effect after = {0};
             struct effect_effects effects = {0};
             struct effect_event tick = {.kind = EFFECT_ON_TICK};
@@ -191,7 +191,7 @@ static void choose_event(enum endpoint_kind kind)
 }
 
 /* Whatever happened: set again, and with a receiver that is well, everything arrives. */
-static void mend(void)
+static void repair(void)
 {
     struct endpoint_effects effects;
     choose_event(ENDPOINT_ON_SET_ON);
@@ -225,7 +225,7 @@ START_TEST(webhooks_pass_nothing_over_and_end_with_everything_delivered)
             choose_event(kind);
             (void)tell_endpoint(kind, &effects);
         }
-        mend();
+        repair();
     }
 }
 END_TEST

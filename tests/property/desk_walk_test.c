@@ -33,7 +33,7 @@ static void setup(void)
     strcpy(form->prompts[0].id, "one");
     strcpy(form->criteria[0].id, "trait1");
     strcpy(form->comments[0].id, "good");
-    form->criteria[0].most = 3;
+    form->criteria[0].max = 3;
     form->prompt_count = form->criterion_count = form->comment_count = 1;
     policy.book = book;
 }

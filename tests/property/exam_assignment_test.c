@@ -59,7 +59,7 @@ static struct assignment_plan *solve(const struct problem *problem, uint8_t seed
 /* The second solver: plain augmenting paths over a matrix, with a capacity each. */
 struct simple {
     bool may[EXAMS][REVIEWERS], holds[EXAMS][REVIEWERS], met[REVIEWERS];
-    uint32_t load[REVIEWERS], most[REVIEWERS];
+    uint32_t load[REVIEWERS], max[REVIEWERS];
 };
 
 static bool simple_place(struct simple *simple, uint32_t exam)
@@ -68,7 +68,7 @@ static bool simple_place(struct simple *simple, uint32_t exam)
         if (!simple->may[exam][i] || simple->holds[exam][i] || simple->met[i])
             continue;
         simple->met[i] = true;
-        if (simple->load[i] < simple->most[i]) {
+        if (simple->load[i] < simple->max[i]) {
             simple->load[i]++;
             simple->holds[exam][i] = true;
             return true;
@@ -91,10 +91,9 @@ static uint32_t simple_fill(const struct assignment_plan *plan, const struct pro
     struct simple simple = {0};
     uint32_t filled = 0;
     for (uint32_t i = 0; i < REVIEWERS; i++) {
-        simple.most[i] = problem->reviewers[i].capacity;
-        while (simple.most[i] > 0 &&
-               (double)simple.most[i] / problem->reviewers[i].capacity >= below)
-            simple.most[i]--;
+        simple.max[i] = problem->reviewers[i].capacity;
+        while (simple.max[i] > 0 && (double)simple.max[i] / problem->reviewers[i].capacity >= below)
+            simple.max[i]--;
         for (uint32_t e = 0; e < EXAMS; e++)
             simple.may[e][i] = assignment_eligible(plan, &problem->exams[e], i);
     }

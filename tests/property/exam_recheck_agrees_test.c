@@ -35,13 +35,13 @@ static void draw_criteria(struct adjudicate_pack *pack)
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         struct adjudicate_criterion *criterion = &pack->criteria[i];
         (void)snprintf(criterion->name, sizeof criterion->name, "trait%c", (char)('1' + i));
-        criterion->least = draw(2);
-        criterion->most = criterion->least + 2 + draw(4);
+        criterion->min = draw(2);
+        criterion->max = criterion->min + 2 + draw(4);
         criterion->weight = 1 + draw(3);
         criterion->floor = draw(3) ? -1 : draw(3);
         criterion->core = draw(2) == 0;
-        pack->total_least += criterion->least * criterion->weight;
-        pack->total_most += criterion->most * criterion->weight;
+        pack->total_min += criterion->min * criterion->weight;
+        pack->total_max += criterion->max * criterion->weight;
     }
 }
 
@@ -74,8 +74,8 @@ static struct adjudicate_sheet draw_sheet(const struct adjudicate_pack *pack,
     struct adjudicate_sheet sheet = {.whole = true, .detailed = true};
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         int32_t points = true_points[i] + draw(3) - 1 + (draw(8) ? 0 : draw(5) - 2);
-        int32_t least = pack->criteria[i].least, most = pack->criteria[i].most;
-        sheet.criteria[i] = points < least ? least : points > most ? most : points;
+        int32_t min = pack->criteria[i].min, max = pack->criteria[i].max;
+        sheet.criteria[i] = points < min ? min : points > max ? max : points;
     }
     sheet.total = adjudicate_total(pack, sheet.criteria);
     return sheet;
@@ -88,15 +88,14 @@ static json_t *pack_as_json(const struct adjudicate_pack *pack)
     json_t *criteria = json_array();
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
-        (void)json_array_append_new(criteria,
-                                    json_pack("{s:s, s:i, s:i, s:i, s:i, s:b}", "name",
-                                              criterion->name, "least", criterion->least, "most",
-                                              criterion->most, "weight", criterion->weight, "floor",
-                                              criterion->floor, "core", criterion->core));
+        (void)json_array_append_new(
+            criteria, json_pack("{s:s, s:i, s:i, s:i, s:i, s:b}", "name", criterion->name, "least",
+                                criterion->min, "most", criterion->max, "weight", criterion->weight,
+                                "floor", criterion->floor, "core", criterion->core));
     }
     return json_pack(
         "{s:s, s:i, s:o, s:i, s:b, s:b, s:i, s:i, s:s, s:i, s:s, s:s, s:s, s:i, s:i, s:b}", "name",
-        pack->name, "version", pack->version, "criteria", criteria, "total_most", pack->total_most,
+        pack->name, "version", pack->version, "criteria", criteria, "total_most", pack->total_max,
         "unit_criterion", pack->unit_criterion, "unit_total", pack->unit_total,
         "criterion_tolerance", pack->criterion_tolerance, "total_tolerance", pack->total_tolerance,
         "cusp", cusp_names[pack->cusp], "cusp_level", pack->cusp_level, "within",
@@ -158,7 +157,7 @@ static void draw_sheets(const struct adjudicate_pack *pack,
     int32_t true_points[ADJUDICATE_CRITERIA_MAX];
     for (int32_t i = 0; i < pack->criteria_count; i++)
         true_points[i] =
-            pack->criteria[i].least + draw(pack->criteria[i].most + 1 - pack->criteria[i].least);
+            pack->criteria[i].min + draw(pack->criteria[i].max + 1 - pack->criteria[i].min);
     for (int i = 0; i < 3; i++)
         sheets[i] = draw_sheet(pack, true_points);
     sheets[0].whole = draw(40) > 0;

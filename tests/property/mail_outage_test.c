@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { STEPS_MOST = 60, ENDS_MOST = 40 };
+enum { STEPS_MAX = 60, ENDS_MAX = 40 };
 
 static struct wf_policy_book *book;
 static struct wf_materials *forms;
@@ -39,13 +39,13 @@ static void teardown(void)
 /* What happened of itself, each with its local day. */
 struct life {
     int count;
-    int what[ENDS_MOST];
-    wf_date on[ENDS_MOST];
+    int what[ENDS_MAX];
+    wf_date on[ENDS_MAX];
 };
 
 static void note(struct life *life, int what, wf_date on)
 {
-    ck_assert_int_lt(life->count, ENDS_MOST);
+    ck_assert_int_lt(life->count, ENDS_MAX);
     life->what[life->count] = what;
     life->on[life->count++] = on;
 }
@@ -177,7 +177,7 @@ static void live_standing(const struct wf_association *association, int outage, 
     memset(life, 0, sizeof *life);
     strcpy(event.association, association->id);
     (void)stand(&event, now);
-    for (int i = 0; i < STEPS_MOST && is_running(); i++) {
+    for (int i = 0; i < STEPS_MAX && is_running(); i++) {
         event.kind = STANDING_ON_TICK;
         now = standing_next_deadline(standing_policy(), &standing);
         struct standing_effects effects = stand(&event, now);

@@ -34,10 +34,10 @@ static struct pace random_pace(int run)
     return pace_of(per_minute, run % 3 == 1 ? 0 : 10 + draw(200));
 }
 
-static unsigned send_all(struct pace *pace, enum pace_rank rank, unsigned most)
+static unsigned send_all(struct pace *pace, enum pace_rank rank, unsigned max)
 {
     unsigned count = 0;
-    for (; count < most && pace_allows(pace, rank); count++)
+    for (; count < max && pace_allows(pace, rank); count++)
         pace_count(pace, rank);
     return count;
 }

@@ -11,7 +11,7 @@ enum {
     WALKS = 60 / WF_FEWER,
     STEPS = 250,
     GENERATIONS = 300,
-    REMINDERS_MOST = 3,
+    REMINDERS_MAX = 3,
     NUMBERS = RATINGS_REQUESTS_MAX + 2
 };
 
@@ -146,7 +146,7 @@ static void count_mail(struct memory *memory, const struct plan_send *send)
     else if (!strcmp(mail->template_name, "rating-link"))
         ck_assert_uint_le(++memory->renewals[request], RATINGS_RENEWALS_MAX);
     else if (!strcmp(mail->template_name, "rating-reminder"))
-        ck_assert_uint_le(++memory->reminders[request][generation], REMINDERS_MOST);
+        ck_assert_uint_le(++memory->reminders[request][generation], REMINDERS_MAX);
     else
         ck_assert_uint_eq(++memory->links[request][generation], 1);
     endorse__v1__mail_requested__free_unpacked(mail, NULL);

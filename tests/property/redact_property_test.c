@@ -37,10 +37,10 @@ static const char *const tells[] = {"ilhelmin", "ostrander", "probe",  "minchen"
                                     "010-3344", "alth",      "quorum", "\xc3\xadlh"};
 
 static uint64_t seed;
-static unsigned below(unsigned most)
+static unsigned below(unsigned max)
 {
     seed = seed * 6364136223846793005u + 1442695040888963407u;
-    return (unsigned)(seed >> 33) % most;
+    return (unsigned)(seed >> 33) % max;
 }
 
 static char *text_of(const char *text)

@@ -240,7 +240,7 @@ START_TEST(spec_2_3_schedule_and_jitter)
     struct effect state = {0};
     struct effect_event event = event_of(EFFECT_ON_REQUESTED, 0);
     wf_time now = AT;
-    for (unsigned attempt = 1; attempt <= EFFECT_ATTEMPTS_MOST; attempt++) {
+    for (unsigned attempt = 1; attempt <= EFFECT_ATTEMPTS_MAX; attempt++) {
         struct effect after = {0};
         struct effect_effects effects = {0};
         ck_assert_int_eq(effect_step(&open_policy, &state, &event, now, &after, &effects).step,
@@ -254,10 +254,10 @@ START_TEST(spec_2_3_schedule_and_jitter)
         ck_assert_int_eq(effect_step(&open_policy, &state, &event, now, &after, &effects).step,
                          WF_APPLIED);
         state = after;
-        if (attempt == EFFECT_ATTEMPTS_MOST)
+        if (attempt == EFFECT_ATTEMPTS_MAX)
             break;
-        wf_time wait = state.due - now, least = minutes[attempt - 1] * WF_MINUTE;
-        ck_assert_msg(wait >= least && wait <= least + least / 4, "attempt %u waits %lld", attempt,
+        wf_time wait = state.due - now, min = minutes[attempt - 1] * WF_MINUTE;
+        ck_assert_msg(wait >= min && wait <= min + min / 4, "attempt %u waits %lld", attempt,
                       (long long)wait);
         now = state.due;
         event = event_of(EFFECT_ON_TICK, 0);
@@ -336,7 +336,7 @@ START_TEST(spec_5_5_waiting_costs_no_attempt_and_gives_the_days_back)
     step(&state, &event, AT, &effects);
     ck_assert(state.state == EFFECT_PACED && effects.say_late && !effects.send);
     ck_assert_int_eq(state.due, AT + 30 * WF_DAY);
-    for (uint32_t i = 1; i <= 2 * EFFECT_ATTEMPTS_MOST; i++) {
+    for (uint32_t i = 1; i <= 2 * EFFECT_ATTEMPTS_MAX; i++) {
         event = event_of(EFFECT_ON_RELEASED, 0);
         step(&state, &event, AT + 3 * WF_DAY, &effects);
         ck_assert_int_eq(effect_days_late(&state), 3);
@@ -378,7 +378,7 @@ START_LOOP_TEST(spec_5_3_a_letter_that_always_comes_back_ends_and_no_day_counts_
     struct effect_effects effects = {0};
     int32_t days = 0;
     state.mail.announces = true;
-    while (state.state == EFFECT_WAITING && state.attempt < EFFECT_ATTEMPTS_MOST) {
+    while (state.state == EFFECT_WAITING && state.attempt < EFFECT_ATTEMPTS_MAX) {
         wf_time now = state.due;
         struct effect_event event = event_of(EFFECT_ON_TICK, 0);
         step(&state, &event, now, &effects);
@@ -391,7 +391,7 @@ START_LOOP_TEST(spec_5_3_a_letter_that_always_comes_back_ends_and_no_day_counts_
         ck_assert(_i || !effects.say_late);
     }
     ck_assert(state.state == EFFECT_GIVEN_UP && state.listed && !state.late);
-    ck_assert_uint_eq(state.attempt, EFFECT_ATTEMPTS_MOST);
+    ck_assert_uint_eq(state.attempt, EFFECT_ATTEMPTS_MAX);
     ck_assert_int_eq(effects.report, !_i);
     ck_assert_int_eq(days, _i ? wf_days_lost(AT, state.begun) : 0);
 }

@@ -52,9 +52,9 @@ static enum wf_step when(enum endpoint_kind kind, wf_time now)
 
 static bool figures_hold(const char *then)
 {
-    wf_time least = courier_case_number(then, "waits", 0) * WF_SECOND, wait = after.due - AT;
+    wf_time min = courier_case_number(then, "waits", 0) * WF_SECOND, wait = after.due - AT;
     return after.delivered == courier_case_number(then, "delivered", (uint32_t)after.delivered) &&
-           (!least || (wait >= least && wait <= least + least / 4 && after.failing_since == AT)) &&
+           (!min || (wait >= min && wait <= min + min / 4 && after.failing_since == AT)) &&
            (!strstr(then, "forgiven") || (!after.failures && !after.failing_since));
 }
 

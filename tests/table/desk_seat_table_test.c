@@ -54,7 +54,7 @@ static void setup(void)
     form->comment_count = 2;
     for (int i = 0; i < 2; i++) {
         (void)snprintf(form->criteria[i].id, sizeof form->criteria[i].id, "trait%d", i + 1);
-        form->criteria[i].most = 5;
+        form->criteria[i].max = 5;
         (void)snprintf(form->comments[i].id, sizeof form->comments[i].id, "comment-%d", i + 1);
     }
     policy.book = book;

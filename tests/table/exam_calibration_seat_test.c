@@ -26,11 +26,11 @@ static struct adjudicate_pack small_pack(void)
 {
     struct adjudicate_pack pack = {.unit_total = true,
                                    .criteria_count = 1,
-                                   .total_most = 20,
+                                   .total_max = 20,
                                    .total_tolerance = TOLERANCE,
                                    .combine = ADJUDICATE_COMBINE_MEDIAN};
     (void)strcpy(pack.criteria[0].name, "trait1");
-    pack.criteria[0].most = 20;
+    pack.criteria[0].max = 20;
     pack.criteria[0].weight = 1;
     pack.criteria[0].floor = -1;
     return pack;

@@ -38,10 +38,10 @@ static struct adjudicate_pack small_pack(void)
     struct adjudicate_pack pack = {.unit_total = true, .combine = ADJUDICATE_COMBINE_MEDIAN};
     pack.criteria_count = 1;
     (void)strcpy(pack.criteria[0].name, "trait1");
-    pack.criteria[0].most = 6;
+    pack.criteria[0].max = 6;
     pack.criteria[0].weight = 1;
     pack.criteria[0].floor = -1;
-    pack.total_most = 6;
+    pack.total_max = 6;
     pack.total_tolerance = 100;
     pack.pass_percent = 50;
     return pack;

@@ -13,7 +13,7 @@
 #define PACKS WF_SOURCE_DIR "/deploy/exam/rules/"
 
 static const struct adjudicate_pack base = {.total_column = 1,
-                                            .total_most = 20,
+                                            .total_max = 20,
                                             .unit_total = true,
                                             .total_tolerance = 200,
                                             .combine = ADJUDICATE_COMBINE_MEDIAN,

@@ -42,7 +42,7 @@ static struct seat seat_in(enum seat_state_id state, enum seat_event_kind event)
     seat.due_until = exam_end_of_day(seat.offered_at, policy.due_days);
     seat.pack.criteria_count = 1;
     (void)strcpy(seat.pack.criteria[0].name, "trait1");
-    seat.pack.criteria[0].most = 5;
+    seat.pack.criteria[0].max = 5;
     if (state >= SEAT_SUBMITTED)
         seat.sheet.version = 1, seat.locked_at = BEGUN_DAY * WF_DAY;
     seat.correction_wanted = state >= SEAT_SUBMITTED && event != SEAT_EVENT_ASKED;

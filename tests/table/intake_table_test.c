@@ -115,7 +115,7 @@ static void make_paper(int kind)
         made->is.result.resolution = number(1);
         made->is.result.score_hundredths = (int32_t)number(2);
         made->is.result.passed = has("passed");
-        made->is.result.most = 20;
+        made->is.result.max = 20;
         break;
     case PAPER_EVENT_QUESTIONED:
         strcpy(made->is.prompt, "vignette-1");

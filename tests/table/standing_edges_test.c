@@ -93,7 +93,7 @@ END_TEST
 #define AT(member) offsetof(struct standing, member)
 static const struct {
     size_t at;
-    int32_t most;
+    int32_t max;
 } limits[] = {{AT(designation_count), 16},
               {AT(replaced_count), 16},
               {AT(returned_count), 16},
@@ -110,9 +110,9 @@ static const struct {
 START_LOOP_TEST(a_record_beyond_a_limit_is_broken, 0, sizeof limits / sizeof limits[0])
 {
     const char *broken = NULL;
-    for (int32_t value = limits[_i].most; value <= limits[_i].most + 1; value++) {
+    for (int32_t value = limits[_i].max; value <= limits[_i].max + 1; value++) {
         memcpy((char *)&state + limits[_i].at, &value, sizeof value);
-        ck_assert_int_eq(standing_holds(&state, &broken), value == limits[_i].most);
+        ck_assert_int_eq(standing_holds(&state, &broken), value == limits[_i].max);
     }
 }
 END_TEST

@@ -13,7 +13,7 @@
 #define STRING "\"(?:[^\"\\\\]|\\\\.)*\""
 
 enum kind { PHRASE = 1, SENTENCE = 2, LETTER = 4, ANY = 7 };
-enum { VALUES_MOST = 48 };
+enum { VALUES_MAX = 48 };
 
 static struct {
     int kinds;
@@ -66,13 +66,13 @@ static const char *fault_of(enum kind kind, const char *text, const struct wf_va
 /* NULL: it reads well with all values long, with all short, and without each one. */
 static const char *try_text(enum kind kind, const char *text)
 {
-    char names[VALUES_MOST][WF_PLACEHOLDER_MAX + 1];
-    struct wf_value values[VALUES_MOST] = {0};
+    char names[VALUES_MAX][WF_PLACEHOLDER_MAX + 1];
+    struct wf_value values[VALUES_MAX] = {0};
     size_t count = 0;
     for (const char *begin, *at = text; wf_next_placeholder(at, &begin, &at, names[count]);
          count++) {
         values[count] = (struct wf_value){names[count], long_value};
-        ck_assert_uint_lt(count + 1, VALUES_MOST);
+        ck_assert_uint_lt(count + 1, VALUES_MAX);
     }
     const char *fault = fault_of(kind, text, values, count);
     for (size_t missing = 0; count && !fault && missing <= count; missing++) {

@@ -53,14 +53,14 @@ static void copy_lines(unsigned count)
 
 struct found {
     uint64_t ids[100];
-    size_t count, most;
+    size_t count, max;
     struct audit_place last;
 };
 
 static bool take(void *context, const struct audit_line *line, const struct audit_place *place)
 {
     struct found *found = context;
-    if (found->count == found->most)
+    if (found->count == found->max)
         return false;
     found->ids[found->count++] = line->ms;
     found->last = *place;
@@ -75,11 +75,11 @@ static unsigned stream_of(const char *id)
 /* All lines of application/A-1, in pages of three. */
 static struct found read_all(bool is_newest_first)
 {
-    struct found all = {.most = 100};
+    struct found all = {.max = 100};
     struct audit_query query = {.stream = stream_of("A-1"),
                                 .aggregate = "application/A-1",
                                 .is_newest_first = is_newest_first,
-                                .most = 3};
+                                .max = 3};
     bool is_all = false;
     while (!is_all) {
         ck_assert_int_eq(audit_index_lines(found_in, &query, take, &all, &is_all, &error), 0);
@@ -114,8 +114,8 @@ END_TEST
 
 START_TEST(all_of_a_partition_come_one_aggregate_after_the_other)
 {
-    struct found all = {.most = 100};
-    struct audit_query query = {.stream = stream_of("A-1"), .aggregate = "", .most = 100};
+    struct found all = {.max = 100};
+    struct audit_query query = {.stream = stream_of("A-1"), .aggregate = "", .max = 100};
     bool is_all = false;
     copy_lines(50);
     ck_assert_int_eq(audit_index_lines(found_in, &query, take, &all, &is_all, &error), 0);

@@ -100,11 +100,11 @@ START_TEST(a_checkpoint_has_one_text)
         ck_assert(i > strlen("checkpoint generation") || error.code == WF_INVALID);
         text.data[i] ^= 'a' ^ 'A';
     }
-    while (text.length <= AUDIT_CHECKPOINT_MOST) {
+    while (text.length <= AUDIT_CHECKPOINT_MAX) {
         struct wf_error error = {0};
         wf_buffer_text(&text, " ");
         ck_assert(audit_checkpoint_read(wf_buffer_bytes(&text), NULL, &checkpoint, &error));
-        ck_assert(error.code == (text.length > AUDIT_CHECKPOINT_MOST ? WF_INVALID : WF_DENIED));
+        ck_assert(error.code == (text.length > AUDIT_CHECKPOINT_MAX ? WF_INVALID : WF_DENIED));
     }
     wf_buffer_fini(&text);
 }

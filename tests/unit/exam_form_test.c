@@ -90,8 +90,8 @@ START_TEST(the_rubric_is_the_one_of_the_rule_pack)
         ck_assert_msg(!rules_file_read(pack, &rules, &error), "%s", error.text);
         ck_assert_int_eq(form->criterion_count, rules.criteria_count);
         for (int32_t i = 0; i < form->criterion_count; i++) {
-            ck_assert_int_eq(form->criteria[i].least, rules.criteria[i].least);
-            ck_assert_int_eq(form->criteria[i].most, rules.criteria[i].most);
+            ck_assert_int_eq(form->criteria[i].min, rules.criteria[i].min);
+            ck_assert_int_eq(form->criteria[i].max, rules.criteria[i].max);
         }
     }
 }
@@ -113,7 +113,7 @@ START_TEST(a_wrong_file_is_refused)
 }
 END_TEST
 
-enum { PROMPTS, NAMES, CRITERIA, LEVELS, MOST, COMMENTS, ID, TITLE, SIZES };
+enum { PROMPTS, NAMES, CRITERIA, LEVELS, COUNT_MAX, COMMENTS, ID, TITLE, SIZES };
 
 static bool is_read_with(const int sizes[static SIZES])
 {
@@ -132,7 +132,7 @@ static bool is_read_with(const int sizes[static SIZES])
     }
     for (int i = 0; i < sizes[CRITERIA]; i++) {
         (void)fprintf(file, "criterion c%d { title=a guidance=a least=%d most=%d levels={a", i,
-                      sizes[MOST] - sizes[LEVELS] + 1, sizes[MOST]);
+                      sizes[COUNT_MAX] - sizes[LEVELS] + 1, sizes[COUNT_MAX]);
         for (int k = 1; k < sizes[LEVELS]; k++)
             (void)fputs(",a", file);
         (void)fputs("} }\n", file);
@@ -145,17 +145,17 @@ static bool is_read_with(const int sizes[static SIZES])
 
 START_LOOP_TEST(a_form_may_reach_each_limit_and_pass_none, 0, SIZES)
 {
-    int least[SIZES] = {1, 0, 1, 2, 1, 0, 1, 1};
-    int most[SIZES] = {
+    int min[SIZES] = {1, 0, 1, 2, 1, 0, 1, 1};
+    int max[SIZES] = {
         WF_EXAM_PROMPTS_MAX,  WF_EXAM_NAMES_MAX, WF_EXAM_CRITERIA_MAX, WF_EXAM_LEVELS_MAX, 1000,
         WF_EXAM_COMMENTS_MAX, WF_EXAM_ID_MAX,    WF_EXAM_TITLE_MAX};
     ck_assert_int_eq(wf_materials_read(book, (struct wf_material_folders){.exam = folder}, NULL),
                      -1);
-    ck_assert(is_read_with(least) && is_read_with(most));
-    most[_i]++;
-    least[_i]--;
-    ck_assert(!is_read_with(most));
-    ck_assert(least[_i] < 0 || !is_read_with(least));
+    ck_assert(is_read_with(min) && is_read_with(max));
+    max[_i]++;
+    min[_i]--;
+    ck_assert(!is_read_with(max));
+    ck_assert(min[_i] < 0 || !is_read_with(min));
 }
 END_TEST
 

@@ -671,10 +671,10 @@ START_LOOP_TEST(the_opening_of_an_answer_is_no_cover, 0, G_N_ELEMENTS(openings))
 }
 END_TEST
 
-/* The tilde stands for `most` times the filler, and then for one more. */
+/* The tilde stands for `max` times the filler, and then for one more. */
 static const struct {
     const char *name, *content, *filler;
-    int most;
+    int max;
     const char *within, *beyond;
 } edges[] = {
     {ESSAYS("a b c d ~"), "e", 30000 - 8, "APP-1 en[*", "!*too long*"},
@@ -737,7 +737,7 @@ END_TEST
 START_LOOP_TEST(a_limit_is_reached_and_then_passed, 0, 2 * G_N_ELEMENTS(edges))
 {
     g_autoptr(GString) filling = g_string_new(NULL);
-    for (int i = 0; i < edges[_i / 2].most + _i % 2; i++)
+    for (int i = 0; i < edges[_i / 2].max + _i % 2; i++)
         g_string_append(filling, edges[_i / 2].filler);
     g_autoptr(GString) content = with(edges[_i / 2].content, filling->str);
     witness_is_on = witness_is_on && content->len < 10000;

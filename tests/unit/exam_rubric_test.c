@@ -22,8 +22,8 @@ static void make_form(const char *pack, int count, int min, int max, int percent
     for (int i = 0; i < count; i++) {
         (void)snprintf(form.criteria[i].id, sizeof form.criteria[i].id, "trait%d", i + 1);
         (void)snprintf(form.criteria[i].title, sizeof form.criteria[i].title, "Skill %d", i + 1);
-        form.criteria[i].least = min;
-        form.criteria[i].most = max;
+        form.criteria[i].min = min;
+        form.criteria[i].max = max;
     }
 }
 

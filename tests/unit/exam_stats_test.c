@@ -20,10 +20,10 @@ START_TEST(shrout_and_fleiss)
     ck_assert_double_eq_tol(icc.two_mean, .620, .0005);
     ck_assert_double_eq_tol(icc.three_mean, .909, .0005);
     /* the limits that R's psych package gives for the same table */
-    ck_assert_double_eq_tol(icc.one_single_within.least, -.133, .0005);
-    ck_assert_double_eq_tol(icc.one_single_within.most, .723, .0005);
-    ck_assert_double_eq_tol(icc.one_mean_within.least, -.884, .0015);
-    ck_assert_double_eq_tol(icc.one_mean_within.most, .912, .0005);
+    ck_assert_double_eq_tol(icc.one_single_within.min, -.133, .0005);
+    ck_assert_double_eq_tol(icc.one_single_within.max, .723, .0005);
+    ck_assert_double_eq_tol(icc.one_mean_within.min, -.884, .0015);
+    ck_assert_double_eq_tol(icc.one_mean_within.max, .912, .0005);
 }
 END_TEST
 
@@ -89,7 +89,7 @@ START_TEST(spec_3_2_papers_that_are_all_alike)
     stats_agreement(first, second, 61, &seen);
     ck_assert_double_eq_tol(seen.icc_1_1, -1, 1e-12);
     ck_assert(isnan(seen.icc_1_2));
-    ck_assert(isnan(seen.icc_1_2_within.least) && isnan(seen.icc_1_2_within.most));
+    ck_assert(isnan(seen.icc_1_2_within.min) && isnan(seen.icc_1_2_within.max));
 }
 END_TEST
 
@@ -107,8 +107,7 @@ START_TEST(spec_3_4_severity_of_an_incomplete_table)
         ck_assert_uint_eq(severity[i].n, 20);
         ck_assert_double_eq_tol(severity[i].raw, effect[i], 1e-6);
         ck_assert_double_eq_tol(severity[i].shrunk, effect[i] * 20 / 30, 1e-6);
-        ck_assert(severity[i].least <= severity[i].shrunk &&
-                  severity[i].shrunk <= severity[i].most);
+        ck_assert(severity[i].min <= severity[i].shrunk && severity[i].shrunk <= severity[i].max);
     }
 }
 END_TEST
@@ -121,11 +120,11 @@ START_TEST(spec_3_5_lottery_by_hand)
     struct stats_lottery lottery;
     stats_lottery(table, 2, 3, 2, NULL, &lottery);
     ck_assert_uint_eq(lottery.pairs, 3);
-    ck_assert_double_eq(lottery.least, .5);
-    ck_assert_double_eq(lottery.most, 1);
+    ck_assert_double_eq(lottery.min, .5);
+    ck_assert_double_eq(lottery.max, 1);
     stats_lottery(table, 2, 3, 2, order, &lottery);
     ck_assert_uint_eq(lottery.pairs, 1);
-    ck_assert_double_eq(lottery.least, 1);
+    ck_assert_double_eq(lottery.min, 1);
 }
 END_TEST
 
@@ -135,10 +134,10 @@ START_TEST(spec_3_6_blindness_by_hand)
     stats_blindness(15, 4, 1, &seen);
     ck_assert_double_eq_tol(seen.index, .85, 1e-12);
     /* 1 of 20 after Wilson: 0.9 % to 23.6 % */
-    ck_assert_double_eq_tol(seen.known.least, .0089, .0001);
-    ck_assert_double_eq_tol(seen.known.most, .2361, .0001);
+    ck_assert_double_eq_tol(seen.known.min, .0089, .0001);
+    ck_assert_double_eq_tol(seen.known.max, .2361, .0001);
     stats_blindness(0, 0, 0, &seen);
-    ck_assert(isnan(seen.index) && isnan(seen.known.least));
+    ck_assert(isnan(seen.index) && isnan(seen.known.min));
     stats_blindness(0, 0, 3, &seen);
     ck_assert_double_eq(seen.index, 0);
 }
@@ -175,7 +174,7 @@ START_TEST(spec_3_2_quantiles)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         ck_assert_double_eq_tol(stats_f_quantile(.975, rows[i][0], rows[i][1]) / rows[i][2], 1,
                                 1e-9);
-    ck_assert_double_eq_tol(stats_share_interval(0, 1).most, z * z / (1 + z * z), 1e-14);
+    ck_assert_double_eq_tol(stats_share_interval(0, 1).max, z * z / (1 + z * z), 1e-14);
 }
 END_TEST
 

@@ -84,13 +84,13 @@ START_TEST(every_rule_suits_the_type_of_its_field)
         bool bounded = row->rule == WF_RULE_NUMBER || row->rule == WF_RULE_DATE;
         ck_assert_msg(rule_fits_type(row->rule, field->type), "%s.%s", row->descriptor->name,
                       row->field);
-        ck_assert_msg(row->least <= row->most, "%s.%s", row->descriptor->name, row->field);
+        ck_assert_msg(row->min <= row->max, "%s.%s", row->descriptor->name, row->field);
         ck_assert_msg(row->items >= 1 && (repeated || row->items == 1), "%s.%s",
                       row->descriptor->name, row->field);
-        ck_assert_msg(!bounded || row->most > 0, "%s.%s", row->descriptor->name, row->field);
+        ck_assert_msg(!bounded || row->max > 0, "%s.%s", row->descriptor->name, row->field);
         /* A number that must not be 0 is required, and says so. */
         ck_assert_msg(row->rule != WF_RULE_NUMBER ||
-                          (row->least > 0) == (row->presence == WF_PRESENCE_REQUIRED),
+                          (row->min > 0) == (row->presence == WF_PRESENCE_REQUIRED),
                       "%s.%s", row->descriptor->name, row->field);
     }
 }
@@ -147,10 +147,10 @@ START_TEST(a_person_and_an_association_fit_in_the_id_of_a_standing)
     ck_assert_int_eq(WF_ASSOCIATION_MAX + 1 + WF_PERSON_MAX, WF_ID_MAX);
     for (size_t i = 0; (row = wf_field_row(i)) != NULL; i++) {
         if (strstr(row->field, "association"))
-            ck_assert_msg(row->rule == WF_RULE_CODE && row->most == WF_ASSOCIATION_MAX, "%s.%s",
+            ck_assert_msg(row->rule == WF_RULE_CODE && row->max == WF_ASSOCIATION_MAX, "%s.%s",
                           row->descriptor->name, row->field);
         if (strcmp(row->field, "person_id") == 0 || strcmp(row->field, "rater_id") == 0)
-            ck_assert_msg(row->most == WF_PERSON_MAX, "%s.%s", row->descriptor->name, row->field);
+            ck_assert_msg(row->max == WF_PERSON_MAX, "%s.%s", row->descriptor->name, row->field);
     }
 }
 END_TEST

@@ -267,7 +267,7 @@ END_TEST
 static const struct {
     bool (*reads)(const char *);
     const char *before, *repeated, *after;
-    unsigned most;
+    unsigned max;
 } limits[] = {
     {moment, "2026-01-01T00:00:00.", "1", "+01:00", 9},
     {wf_email_is_valid, "", "a", "@b.example", 64},
@@ -300,7 +300,7 @@ START_LOOP_TEST(a_reader_takes_its_limit_and_no_more, 0, G_N_ELEMENTS(limits))
 {
     for (unsigned more = 0; more < 2; more++) {
         g_autoptr(GString) text = g_string_new(limits[_i].before);
-        for (unsigned i = 0; i < limits[_i].most + more; i++)
+        for (unsigned i = 0; i < limits[_i].max + more; i++)
             (void)g_string_append(text, limits[_i].repeated);
         (void)g_string_append(text, limits[_i].after);
         ck_assert_int_eq(limits[_i].reads(text->str), !more);

@@ -12,9 +12,9 @@
 
 static char heard[2000]; /* "ID key=value;" for each line, as far as there is room */
 
-void wf_log_open(const char *program, unsigned instance, enum wf_log_level least)
+void wf_log_open(const char *program, unsigned instance, enum wf_log_level min)
 {
-    (void)program, (void)instance, (void)least;
+    (void)program, (void)instance, (void)min;
 }
 
 void wf_log(enum wf_log_id id, const char *format, ...)

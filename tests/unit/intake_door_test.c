@@ -311,11 +311,11 @@ START_TEST(credit_is_bounded_and_comes_back)
 {
     unsigned accepted;
     unsigned credit;
-    world.most_turns = 1; /* one turn takes them all and answers none */
+    world.max_turns = 1; /* one turn takes them all and answers none */
     send_many(300, "application/A-1", &accepted, &credit);
     ck_assert_uint_eq(credit, 44);
     ck_assert_uint_eq(COUNT(BUSY), 44);
-    world.most_turns = 0;
+    world.max_turns = 0;
     intake_world_settle(&world);
     for (int round = 0; round < 3; round++) {
         char subject[32];
@@ -581,10 +581,10 @@ START_TEST(a_frame_is_read_up_to_its_limit)
 }
 END_TEST
 
-static int lose_set(struct wf_store *store, unsigned partition, const char *name, int64_t least,
+static int lose_set(struct wf_store *store, unsigned partition, const char *name, int64_t min,
                     size_t limit, wf_store_zset_f *each, void *context, struct wf_error *error)
 {
-    (void)store, (void)partition, (void)name, (void)least, (void)limit, (void)each, (void)context;
+    (void)store, (void)partition, (void)name, (void)min, (void)limit, (void)each, (void)context;
     return wf_fail(error, WF_AGAIN, "gone");
 }
 

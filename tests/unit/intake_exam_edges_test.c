@@ -146,7 +146,7 @@ END_TEST
 START_TEST(invariants)
 {
     const struct {
-        int32_t *count, most;
+        int32_t *count, max;
     } lists[] = {{&paper.hit_count, PAPER_HITS},
                  {&paper.token_count, PAPER_TOKENS},
                  {&paper.person_count, PAPER_PEOPLE},
@@ -158,8 +158,8 @@ START_TEST(invariants)
                  {&reader.enrolment.language_count, READER_LANGUAGES},
                  {&reader.enrolment.span_count, READER_SPANS}};
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
-        CASE(*lists[i].count = lists[i].most, !breaks(""));
-        CASE(*lists[i].count = lists[i].most + 1, breaks("bounded"));
+        CASE(*lists[i].count = lists[i].max, !breaks(""));
+        CASE(*lists[i].count = lists[i].max + 1, breaks("bounded"));
     }
     CASE(paper.state = PAPER_NONE, breaks("has no text"));
     CASE(paper.answers.length = 0, breaks("has answers"));

@@ -22,8 +22,8 @@ static void expect(bool (*holds)(const void *, const char **), const void *state
 }
 /* These change `s`, a copy of `base`.  The word is from the sentence that is then broken, or NULL if none is. */
 #define BREAKS(word, ...) (s = base, __VA_ARGS__, expect(holds, &s, word, __LINE__))
-#define AT_MOST(member, most)                                                                      \
-    (BREAKS(NULL, s.member = (most)), BREAKS("bounded", s.member = (most) + 1))
+#define AT_MOST(member, max)                                                                       \
+    (BREAKS(NULL, s.member = (max)), BREAKS("bounded", s.member = (max) + 1))
 
 START_TEST(each_invariant_of_a_person_stands_alone)
 {

@@ -85,7 +85,7 @@ static void open_world(void)
 {
     static struct wf_store_ops ops;
     intake_world_open(&world);
-    world.most_turns = 8;
+    world.max_turns = 8;
     real = wf_worker_store(world.worker)->ops;
     ops = *real;
     ops.load = failing_load, ops.secrets = failing_secrets, ops.secret = failing_secret;

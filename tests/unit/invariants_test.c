@@ -22,9 +22,9 @@
 #define BREAKS(member, value)                                                                      \
     WITH(member, state.member, true);                                                              \
     WITH(member, value, false)
-#define AT_MOST(member, most)                                                                      \
-    WITH(member, most, true);                                                                      \
-    WITH(member, (most) + 1, false)
+#define AT_MOST(member, max)                                                                       \
+    WITH(member, max, true);                                                                       \
+    WITH(member, (max) + 1, false)
 
 typedef bool holds_f(const void *state, const char **broken);
 

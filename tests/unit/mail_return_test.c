@@ -154,7 +154,7 @@ START_LOOP_TEST(spec_5_3_addresses_are_not_parsed, 0, 3)
                                         "Content-Type: message/global\n\n"};
     struct wf_buffer text = {0};
     wf_buffer_format(&text, "%sCc: ", heads[_i]);
-    while (text.length < WF_MAIL_RETURN_MOST - 100)
+    while (text.length < WF_MAIL_RETURN_MAX - 100)
         wf_buffer_text(&text, "a:");
     wf_buffer_text(&text, "\n\n");
     ck_assert_int_eq(read_text(wf_buffer_string(&text)).kind, WF_MAIL_RETURN_NONE);
@@ -218,7 +218,7 @@ START_TEST(spec_5_3_depth_and_size_have_bounds)
     ck_assert_int_eq(result.kind, WF_MAIL_RETURN_NONE);
     wf_buffer_clear(&text);
     wf_buffer_text(&text, "To: " ID "@x.example\nSubject: ");
-    while (text.length < WF_MAIL_RETURN_MOST)
+    while (text.length < WF_MAIL_RETURN_MAX)
         wf_buffer_text(&text, "long ");
     wf_buffer_text(&text, "\nContent-Type: message/delivery-status\n\nAction: failed\n\n");
     wf_mail_return_read(wf_buffer_bytes(&text), &result);

@@ -28,7 +28,7 @@ static void check_shipped(const struct mail_template *letter)
     }
     for (const char *at = letter->arguments;
          mail_template_next_argument(&at, name, sizeof name, &optional);)
-        ck_assert_msg(++arguments <= EFFECT_ARGUMENTS_MOST, "%s: too many arguments", letter->name);
+        ck_assert_msg(++arguments <= EFFECT_ARGUMENTS_MAX, "%s: too many arguments", letter->name);
 }
 
 START_TEST(spec_2_8_the_shipped_texts_fit_their_table)

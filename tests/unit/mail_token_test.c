@@ -44,7 +44,7 @@ END_TEST
 
 START_TEST(a_refusal_is_named_without_the_servers_words)
 {
-    static char huge[WF_MAIL_TOKEN_MOST + 64];
+    static char huge[WF_MAIL_TOKEN_MAX + 64];
     static const struct {
         long status;
         const char *body, *detail;
@@ -64,15 +64,15 @@ START_TEST(a_refusal_is_named_without_the_servers_words)
         {200, "{\"access_token\": \"a b\"}", "token: not understood", WF_FAULT_NO_TOKEN},
         {200, huge, "token: not understood", WF_FAULT_NO_TOKEN},
     };
-    (void)snprintf(huge, sizeof huge, "{\"access_token\": \"%0*d\"}", WF_MAIL_TOKEN_MOST + 1, 0);
+    (void)snprintf(huge, sizeof huge, "{\"access_token\": \"%0*d\"}", WF_MAIL_TOKEN_MAX + 1, 0);
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         take(rows[i].status, rows[i].body, 0);
         ck_assert_str_eq(token.failure.detail, rows[i].detail);
         ck_assert(token.failure.fault == rows[i].fault && !token.serial);
     }
-    (void)snprintf(huge, sizeof huge, "{\"access_token\": \"!~%0*d\"}", WF_MAIL_TOKEN_MOST - 2, 0);
+    (void)snprintf(huge, sizeof huge, "{\"access_token\": \"!~%0*d\"}", WF_MAIL_TOKEN_MAX - 2, 0);
     take(200, huge, 0);
-    ck_assert_uint_eq(strlen(token.text), WF_MAIL_TOKEN_MOST);
+    ck_assert_uint_eq(strlen(token.text), WF_MAIL_TOKEN_MAX);
 }
 END_TEST
 

@@ -100,7 +100,7 @@ static const char *cards(void)
 }
 
 /* Acts on the first letter of A, dead or discarded. */
-static const char *mend(Endorse__V1__MendStep step)
+static const char *repair(Endorse__V1__MendStep step)
 {
     Endorse__V1__DeadMend act = ENDORSE__V1__DEAD_MEND__INIT;
     const char *member = strstr(cards(), "\"id\":\"");
@@ -130,12 +130,12 @@ START_TEST(a_trial_changes_nothing_and_a_repair_restores_all)
     pay("A", 100);
     pay("A", 100);
     assert_says(cards(), "\"cause\":\"damaged\",\"behind\":1");
-    assert_says(mend(STEP(RETRY)), "fails-again");
+    assert_says(repair(STEP(RETRY)), "fails-again");
     uint64_t before = stamp();
-    assert_says(mend(STEP(TRIAL)), "\"done\":true,\"repaired\":true");
+    assert_says(repair(STEP(TRIAL)), "\"done\":true,\"repaired\":true");
     ck_assert_uint_eq(stamp(), before);
     assert_says(cards(), "damaged");
-    assert_says(mend(STEP(REPAIR)), "\"stuck\":false,\"followed\":1");
+    assert_says(repair(STEP(REPAIR)), "\"stuck\":false,\"followed\":1");
     struct toy_state after = state();
     ck_assert(after.paid == 4 && after.reported == 4 && after.due == due && !after.disorder);
 }
@@ -147,7 +147,7 @@ START_TEST(a_journal_that_ends_elsewhere_repairs_nothing)
     damage("head");
     damage("_h");
     pay("A", 100);
-    assert_says(mend(STEP(REPAIR)), "journal-broken");
+    assert_says(repair(STEP(REPAIR)), "journal-broken");
     assert_says(cards(), "damaged");
 }
 END_TEST
@@ -159,22 +159,22 @@ START_TEST(a_journal_that_is_decided_otherwise_repairs_nothing)
     damage("head");
     toy_is_cured = false;
     pay("A", 100);
-    assert_says(mend(STEP(REPAIR)), "decides-otherwise");
+    assert_says(repair(STEP(REPAIR)), "decides-otherwise");
 }
 END_TEST
 
 START_TEST(a_discarded_letter_comes_back_once_and_holds_nothing_up)
 {
     pay("A", TOY_AMOUNT_BREAKS);
-    assert_says(mend(STEP(TRIAL)), "invariant does not hold");
-    assert_says(mend(STEP(DISCARD)), "\"done\":true");
+    assert_says(repair(STEP(TRIAL)), "invariant does not hold");
+    assert_says(repair(STEP(DISCARD)), "\"done\":true");
     restart(intake);
-    assert_says(mend(STEP(RESTORE)), "\"done\":true");
+    assert_says(repair(STEP(RESTORE)), "\"done\":true");
     assert_says(cards(), "\"discarded\":[]");
     pay("A", 100);
     ck_assert_uint_eq(state().paid, 1);
     toy_is_cured = true;
-    assert_says(mend(STEP(RETRY)), "\"done\":true");
+    assert_says(repair(STEP(RETRY)), "\"done\":true");
     ck_assert_uint_eq(state().paid, 2);
     assert_says(cards(), "\"letters\":[],\"discarded\":[]");
 }
@@ -183,7 +183,7 @@ END_TEST
 START_TEST(the_copy_of_a_discarded_letter_expires)
 {
     pay("A", TOY_AMOUNT_BREAKS);
-    (void)mend(STEP(DISCARD));
+    (void)repair(STEP(DISCARD));
     virtual_clock_advance(&world.clock, 31 * WF_DAY);
     mem_store_set_now(world.anchor, (uint64_t)world.clock.wall_now);
     assert_says(cards(), "\"discarded\":[]");
@@ -195,7 +195,7 @@ START_LOOP_TEST(a_retry_that_was_cut_short_goes_on_by_itself, 0, 2)
     pay("A", TOY_AMOUNT_BREAKS);
     pay("A", TOY_AMOUNT_LATER);
     pay("A", 100);
-    assert_says(mend(STEP(DISCARD)), "\"stuck\":true");
+    assert_says(repair(STEP(DISCARD)), "\"stuck\":true");
     if (_i)
         restart(intake);
     toy_is_cured = true;
@@ -208,7 +208,7 @@ START_TEST(messages_behind_a_letter_do_not_lower_the_count_of_letters)
     pay("A", TOY_AMOUNT_BREAKS);
     pay("A", 100);
     pay("B", TOY_AMOUNT_BREAKS);
-    (void)mend(STEP(DISCARD));
+    (void)repair(STEP(DISCARD));
     ck_assert_int_eq(toy_world_figure(intake, "dead"), 1);
 }
 END_TEST
@@ -285,7 +285,7 @@ START_LOOP_TEST(a_repair_starts_at_the_newest_checkpoint, 0, 2)
     pay("A", 100);
     damage("head");
     pay("A", 100);
-    assert_says(mend(STEP(REPAIR)), "\"done\":true,\"repaired\":true");
+    assert_says(repair(STEP(REPAIR)), "\"done\":true,\"repaired\":true");
     ck_assert_int_eq(state().paid, 5);
 }
 END_TEST
@@ -313,7 +313,7 @@ START_LOOP_TEST(lines_of_another_build_are_never_replayed, 0, 2)
     upgrade("third", true);
     pass_seconds(1);
     assert_says(cards(), "\"cause\":\"damaged\"");
-    assert_says(mend(STEP(REPAIR)), "earlier-release");
+    assert_says(repair(STEP(REPAIR)), "earlier-release");
 }
 END_TEST
 
@@ -324,7 +324,7 @@ START_TEST(a_checkpoint_without_its_key_repairs_nothing)
     damage("_k");
     damage("head");
     pay("A", 100);
-    assert_says(mend(STEP(REPAIR)), "journal-broken");
+    assert_says(repair(STEP(REPAIR)), "journal-broken");
 }
 END_TEST
 

@@ -109,7 +109,7 @@ static void open_world(void)
     static struct application_state state;
     struct wf_load load = {.kind = "application", .id = "A-1"};
     intake_world_open(&world);
-    world.most_turns = 8;
+    world.max_turns = 8;
     staff = fake_bus_create(world.network, WF_STAFF, 0);
     reference = fake_bus_create(world.network, WF_REFERENCE, 0);
     renewal = fake_bus_create(world.network, WF_RENEWAL, 0);

@@ -178,7 +178,7 @@ static const struct {
     {"* ", SIXTEEN, 512 << 10, "\ne OK\ne OK\n", "connection lost", 0},
     {"e OK\n", "* SEARCH 1 2 3 4 5 6 7 8 9 10\n", 100001, "e OK\n",
      "over a million recent messages; use another folder", 0},
-    {LISTED "* {320000}\n", SIXTEEN, 20000, "\ne OK\n", "", WF_MAIL_RETURN_MOST},
+    {LISTED "* {320000}\n", SIXTEEN, 20000, "\ne OK\n", "", WF_MAIL_RETURN_MAX},
 };
 
 START_LOOP_TEST(an_imap_server_cannot_fill_the_memory, 0, G_N_ELEMENTS(scans))
@@ -211,7 +211,7 @@ END_TEST
 
 START_TEST(an_audit_record_is_refused_by_its_head)
 {
-    static uint8_t body[AUDIT_BODY_MOST];
+    static uint8_t body[AUDIT_BODY_MAX];
     struct audit_record record;
     audit_record_write(&input, AUDIT_LINE, (struct wf_bytes){body, sizeof body}, &record);
     const struct wf_bytes head = {input.data, AUDIT_HEAD};

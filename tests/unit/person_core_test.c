@@ -942,9 +942,9 @@ START_TEST(a_join_takes_no_more_than_fits)
 {
     struct person_event event = said_by_other();
     struct person_state *said = &event.said;
-#define FILL(name, most)                                                                           \
-    for (int i = 0; i <= (most); i++) {                                                            \
-        struct person_state *to = i < (most)-1 ? state : said;                                     \
+#define FILL(name, max)                                                                            \
+    for (int i = 0; i <= (max); i++) {                                                             \
+        struct person_state *to = i < (max)-1 ? state : said;                                      \
         (void)snprintf(to->name##s[to->name##_count++].association, 32, "A%d", i);                 \
     }
     FILL(membership, PERSON_MEMBERSHIPS)

@@ -13,11 +13,11 @@
 static const struct {
     const char *key, *field;
 } keys[] = {
-#define WF_ASSOCIATION_KEY(key, kind, field, least, most, words) {#key, #field},
+#define WF_ASSOCIATION_KEY(key, kind, field, min, max, words) {#key, #field},
 #include "policy_keys.def"
-#define WF_EDITION_KEY(key, kind, field, least, most, words) {#key, #field},
+#define WF_EDITION_KEY(key, kind, field, min, max, words) {#key, #field},
 #include "policy_keys.def"
-#define WF_CATEGORY_KEY(key, kind, field, least, most, words) {#key, #field},
+#define WF_CATEGORY_KEY(key, kind, field, min, max, words) {#key, #field},
 #include "policy_keys.def"
 };
 

@@ -22,7 +22,7 @@ enum { REASON_TOO_MUCH = 1, SLICE_STEPS = 64 };
 
 /* What the service holds; the machine gets it as policy. */
 struct ruled {
-    const long *most;
+    const long *max;
 };
 static const char *configured_folder; /* "150": so much is the most; other words are a mistake */
 static bool is_core_changed;
@@ -33,26 +33,26 @@ static int rules_open(const struct wf_config *config, const char *folder, void *
 {
     char *end = NULL;
     const char *text = folder ? folder : configured_folder;
-    long most = strtol(text, &end, 10);
+    long max = strtol(text, &end, 10);
     (void)config;
     *rules = NULL;
     if (*end)
         return wf_fail(error, WF_CONFIG, "toy.conf:1: \"%s\" is no number", text);
     long *made = malloc(sizeof *made);
     ck_assert_ptr_nonnull(made);
-    *made = most;
+    *made = max;
     *rules = made;
     return 0;
 }
 
 static void use_rules(void *service, const void *book)
 {
-    ((struct ruled *)service)->most = book;
+    ((struct ruled *)service)->max = book;
 }
 
-static const char *rules_digest(const void *most)
+static const char *rules_digest(const void *max)
 {
-    (void)snprintf(digest, sizeof digest, "most-%ld", *(const long *)most);
+    (void)snprintf(digest, sizeof digest, "most-%ld", *(const long *)max);
     return digest;
 }
 
@@ -83,7 +83,7 @@ static struct wf_verdict step(const void *rules, const void *before, const void 
 {
     const struct toy_event *told = event;
     bool is_fee = told->meta.message == WF_MESSAGE_FEE_PAID;
-    if (is_fee && told->amount > *((const struct ruled *)rules)->most)
+    if (is_fee && told->amount > *((const struct ruled *)rules)->max)
         return wf_refused(REASON_TOO_MUCH);
     if (is_fee && is_core_changed && told->amount == 77)
         return wf_refused(REASON_TOO_MUCH);
@@ -175,7 +175,7 @@ static const char *row(void)
     return status->row_json;
 }
 
-START_TEST(rules_with_a_mistake_leave_the_old_ones_in_force_until_they_are_mended)
+START_TEST(rules_with_a_mistake_leave_the_old_ones_in_force_until_they_are_repaired)
 {
     ck_assert_int_eq(pay("MA-1", "e1", 900), WF_REPLY_OK);
     ask_reload("nine \"hundred\"");
@@ -209,7 +209,7 @@ END_TEST
 
 struct replayed {
     unsigned pages, lines, disagreeing, ends;
-    uint64_t read, most_at_once;
+    uint64_t read, max_at_once;
     char first[400]; /* of the first line that is told: was and now */
     char last[400];
 };
@@ -217,8 +217,8 @@ struct replayed {
 static void take_page(const Endorse__V1__ReplayPage *page, struct replayed *all)
 {
     all->pages++;
-    all->most_at_once =
-        page->lines - all->read > all->most_at_once ? page->lines - all->read : all->most_at_once;
+    all->max_at_once =
+        page->lines - all->read > all->max_at_once ? page->lines - all->read : all->max_at_once;
     all->read = page->lines;
     for (size_t i = 0; i < page->n_told; i++) {
         const Endorse__V1__ReplayedLine *line = page->told[i];
@@ -352,7 +352,7 @@ START_TEST(a_replay_comes_in_slices_and_the_program_goes_on_between_them)
     while (session[0])
         (void)snprintf(session, sizeof session, "%s", slice(session, "50", "", &all));
     ck_assert_uint_ge(all.pages, 10);
-    ck_assert_uint_le(all.most_at_once, 1000);
+    ck_assert_uint_le(all.max_at_once, 1000);
     ck_assert_uint_ge(all.read, 600);
     all = (struct replayed){0};
     (void)snprintf(session, sizeof session, "%s", slice("", "", "MA-1", &all));
@@ -582,7 +582,7 @@ static const char *story_of(uint32_t limit)
 static const char *trial_after_damage(void)
 {
     Endorse__V1__DeadList list = ENDORSE__V1__DEAD_LIST__INIT;
-    Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
+    Endorse__V1__DeadMend repair = ENDORSE__V1__DEAD_MEND__INIT;
     struct wf_entity *entity = wf_cache_get(&intake->worker->cache, "application", "MA-1");
     struct wf_field put = {wf_bytes_of("head"), wf_bytes_of("no state of ours")};
     struct wf_commit commit = {"application", "MA-1",       entity->stamp,
@@ -592,9 +592,9 @@ static const char *trial_after_damage(void)
     ck_assert_int_eq(pay("MA-1", "parked", 100), WF_REPLY_OK);
     const Endorse__V1__DeadPage *page =
         ask(WF_MESSAGE_DEAD_LIST, &list.base, &endorse__v1__dead_page__descriptor);
-    mend.id = page->letters[0]->id;
-    mend.step = ENDORSE__V1__MEND_STEP__MEND_TRIAL;
-    toy_ask(&world, asker, WF_MESSAGE_DEAD_MEND, "intake", "k", &mend.base, &answer);
+    repair.id = page->letters[0]->id;
+    repair.step = ENDORSE__V1__MEND_STEP__MEND_TRIAL;
+    toy_ask(&world, asker, WF_MESSAGE_DEAD_MEND, "intake", "k", &repair.base, &answer);
     return wf_buffer_string(&answer.payload);
 }
 

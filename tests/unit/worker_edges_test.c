@@ -524,12 +524,12 @@ START_LOOP_TEST(crowded_doors_are_told_after_ten_seconds_unless_there_is_another
 }
 END_TEST
 
-START_LOOP_TEST(a_wait_is_counted_when_its_patience_ends, 0, 2)
+START_LOOP_TEST(a_wait_is_counted_when_its_timeout_ends, 0, 2)
 {
     static struct wf_watched watched = {.condition = WF_CONDITION_CLOCK_MOVED,
                                         .index = "waits",
                                         .noun = "cases",
-                                        .patience = 20 * WF_SECOND};
+                                        .timeout = 20 * WF_SECOND};
     wf_time start = intake->worker->monotonic, now = intake->worker->business;
     struct wf_index waits[] = {
         {WF_INDEX_ZSET_PUT, wf_bytes_of("waits"), wf_bytes_of("a"), .score = now},
@@ -606,15 +606,15 @@ START_TEST(doors_are_busy_at_three_quarters_and_only_own_acts_pass_a_full_queue)
 {
     struct wf_worker *worker = intake->worker;
     size_t *used[] = {&worker->act_count, &worker->act_bytes};
-    const size_t most[] = {WF_ACTS_MAX, WF_ACT_BYTES_MAX};
+    const size_t max[] = {WF_ACTS_MAX, WF_ACT_BYTES_MAX};
     for (int i = 0; i < 2; i++) {
-        *used[i] = most[i] / 4 * 3 - 1;
+        *used[i] = max[i] / 4 * 3 - 1;
         ck_assert(!wf_worker_is_busy(worker));
         ++*used[i];
         ck_assert(wf_worker_is_busy(worker));
-        *used[i] = most[i] - 1;
+        *used[i] = max[i] - 1;
         ck_assert(toy_pay(intake, "MA-1", "k", 100, take_nothing, NULL));
-        *used[i] = most[i];
+        *used[i] = max[i];
         ck_assert(!toy_pay(intake, "MA-1", "k", 100, take_nothing, NULL));
         ck_assert(toy_pay(intake, "MA-1", "k", 100, NULL, NULL));
         *used[i] = 0;

@@ -430,7 +430,7 @@ START_TEST(an_idle_worker_shows_life_and_misses_nothing_at_little_cost)
     static const struct wf_watched watched = {.condition = WF_CONDITION_MAILS_FAILED,
                                               .noun = "straggler",
                                               .index = "own",
-                                              .patience = 6 * WF_MINUTE};
+                                              .timeout = 6 * WF_MINUTE};
     static struct wf_domain domain;
     domain = toy_intake;
     domain.watched = &watched;

@@ -15,7 +15,7 @@
 enum {
     CARD_PAYER_LENGTH = 16, /* an order's ID begins with its payer's */
     CARD_ORDER_LENGTH = 32,
-    CARD_LEAST_MINOR = 50 /* Stripe takes no smaller payment */
+    CARD_MIN_MINOR = 50 /* Stripe takes no smaller payment */
 };
 
 static inline bool wf_is_card_actor(const char *actor)

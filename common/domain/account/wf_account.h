@@ -16,7 +16,7 @@
 enum {
     STAFF_ANY_ROLE = 31 | STAFF_ADVISOR | STAFF_EXAM_OFFICE,
     STAFF_FORMER = 32 /* in a question about the team: those whose last role has ended */,
-    STAFF_NAMES_MOST = 160 /* in one answer */,
+    STAFF_NAMES_MAX = 160 /* in one answer */,
     STAFF_LINK_PRINTED = 1 /* a bit in a link's number: the link was printed, not mailed */
 };
 /* Emails that can be turned off.  Stored: never change a number. */

@@ -8,7 +8,7 @@
 
 enum { PART_ITEMS = 50, PART_BYTES = 40 * 1024 }; /* a larger item gets a part of its own */
 enum { PART_SHARED = 200 };
-enum { PAUSE_LEAST_MS = 4, PAUSE_MOST_MS = 100 };
+enum { PAUSE_MIN_MS = 4, PAUSE_MAX_MS = 100 };
 
 struct wf_bulk {
     GPtrArray *items, *shared;
@@ -150,10 +150,10 @@ static const json_t *ask_progress(const struct wf_bulk_port *port, const char *i
 }
 
 /* How many of the messages from `from` on go into a part that has *bytes already. */
-static size_t fill(const GPtrArray *messages, size_t from, size_t most, size_t *bytes)
+static size_t fill(const GPtrArray *messages, size_t from, size_t max, size_t *bytes)
 {
     size_t count = 0;
-    for (; count < MIN(most, messages->len - from); count++) {
+    for (; count < MIN(max, messages->len - from); count++) {
         size_t size = protobuf_c_message_get_packed_size(messages->pdata[from + count]);
         if (*bytes && *bytes + size > PART_BYTES)
             break;
@@ -195,10 +195,10 @@ bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
     return port->send(port->context, WF_MESSAGE_BULK_BEGUN, to, &begun.base);
 }
 
-bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t patience_ms)
+bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t timeout_ms)
 {
     int64_t done = -1, moved_at = 0;
-    for (gulong pause = PAUSE_LEAST_MS;; pause = MIN(pause + pause / 2, (gulong)PAUSE_MOST_MS)) {
+    for (gulong pause = PAUSE_MIN_MS;; pause = MIN(pause + pause / 2, (gulong)PAUSE_MAX_MS)) {
         g_usleep(pause * G_TIME_SPAN_MILLISECOND);
         const json_t *bulk = ask_progress(port, id);
         int64_t now = g_get_monotonic_time() / G_TIME_SPAN_MILLISECOND;
@@ -206,7 +206,7 @@ bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t patie
             return bulk != NULL;
         if (wf_number_in(bulk, "done") != done)
             moved_at = now;
-        if (now - moved_at > patience_ms)
+        if (now - moved_at > timeout_ms)
             return false;
         done = wf_number_in(bulk, "done");
         if (port->show_progress)

@@ -56,8 +56,8 @@ static inline bool wf_bulk_is_idle(const struct wf_bulk *bulk, const struct wf_b
  * even if the caller goes away. */
 bool wf_bulk_begin(const struct wf_bulk *bulk, const struct wf_bulk_port *port,
                    const struct wf_bulk_head *head);
-/* False if intake does not answer, or if no part was done for `patience_ms`. */
-bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t patience_ms);
+/* False if intake does not answer, or if no part was done for `timeout_ms`. */
+bool wf_bulk_wait(const struct wf_bulk_port *port, const char *id, int64_t timeout_ms);
 /* A new array with the `rows` of all slices of a view, or NULL.  Takes the arguments. */
 json_t *wf_bulk_rows(const struct wf_bulk_port *port, enum wf_message owner, const char *view,
                      json_t *arguments);

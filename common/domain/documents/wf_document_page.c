@@ -10,7 +10,7 @@
 
 #include "document_texts.def"
 
-enum { NAME_MOST = 200 /* as in fields.def */, COPY_LOOK_MS = 100, COPY_PATIENCE_S = 20 };
+enum { NAME_LENGTH_MAX = 200 /* as in fields.def */, COPY_LOOK_MS = 100, COPY_TIMEOUT_S = 20 };
 
 static const struct type {
     const char *beginning, *media, *ending;
@@ -166,7 +166,7 @@ static bool is_acceptable(struct wf_document_visit *visit, struct wf_bytes conte
 {
     if (!content.length)
         return fail(visit, 400, "file", "missing", TEXT_NO_FILE);
-    if (content.length > WF_DOCUMENT_MOST)
+    if (content.length > WF_DOCUMENT_MAX)
         return fail(visit, 413, "file", "too-large", TEXT_FILE_TOO_LARGE);
     bool is_heic = has_at(content, 4, "ftyphei") || has_at(content, 4, "ftypmif1");
     return type_of(content) ||
@@ -205,8 +205,8 @@ static const char *name_of(struct page *page, struct page_file file)
 {
     g_autofree char *path = g_strdelimit(g_strdelimit(g_strdup(file.name), "\\", '/'), "\t\n", ' ');
     char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
-    if (strlen(name) > NAME_MOST)
-        *g_utf8_prev_char(name + NAME_MOST + 1) = '\0';
+    if (strlen(name) > NAME_LENGTH_MAX)
+        *g_utf8_prev_char(name + NAME_LENGTH_MAX + 1) = '\0';
     return g_strstrip(name)[0] ? page_format(page, "%s", name)
                                : page_format(page, "document.%s", type_of(file.bytes)->ending);
 }
@@ -236,7 +236,7 @@ static void await_copy(struct page *page, struct upload *upload)
         (g_file_get_contents(path, &held, NULL, NULL) &&
          g_ascii_strtoll(held, NULL, 10) > upload->written_at))
         upload->copy = COPY_MADE;
-    else if ((g_get_monotonic_time() - upload->written_at) / G_USEC_PER_SEC >= COPY_PATIENCE_S)
+    else if ((g_get_monotonic_time() - upload->written_at) / G_USEC_PER_SEC >= COPY_TIMEOUT_S)
         upload->copy = COPY_MISSED;
     else
         page_pause(page, COPY_LOOK_MS);

@@ -9,7 +9,7 @@
 #include "endorse/v1/internal.pb-c.h"
 
 #define DOCUMENT_ACT(name) ENDORSE__V1__DOCUMENT_ACT_KIND__DOCUMENT_ACT_##name
-enum { WF_DOCUMENT_MOST = 8 * 1024 * 1024 };
+enum { WF_DOCUMENT_MAX = 8 * 1024 * 1024 };
 
 struct wf_document_visit {
     struct page *page;

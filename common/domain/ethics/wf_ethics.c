@@ -9,7 +9,7 @@
 #define EARLIER "Earlier: "
 
 /* Reads "<name>: value" at *text and advances past the line. */
-static int take_head(char **text, const char *name, unsigned line, char *value, size_t most,
+static int take_head(char **text, const char *name, unsigned line, char *value, size_t max,
                      const char *path, struct wf_error *error)
 {
     size_t length = strlen(name);
@@ -18,9 +18,9 @@ static int take_head(char **text, const char *name, unsigned line, char *value, 
         return wf_fail(error, WF_CONFIG, "%s:%u: this line must be \"%s...\"", path, line, name);
     const char *begin = *text + length;
     size_t size = (size_t)(end - begin);
-    if (!size || size > most)
+    if (!size || size > max)
         return wf_fail(error, WF_CONFIG, "%s:%u: 1 to %zu characters must follow \"%s\"", path,
-                       line, most, name);
+                       line, max, name);
     memcpy(value, begin, size);
     value[size] = '\0';
     *text = end + 1;

@@ -132,7 +132,7 @@ bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *exa
 
 /* ---- the exam's own text ---- */
 
-enum { GAP_MOST = 40, PASSAGE_WORDS_LEAST = 5, ALTERED_LETTERS = 60 };
+enum { GAP_MAX = 40, PASSAGE_WORDS_MIN = 5, ALTERED_LETTERS = 60 };
 
 /* Splits a text into paragraphs and questions, since an examinee may answer below each one. */
 static void add_passages(json_t *passages, const char *text, bool are_questions)
@@ -162,7 +162,7 @@ json_t *exam_passages_of(const json_t *form)
 
 static const char *next_letter(const char *at)
 {
-    for (int i = 0; i < GAP_MOST && *at && !g_unichar_isalnum(g_utf8_get_char(at)); i++)
+    for (int i = 0; i < GAP_MAX && *at && !g_unichar_isalnum(g_utf8_get_char(at)); i++)
         at = g_utf8_next_char(at);
     return at;
 }
@@ -199,7 +199,7 @@ const char *exam_after_passages(const json_t *passages, const char *text, GStrin
             after = after_passage(words, at + typed, is_altered);
         /* Anyone may write a short question such as "Why?", so it counts only with its letter, or right after another passage. */
         if (!after ||
-            (at == text && !(typed && letter[0]) && exam_word_count(words) < PASSAGE_WORDS_LEAST))
+            (at == text && !(typed && letter[0]) && exam_word_count(words) < PASSAGE_WORDS_MIN))
             continue;
         /* Readers see the form's letters, so those win over the sheet's. */
         if (letter[0])

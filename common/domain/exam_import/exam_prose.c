@@ -78,8 +78,8 @@ const char *exam_language_of(const char *text)
                         "el|y|los|las|con|una|del|su|sus|lo|al|ella|pero|cómo|qué|por|para|es") > 0;
     }
     /* A few of these words occur in other languages too. */
-    size_t most = MAX(english, spanish);
-    if (most < WORDS_TO_TELL || most < LEAD_TO_TELL * MIN(english, spanish) || 14 * most < all)
+    size_t max = MAX(english, spanish);
+    if (max < WORDS_TO_TELL || max < LEAD_TO_TELL * MIN(english, spanish) || 14 * max < all)
         return NULL;
     return english > spanish ? "en" : "es";
 }

@@ -21,10 +21,10 @@ const char *exam_say_values(struct exam_reading *reading, const char *text,
     return kept;
 }
 
-static char *beginning(const char *text, size_t most)
+static char *beginning(const char *text, size_t max)
 {
-    bool is_cut = strnlen(text, most + 1) > most;
-    return is_cut ? g_strdup_printf("%.*s…", (int)(g_utf8_prev_char(text + most) - text), text)
+    bool is_cut = strnlen(text, max + 1) > max;
+    return is_cut ? g_strdup_printf("%.*s…", (int)(g_utf8_prev_char(text + max) - text), text)
                   : g_strdup(text);
 }
 

@@ -6,7 +6,7 @@
 
 enum {
     NAME_BYTES = 200,
-    ID_IN_PATH_LEAST = 6 /* with its two spaces */,
+    ID_IN_PATH_MIN = 6 /* with its two spaces */,
     LIKELY_MAX = 8,
     SEARCHES_MAX = 1500
 };
@@ -166,7 +166,7 @@ void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, 
         g_autoptr(GString) rest = g_string_new(whole), name = g_string_new(NULL);
         for (size_t i = 0; i < 3 * reading->count; i++) {
             const char *id = reading->examinees[i / 3].id_words[i % 3];
-            if (strlen(id) >= ID_IN_PATH_LEAST && strstr(whole, id)) {
+            if (strlen(id) >= ID_IN_PATH_MIN && strstr(whole, id)) {
                 add_hits(clues, json_object_get(reading->index, id));
                 (void)g_string_replace(rest, id, " ", 0);
             }
@@ -221,8 +221,7 @@ static size_t weight_within(const char *words, const struct examinee *examinee, 
     size_t shared = names_among(words, examinee);
     bool is_whole = shared == exam_word_count(examinee->name_words);
     for (size_t i = 0; i < G_N_ELEMENTS(examinee->id_words); i++) {
-        if (strlen(examinee->id_words[i]) >= ID_IN_PATH_LEAST &&
-            strstr(words, examinee->id_words[i]))
+        if (strlen(examinee->id_words[i]) >= ID_IN_PATH_MIN && strstr(words, examinee->id_words[i]))
             return SIZE_MAX;
     }
     return shared > 1 && (is_whole || may_be_part) ? 2 * shared + is_whole : 0;
@@ -232,7 +231,7 @@ static size_t weight_within(const char *words, const struct examinee *examinee, 
 void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, const char *line)
 {
     json_auto_t *hits = json_object();
-    size_t most = 1;
+    size_t max = 1;
     if (strlen(line) <= 3)
         return;
     const json_t *named = exam_named(reading, line);
@@ -240,11 +239,11 @@ void exam_clue_within(struct exam_reading *reading, struct exam_clues *clues, co
     for (size_t i = 0; !named && i < reading->count; i++) {
         size_t weight = MAX(weight_within(words, &reading->examinees[i], clues->count > 0),
                             weight_within(all, &reading->examinees[i], clues->count > 0));
-        if (weight > most)
+        if (weight > max)
             (void)json_object_clear(hits);
-        if (weight >= most)
+        if (weight >= max)
             wf_put_number(hits, wf_text_in(reading->examinees[i].row, "id"), (int64_t)i);
-        most = MAX(most, weight);
+        max = MAX(max, weight);
     }
     if (json_object_size(hits)) /* The index keeps it, under a key that no name or ID has. */
         (void)json_object_set(
@@ -274,16 +273,16 @@ void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues
 static struct examinee *sure_one(struct exam_reading *reading, const struct exam_clues *clues)
 {
     struct examinee *found = NULL;
-    size_t count = 0, most_in_path = 0;
+    size_t count = 0, max_in_path = 0;
     for (size_t i = 0; clues->count && i < reading->count; i++) {
         size_t in_path = names_among(clues->path, &reading->examinees[i]);
-        most_in_path = MAX(most_in_path, in_path);
+        max_in_path = MAX(max_in_path, in_path);
         if (clues_for(clues, &reading->examinees[i]) == clues->count) {
             found = &reading->examinees[i];
             count++;
         }
     }
-    if (count != 1 || names_among(clues->path, found) < most_in_path)
+    if (count != 1 || names_among(clues->path, found) < max_in_path)
         return NULL;
     return !clues->stranger || wf_names_are_alike(clues->stranger, found->name) ? found : NULL;
 }

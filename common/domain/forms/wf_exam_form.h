@@ -42,7 +42,7 @@ struct wf_exam_criterion {
     char id[WF_EXAM_ID_MAX + 1]; /* "trait1" */
     char title[WF_EXAM_TITLE_MAX + 1];
     char guidance[1201]; /* may be empty */
-    int32_t least, most;
+    int32_t min, max;
     char levels[WF_EXAM_LEVELS_MAX][601]; /* what each score means, from least to most */
 };
 

@@ -106,20 +106,20 @@ static int read_prompts(cfg_t *cfg, struct wf_exam_form *form, struct wf_error *
 static int read_criterion(cfg_t *section, struct wf_exam_criterion *criterion,
                           struct wf_error *error)
 {
-    long least = cfg_getint(section, "least"), most = cfg_getint(section, "most");
+    long min = cfg_getint(section, "least"), max = cfg_getint(section, "most");
     if (read_slug(section, "criterion", cfg_title(section), criterion->id, error) ||
         read_text(section, "title", criterion->title, sizeof criterion->title, error) ||
         read_optional(section, "guidance", criterion->guidance, sizeof criterion->guidance, error))
         return -1;
-    if (least < 0 || most <= least || most - least >= WF_EXAM_LEVELS_MAX || most > 1000)
+    if (min < 0 || max <= min || max - min >= WF_EXAM_LEVELS_MAX || max > 1000)
         return wf_conf_wrong(section, error,
                              "least and most are whole points, at most %d levels apart",
                              WF_EXAM_LEVELS_MAX);
-    criterion->least = (int32_t)least;
-    criterion->most = (int32_t)most;
-    if (cfg_size(section, "levels") != (unsigned)(most - least + 1))
+    criterion->min = (int32_t)min;
+    criterion->max = (int32_t)max;
+    if (cfg_size(section, "levels") != (unsigned)(max - min + 1))
         return wf_conf_wrong(section, error, "levels: one sentence for each of %ld to %ld points",
-                             least, most);
+                             min, max);
     for (unsigned i = 0; i < cfg_size(section, "levels"); i++)
         if (take_text(section, "levels", cfg_getnstr(section, "levels", i), criterion->levels[i],
                       sizeof criterion->levels[i], error))

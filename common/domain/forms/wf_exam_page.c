@@ -64,10 +64,10 @@ json_t *wf_exam_criterion_model(const struct wf_exam_form *form, int32_t index, 
 {
     const struct wf_exam_criterion *criterion = &form->criteria[index];
     json_t *model = json_object(), *levels = json_array();
-    for (int32_t i = criterion->least; i <= criterion->most; i++) {
+    for (int32_t i = criterion->min; i <= criterion->max; i++) {
         json_t *level = json_object();
         wf_put_number(level, "points", i);
-        wf_put_text(level, "text", criterion->levels[i - criterion->least]);
+        wf_put_text(level, "text", criterion->levels[i - criterion->min]);
         wf_put_flag(level, "checked", i == points);
         wf_append(levels, level);
     }
@@ -75,7 +75,7 @@ json_t *wf_exam_criterion_model(const struct wf_exam_form *form, int32_t index, 
     wf_put_number(model, "number", index + 1);
     wf_put_text(model, "title", criterion->title);
     wf_put_text(model, "guidance", criterion->guidance);
-    wf_put_number(model, "most", criterion->most);
+    wf_put_number(model, "most", criterion->max);
     wf_put(model, "levels", levels);
     return model;
 }
@@ -92,7 +92,7 @@ static struct wf_buffer *separate(struct wf_buffer *text, const char *separator)
 static void describe_pass(const struct wf_exam_form *form, const struct adjudicate_pack *pack,
                           struct wf_buffer *rules)
 {
-    int64_t sheets = pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1, max = sheets * pack->total_most;
+    int64_t sheets = pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1, max = sheets * pack->total_max;
     /* A mark of 8 of 12 is stored as 66%, or 7.92 points, so this names the lowest passing result that a paper can have. */
     int64_t step = pack->combine == ADJUDICATE_COMBINE_MEAN3 ? 1 : 50;
     int64_t points = (pack->pass_percent * max + step - 1) / step * step;
@@ -104,7 +104,7 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
         if (criterion->weight != 1)
             wf_say(separate(rules, "\n\n"), TEXT_EXAM_WEIGHT, {"title", title},
                    {"weight", wf_number(criterion->weight)});
-        if (criterion->floor > criterion->least)
+        if (criterion->floor > criterion->min)
             wf_say(separate(rules, "\n\n"), TEXT_EXAM_FLOOR, {"title", title},
                    {"points", POINTS(sheets * criterion->floor)});
     }
@@ -117,8 +117,8 @@ static void describe_differences(const struct adjudicate_pack *pack, int64_t per
     int64_t total = percent * pack->total_tolerance / 10000 + 1;
     int64_t criterion = percent * pack->criterion_tolerance / 100 + 1, widest = 0;
     for (int32_t i = 0; i < pack->criteria_count; i++)
-        widest = MAX(widest, pack->criteria[i].most - pack->criteria[i].least);
-    if (pack->unit_total && total <= pack->total_most - pack->total_least)
+        widest = MAX(widest, pack->criteria[i].max - pack->criteria[i].min);
+    if (pack->unit_total && total <= pack->total_max - pack->total_min)
         wf_say(cases, TEXT_EXAM_TOTALS_DIFFER, {"points", POINTS(total)});
     if (pack->unit_criterion && criterion <= widest)
         wf_say(separate(cases, TEXT_EXAM_OR_IF), TEXT_EXAM_CRITERIA_DIFFER,

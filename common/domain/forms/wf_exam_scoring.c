@@ -12,8 +12,8 @@ struct rubric wf_exam_rubric(const struct wf_exam_form *form)
                             .pass_percent = form->pass_percent};
     for (int32_t i = 0; i < form->criterion_count; i++) {
         memcpy(rubric.criteria[i].name, form->criteria[i].id, sizeof rubric.criteria[i].name);
-        rubric.criteria[i].min = form->criteria[i].least;
-        rubric.criteria[i].max = form->criteria[i].most;
+        rubric.criteria[i].min = form->criteria[i].min;
+        rubric.criteria[i].max = form->criteria[i].max;
     }
     return rubric;
 }

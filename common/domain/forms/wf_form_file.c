@@ -81,12 +81,12 @@ bool form_is_slug(const char *text)
     return length > 0 && length <= WF_FORM_ID_MAX && !text[length] && text[0] != '-';
 }
 
-static int read_number(cfg_t *cfg, const char *key, long least, long most, int32_t *number,
+static int read_number(cfg_t *cfg, const char *key, long min, long max, int32_t *number,
                        struct wf_error *error)
 {
     long value = cfg_getint(cfg, key);
-    if (value < least || value > most)
-        return wf_conf_wrong(cfg, error, "%s must be %ld to %ld", key, least, most);
+    if (value < min || value > max)
+        return wf_conf_wrong(cfg, error, "%s must be %ld to %ld", key, min, max);
     *number = (int32_t)value;
     return 0;
 }

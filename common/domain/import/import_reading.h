@@ -99,8 +99,8 @@ const char *import_correct_or_skip(const struct import_reading *reading,
                                    const struct import_row *row);
 
 /* ---- import_ignored_remarks.c ---- */
-/* On one line, and cut to `most` bytes.  Lives as long as the list. */
-const char *import_short(struct import_list *list, const char *text, size_t most);
+/* On one line, and cut to `max` bytes.  Lives as long as the list. */
+const char *import_short(struct import_list *list, const char *text, size_t max);
 /* Notes what was not used in a row.  Rows with the same text share a remark; 0 is the whole list. */
 struct import_remark *import_remark(struct import_list *list, unsigned row, const char *text);
 /* Adds a remark that states an assumption, and returns it. Returns NULL, and assumes nothing, if

@@ -125,10 +125,10 @@ static int write_criterion(struct outline *job, const struct wf_exam_form *form,
     g_string_append_printf(job->text, "\n%s | %s", outline_as_cell(job, criterion->title),
                            outline_as_cell(job, criterion->guidance));
     for (int score = min; score <= max; score++) {
-        bool has_score = score >= criterion->least && score <= criterion->most;
+        bool has_score = score >= criterion->min && score <= criterion->max;
         g_string_append_printf(
             job->text, " | %s",
-            has_score ? outline_as_cell(job, criterion->levels[score - criterion->least]) : "-");
+            has_score ? outline_as_cell(job, criterion->levels[score - criterion->min]) : "-");
     }
     for (int32_t i = 0; i < form->comment_count; i++) {
         if (strcmp(form->comments[i].criterion, criterion->id) == 0) {
@@ -145,8 +145,8 @@ static void write_rubric(struct outline *job, const struct wf_exam_form *form)
     g_autoptr(GString) header = g_string_new("Criterion | Look for");
     int min = G_MAXINT, max = 0, columns = 0;
     for (int32_t i = 0; i < form->criterion_count; i++) {
-        min = MIN(min, form->criteria[i].least);
-        max = MAX(max, form->criteria[i].most);
+        min = MIN(min, form->criteria[i].min);
+        max = MAX(max, form->criteria[i].max);
     }
     for (int score = min; score <= max; score++)
         g_string_append_printf(header, " | %d", score);

@@ -7,7 +7,7 @@
 #include <sodium.h>
 #include <string.h>
 
-enum { TAG = 16, PLAIN_MOST = sizeof(uint32_t) + WF_EMAIL_MAX + WF_MOVE_TEXT };
+enum { TAG = 16, PLAIN_MAX = sizeof(uint32_t) + WF_EMAIL_MAX + WF_MOVE_TEXT };
 #define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
 char *wf_sign_in_watcher(const uint8_t person_key[static 32], const char *association,
@@ -55,7 +55,7 @@ void wf_sign_in_move(const uint8_t person_key[static 32], const char *person, co
 char *wf_sign_in_key(const uint8_t person_key[static 32], const char *association,
                      const struct wf_sign_in *sign_in)
 {
-    uint8_t whole[TAG + PLAIN_MOST], tag[32];
+    uint8_t whole[TAG + PLAIN_MAX], tag[32];
     uint32_t number = GUINT32_TO_BE(sign_in->number);
     g_autofree char *lines =
         g_strconcat(sign_in->email, sign_in->move[0] ? "\n" : "", sign_in->move, NULL);
@@ -74,7 +74,7 @@ char *wf_sign_in_key(const uint8_t person_key[static 32], const char *associatio
 bool wf_sign_in_open(const uint8_t person_key[static 32], const char *association, const char *key,
                      struct wf_sign_in *sign_in)
 {
-    uint8_t whole[TAG + PLAIN_MOST], tag[32];
+    uint8_t whole[TAG + PLAIN_MAX], tag[32];
     size_t length = 0, head = TAG + sizeof sign_in->number;
     if (sodium_base642bin(whole, sizeof whole, key, strlen(key), NULL, &length, NULL, BASE64) !=
             0 ||

@@ -6,10 +6,10 @@
 
 enum { NUMBER, FROM, SET_ON, WITHDRAWN_ON, CURRENCY, AMOUNTS };
 
-static bool read_number(const char *text, int32_t most, int32_t *number)
+static bool read_number(const char *text, int32_t max, int32_t *number)
 {
     gint64 value = 0;
-    bool is_read = g_ascii_string_to_signed(text, 10, 0, most, &value, NULL);
+    bool is_read = g_ascii_string_to_signed(text, 10, 0, max, &value, NULL);
     *number = (int32_t)value;
     return is_read;
 }

@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { KEY_MAX = 63, TYPING_ERRORS_MOST = 3, STRANGERS_MOST = 500, INFANT_LINE = 1 };
-enum { REPEATS_MOST = 100 };
+enum { KEY_MAX = 63, TYPING_ERRORS_MAX = 3, STRANGERS_MAX = 500, INFANT_LINE = 1 };
+enum { REPEATS_MAX = 100 };
 
 void wf_policy_mistake(struct wf_policy_source *source, int line, const char *format, ...)
 {
@@ -73,7 +73,7 @@ static char *advice_for(const char *typed, const struct wf_policy_keys *keys)
         if (!nearest || distance(typed, key) < distance(typed, nearest))
             nearest = key;
     }
-    return nearest && distance(typed, nearest) <= MIN(TYPING_ERRORS_MOST, strlen(typed) / 3)
+    return nearest && distance(typed, nearest) <= MIN(TYPING_ERRORS_MAX, strlen(typed) / 3)
                ? g_strdup_printf("did you mean %s?", nearest)
                : g_strdup_printf("the keys here are %s", all->str);
 }
@@ -92,9 +92,9 @@ static bool is_known(const char *key)
 /* The parser compares each section and item with all before it, so their number is limited. */
 static bool has_too_many(cfg_t *section, cfg_opt_t *option)
 {
-    if (cfg_opt_size(option) <= REPEATS_MOST)
+    if (cfg_opt_size(option) <= REPEATS_MAX)
         return false;
-    cfg_error(section, "%s: more than %d %s; remove the extra ones", option->name, REPEATS_MOST,
+    cfg_error(section, "%s: more than %d %s; remove the extra ones", option->name, REPEATS_MAX,
               option->type == CFGT_SEC ? "sections" : "items");
     return true;
 }
@@ -249,7 +249,7 @@ static void find_keys(const char *text, GPtrArray *keys)
         g_regex_new("([A-Za-z0-9_.-]{1,63}+)\\s*+\\+?=", G_REGEX_RAW, 0, NULL);
     g_autoptr(GMatchInfo) match = NULL;
     for (gboolean found = g_regex_match(pattern, text, 0, &match);
-         found && keys->len < STRANGERS_MOST; found = g_match_info_next(match, NULL)) {
+         found && keys->len < STRANGERS_MAX; found = g_match_info_next(match, NULL)) {
         g_autofree char *key = g_match_info_fetch(match, 1);
         if (!g_strv_contains(taken, key) &&
             !g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))

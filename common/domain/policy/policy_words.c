@@ -18,18 +18,18 @@
 #define WF_WORDS_NEED "training|rsc|fee|ethics|submission"
 
 static const struct wf_policy_key association_rows[] = {
-#define WF_ASSOCIATION_KEY(key, kind, field, least, most, words)                                   \
-    {#key, WF_KEY_##kind, offsetof(struct wf_association, field), least, most, words},
+#define WF_ASSOCIATION_KEY(key, kind, field, min, max, words)                                      \
+    {#key, WF_KEY_##kind, offsetof(struct wf_association, field), min, max, words},
 #include "policy_keys.def"
 };
 static const struct wf_policy_key edition_rows[] = {
-#define WF_EDITION_KEY(key, kind, field, least, most, words)                                       \
-    {#key, WF_KEY_##kind, offsetof(struct wf_edition, field), least, most, words},
+#define WF_EDITION_KEY(key, kind, field, min, max, words)                                          \
+    {#key, WF_KEY_##kind, offsetof(struct wf_edition, field), min, max, words},
 #include "policy_keys.def"
 };
 static const struct wf_policy_key category_rows[] = {
-#define WF_CATEGORY_KEY(key, kind, field, least, most, words)                                      \
-    {#key, WF_KEY_##kind, offsetof(struct wf_category_policy, field), least, most, words},
+#define WF_CATEGORY_KEY(key, kind, field, min, max, words)                                         \
+    {#key, WF_KEY_##kind, offsetof(struct wf_category_policy, field), min, max, words},
 #include "policy_keys.def"
 };
 #define ROWS(array)                                                                                \
@@ -120,19 +120,19 @@ static int read_number(const struct wf_policy_key *key, const char *text, int64_
     if (digits == 0 || digits > 9 || text[digits] != '\0')
         return wf_fail(error, WF_INVALID, "%s: \"%.40s\" is not a whole number", key->name, text);
     *value = strtol(text, NULL, 10);
-    if (*value < key->least || *value > key->most)
+    if (*value < key->min || *value > key->max)
         return wf_fail(error, WF_INVALID, "%s: %s is not within %lld to %lld", key->name, text,
-                       (long long)key->least, (long long)key->most);
+                       (long long)key->min, (long long)key->max);
     return 0;
 }
 
 /* "7", "7.5", or "7.25" in hundredths; -1 for anything else, and for a fraction that is too short. */
-static int64_t hundredths_of(const char *text, size_t decimals_least)
+static int64_t hundredths_of(const char *text, size_t decimals_min)
 {
     size_t whole = strspn(text, "0123456789");
     size_t part = text[whole] == '.' ? strspn(text + whole + 1, "0123456789") : 0;
     bool shaped = text[whole] == '\0' ||
-                  (part >= decimals_least && part <= 2 && text[whole + 1 + part] == '\0');
+                  (part >= decimals_min && part <= 2 && text[whole + 1 + part] == '\0');
     if (whole == 0 || whole > 9 || !shaped)
         return -1;
     int64_t fraction = part ? strtol(text + whole + 1, NULL, 10) : 0;
@@ -147,9 +147,9 @@ static int read_money(const struct wf_policy_key *key, const char *text, int64_t
     if (*minor < 0)
         return wf_fail(error, WF_INVALID, "%s: \"%.40s\" is not an amount such as 25 or 25.00",
                        key->name, text);
-    if (*minor / 100 > key->most)
+    if (*minor / 100 > key->max)
         return wf_fail(error, WF_INVALID, "%s: %s is more than %lld", key->name, text,
-                       (long long)key->most);
+                       (long long)key->max);
     return 0;
 }
 
@@ -160,9 +160,9 @@ static int put_hours(const struct wf_policy_key *key, int32_t *field, const char
     if (value < 0)
         return wf_fail(error, WF_INVALID,
                        "%s: \"%.40s\" is not a number of hours such as 12 or 7.5", key->name, text);
-    if (value < key->least * 100 || value > key->most * 100)
+    if (value < key->min * 100 || value > key->max * 100)
         return wf_fail(error, WF_INVALID, "%s: %s is not within %lld to %lld", key->name, text,
-                       (long long)key->least, (long long)key->most);
+                       (long long)key->min, (long long)key->max);
     *field = (int32_t)value;
     return 0;
 }
@@ -171,7 +171,7 @@ static int read_day(const struct wf_policy_key *key, const char *text, struct wf
                     struct wf_error *error)
 {
     *day = (struct wf_month_day){0, 0};
-    if (strcmp(text, "none") == 0 && key->least == 0)
+    if (strcmp(text, "none") == 0 && key->min == 0)
         return 0;
     char full[WF_DATE_TEXT] = "2024-"; /* a leap year, so that 02-29 is a day */
     wf_date date = 0;
@@ -179,7 +179,7 @@ static int read_day(const struct wf_policy_key *key, const char *text, struct wf
         memcpy(full + 5, text, 6);
     if (!wf_date_parse(full, &date))
         return wf_fail(error, WF_INVALID, "%s: \"%.40s\" is not a day such as 12-31%s", key->name,
-                       text, key->least == 0 ? " or none" : "");
+                       text, key->min == 0 ? " or none" : "");
     struct wf_civil civil = wf_date_to_civil(date);
     *day = (struct wf_month_day){civil.month, civil.day};
     return 0;
@@ -192,10 +192,10 @@ static int put_text(const struct wf_policy_key *key, char *field, const char *te
     if (length > 0 && !wf_text_is_clean(text, length, length))
         return wf_fail(error, WF_INVALID, "%s: one line of UTF-8 without control characters",
                        key->name);
-    if (length < (size_t)key->least || length > (size_t)key->most)
+    if (length < (size_t)key->min || length > (size_t)key->max)
         return wf_fail(error, WF_INVALID, "%s: %zu bytes, not within %lld to %lld", key->name,
-                       length, (long long)key->least, (long long)key->most);
-    memset(field, 0, (size_t)key->most + 1);
+                       length, (long long)key->min, (long long)key->max);
+    memset(field, 0, (size_t)key->max + 1);
     memcpy(field, text, length);
     return 0;
 }
@@ -231,11 +231,11 @@ static int put_url(const struct wf_policy_key *key, char *field, const char *tex
 }
 
 /* The place for one more item of a list; -1 if it is full.  "none" before others takes no place. */
-static int32_t list_grow(const struct wf_policy_key *key, int32_t *count, int32_t most,
+static int32_t list_grow(const struct wf_policy_key *key, int32_t *count, int32_t max,
                          struct wf_error *error)
 {
-    if (*count >= most)
-        return wf_fail(error, WF_INVALID, "%s: more than %d items", key->name, most);
+    if (*count >= max)
+        return wf_fail(error, WF_INVALID, "%s: more than %d items", key->name, max);
     return (*count)++;
 }
 

@@ -29,7 +29,7 @@ struct wf_policy_key {
     const char *name;
     enum wf_key_kind kind;
     size_t offset; /* of the field in its struct; of the count for lists */
-    int64_t least, most;
+    int64_t min, max;
     const char *words; /* joined by '|'; word n is bit n, or choice n */
 };
 

@@ -5,7 +5,7 @@
 
 #include "reader_form_texts.def"
 
-enum { LANGUAGES_MOST = 8, SPANS_MOST = 16, SPANS_BLANK = 2 };
+enum { LANGUAGES_MAX = 8, SPANS_MAX = 16, SPANS_BLANK = 2 };
 
 const char *wf_reader_language(struct page *page, const char *tag)
 {
@@ -57,7 +57,7 @@ void wf_reader_form_draw(struct page *page, json_t *model)
 {
     const json_t *away = json_object_get(model, "unavailable");
     json_t *spans = json_array();
-    for (size_t i = 0; i < json_array_size(away) + SPANS_BLANK && i < SPANS_MOST; i++) {
+    for (size_t i = 0; i < json_array_size(away) + SPANS_BLANK && i < SPANS_MAX; i++) {
         const json_t *span = json_array_get(away, i);
         wf_append(spans, json_pack("{s:i s:o s:o}", "number", (int)i + 1, "first",
                                    day_input(page, "from", i, wf_text_in(span, "fromOn")), "last",
@@ -71,13 +71,13 @@ void wf_reader_form_draw(struct page *page, json_t *model)
 
 /* ---- reading ---- */
 
-static json_t *read_number(struct page *page, const char *field, int least, int most)
+static json_t *read_number(struct page *page, const char *field, int min, int max)
 {
-    gint64 number = least;
-    if (!g_ascii_string_to_signed(trimmed(page, field), 10, least, most, &number, NULL))
-        page_problem(page, field,
-                     page_say(page, TEXT_BAD_NUMBER, {"least", wf_number(least)},
-                              {"most", wf_number(most)}));
+    gint64 number = min;
+    if (!g_ascii_string_to_signed(trimmed(page, field), 10, min, max, &number, NULL))
+        page_problem(
+            page, field,
+            page_say(page, TEXT_BAD_NUMBER, {"least", wf_number(min)}, {"most", wf_number(max)}));
     return json_integer(number);
 }
 
@@ -90,7 +90,7 @@ static json_t *read_languages(struct page *page)
         add_once(tags, other);
     else
         page_problem(page, "other", TEXT_BAD_LANGUAGE);
-    if (json_array_size(tags) > LANGUAGES_MOST)
+    if (json_array_size(tags) > LANGUAGES_MAX)
         page_problem(page, "other", TEXT_MANY_LANGUAGES);
     return tags;
 }
@@ -119,7 +119,7 @@ json_t *wf_reader_form_read(struct page *page)
     wf_put(terms, "languages", read_languages(page));
     wf_put(terms, "capacity", read_number(page, "capacity", 0, 1000));
     wf_put(terms, "windowDays", read_number(page, "window", 1, 366));
-    for (int number = 1; number <= SPANS_MOST; number++)
+    for (int number = 1; number <= SPANS_MAX; number++)
         read_span(page, number, spans);
     wf_put(terms, "unavailable", spans);
     return terms;

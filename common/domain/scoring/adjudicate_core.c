@@ -35,12 +35,12 @@ int32_t adjudicate_total(const struct adjudicate_pack *pack, const int32_t *crit
 
 int32_t adjudicate_pass_mark(const struct adjudicate_pack *pack)
 {
-    return (pack->pass_percent * pack->total_most + 99) / 100;
+    return (pack->pass_percent * pack->total_max + 99) / 100;
 }
 
 bool adjudicate_passes(const struct adjudicate_pack *pack, const struct adjudicate_sheet *sheet)
 {
-    bool passes = sheet->total * 100 >= pack->pass_percent * pack->total_most;
+    bool passes = sheet->total * 100 >= pack->pass_percent * pack->total_max;
     for (int32_t i = 0; i < pack->criteria_count; i++)
         passes = passes && sheet->criteria[i] >= pack->criteria[i].floor;
     return passes;
@@ -157,7 +157,7 @@ static bool result_passes(const struct adjudicate_pack *pack,
                           const struct adjudicate_result *result)
 {
     int64_t scale = scale_of(pack);
-    bool passes = result->score >= scale * pack->pass_percent * pack->total_most;
+    bool passes = result->score >= scale * pack->pass_percent * pack->total_max;
     for (int32_t i = 0; i < pack->criteria_count; i++)
         passes = passes && result->criteria[i] >= PLACES * scale * pack->criteria[i].floor;
     return pack->pass_percent >= 0 && passes;

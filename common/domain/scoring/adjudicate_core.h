@@ -68,7 +68,7 @@ enum adjudicate_path { ADJUDICATE_PATHS(ADJUDICATE_X) };
 struct adjudicate_criterion {
     char name
         [ADJUDICATE_CRITERION_NAME]; /* the column of a score file without its reader: "trait1" */
-    int32_t least, most;
+    int32_t min, max;
     int32_t weight; /* in the total, when the total is a weighted sum */
     int32_t floor;  /* a result below it never passes; -1: none */
     bool core;      /* counts for cusp = core */
@@ -81,7 +81,7 @@ struct adjudicate_pack {
     int32_t criteria_count;
     struct adjudicate_criterion criteria[ADJUDICATE_CRITERIA_MAX];
     int32_t total_column; /* 1, 2: the readers' own domain score; 0: weighted sum of the criteria */
-    int32_t total_least, total_most;
+    int32_t total_min, total_max;
     bool unit_criterion, unit_total;
     int32_t criterion_tolerance; /* points */
     int32_t total_tolerance;     /* hundredths of a point */

@@ -9,7 +9,7 @@ static bool has_criterion(const struct adjudicate_pack *pack, const struct rubri
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         if (strcmp(criterion->name, wanted->name) == 0)
-            return criterion->least == wanted->min && criterion->most == wanted->max;
+            return criterion->min == wanted->min && criterion->max == wanted->max;
     }
     return false;
 }
@@ -25,19 +25,19 @@ bool rubric_matches(const struct rubric *rubric, const struct adjudicate_pack *p
 /* The pack's weights, floors, and core criteria were written for another rubric, so none is kept. */
 static void replace_scale(const struct rubric *rubric, struct adjudicate_pack *pack)
 {
-    int32_t old_range = pack->total_most - pack->total_least;
+    int32_t old_range = pack->total_max - pack->total_min;
     memset(pack->criteria, 0, sizeof pack->criteria);
     pack->criteria_count = rubric->criterion_count;
-    pack->total_column = pack->total_least = pack->total_most = 0;
+    pack->total_column = pack->total_min = pack->total_max = 0;
     for (int32_t i = 0; i < rubric->criterion_count; i++) {
         const struct rubric_criterion *from = &rubric->criteria[i];
         pack->criteria[i] = (struct adjudicate_criterion){
-            .least = from->min, .most = from->max, .weight = 1, .floor = -1};
+            .min = from->min, .max = from->max, .weight = 1, .floor = -1};
         memcpy(pack->criteria[i].name, from->name, sizeof from->name);
-        pack->total_least += from->min;
-        pack->total_most += from->max;
+        pack->total_min += from->min;
+        pack->total_max += from->max;
     }
-    int64_t range = pack->total_most - pack->total_least;
+    int64_t range = pack->total_max - pack->total_min;
     int32_t scaled = (int32_t)(pack->total_tolerance * range / old_range);
     /* With less than one point, any two different totals would call a third reader. */
     if (pack->unit_total)

@@ -49,9 +49,9 @@ static int word_place(const char *const *words, const char *word)
 static int check_number(cfg_t *cfg, cfg_opt_t *option)
 {
     long value = cfg_opt_getnint(option, cfg_opt_size(option) - 1);
-#define X(key, least, most)                                                                        \
-    if (strcmp(option->name, key) == 0 && (value < (least) || value > (most))) {                   \
-        cfg_error(cfg, "%s must be %d to %d", option->name, least, most);                          \
+#define X(key, min, max)                                                                           \
+    if (strcmp(option->name, key) == 0 && (value < (min) || value > (max))) {                      \
+        cfg_error(cfg, "%s must be %d to %d", option->name, min, max);                             \
         return -1;                                                                                 \
     }
     NUMBERS(X)
@@ -162,21 +162,21 @@ static int read_criterion(cfg_t *section, struct adjudicate_criterion *to, struc
         trait > ADJUDICATE_CRITERIA_MAX)
         return wf_conf_wrong(section, error, "criterion \"%.40s\": use trait1 to trait6", name);
     (void)snprintf(to->name, sizeof to->name, "%s", name);
-    to->least = number(section, "least");
-    to->most = number(section, "most");
+    to->min = number(section, "least");
+    to->max = number(section, "most");
     to->weight = number(section, "weight");
     to->floor = number(section, "floor");
     to->core = cfg_getbool(section, "core") == cfg_true;
-    if (to->least == UNSET || to->most == UNSET || to->least >= to->most)
+    if (to->min == UNSET || to->max == UNSET || to->min >= to->max)
         return gap(section, error, "a criterion needs least and most, ascending");
-    if (to->floor != UNSET && (to->floor < to->least || to->floor > to->most))
-        return wf_conf_wrong(section, error, "floor must be %d to %d", to->least, to->most);
+    if (to->floor != UNSET && (to->floor < to->min || to->floor > to->max))
+        return wf_conf_wrong(section, error, "floor must be %d to %d", to->min, to->max);
     return 0;
 }
 
 static int read_total(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error *error)
 {
-    int32_t weighed = 0, least = 0, most = 0;
+    int32_t weighed = 0, min = 0, max = 0;
     if (cfg_size(cfg, "total") == 0)
         return gap(cfg, error, "the section total is missing");
     if (cfg_size(cfg, "total") > 1)
@@ -186,12 +186,12 @@ static int read_total(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error 
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         weighed += criterion->weight != UNSET;
-        least += criterion->weight * criterion->least;
-        most += criterion->weight * criterion->most;
+        min += criterion->weight * criterion->min;
+        max += criterion->weight * criterion->max;
     }
-    pack->total_least = number(section, "least");
-    pack->total_most = number(section, "most");
-    if (!column || pack->total_least == UNSET || pack->total_least >= pack->total_most)
+    pack->total_min = number(section, "least");
+    pack->total_max = number(section, "most");
+    if (!column || pack->total_min == UNSET || pack->total_min >= pack->total_max)
         return gap(section, error, "a total needs column, least and most, ascending");
     if (strcmp(column, "domain1") == 0 || strcmp(column, "domain2") == 0) {
         pack->total_column = column[6] - '0';
@@ -201,8 +201,8 @@ static int read_total(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_error 
         return wf_conf_wrong(section, error, "column: there is no \"%.40s\"", column);
     if (!weighed || weighed != pack->criteria_count)
         return gap(section, error, "a weighted total needs a weight for every criterion");
-    if (least != pack->total_least || most != pack->total_most)
-        return wf_conf_wrong(section, error, "the criteria give totals from %d to %d", least, most);
+    if (min != pack->total_min || max != pack->total_max)
+        return wf_conf_wrong(section, error, "the criteria give totals from %d to %d", min, max);
     return 0;
 }
 
@@ -231,7 +231,7 @@ static int read_tolerance(cfg_t *cfg, struct adjudicate_pack *pack, struct wf_er
         return -1;
     pack->criterion_tolerance = number(cfg, "criterion_tolerance");
     pack->total_tolerance =
-        percent == UNSET ? 100 * points : percent * (pack->total_most - pack->total_least);
+        percent == UNSET ? 100 * points : percent * (pack->total_max - pack->total_min);
     return 0;
 }
 
@@ -332,7 +332,7 @@ static void prepare(cfg_t *file)
 {
     static const char *const points[] = {"criterion|least", "criterion|most", "criterion|weight",
                                          "criterion|floor", "total|least",    "total|most"};
-#define X(key, least, most) (void)cfg_set_validate_func(file, key, check_number);
+#define X(key, min, max) (void)cfg_set_validate_func(file, key, check_number);
     NUMBERS(X)
 #undef X
     for (size_t i = 0; i < WORD_KEYS; i++)
@@ -352,7 +352,7 @@ int rules_file_read(const char *path, struct adjudicate_pack *pack, struct wf_er
                                         CFG_INT("least", UNSET, CFGF_NONE),
                                         CFG_INT("most", UNSET, CFGF_NONE), CFG_END()};
     static const cfg_opt_t options[] = {
-#define X(key, least, most) CFG_INT(key, UNSET, CFGF_NONE),
+#define X(key, min, max) CFG_INT(key, UNSET, CFGF_NONE),
         NUMBERS(X)
 #undef X
             CFG_STR("name", NULL, CFGF_NONE),

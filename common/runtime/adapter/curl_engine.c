@@ -14,7 +14,7 @@ struct engine_socket {
 struct curl_engine {
     struct wf_bus *bus;
     CURLM *multi;
-    unsigned most, running;
+    unsigned max, running;
     struct curl_transfer *transfers;
     struct engine_socket *sockets;
     size_t socket_count, socket_capacity;
@@ -76,12 +76,12 @@ static int watch_socket(CURL *easy, curl_socket_t fd, int what, void *context, v
     return 0;
 }
 
-struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned most, unsigned per_host)
+struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned max, unsigned per_host)
 {
     struct curl_engine *engine = calloc(1, sizeof *engine);
     WF_ASSERT(engine && curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK);
     engine->bus = bus;
-    engine->most = most;
+    engine->max = max;
     engine->multi = curl_multi_init();
     WF_ASSERT(engine->multi);
     curl_multi_setopt(engine->multi, CURLMOPT_SOCKETFUNCTION, watch_socket);
@@ -94,7 +94,7 @@ struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned most, unsign
 int curl_engine_begin(struct curl_engine *engine, struct curl_transfer *transfer,
                       struct wf_error *error)
 {
-    if (engine->running >= engine->most)
+    if (engine->running >= engine->max)
         return wf_fail(error, WF_LIMIT, "the limit of %u transfers in flight is reached",
                        engine->running);
     curl_easy_setopt(transfer->easy, CURLOPT_PRIVATE, transfer);

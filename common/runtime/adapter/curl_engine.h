@@ -17,9 +17,9 @@ struct curl_transfer {
     struct curl_transfer *next, **link;
 };
 
-/* Borrows the bus. Allows `most` transfers at once, and `per_host` connections to one host. */
-struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned most, unsigned per_host);
-/* WF_LIMIT when `most` are in flight. */
+/* Borrows the bus. Allows `max` transfers at once, and `per_host` connections to one host. */
+struct curl_engine *curl_engine_create(struct wf_bus *bus, unsigned max, unsigned per_host);
+/* WF_LIMIT when `max` are in flight. */
 int curl_engine_begin(struct curl_engine *engine, struct curl_transfer *transfer,
                       struct wf_error *error) WF_MUST_CHECK;
 wf_time curl_engine_turn(struct curl_engine *engine, wf_time now);

@@ -7,7 +7,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-enum { ANSWER_MOST = 64 * 1024, PER_HOST = 4 };
+enum { ANSWER_MAX = 64 * 1024, PER_HOST = 4 };
 
 struct curl_client {
     struct wf_http_client port;
@@ -22,7 +22,7 @@ struct transfer {
     enum wf_reach reach;
     bool is_https;
     bool address_refused;
-    size_t received, kept_most;
+    size_t received, kept_max;
     struct wf_buffer kept;
     wf_http_done_f *done;
     void *context;
@@ -53,9 +53,9 @@ static size_t take_body(char *data, size_t size, size_t count, void *context)
 {
     struct transfer *transfer = context;
     transfer->received += size * count;
-    if (transfer->received <= transfer->kept_most)
+    if (transfer->received <= transfer->kept_max)
         wf_buffer_append(&transfer->kept, data, size * count);
-    else if (transfer->received > ANSWER_MOST)
+    else if (transfer->received > ANSWER_MAX)
         return 0;
     return size * count;
 }
@@ -66,7 +66,7 @@ static void judge(const struct transfer *transfer, CURLcode code, struct wf_http
     curl_off_t retry_after = 0;
     curl_easy_getinfo(transfer->base.easy, CURLINFO_RESPONSE_CODE, &status);
     curl_easy_getinfo(transfer->base.easy, CURLINFO_RETRY_AFTER, &retry_after);
-    bool cut_off = code == CURLE_WRITE_ERROR && transfer->received > ANSWER_MOST;
+    bool cut_off = code == CURLE_WRITE_ERROR && transfer->received > ANSWER_MAX;
     if (code == CURLE_OK || cut_off) {
         answer->result = WF_HTTP_ANSWERED;
         answer->status = (int)status;
@@ -129,7 +129,7 @@ static int post(struct wf_http_client *port, const struct wf_http_post *post, wf
     transfer->base.drop = transfer_free;
     transfer->reach = client->reach;
     transfer->is_https = strncasecmp(post->url, "https:", 6) == 0;
-    transfer->kept_most = post->answer_most;
+    transfer->kept_max = post->answer_max;
     transfer->done = done;
     transfer->context = context;
     /* "Expect:" without a value: no waiting for 100 before a small body. */
@@ -161,12 +161,12 @@ int curl_http_client_create(struct wf_http_client **client_at, struct wf_bus *bu
                             const struct curl_http_settings *settings, struct wf_error *error)
 {
     static const struct wf_http_client_ops ops = {.post = post, .turn = turn, .destroy = destroy};
-    if (settings->timeout <= 0 || !settings->most)
+    if (settings->timeout <= 0 || !settings->max)
         return wf_fail(error, WF_CONFIG, "webhooks need a timeout and room for at least one");
     struct curl_client *client = calloc(1, sizeof *client);
     WF_ASSERT(client);
     client->port.ops = &ops;
-    client->engine = curl_engine_create(bus, settings->most, PER_HOST);
+    client->engine = curl_engine_create(bus, settings->max, PER_HOST);
     client->reach = settings->reach;
     client->timeout = settings->timeout;
     *client_at = &client->port;

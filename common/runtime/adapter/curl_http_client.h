@@ -10,7 +10,7 @@
 
 struct curl_http_settings {
     enum wf_reach reach; /* which addresses may be called */
-    unsigned most;       /* requests in flight at once */
+    unsigned max;        /* requests in flight at once */
     wf_time timeout;     /* of the whole exchange */
 };
 

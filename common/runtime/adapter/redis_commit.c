@@ -219,11 +219,11 @@ static void put_header(struct wf_buffer *call, const struct wf_commit *commit,
 }
 
 /* Writes "<score>", or "<score> <lowest score to keep>" if the set is also trimmed. */
-static void put_score(struct wf_buffer *call, int64_t score, struct wf_bytes least)
+static void put_score(struct wf_buffer *call, int64_t score, struct wf_bytes min)
 {
     char text[48];
-    int length = snprintf(text, sizeof text, least.length ? "%lld %.*s" : "%lld", (long long)score,
-                          (int)least.length, (const char *)least.data);
+    int length = snprintf(text, sizeof text, min.length ? "%lld %.*s" : "%lld", (long long)score,
+                          (int)min.length, (const char *)min.data);
     WF_ASSERT(length > 0 && (size_t)length < sizeof text);
     put_bytes(call, text, (size_t)length);
 }

@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-enum { LIBRARY_MOST = 256 * 1024 };
+enum { LIBRARY_MAX = 256 * 1024 };
 
 static int read_file(const char *path, struct wf_buffer *text, struct wf_error *error)
 {
@@ -12,8 +12,8 @@ static int read_file(const char *path, struct wf_buffer *text, struct wf_error *
     if (!file)
         return wf_fail(error, WF_CONFIG, "cannot read the functions at %s: %s", path,
                        strerror(errno));
-    wf_buffer_reserve(text, LIBRARY_MOST);
-    text->length = fread(text->data, 1, LIBRARY_MOST, file);
+    wf_buffer_reserve(text, LIBRARY_MAX);
+    text->length = fread(text->data, 1, LIBRARY_MAX, file);
     int bad = ferror(file) || !feof(file);
     (void)fclose(file);
     return bad ? wf_fail(error, WF_CONFIG, "the functions at %s cannot be read completely", path)

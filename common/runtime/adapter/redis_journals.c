@@ -40,7 +40,7 @@ static void put_ask(struct redis_link *link, const struct wf_journals_ask *ask)
     redis_put_text(link, id);
     redis_put_text(link, ask->is_exact ? id : "+");
     redis_put_text(link, "COUNT");
-    redis_put_number(link, (int64_t)ask->most);
+    redis_put_number(link, (int64_t)ask->max);
     if (ask->is_exact)
         return;
     redis_put_head(link, 2);
@@ -259,7 +259,7 @@ static int read_memory(struct wf_journals *base, struct wf_journals_memory *memo
     if (!reply)
         return -1;
     memory->used = figure(reply->str, "\nused_memory:");
-    memory->most = figure(reply->str, "\nmaxmemory:");
+    memory->max = figure(reply->str, "\nmaxmemory:");
     freeReplyObject(reply);
     return 0;
 }

@@ -11,10 +11,10 @@ static struct wf_bytes bytes_of(const redisReply *reply)
     return (struct wf_bytes){(const uint8_t *)reply->str, reply->len};
 }
 
-/* Copies a reply of at most `most` bytes as a C string. */
-static bool text_of(const redisReply *reply, char *text, size_t most)
+/* Copies a reply of at most `max` bytes as a C string. */
+static bool text_of(const redisReply *reply, char *text, size_t max)
 {
-    if (reply->type != REDIS_REPLY_STRING || reply->len > most)
+    if (reply->type != REDIS_REPLY_STRING || reply->len > max)
         return false;
     memcpy(text, reply->str, reply->len);
     text[reply->len] = '\0';

@@ -54,15 +54,15 @@ int wf_operator_commit(struct wf_worker *worker, struct wf_work *work,
 int wf_operator_set_flow(struct wf_worker *worker, const struct wf_ask_in *ask,
                          struct wf_error *error) WF_MUST_CHECK;
 
-/* ---- wf_mend.c ---- */
+/* ---- wf_dead_repair.c ---- */
 /* Answers a DeadMend. Returns 1 if the question was suspended until old lines arrive. */
-int wf_mend_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
-                   struct wf_error *error) WF_MUST_CHECK;
+int wf_repair_answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct wf_buffer *reply,
+                     struct wf_error *error) WF_MUST_CHECK;
 /* Retries or discards for a DeadAct, which fails if any message stays parked. */
-int wf_mend_plainly(struct wf_worker *worker, const struct wf_ask_in *ask,
-                    struct wf_error *error) WF_MUST_CHECK;
+int wf_repair_plainly(struct wf_worker *worker, const struct wf_ask_in *ask,
+                      struct wf_error *error) WF_MUST_CHECK;
 /* Resumes retries of parked messages that were interrupted, as by a crash or a full store. */
-int wf_mend_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+int wf_repair_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_dry_run.c ---- */
 void wf_dry_run(struct wf_worker *worker, const struct wf_ask_in *ask);

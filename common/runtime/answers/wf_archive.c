@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { BYTES_MOST = 4 << 20, CANDIDATES_MOST = 1000 }; /* per question */
-static const wf_time patience = 3 * WF_SECOND;
+enum { BYTES_MAX = 4 << 20, CANDIDATES_MAX = 1000 }; /* per question */
+static const wf_time archive_timeout = 3 * WF_SECOND;
 
 /* A suspended question.  Its texts and payload follow it in the same allocation. */
 struct wf_archive_kept {
@@ -111,7 +111,7 @@ void wf_archive_ask(struct wf_worker *worker, enum wf_message message,
                                .key = "",
                                .traceparent = "",
                                .payload = wf_buffer_bytes(&packed),
-                               .timeout = patience,
+                               .timeout = archive_timeout,
                                .done = done,
                                .context = context};
     wf_worker_ask(worker, &ask);
@@ -177,7 +177,7 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
     else
         archived->is_away = true;
     bool goes_on = page && archived->has_next && archived->count < kept->lines &&
-                   archived->bytes.length < BYTES_MOST;
+                   archived->bytes.length < BYTES_MAX;
     if (page)
         endorse__v1__lines_given__free_unpacked(page, NULL);
     if (goes_on) {
@@ -258,7 +258,7 @@ static void wait_for_candidates(struct wf_worker *worker, struct searching *sear
     Endorse__V1__LinesWanted wanted = ENDORSE__V1__LINES_WANTED__INIT;
     wanted.partition = wf_partition(worker->asking->to.id);
     wanted.aggregate = searching->aggregate;
-    struct wf_archive_kept *kept = keep(worker, worker->asking, &wanted, CANDIDATES_MOST);
+    struct wf_archive_kept *kept = keep(worker, worker->asking, &wanted, CANDIDATES_MAX);
     kept->is_candidate = searching->search->is_candidate;
     worker->asking = NULL;
     ask_page(kept);

@@ -6,8 +6,8 @@
 
 enum {
     LETTERS_DEFAULT = 100,
-    LETTERS_MOST = 500,
-    REPLY_MOST = 100 * 1024 /* of the 128 KiB of a frame */
+    LETTERS_MAX = 500,
+    REPLY_MAX = 100 * 1024 /* of the 128 KiB of a frame */
 };
 
 struct letters {
@@ -89,7 +89,7 @@ int wf_dead_list(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
     if (!list)
         return wf_fail(error, WF_INVALID, "the payload cannot be read");
     size_t limit = list->limit ? list->limit : LETTERS_DEFAULT;
-    limit = limit > LETTERS_MOST ? LETTERS_MOST : limit;
+    limit = limit > LETTERS_MAX ? LETTERS_MAX : limit;
     struct letters letters = {.worker = worker, .cursor = list->cursor};
     Endorse__V1__DeadPage page = ENDORSE__V1__DEAD_PAGE__INIT;
     page.letters = wf_pool_take(&worker->pool, limit * sizeof(Endorse__V1__DeadLetter *));
@@ -104,8 +104,8 @@ int wf_dead_list(struct wf_worker *worker, const struct wf_ask_in *ask, struct w
     }
     page.total = letters.total;
     bool is_full =
-        page.n_letters == limit || protobuf_c_message_get_packed_size(&page.base) > REPLY_MOST;
-    while (page.n_letters > 1 && protobuf_c_message_get_packed_size(&page.base) > REPLY_MOST)
+        page.n_letters == limit || protobuf_c_message_get_packed_size(&page.base) > REPLY_MAX;
+    while (page.n_letters > 1 && protobuf_c_message_get_packed_size(&page.base) > REPLY_MAX)
         page.n_letters--;
     if (is_full)
         page.cursor = page.letters[page.n_letters - 1]->id;

@@ -7,14 +7,14 @@
 #include <string.h>
 
 /* Both lists together fit a frame. */
-enum { LETTERS_MOST = 120, DISCARDED_MOST = 40, FEW = 3 };
+enum { LETTERS_MAX = 120, DISCARDED_MAX = 40, FEW = 3 };
 
 struct cards {
     struct wf_worker *worker;
     const char *find;
     json_t *letters, *discarded, *weeks;
     json_int_t more;
-    wf_time last_mended;
+    wf_time last_repaired;
 };
 
 static bool is_sought(const struct cards *cards, const struct wf_letter *letter)
@@ -110,7 +110,7 @@ static int add_letters(struct cards *cards, struct wf_error *error)
             count_by_week(cards->weeks, letter->since);
         else if (!is_sought(cards, letter))
             continue;
-        else if (json_array_size(cards->letters) == LETTERS_MOST)
+        else if (json_array_size(cards->letters) == LETTERS_MAX)
             cards->more++;
         else if (add_letter(cards, letter, error))
             return -1;
@@ -126,11 +126,11 @@ static void take_discarded(void *times, struct wf_bytes id, int64_t time)
     (void)json_object_setn_new(times, (const char *)id.data, id.length, json_integer(time));
 }
 
-static void take_mended(void *context, struct wf_bytes aggregate, int64_t time)
+static void take_repaired(void *context, struct wf_bytes aggregate, int64_t time)
 {
     struct cards *cards = context;
     (void)aggregate;
-    cards->last_mended = MAX(cards->last_mended, time);
+    cards->last_repaired = MAX(cards->last_repaired, time);
 }
 
 static int add_discarded(struct cards *cards, const char *id, wf_time time, struct wf_error *error)
@@ -140,7 +140,7 @@ static int add_discarded(struct cards *cards, const char *id, wf_time time, stru
         return error->code == WF_NOT_FOUND ? 0 : -1;
     if (!is_sought(cards, &letter))
         return 0;
-    if (json_array_size(cards->discarded) == DISCARDED_MOST) {
+    if (json_array_size(cards->discarded) == DISCARDED_MAX) {
         cards->more++;
         return 0;
     }
@@ -157,10 +157,10 @@ static int add_history(struct cards *cards, struct wf_error *error)
     const char *id = NULL;
     json_t *time = NULL;
     for (unsigned p = 0; p < WF_PARTITIONS; p++) {
-        if (worker->was_mended[p] && (wf_store_zset(worker->store, p, WF_MENDED_INDEX, 0, SIZE_MAX,
-                                                    take_mended, cards, error) ||
-                                      wf_store_zset(worker->store, p, WF_DISCARDED_INDEX, 0,
-                                                    SIZE_MAX, take_discarded, times, error)))
+        if (worker->was_repaired[p] && (wf_store_zset(worker->store, p, WF_REPAIRED_INDEX, 0,
+                                                      SIZE_MAX, take_repaired, cards, error) ||
+                                        wf_store_zset(worker->store, p, WF_DISCARDED_INDEX, 0,
+                                                      SIZE_MAX, take_discarded, times, error)))
             return -1;
     }
     json_object_foreach(times, id, time)
@@ -187,7 +187,7 @@ int wf_dead_cards(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
         return -1;
     wf_letter_reply(json_pack("{s:O,s:O,s:O,s:I,s:I}", "letters", letters, "discarded", discarded,
                               "confidential", weeks, "more", cards.more, "lastMended",
-                              (json_int_t)cards.last_mended),
+                              (json_int_t)cards.last_repaired),
                     reply);
     return 0;
 }

@@ -34,14 +34,14 @@ const char *wf_letter_copy_name(struct wf_worker *worker, const char *id);
 void wf_letter_reply(json_t *value, struct wf_buffer *reply);
 
 /* ---- wf_repair.c ---- */
-enum wf_mend_reason {
-#define MEND_REASON(symbol, code, text, help) MEND_##symbol,
-#include "mend_reasons.def"
-#undef MEND_REASON
+enum wf_repair_reason {
+#define REPAIR_REASON(symbol, code, text, help) REPAIR_##symbol,
+#include "repair_reasons.def"
+#undef REPAIR_REASON
 };
 /* Why a dead letter's message cannot be applied; zeroed if it can. */
 struct wf_obstacle {
-    enum wf_mend_reason code;
+    enum wf_repair_reason code;
     const char *detail;
 };
 /* Whether the stored record cannot be read, or breaks its machine's invariants. */

@@ -155,11 +155,11 @@ void wf_operator_run(struct wf_worker *worker, const struct wf_ask_in *ask)
     else if (ask->message == WF_MESSAGE_TIMELINE_EVENTS)
         result = wf_timeline_events(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_DEAD_MEND)
-        result = wf_mend_answer(worker, ask, &reply, &error);
+        result = wf_repair_answer(worker, ask, &reply, &error);
     else if (ask->message == WF_MESSAGE_FLOW_SET)
         result = wf_operator_set_flow(worker, ask, &error);
     else
-        result = wf_mend_plainly(worker, ask, &error);
+        result = wf_repair_plainly(worker, ask, &error);
     /* A suspended question (result 1) has no answer yet, so a failed walk does not fail it. */
     if (wf_store_end_walk(worker->store, result, &error) < 0 && result <= 0)
         result = -1;

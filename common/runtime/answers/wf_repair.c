@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-enum { OLD_LINES_MOST = 100000 };
+enum { OLD_LINES_MAX = 100000 };
 
 int wf_repair_is_needed(struct wf_worker *worker, const struct wf_address *aggregate,
                         bool *is_damaged, struct wf_error *error)
@@ -34,7 +34,7 @@ bool wf_repair_awaits_lines(struct wf_worker *worker, const struct wf_ask_in *as
     wanted.partition = wf_partition(aggregate->id);
     wanted.aggregate = (char *)name_of(worker, aggregate);
     wanted.newest_first = true;
-    wf_archive_suspend(worker, ask, &wanted, OLD_LINES_MOST);
+    wf_archive_suspend(worker, ask, &wanted, OLD_LINES_MAX);
     return true;
 }
 
@@ -48,7 +48,7 @@ struct rebuilding {
     uint8_t head[WF_CHAIN_SIZE];
     const struct wf_entity *entity;
     struct wf_buffer pieces; /* of a checkpoint */
-    enum wf_mend_reason obstacle;
+    enum wf_repair_reason obstacle;
     GPtrArray *recent; /* of GBytes: the aggregate's lines that are still in the store */
 };
 
@@ -65,23 +65,23 @@ static bool agrees(const Endorse__V1__JournalLine *line, const struct wf_replay_
 
 /* Applies one journal line to the state, and returns what prevents the repair so far. A checkpoint
  * replaces the state, so it clears any obstacle found before it. */
-static enum wf_mend_reason follow(struct rebuilding *rebuilding,
-                                  const Endorse__V1__JournalLine *line)
+static enum wf_repair_reason follow(struct rebuilding *rebuilding,
+                                    const Endorse__V1__JournalLine *line)
 {
     struct wf_replayed *state = rebuilding->state;
     struct wf_replay_result again;
     if (line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_CHECKPOINT) {
         state->has_gap = false;
         return wf_checkpoint_read(rebuilding->entity, line, &rebuilding->pieces, &state->fields)
-                   ? MEND_NONE
-                   : MEND_JOURNAL_BROKEN;
+                   ? REPAIR_NONE
+                   : REPAIR_JOURNAL_BROKEN;
     }
     if (rebuilding->obstacle || line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_OPERATOR)
         return rebuilding->obstacle;
     if (strcmp(line->build, rebuilding->worker->build) != 0)
-        return MEND_EARLIER_RELEASE;
+        return REPAIR_EARLIER_RELEASE;
     wf_replay_line(rebuilding->worker, rebuilding->aggregate, line, state, &again);
-    return state->has_gap || agrees(line, &again) ? MEND_NONE : MEND_DECIDES_OTHERWISE;
+    return state->has_gap || agrees(line, &again) ? REPAIR_NONE : REPAIR_DECIDES_OTHERWISE;
 }
 
 /* Takes a line from the audit copy or from Redis. One that does not continue the hash chain is
@@ -106,7 +106,7 @@ static void take_line(struct rebuilding *rebuilding, struct wf_bytes bytes)
     memset(rebuilding->head, 0, sizeof rebuilding->head);
     wf_fields_clear(&state->fields);
     state->version = 0;
-    rebuilding->obstacle = MEND_NONE;
+    rebuilding->obstacle = REPAIR_NONE;
 }
 
 /* Only collects the line. It is replayed after the scan, because a machine's decoder may read the
@@ -121,16 +121,16 @@ static bool keep_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     return true;
 }
 
-static enum wf_mend_reason why_lines_lack(const struct rebuilding *rebuilding,
-                                          const struct wf_archived *old)
+static enum wf_repair_reason why_lines_lack(const struct rebuilding *rebuilding,
+                                            const struct wf_archived *old)
 {
     if (old && old->is_away)
-        return MEND_AUDIT_AWAY;
+        return REPAIR_AUDIT_AWAY;
     if (wf_checkpoint_is_due(rebuilding->worker, rebuilding->entity))
-        return MEND_EARLIER_RELEASE;
+        return REPAIR_EARLIER_RELEASE;
     if (old && old->is_refused)
-        return MEND_JOURNAL_WITHHELD;
-    return old && old->has_next ? MEND_JOURNAL_LONG : MEND_JOURNAL_BROKEN;
+        return REPAIR_JOURNAL_WITHHELD;
+    return old && old->has_next ? REPAIR_JOURNAL_LONG : REPAIR_JOURNAL_BROKEN;
 }
 
 int wf_repair_rebuild(struct wf_worker *worker, const struct wf_address *aggregate,
@@ -170,7 +170,7 @@ struct wf_obstacle wf_repair_try(struct wf_worker *worker, const struct wf_lette
     struct wf_work work = wf_work_blank;
     struct wf_replay_result result;
     if (!wf_parking_restore(worker, letter->frame, &work) || work.stray)
-        return (struct wf_obstacle){MEND_FAILS_AGAIN, letter->cause};
+        return (struct wf_obstacle){REPAIR_FAILS_AGAIN, letter->cause};
     const struct wf_entity *entity = wf_cache_get(&worker->cache, work.self.kind, work.self.id);
     struct wf_replayed state = {.version = wf_stamp_version(entity->stamp)};
     wf_draft_copy_fields(rebuilt ? &rebuilt->fields : &entity->fields, &state.fields);
@@ -179,6 +179,6 @@ struct wf_obstacle wf_repair_try(struct wf_worker *worker, const struct wf_lette
     worker->store->is_dry = false;
     wf_fields_fini(&state.fields);
     if (result.problem)
-        return (struct wf_obstacle){MEND_FAILS_AGAIN, result.problem};
-    return (struct wf_obstacle){result.step == WF_LATER ? MEND_BUSY : MEND_NONE, ""};
+        return (struct wf_obstacle){REPAIR_FAILS_AGAIN, result.problem};
+    return (struct wf_obstacle){result.step == WF_LATER ? REPAIR_BUSY : REPAIR_NONE, ""};
 }

@@ -61,13 +61,13 @@ static int old_lines_take(struct old_lines *old, struct wf_archived *page, struc
 /* ---- a replay ---- */
 
 enum {
-    SLICE_STEPS = 64,        /* decisions of a slice: some milliseconds */
-    SLICE_LINES = 1000,      /* lines scanned, most of them of other aggregates */
-    PAGE_BYTES = 48 * 1024,  /* of a frame's 128 KiB, before a last line that is large */
-    MEMORY_MOST = 256 << 20, /* states of one partition */
-    TICKS_MOST = 40,         /* deadlines in a row of one aggregate */
+    SLICE_STEPS = 64,       /* decisions of a slice: some milliseconds */
+    SLICE_LINES = 1000,     /* lines scanned, most of them of other aggregates */
+    PAGE_BYTES = 48 * 1024, /* of a frame's 128 KiB, before a last line that is large */
+    MEMORY_MAX = 256 << 20, /* states of one partition */
+    TICKS_MAX = 40,         /* deadlines in a row of one aggregate */
     SESSION_TEXT = 17,
-    FOLDER_MOST = 1001
+    FOLDER_MAX = 1001
 };
 static const wf_time idle_until = 30 * WF_SECOND; /* then another replay may begin */
 static const wf_time tick_lag = WF_HOUR; /* an unfired deadline this late shows an outage */
@@ -157,7 +157,7 @@ static bool read_scope(struct wf_worker *worker, const Endorse__V1__Replay *want
                        struct wf_replay *replay)
 {
     bool is_one = wanted->kind[0] != '\0';
-    if (strlen(wanted->association) > WF_ID_MAX || strlen(wanted->folder) >= FOLDER_MOST)
+    if (strlen(wanted->association) > WF_ID_MAX || strlen(wanted->folder) >= FOLDER_MAX)
         return false;
     (void)snprintf(replay->association, sizeof replay->association, "%s", wanted->association);
     if (!is_one)
@@ -374,7 +374,7 @@ static void tick_until(struct slice *slice, struct replay_case *replayed, unsign
                        wf_time until)
 {
     struct wf_replay_result result;
-    for (unsigned i = 0; i < TICKS_MOST; i++) {
+    for (unsigned i = 0; i < TICKS_MAX; i++) {
         struct wf_replayed *state = &replayed->ways[way];
         wf_time due = wf_replay_deadline(slice->worker, replayed->machine, state);
         if (due > until)
@@ -595,7 +595,7 @@ static bool look_at(struct slice *slice, struct wf_bytes bytes, bool is_unproved
     struct wf_replay *replay = slice->replay;
     slice->is_full = slice->steps >= SLICE_STEPS || slice->seen >= SLICE_LINES ||
                      slice->page_bytes >= PAGE_BYTES;
-    slice->is_too_large = replay->bytes > MEMORY_MOST;
+    slice->is_too_large = replay->bytes > MEMORY_MAX;
     if (slice->is_full || slice->is_too_large)
         return false;
     slice->seen++;

@@ -10,7 +10,7 @@
 
 #include "story_texts.def"
 
-enum { LINES_DEFAULT = 200, LINES_MOST = 400, REPLY_MOST = 100 * 1024 };
+enum { LINES_DEFAULT = 200, LINES_MAX = 400, REPLY_MAX = 100 * 1024 };
 
 struct story {
     struct wf_worker *worker;
@@ -49,14 +49,14 @@ static char *take_text(struct wf_worker *worker)
     return text;
 }
 
-static const char *describe_mend(struct wf_worker *worker, const Endorse__V1__JournalLine *line)
+static const char *describe_repair(struct wf_worker *worker, const Endorse__V1__JournalLine *line)
 {
-    const Endorse__V1__DeadMend *mend = (const Endorse__V1__DeadMend *)wf_unpack(
+    const Endorse__V1__DeadMend *repair = (const Endorse__V1__DeadMend *)wf_unpack(
         &endorse__v1__dead_mend__descriptor,
         (struct wf_bytes){line->payload.data, line->payload.len}, &worker->frames);
-    if (mend && mend->step == ENDORSE__V1__MEND_STEP__MEND_DISCARD)
+    if (repair && repair->step == ENDORSE__V1__MEND_STEP__MEND_DISCARD)
         return TEXT_DISCARDED;
-    if (mend && mend->step == ENDORSE__V1__MEND_STEP__MEND_RESTORE)
+    if (repair && repair->step == ENDORSE__V1__MEND_STEP__MEND_RESTORE)
         return TEXT_RESTORED;
     return line->reason[0] ? TEXT_REPAIRED : TEXT_RETRIED;
 }
@@ -79,7 +79,7 @@ static const char *describe(struct story *story, const Endorse__V1__JournalLine 
     if (strcmp(line->type, wf_message_row(WF_MESSAGE_TICK)->type) == 0)
         return TEXT_DEADLINE;
     if (strcmp(line->type, wf_message_row(WF_MESSAGE_DEAD_MEND)->type) == 0)
-        return describe_mend(worker, line);
+        return describe_repair(worker, line);
     wf_buffer_clear(&worker->kept);
     wf_buffer_format(&worker->kept, "%s/%s", wf_service_name(worker->domain->service),
                      line->aggregate);
@@ -264,8 +264,8 @@ static bool read_wanted(const Endorse__V1__Show *show, struct story *story)
     memcpy(story->kind, show->id, kind);
     memcpy(story->id, id, strlen(id));
     story->limit = show->limit ? show->limit : LINES_DEFAULT;
-    if (story->limit > LINES_MOST)
-        story->limit = LINES_MOST;
+    if (story->limit > LINES_MAX)
+        story->limit = LINES_MAX;
     return true;
 }
 
@@ -311,7 +311,7 @@ int wf_story_read(struct wf_worker *worker, const struct wf_ask_in *ask,
                   struct wf_error *error)
 {
     const struct wf_archived *old = ask->archived;
-    struct story story = {.worker = worker, .reader = reader, .limit = LINES_MOST};
+    struct story story = {.worker = worker, .reader = reader, .limit = LINES_MAX};
     (void)g_strlcpy(story.kind, aggregate->kind, sizeof story.kind);
     (void)g_strlcpy(story.id, aggregate->id, sizeof story.id);
     if (!old && wf_archive_is_there(worker)) {
@@ -348,7 +348,7 @@ int wf_operator_story(struct wf_worker *worker, const struct wf_ask_in *ask,
         lines[i] = all->pdata[all->len - count + i];
     told.lines = lines;
     told.n_lines = count;
-    while (told.n_lines > 1 && protobuf_c_message_get_packed_size(&told.base) > REPLY_MOST) {
+    while (told.n_lines > 1 && protobuf_c_message_get_packed_size(&told.base) > REPLY_MAX) {
         told.lines++; /* too long: drop the oldest line */
         told.n_lines--;
     }

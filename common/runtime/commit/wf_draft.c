@@ -137,8 +137,8 @@ static void put_changes(struct wf_worker *worker, const struct wf_fields *old,
 void wf_draft_fields(struct wf_worker *worker, struct wf_entity *entity, struct wf_commit *commit,
                      struct wf_fields *after)
 {
-    size_t most = entity->lane_count + 4 + (after ? after->count : 0);
-    struct wf_field *puts = wf_pool_take(&worker->pool, most * sizeof *puts);
+    size_t max = entity->lane_count + 4 + (after ? after->count : 0);
+    struct wf_field *puts = wf_pool_take(&worker->pool, max * sizeof *puts);
     put_own_fields(worker, entity, commit->checkpoint_lines > 0, puts, &commit->put_count);
     if (after) {
         struct wf_bytes *drops =

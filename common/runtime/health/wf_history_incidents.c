@@ -13,7 +13,7 @@ static const wf_time soon = WF_MINUTE;
 /* After a power cut, the last row of an idle program is up to five minutes old. */
 static const wf_time same_stop = 6 * WF_MINUTE;
 /* By then a relay that refuses us has raised its own condition. */
-static const wf_time email_patience = 30 * WF_SECOND;
+static const wf_time email_timeout = 30 * WF_SECOND;
 
 struct sample {
     const struct wf_health *health;
@@ -137,10 +137,10 @@ static void hold_email(struct sample *sample)
 {
     const struct wf_queue_health *email = &sample->health->queues[WF_QUEUE_EMAIL];
     wf_time now = sample->health->now;
-    if (email->retry && email->oldest >= email_patience &&
+    if (email->retry && email->oldest >= email_timeout &&
         !ANY_IN(each, sample->incidents,
                 is_of_relay(wf_text_in(each, "kind")) && is_recent(each, now)))
-        hold(sample, WF_INCIDENT_EMAIL, "", now - email_patience);
+        hold(sample, WF_INCIDENT_EMAIL, "", now - email_timeout);
 }
 
 /* The courier names the webhooks that it retries. Only intake names those that were given up, as

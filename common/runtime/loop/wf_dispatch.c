@@ -106,10 +106,10 @@ static void take_act(struct wf_worker *worker, struct wf_act_slot *slot)
     wf_count(&worker->metrics, WF_METRIC_ACTS);
 }
 
-static void take_acts(struct wf_worker *worker, size_t most)
+static void take_acts(struct wf_worker *worker, size_t max)
 {
     struct wf_act_slot **link = &worker->first_act;
-    while (*link && most-- > 0 && worker->work_count < WF_BATCH_MAX) {
+    while (*link && max-- > 0 && worker->work_count < WF_BATCH_MAX) {
         struct wf_act_slot *slot = *link;
         if (slot->not_before > worker->monotonic || wf_await_holds(worker, slot)) {
             link = &slot->next;
@@ -158,11 +158,11 @@ static bool arena_has_room(const struct wf_worker *worker)
     return worker->frames.size - worker->frames.used > ARENA_RESERVE;
 }
 
-static void take_locals(struct wf_worker *worker, size_t most)
+static void take_locals(struct wf_worker *worker, size_t max)
 {
     uint64_t delivery = 0;
     struct wf_bytes bytes;
-    while (most-- > 0 && worker->work_count < WF_BATCH_MAX && arena_has_room(worker) &&
+    while (max-- > 0 && worker->work_count < WF_BATCH_MAX && arena_has_room(worker) &&
            wf_outbox_take_local(&worker->outbox, &delivery, &bytes)) {
         Endorse__V1__Envelope *envelope = (Endorse__V1__Envelope *)wf_unpack(
             &endorse__v1__envelope__descriptor, bytes, &worker->frames);
@@ -174,11 +174,11 @@ static void take_locals(struct wf_worker *worker, size_t most)
     }
 }
 
-static void take_ticks(struct wf_worker *worker, size_t most)
+static void take_ticks(struct wf_worker *worker, size_t max)
 {
     struct wf_timer timer;
     wf_timers_release(&worker->timers, worker->monotonic);
-    while (!worker->is_held && most-- > 0 && worker->work_count < WF_BATCH_MAX &&
+    while (!worker->is_held && max-- > 0 && worker->work_count < WF_BATCH_MAX &&
            wf_timers_pop(&worker->timers, worker->business, &timer)) {
         struct wf_work *work = wf_work_new(worker);
         work->source = WF_WORK_TICK;

@@ -202,7 +202,7 @@ static wf_time acts_wake(const struct wf_worker *worker)
 
 /* How long the loop may sleep: until the next timer, resend, or other job that no frame
  * announces. */
-static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
+static wf_time wait_time(const struct wf_worker *worker, wf_time timeout)
 {
     wf_time wake = wf_archive_is_ready(worker) ? 0 : worker->domain_wake;
     wake = sooner(wake, wf_requests_wake(worker));
@@ -221,7 +221,7 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time patience)
         wake = worker->is_sandbox ? sooner(wake, worker->offset_read_at + offset_every) : wake;
     }
     wf_time wait = wake <= worker->monotonic ? 0 : wake - worker->monotonic;
-    return sooner(sooner(wait, patience), longest_wait);
+    return sooner(sooner(wait, timeout), longest_wait);
 }
 
 /* Rereads a sandbox's clock offset. Advancing the clock waits for every program, so an idle one
@@ -267,7 +267,7 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     wf_questions_run(worker);
     if (wf_resume_sweep(worker, error) || wf_hold_turn(worker, error) ||
         wf_watch_turn(worker, error) || wf_flow_turn(worker, error) ||
-        wf_mend_turn(worker, error) || wf_upgrade_turn(worker, error))
+        wf_repair_turn(worker, error) || wf_upgrade_turn(worker, error))
         return -1;
     return wf_beat_turn(worker, error);
 }
@@ -281,14 +281,14 @@ static void pulse(struct wf_worker *worker)
     wf_ready_tell_alive((int)wf_config_number(worker->config, "pulse_fd"));
 }
 
-int wf_worker_turn(struct wf_worker *worker, wf_time patience, struct wf_error *error)
+int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *error)
 {
     struct wf_error lost = {0};
     wf_hold_read(worker);
     pulse(worker);
     bool is_behind = wf_outbox_is_behind(&worker->outbox, worker->monotonic);
     wf_bus_hold_door(worker->bus, is_behind);
-    wf_time longest = is_behind ? sooner(patience, door_held_ms) : patience;
+    wf_time longest = is_behind ? sooner(timeout, door_held_ms) : timeout;
     if (wf_bus_wait(worker->bus, wait_time(worker, longest), error))
         return -1;
     wf_hold_read(worker);

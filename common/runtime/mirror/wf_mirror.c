@@ -11,7 +11,7 @@
 #include "mirror_texts.def"
 
 /* Other work waits during a refresh, so one call loads only about this many aggregates. */
-enum { LOADS_MOST = 20000, GRADUAL_LOADS_MOST = 2000 };
+enum { LOADS_MAX = 20000, GRADUAL_LOADS_MAX = 2000 };
 enum { BATCH = 100, AT_ONCE = WF_PARTITIONS / 8 };
 
 struct wf_mirror {
@@ -188,7 +188,7 @@ int wf_mirror_refresh(struct wf_mirror *mirror, struct wf_store *store, struct w
         wf_store_counts(store, mirror->source->index, marks, error))
         return -1;
     while (end < WF_PARTITIONS &&
-           g_hash_table_size(changed) < (title ? GRADUAL_LOADS_MOST : LOADS_MOST)) {
+           g_hash_table_size(changed) < (title ? GRADUAL_LOADS_MAX : LOADS_MAX)) {
         unsigned from = end;
         end = from < mirror->seeded ? mirror->seeded : 2 * from - mirror->seeded + 1;
         end = MIN(MIN(end, from + AT_ONCE), WF_PARTITIONS);

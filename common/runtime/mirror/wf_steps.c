@@ -21,11 +21,11 @@ static void write_member(struct wf_plan *plan, const char *name, struct wf_bytes
 }
 
 void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
-                  unsigned most, json_t *entry)
+                  unsigned max, json_t *entry)
 {
     struct wf_buffer value = {0};
     g_autofree char *name = g_strconcat(kind, ":", id, NULL);
-    g_autofree char *place = g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % most));
+    g_autofree char *place = g_strdup_printf("%u", (unsigned)(wf_plan_version(plan) % max));
     wf_put_number(entry, "at", wf_plan_now(plan));
     wf_put_number(entry, "version", (json_int_t)wf_plan_version(plan));
     wf_json_dump(entry, &value);
@@ -114,10 +114,10 @@ int wf_steps_letters(struct wf_store *store, const char *kind, const char *id, w
     return result;
 }
 
-json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t most)
+json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t max)
 {
     uint32_t mark = (uint32_t)version_of(json_array_get(entries, 0));
-    struct wf_slice slice = wf_slice_of(asked, json_array_size(entries), most, mark);
+    struct wf_slice slice = wf_slice_of(asked, json_array_size(entries), max, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         (void)json_array_append(slice.rows, json_array_get(entries, i));
     return slice.answer;

@@ -8,10 +8,10 @@
 #include <jansson.h>
 
 /* Stores an entry, and adds "at" and "version" to it. Without a `member`, it goes into a ring of
- * `most` places, chosen by the version. With one, it stays until another entry has the same
+ * `max` places, chosen by the version. With one, it stays until another entry has the same
  * member. */
 void wf_steps_put(struct wf_plan *plan, const char *kind, const char *id, const char *member,
-                  unsigned most, json_t *entry);
+                  unsigned max, json_t *entry);
 /* Compresses the stored entries into one member, in which the ring no longer overwrites them.
  * Entries whose member begins with `spared` are left alone, and so are all if the store fails. Call
  * it before the step's own wf_steps_put(). */
@@ -24,6 +24,6 @@ int wf_steps_read(struct wf_store *store, const char *kind, const char *id, json
 int wf_steps_letters(struct wf_store *store, const char *kind, const char *id, wf_time since,
                      json_t *letters, struct wf_error *error) WF_MUST_CHECK;
 /* A new answer with a slice of them (wf_slice.h). */
-json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t most);
+json_t *wf_steps_slice(const json_t *asked, const json_t *entries, size_t max);
 
 #endif

@@ -15,9 +15,9 @@ struct wf_pool_chunk {
     _Alignas(ALIGNMENT) uint8_t memory[];
 };
 
-static struct wf_pool_chunk *new_chunk(size_t least)
+static struct wf_pool_chunk *new_chunk(size_t min)
 {
-    size_t size = least > CHUNK ? least : CHUNK;
+    size_t size = min > CHUNK ? min : CHUNK;
     struct wf_pool_chunk *chunk = malloc(sizeof *chunk + size);
     WF_ASSERT(chunk);
     *chunk = (struct wf_pool_chunk){.size = size};

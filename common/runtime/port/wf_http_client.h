@@ -16,8 +16,8 @@ struct wf_http_post {
     const char *const *headers; /* "name: value", without control characters */
     size_t header_count;
     struct wf_bytes body;
-    bool is_get;        /* it has no body */
-    size_t answer_most; /* bytes of the answer's body to keep; 0: the body is dropped */
+    bool is_get;       /* it has no body */
+    size_t answer_max; /* bytes of the answer's body to keep; 0: the body is dropped */
 };
 
 enum wf_http_result {
@@ -30,7 +30,7 @@ struct wf_http_answer {
     int status;
     uint32_t retry_after_s; /* 0: none said */
     char detail[40];        /* "503", "timeout": never the receiver's words */
-    struct wf_bytes body;   /* borrowed; see `answer_most` */
+    struct wf_bytes body;   /* borrowed; see `answer_max` */
 };
 typedef void wf_http_done_f(void *context, const struct wf_http_answer *answer);
 

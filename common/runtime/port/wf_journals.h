@@ -14,7 +14,7 @@ struct wf_journals_ask {
     enum wf_service service;
     unsigned partition;
     uint64_t ms, n; /* zeros: from the beginning */
-    size_t most;    /* entries, at least 1 */
+    size_t max;     /* entries, at least 1 */
     bool is_exact;  /* this one entry, if it is there */
 };
 
@@ -41,9 +41,9 @@ struct wf_journals_cut {
 int wf_journals_cut(struct wf_journals *journals, const struct wf_journals_cut *cuts, size_t count,
                     struct wf_error *error) WF_MUST_CHECK;
 
-/* What the store uses and may use, in bytes; `most` 0: it has no limit. */
+/* What the store uses and may use, in bytes; `max` 0: it has no limit. */
 struct wf_journals_memory {
-    uint64_t used, most;
+    uint64_t used, max;
 };
 int wf_journals_memory(struct wf_journals *journals, struct wf_journals_memory *memory,
                        struct wf_error *error) WF_MUST_CHECK;

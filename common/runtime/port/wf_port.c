@@ -7,7 +7,7 @@
 #include <string.h>
 
 /* Stores keep scores as doubles; beyond 2^53 they would silently become other numbers. */
-#define SCORE_MOST ((int64_t)1 << 53)
+#define SCORE_MAX ((int64_t)1 << 53)
 
 /* ---- fields ---- */
 
@@ -113,7 +113,7 @@ static void check_commit(const struct wf_commit *commit)
     WF_ASSERT(commit->version_after >= commit->version_before);
     WF_ASSERT(!commit->lane_from || commit->lane_sequence > 0);
     WF_ASSERT(!commit->act_key.length || commit->act_ttl_s > 0);
-    WF_ASSERT(commit->timer != WF_TIMER_SET || (commit->due >= 0 && commit->due <= SCORE_MOST));
+    WF_ASSERT(commit->timer != WF_TIMER_SET || (commit->due >= 0 && commit->due <= SCORE_MAX));
     WF_ASSERT(commit->dead_id ? commit->dead_drop == !commit->dead_letter.length
                               : !commit->dead_drop);
     for (size_t i = 0; i < commit->put_count; i++)
@@ -121,7 +121,7 @@ static void check_commit(const struct wf_commit *commit)
     for (size_t i = 0; i < commit->index_count; i++) {
         const struct wf_index *index = &commit->indexes[i];
         WF_ASSERT(index->name.length > 0);
-        WF_ASSERT(index->score >= -SCORE_MOST && index->score <= SCORE_MOST);
+        WF_ASSERT(index->score >= -SCORE_MAX && index->score <= SCORE_MAX);
         WF_ASSERT(index->op != WF_INDEX_LOG_APPEND || index->score > 0);
     }
 }

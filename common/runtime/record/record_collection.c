@@ -133,7 +133,7 @@ static int read_item(const struct record_collection *collection, int32_t positio
 {
     uint8_t *item = (uint8_t *)state + collection->offset + (size_t)position * collection->size;
     int32_t count = count_of(collection, state);
-    if (position != count || position >= collection->most)
+    if (position != count || position >= collection->max)
         return wf_fail(error, WF_BROKEN, "stored %s %d follows a gap or exceeds the limit",
                        collection->name, position);
     if (record_read(table_of(collection), value, item, error) < 0)

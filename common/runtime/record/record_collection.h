@@ -9,7 +9,7 @@
 struct record_collection {
     const char *name;
     size_t count_offset, offset, size; /* of the int32_t counter, the array, one item */
-    int32_t most;                      /* at most 1000: positions have three digits */
+    int32_t max;                       /* at most 1000: positions have three digits */
     const struct record_member *members;
     size_t member_count;
     /* Further members that depend on what the item is; NULL: none. */
@@ -19,7 +19,7 @@ struct record_collection {
     {                                                                                              \
         .name = label, .count_offset = offsetof(struct object, counter),                           \
         .offset = offsetof(struct object, array), .size = sizeof(((struct object *)0)->array[0]),  \
-        .most = limit, .members = rows, .member_count = sizeof(rows) / sizeof(rows)[0],            \
+        .max = limit, .members = rows, .member_count = sizeof(rows) / sizeof(rows)[0],             \
         .more = depending                                                                          \
     }
 

@@ -8,7 +8,7 @@
 #include <zlib.h>
 
 enum column { HEX, NUMBER_STARTS, NUMBER_ENDS, LONG_TAGS, SHAPE, COLUMNS };
-enum { RUN_BITS = 5, RUN_MOST = 31, HEX_LEAST = 8, SIZES = COLUMNS * RECORD_SIZE_BYTES };
+enum { RUN_BITS = 5, RUN_MAX = 31, HEX_MIN = 8, SIZES = COLUMNS * RECORD_SIZE_BYTES };
 
 void record_put_size(struct wf_buffer *bytes, size_t size)
 {
@@ -35,7 +35,7 @@ static bool is_hex(uint8_t byte)
 static size_t run_of(bool (*is)(uint8_t), struct wf_bytes rest)
 {
     size_t run = 0;
-    while (run < rest.length && run < RUN_MOST && is(rest.data[run]))
+    while (run < rest.length && run < RUN_MAX && is(rest.data[run]))
         run++;
     return run;
 }
@@ -58,7 +58,7 @@ static void move_next(struct wf_buffer *columns, struct wf_bytes *rest)
     } else if (high > 0) {
         move(columns, NUMBER_STARTS, high, rest);
         move(columns, NUMBER_ENDS, rest->length > 0, rest);
-    } else if (hex >= HEX_LEAST) {
+    } else if (hex >= HEX_MIN) {
         move(columns, HEX, hex, rest);
     } else {
         move(columns, SHAPE, 1, rest);
@@ -97,7 +97,7 @@ static bool join(const uint8_t *all, const size_t *starts, struct wf_buffer *pla
     size_t next[SHAPE];
     memcpy(next, starts, sizeof next);
     for (size_t at = starts[SHAPE]; at < starts[COLUMNS]; at++) {
-        size_t c = all[at] >> RUN_BITS & 3, run = all[at] & RUN_MOST;
+        size_t c = all[at] >> RUN_BITS & 3, run = all[at] & RUN_MAX;
         if (!is_high(all[at])) {
             wf_buffer_append(plain, all + at, 1);
             continue;

@@ -201,7 +201,7 @@ static uint8_t *place_of(const struct record_words *row, uint8_t *state)
     if (!list)
         return state;
     memcpy(&count, state + list->count_offset, sizeof count);
-    if (count >= list->most)
+    if (count >= list->max)
         return NULL;
     uint8_t *item = state + list->offset + (size_t)count * list->size;
     record_defaults((struct record_table){row->members, row->member_count}, item);

@@ -72,7 +72,7 @@ void wf_acts_release(struct wf_work *work)
 /* ---- acts that wait for their facts ---- */
 
 /* After this long the act goes ahead.  Facts that come later cause a new judgement. */
-static const wf_time patience = 2 * WF_SECOND;
+static const wf_time timeout = 2 * WF_SECOND;
 
 struct wf_await_line {
     char address[WF_ADDRESS_MAX + 1];
@@ -121,7 +121,7 @@ static void enter(struct wf_worker *worker, struct wf_act_slot *slot, const char
 {
     slot->ticket = ++line_of(worker, address)->last;
     slot->batch = batch_now(worker, before);
-    slot->wait_until = worker->monotonic + patience;
+    slot->wait_until = worker->monotonic + timeout;
 }
 
 static bool must_wait(const struct wf_worker *worker, enum wf_message message, const char *address,

@@ -193,10 +193,10 @@ struct wf_worker {
     /* what operators have ordered */
     Endorse__V1__Flow *halt; /* owned; NULL: the queue runs */
     wf_time next_flow;
-    wf_time deadlines_from;         /* monotonic: none fires before */
-    wf_time next_mend;              /* 0: no retry can have been cut short */
-    bool was_mended[WF_PARTITIONS]; /* has rows in WF_MENDED_INDEX */
-    GHashTable *heard;              /* portal -> the minute in which it was last noted */
+    wf_time deadlines_from;           /* monotonic: none fires before */
+    wf_time next_repair;              /* 0: no retry can have been cut short */
+    bool was_repaired[WF_PARTITIONS]; /* has rows in WF_REPAIRED_INDEX */
+    GHashTable *heard;                /* portal -> the minute in which it was last noted */
 
     /* the rules in force: since when, and what is wrong with newer ones ("": nothing) */
     void *rules;

@@ -46,8 +46,8 @@ int wf_upgrade_turn(struct wf_worker *worker, struct wf_error *error)
     json_auto_t *store = NULL;
     if (wf_share_read_store(worker, &store, error))
         return -1;
-    json_int_t most = wf_number_in(store, "most");
-    bool waits = most && wf_number_in(store, "used") >= most / 100 * WF_STORE_FILLING_PERCENT;
+    json_int_t max = wf_number_in(store, "most");
+    bool waits = max && wf_number_in(store, "used") >= max / 100 * WF_STORE_FILLING_PERCENT;
     worker->upgrade.waits_for_room = waits;
     if (waits ? !was_waiting : was_waiting || !worker->upgrade.place)
         wf_log(WF_LOG_CHECKPOINTS, "state=%s", waits ? "waiting-for-memory" : "writing");

@@ -148,12 +148,12 @@ static void note_any(void *is_any, struct wf_bytes member, int64_t score)
     *(bool *)is_any = true;
 }
 
-static int find_mended(struct wf_worker *worker, unsigned partition, struct wf_error *error)
+static int find_repaired(struct wf_worker *worker, unsigned partition, struct wf_error *error)
 {
-    int result = wf_store_zset(worker->store, partition, WF_MENDED_INDEX, 0, 1, note_any,
-                               &worker->was_mended[partition], error);
-    if (worker->was_mended[partition])
-        worker->next_mend = 1;
+    int result = wf_store_zset(worker->store, partition, WF_REPAIRED_INDEX, 0, 1, note_any,
+                               &worker->was_repaired[partition], error);
+    if (worker->was_repaired[partition])
+        worker->next_repair = 1;
     return result;
 }
 
@@ -183,8 +183,9 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
     wf_store_begin_walk(worker->store);
     int result = find_pending(worker, error);
     for (unsigned p = 0; !result && p < WF_PARTITIONS && owns_aggregates(worker); p++) {
-        if (wf_owns(worker, p) && (load_outbox(worker, p, error) || load_timers(worker, p, error) ||
-                                   count_parked(worker, p, error) || find_mended(worker, p, error)))
+        if (wf_owns(worker, p) &&
+            (load_outbox(worker, p, error) || load_timers(worker, p, error) ||
+             count_parked(worker, p, error) || find_repaired(worker, p, error)))
             result = -1;
     }
     worker->next_sweep = worker->monotonic + sweep_every;

@@ -37,7 +37,7 @@ int wf_flow_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK
 
 /* ---- wf_resume.c ---- */
 /* A ZSET index of the aggregates on whose dead letters an operator has acted lately. */
-#define WF_MENDED_INDEX "mended"
+#define WF_REPAIRED_INDEX "mended"
 int wf_resume_all(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 /* Drops the cached state after the store stopped answering, and schedules a reconnect. */
 void wf_resume_lost(struct wf_worker *worker, const struct wf_error *error);

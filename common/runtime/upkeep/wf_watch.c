@@ -10,7 +10,7 @@ static const wf_time refusing_long = 10 * WF_SECOND;
 static const wf_time crowded_for = 3 * WF_SECOND;
 static const wf_time watch_every = 10 * WF_SECOND; /* one condition at a time */
 static const wf_time full_for = WF_MINUTE;         /* after the last event that had no room */
-enum { NAME = 64, COUNTED_MOST = 1000 /* of one partition */ };
+enum { NAME = 64, COUNTED_MAX = 1000 /* of one partition */ };
 
 static void tell(struct wf_worker *worker, enum wf_condition condition, int64_t count,
                  const char *detail)
@@ -78,16 +78,16 @@ static int count_waiting(struct wf_worker *worker, const struct wf_watched *watc
 {
     char own[NAME];
     const char *name = watched->index ? watched->index : own;
-    struct waiting waiting = {.until = worker->business - watched->patience, .next = WF_NEVER};
+    struct waiting waiting = {.until = worker->business - watched->timeout, .next = WF_NEVER};
     index_name(watched->condition, own);
     bool owned[WF_PARTITIONS];
     for (unsigned p = 0; p < WF_PARTITIONS; p++)
         owned[p] = wf_owns(worker, p);
-    if (wf_store_zsets(worker->store, owned, name, 0, COUNTED_MOST, count_one, &waiting, error))
+    if (wf_store_zsets(worker->store, owned, name, 0, COUNTED_MAX, count_one, &waiting, error))
         return -1;
     worker->conditions[watched->condition].counted_mark = wf_current_mark(worker);
     worker->conditions[watched->condition].counted_until =
-        waiting.next == WF_NEVER ? WF_NEVER : waiting.next + watched->patience;
+        waiting.next == WF_NEVER ? WF_NEVER : waiting.next + watched->timeout;
     tell(worker, watched->condition, watched->is_number_secret ? 0 : waiting.count,
          !waiting.count              ? NULL
          : watched->is_number_secret ? ""

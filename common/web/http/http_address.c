@@ -41,12 +41,12 @@ static bool read_network(char *text, struct http_networks *networks)
         *slash = '\0';
     if (networks->count == HTTP_NETWORKS_MAX || !read_address(text, &address))
         return false;
-    unsigned most = is_v4(&address) ? 32 : 128;
-    unsigned long bits = slash ? strtoul(slash + 1, &end, 10) : most;
-    if (slash && (slash[1] < '0' || slash[1] > '9' || *end || bits > most))
+    unsigned max = is_v4(&address) ? 32 : 128;
+    unsigned long bits = slash ? strtoul(slash + 1, &end, 10) : max;
+    if (slash && (slash[1] < '0' || slash[1] > '9' || *end || bits > max))
         return false;
     networks->rows[networks->count].address = address;
-    networks->rows[networks->count++].bits = (unsigned)bits + 128 - most;
+    networks->rows[networks->count++].bits = (unsigned)bits + 128 - max;
     return true;
 }
 

@@ -7,8 +7,8 @@
 #include <stddef.h>
 
 /* Makes *body the decoded body, kept in `room` if it had to be unpacked.  `coding` is the header, or NULL.  No more
- * than `most` bytes are ever unpacked.  On failure it fills *refusal, whose body is then in `room`. */
-bool http_decode(const char *coding, size_t most, struct wf_bytes *body, struct wf_buffer *room,
+ * than `max` bytes are ever unpacked.  On failure it fills *refusal, whose body is then in `room`. */
+bool http_decode(const char *coding, size_t max, struct wf_bytes *body, struct wf_buffer *room,
                  struct wf_http_response *refusal);
 
 #endif

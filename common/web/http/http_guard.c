@@ -297,13 +297,13 @@ static struct http_guard_verdict judge_host(const struct head *head)
     return host.length ? pass : refuse(400, TEXT_EMPTY_HOST);
 }
 
-const char *http_guard_too_large(size_t most)
+const char *http_guard_too_large(size_t max)
 {
-    if (most == HTTP_BODY_MAX)
+    if (max == HTTP_BODY_MAX)
         return TEXT_BODY_TOO_LARGE;
-    if (most == HTTP_UPLOAD_MAX)
+    if (max == HTTP_UPLOAD_MAX)
         return TEXT_UPLOAD_TOO_LARGE;
-    return most == HTTP_BATCH_MAX ? TEXT_BATCH_TOO_LARGE : TEXT_TOO_LARGE_HERE;
+    return max == HTTP_BATCH_MAX ? TEXT_BATCH_TOO_LARGE : TEXT_TOO_LARGE_HERE;
 }
 
 static struct http_guard_verdict judge_length(struct slice value, struct http_frame *frame)
@@ -315,7 +315,7 @@ static struct http_guard_verdict judge_length(struct slice value, struct http_fr
             return refuse(400, TEXT_BAD_LENGTH);
         frame->length = frame->length * 10 + (size_t)(value.at[i] - '0');
     }
-    return frame->length > frame->most ? refuse(413, http_guard_too_large(frame->most)) : pass;
+    return frame->length > frame->max ? refuse(413, http_guard_too_large(frame->max)) : pass;
 }
 
 static bool has_type(const struct head *head, const char *wanted)
@@ -378,7 +378,7 @@ static struct http_guard_verdict judge_block(struct slice block, size_t body, si
         block.at += length + 2;
         block.length -= length + 2;
     }
-    struct http_frame frame = {.block = whole, .most = longest_body(&head, body, upload)};
+    struct http_frame frame = {.block = whole, .max = longest_body(&head, body, upload)};
     struct http_guard_verdict verdict =
         head.method == METHOD_OTHER ? refuse(405, TEXT_BAD_METHOD) : judge_target(&head);
     if (verdict.step == HTTP_GUARD_PASS)

@@ -21,7 +21,7 @@ enum {
 struct http_frame {
     size_t block;  /* bytes of the header block, with its empty line */
     size_t length; /* of the body, unless it is chunked */
-    size_t most;   /* the longest body of its type */
+    size_t max;    /* the longest body of its type */
     bool chunked;
     bool expects; /* the client waits for "100 Continue" */
     bool keeps;   /* another request may follow on the connection */
@@ -39,7 +39,7 @@ struct http_guard_verdict {
 };
 
 /* "The body is larger than 128 KiB.", for the bound of its type. */
-const char *http_guard_too_large(size_t most);
+const char *http_guard_too_large(size_t max);
 
 /* How much of an absolute target (RFC 9112, 3.2.2) precedes its path; 0 for any other. */
 size_t http_guard_origin_length(const uint8_t *target, size_t length);

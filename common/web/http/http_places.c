@@ -21,7 +21,7 @@ int http_places_yield(const struct http_places *places, unsigned share)
 {
     struct tally tallies[TABLE];
     int found = -1;
-    unsigned most = 0;
+    unsigned max = 0;
     memset(tallies, 0, sizeof tallies);
     for (int i = 0; i < HTTP_PLACES_MAX; i++) {
         if (!places->seats[i].taken || places->seats[i].share != share)
@@ -35,8 +35,8 @@ int http_places_yield(const struct http_places *places, unsigned share)
         if (!seat->taken || seat->share != share || !seat->yields)
             continue;
         unsigned held = find(tallies, seat->client)->held;
-        if (held > most || (held == most && seat->turn < places->seats[found].turn)) {
-            most = held;
+        if (held > max || (held == max && seat->turn < places->seats[found].turn)) {
+            max = held;
             found = i;
         }
     }
@@ -51,7 +51,7 @@ int http_places_take(struct http_places *places, int number, unsigned share, uin
                                                .share = (uint8_t)share,
                                                .client = client,
                                                .turn = ++places->turns};
-    return ++places->held[share] > places->most[share] ? http_places_yield(places, share) : -1;
+    return ++places->held[share] > places->max[share] ? http_places_yield(places, share) : -1;
 }
 
 void http_places_leave(struct http_places *places, int number)

@@ -10,7 +10,7 @@
 enum { HTTP_PLACES_MAX = 2048, HTTP_SHARES = 10 };
 
 struct http_places {
-    unsigned most[HTTP_SHARES]; /* places of each share */
+    unsigned max[HTTP_SHARES]; /* places of each share */
     unsigned held[HTTP_SHARES];
     uint64_t turns;
     struct http_seat {

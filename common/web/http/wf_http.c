@@ -420,7 +420,7 @@ static void begin_request(struct wf_http *http, struct connection *connection)
         http_address_behind(&http->trusted, &connection->peer,
                             http_head_last(&connection->head, block, "X-Forwarded-For"));
     struct wf_http_place place = {.client = http_address_client(&client),
-                                  .longest_body = connection->frame.most};
+                                  .longest_body = connection->frame.max};
     connection->client = place.client;
     connection->is_cut = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
@@ -455,7 +455,7 @@ static void read_head(struct wf_http *http, struct connection *connection)
         return;
     connection->frame = verdict.frame;
     connection->ticket = ++http->requests * HTTP_PLACES_MAX + (uint64_t)number_of(http, connection);
-    set_pace(http, connection, verdict.status == 413 && verdict.frame.most == HTTP_UPLOAD_MAX);
+    set_pace(http, connection, verdict.status == 413 && verdict.frame.max == HTTP_UPLOAD_MAX);
     if (verdict.step == HTTP_GUARD_PASS) {
         begin_request(http, connection);
         return;
@@ -616,8 +616,8 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     http->port = http_listen_port(listener);
     http->is_on_loopback = http_listen_is_loopback(listener);
     http->sweep_at = WF_NEVER;
-    memcpy(http->places.most, front->places, sizeof front->places);
-    http->places.most[LOBBY] = LOBBY_PLACES;
+    memcpy(http->places.max, front->places, sizeof front->places);
+    http->places.max[LOBBY] = LOBBY_PLACES;
     http->epoll = epoll_create1(EPOLL_CLOEXEC);
     struct epoll_event event = {.events = EPOLLIN, .data.u64 = LISTENER};
     WF_ASSERT(http->epoll >= 0 && epoll_ctl(http->epoll, EPOLL_CTL_ADD, listener, &event) == 0);

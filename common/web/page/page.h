@@ -37,7 +37,7 @@ struct page_run {
     enum page_failure failure;
     const char *failure_reason; /* the owner's code, or NULL */
     const char *loading; /* if the owner is still loading, its text (wf_loading.h); else NULL */
-    wf_time patience;    /* of calls that name none; 0: the usual */
+    wf_time timeout;     /* of calls that name none; 0: the usual */
     const char *leads_to;
     struct wf_http_response response; /* status 0: none yet */
     GPtrArray *texts;
@@ -95,7 +95,7 @@ struct page_call {
     unsigned number;
     const char *key;  /* an act's idempotency key; NULL: it comes from the form's ID */
     wf_time delay;    /* ms to wait before it is sent */
-    wf_time patience; /* ms to wait for its answer; 0: ten seconds */
+    wf_time timeout;  /* ms to wait for its answer; 0: ten seconds */
     bool is_dry;      /* an act is judged and nothing is written */
     bool is_optional; /* the page deals with a failure itself, as in bulk acts */
     bool is_eager;    /* a question that does not wait for the acts before it */
@@ -166,8 +166,8 @@ const char *page_header(const struct page *page, const char *name);
 /* A line of the summary on top, linked to the element whose id is `field` (may be NULL). */
 void page_problem(struct page *page, const char *field, const char *sentence);
 bool page_has_problems(const struct page *page);
-/* These note a problem if the field is empty, longer than `most` bytes, or no date (then WF_NO_DATE). */
-const char *page_required(struct page *page, const char *name, size_t most, const char *if_empty);
+/* These note a problem if the field is empty, longer than `max` bytes, or no date (then WF_NO_DATE). */
+const char *page_required(struct page *page, const char *name, size_t max, const char *if_empty);
 wf_date page_date_field(struct page *page, const char *name);
 
 struct page_file {
@@ -236,7 +236,7 @@ const char *page_escape(struct page *page, const char *text);
     FOR_EACH_IN(one, array) one##_result = (next);                                                 \
     one##_result; })
 #define SUM_IN(one, array, value) FOLD_IN(one, array, one##_result + (value))
-#define MOST_IN(one, array, value) FOLD_IN(one, array, MAX(one##_result, value))
+#define MAX_IN(one, array, value) FOLD_IN(one, array, MAX(one##_result, value))
 /* A new array of the elements that pass the test. */
 #define THOSE_IN(one, array, test) __extension__({                                                 \
     json_t *one##_passed = json_array();                                                           \

@@ -6,7 +6,7 @@
 #include "wf_language.h"
 #include "wf_seal.h"
 
-enum { SENTENCE_MOST = 600 /* characters; it must fit a cookie */ };
+enum { SENTENCE_MAX = 600 /* characters; it must fit a cookie */ };
 
 bool page_may_answer(const struct page *page)
 {
@@ -45,9 +45,9 @@ void page_done_undo(struct page *page, const char *url, const char *sentence, co
     http_field(&web->run.response, "Location", web->run.leads_to);
     if (!sentence || !sentence[0])
         return;
-    if (g_utf8_strlen(sentence, -1) > SENTENCE_MOST)
+    if (g_utf8_strlen(sentence, -1) > SENTENCE_MAX)
         sentence =
-            page_format(page, "%s…", page_own(page, g_utf8_substring(sentence, 0, SENTENCE_MOST)));
+            page_format(page, "%s…", page_own(page, g_utf8_substring(sentence, 0, SENTENCE_MAX)));
     json_t *done = page_keep(page, json_object());
     wf_put_text(done, "sentence", sentence);
     wf_put_text(done, "undo", undo_url);

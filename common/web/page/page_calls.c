@@ -14,14 +14,14 @@
 
 #define RESULT(kind) ENDORSE__V1__RESULT_KIND__RESULT_KIND_##kind
 enum {
-    FLYING_MOST = 64,
-    PAUSE_LEAST_MS = 5,
-    PAUSE_MOST_MS = 250,
+    FLYING_MAX = 64,
+    PAUSE_MIN_MS = 5,
+    PAUSE_MAX_MS = 250,
     LOADING_PAUSE_MS = 40,
-    ARENA_LEAST = 64 * 1024,
+    ARENA_MIN = 64 * 1024,
     ARENA_FACTOR = 32
 };
-static const wf_time usual_patience = 10 * WF_SECOND;
+static const wf_time usual_timeout = 10 * WF_SECOND;
 
 /* The numbers are part of an act's key, so a form that is sent again after an upgrade must find them unchanged. */
 enum call_kind { QUESTION = 0, TRIAL = 2, ACT = 3, SIDE_ACT = 4 };
@@ -41,7 +41,7 @@ struct call {
     const void *unpacked;
     bool is_of_work;
     bool is_pending; /* stored; its result is being asked for */
-    wf_time patience, send_at, pause, deadline;
+    wf_time timeout, send_at, pause, deadline;
 };
 
 static const struct page_answer not_yet = {.reason = "", .text = ""};
@@ -105,7 +105,7 @@ static int pack(struct page *page, const struct page_call *wanted, struct wf_buf
         pack_question(page, wanted->data, packed);
         return 0;
     }
-    wf_arena_init(&arena, message ? WF_KIB : ARENA_LEAST + 4 * row->bytes_max);
+    wf_arena_init(&arena, message ? WF_KIB : ARENA_MIN + 4 * row->bytes_max);
     if (!message)
         message = wf_json_read(wanted->data ? wanted->data : page_keep(page, json_object()),
                                row->descriptor, &arena, path, error);
@@ -173,7 +173,7 @@ static void give_up_the_like(const struct call *call)
 static void try_later(struct call *call)
 {
     call->pause =
-        CLAMP(2 * call->pause, PAUSE_LEAST_MS, call->loading ? LOADING_PAUSE_MS : PAUSE_MOST_MS);
+        CLAMP(2 * call->pause, PAUSE_MIN_MS, call->loading ? LOADING_PAUSE_MS : PAUSE_MAX_MS);
     call->send_at = monotonic(call->page) + call->pause;
     if (call->send_at < call->deadline) {
         g_queue_push_head(&page_base(call->page)->unsent, call);
@@ -280,7 +280,7 @@ static void send_call(struct call *call, wf_time now)
     struct page_base *web = page_base(call->page);
     const char *key = call->given_key ? call->given_key : call->key;
     if (!call->deadline)
-        call->deadline = now + call->patience;
+        call->deadline = now + call->timeout;
     web->flying++;
     wf_worker_ask(
         web->worker,
@@ -324,7 +324,7 @@ wf_time page_calls_send(struct page *page)
 {
     struct page_base *web = page_base(page);
     wf_time now = monotonic(page);
-    while (web->unsent.length && web->flying < FLYING_MOST) {
+    while (web->unsent.length && web->flying < FLYING_MAX) {
         const struct call *first = g_queue_peek_head(&web->unsent);
         if (first->send_at > now)
             return first->send_at;
@@ -359,7 +359,7 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
     struct call *call = g_new(struct call, 1);
     struct wf_error error = {0};
     struct wf_address address;
-    wf_time patience = web->run.patience ? web->run.patience : usual_patience;
+    wf_time timeout = web->run.timeout ? web->run.timeout : usual_timeout;
     char path[WF_PATH_MAX] = "";
     *call = (struct call){
         .answer = not_yet,
@@ -371,7 +371,7 @@ static struct call *begin_call(struct page *page, const struct page_call *wanted
         .given_key = g_strdup(wanted->key),
         .instance = wanted->instance,
         .is_of_work = web->is_in_work && kind != SIDE_ACT,
-        .patience = wanted->patience ? wanted->patience : patience,
+        .timeout = wanted->timeout ? wanted->timeout : timeout,
         .send_at = monotonic(page) + wanted->delay};
     strcpy(call->key, key);
     g_hash_table_insert(web->calls, call->key, call);

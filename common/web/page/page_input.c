@@ -10,7 +10,7 @@
 #include "page_kit_texts.def"
 
 #define CARRIED "carried-"
-enum { VALUES_MOST = 30000, UPLOADS_MOST = 4 };
+enum { VALUES_MAX = 30000, UPLOADS_MAX = 4 };
 
 struct upload {
     char *name;
@@ -76,7 +76,7 @@ size_t page_fields_read(json_t *fields, struct wf_bytes text, bool trims)
 {
     uint8_t *decoded = g_malloc(text.length + 1);
     size_t count = 0;
-    for (size_t start = 0; start < text.length && count <= VALUES_MOST;) {
+    for (size_t start = 0; start < text.length && count <= VALUES_MAX;) {
         const uint8_t *pair = text.data + start, *end = memchr(pair, '&', text.length - start);
         size_t length = end ? (size_t)(end - pair) : text.length - start;
         const uint8_t *equals = memchr(pair, '=', length);
@@ -140,10 +140,10 @@ static bool add_body(struct page_base *web, const struct wf_http_request *reques
     struct http_multipart parts;
     struct http_part part;
     if (!http_multipart_open(&parts, wf_http_header(request, "Content-Type"), request->body))
-        return page_fields_read(web->fields, request->body, trims) <= VALUES_MOST;
+        return page_fields_read(web->fields, request->body, trims) <= VALUES_MAX;
     for (size_t count = 1; http_multipart_next(&parts, &part); count++) {
         add_part(web, &part, trims);
-        if (count > VALUES_MOST || g_hash_table_size(web->uploads) > UPLOADS_MOST)
+        if (count > VALUES_MAX || g_hash_table_size(web->uploads) > UPLOADS_MAX)
             return false;
     }
     return parts.is_whole;
@@ -288,17 +288,17 @@ bool page_has_problems(const struct page *page)
     return json_array_size(page_base(page)->run.problems) > 0;
 }
 
-const char *page_required(struct page *page, const char *name, size_t most, const char *if_empty)
+const char *page_required(struct page *page, const char *name, size_t max, const char *if_empty)
 {
     const char *value = page_field(page, name);
     if (!value[0])
         page_problem(page, name, if_empty);
-    else if (strlen(value) > most)
-        page_problem(page, name,
-                     page_say(page, TEXT_TOO_LONG,
-                              {"characters",
-                               wf_counted(g_utf8_strlen(g_utf8_prev_char(value + most + 1), -1),
-                                          TEXT_CHARACTER, TEXT_CHARACTERS)}));
+    else if (strlen(value) > max)
+        page_problem(
+            page, name,
+            page_say(page, TEXT_TOO_LONG,
+                     {"characters", wf_counted(g_utf8_strlen(g_utf8_prev_char(value + max + 1), -1),
+                                               TEXT_CHARACTER, TEXT_CHARACTERS)}));
     return value;
 }
 

@@ -7,8 +7,8 @@
 
 #include "page_mail_texts.def"
 
-enum { PATIENCE_MS = 2000, USUAL_WAIT_MINUTES = 5 };
-enum { SCARCE_WAIT_MINUTES = 15, SPARE_PART = 25, SPARE_MOST = 20 };
+enum { TIMEOUT_MS = 2000, USUAL_WAIT_MINUTES = 5 };
+enum { SCARCE_WAIT_MINUTES = 15, SPARE_PART = 25, SPARE_MAX = 20 };
 
 static const Endorse__V1__MailPaceTold *ask(struct page *page, const char *letter, unsigned count)
 {
@@ -18,7 +18,7 @@ static const Endorse__V1__MailPaceTold *ask(struct page *page, const char *lette
     struct page_call call = {.message = WF_MESSAGE_MAIL_PACE,
                              .to = "courier",
                              .payload = &question.base,
-                             .patience = PATIENCE_MS,
+                             .timeout = TIMEOUT_MS,
                              .is_optional = true};
     return page_unpack(page_query(page, &call), &endorse__v1__mail_pace_told__descriptor);
 }
@@ -53,6 +53,6 @@ bool page_mail_is_scarce(struct page *page, unsigned *per_day)
     if (!told)
         return false;
     *per_day = told->per_day;
-    told = ask(page, "applicant-link", 1 + MIN(*per_day / SPARE_PART, SPARE_MOST));
+    told = ask(page, "applicant-link", 1 + MIN(*per_day / SPARE_PART, SPARE_MAX));
     return told && told->wait_ms > SCARCE_WAIT_MINUTES * WF_MINUTE;
 }

@@ -6,7 +6,7 @@
 #include <malloc.h>
 #include <sodium.h>
 
-enum { RUNS_MOST = 2000 /* a page that asks something new in every run is a mistake */ };
+enum { RUNS_MAX = 2000 /* a page that asks something new in every run is a mistake */ };
 
 void page_wipe(void *memory)
 {
@@ -119,7 +119,7 @@ void page_run(struct page *page)
     struct page_base *web = page_base(page);
     const struct page_style *style = web->site->style;
     begin_run(page);
-    if (web->runs++ < RUNS_MOST)
+    if (web->runs++ < RUNS_MAX)
         web->serve(page);
     else
         wf_log(WF_LOG_PAGE_BROKEN, "why=%s", "the page never stops asking");

@@ -103,7 +103,7 @@ int audit_checkpoint_read(struct wf_bytes text, const uint8_t *public_key,
 {
     static const char word[] = "checkpoint ";
     WF_ASSERT(sodium_init() >= 0);
-    if (text.length > AUDIT_CHECKPOINT_MOST || text.length < sizeof word ||
+    if (text.length > AUDIT_CHECKPOINT_MAX || text.length < sizeof word ||
         memcmp(text.data, word, sizeof word - 1) != 0 || !audit_checkpoint_parse(text, checkpoint))
         return wf_fail(error, WF_INVALID, "this is not a checkpoint of an audit copy");
     if (public_key && memcmp(public_key, checkpoint->key, AUDIT_HASH) != 0)

@@ -8,7 +8,7 @@
 #include "wf_error.h"
 #include "wf_time.h"
 
-enum { AUDIT_SECRET = 64, AUDIT_CHECKPOINT_MOST = 1024 };
+enum { AUDIT_SECRET = 64, AUDIT_CHECKPOINT_MAX = 1024 };
 
 struct audit_key {
     uint8_t public[AUDIT_HASH];

@@ -34,7 +34,7 @@ void audit_record_write(struct wf_buffer *bytes, enum audit_kind kind, struct wf
 {
     size_t begin = bytes->length;
     uint8_t letter = (uint8_t)kind;
-    WF_ASSERT(body.length <= AUDIT_BODY_MOST);
+    WF_ASSERT(body.length <= AUDIT_BODY_MAX);
     wf_buffer_reserve(bytes, AUDIT_HEAD + body.length + AUDIT_TAIL);
     wf_buffer_append(bytes, magic, sizeof magic);
     wf_buffer_append(bytes, &letter, 1);
@@ -56,7 +56,7 @@ enum audit_reading audit_record_read(struct wf_bytes bytes, struct audit_record 
     if (bytes.length < AUDIT_HEAD)
         return AUDIT_READ_SHORT;
     size_t length = (size_t)take_number(bytes.data + 4, 4);
-    if (length > AUDIT_BODY_MOST || !bytes.data[3] || !strchr(kinds, bytes.data[3]))
+    if (length > AUDIT_BODY_MAX || !bytes.data[3] || !strchr(kinds, bytes.data[3]))
         return AUDIT_READ_BAD;
     record->size = AUDIT_HEAD + length + AUDIT_TAIL;
     if (bytes.length < record->size)

@@ -12,7 +12,7 @@ enum {
     AUDIT_HEX = 2 * AUDIT_HASH + 1, /* a hash as text, with the NUL */
     AUDIT_HEAD = 8,
     AUDIT_TAIL = 16,
-    AUDIT_BODY_MOST = 256 * 1024,
+    AUDIT_BODY_MAX = 256 * 1024,
     AUDIT_STREAM_NAME = 24 /* "reference:127" and the NUL, with room */
 };
 

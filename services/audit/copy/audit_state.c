@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LINE_MEMORY = 2 * AUDIT_BODY_MOST };
+enum { LINE_MEMORY = 2 * AUDIT_BODY_MAX };
 
 /* ---- names ---- */
 

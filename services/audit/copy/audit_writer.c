@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { HELD_MOST = 1024 * 1024 }; /* bytes that wait for the flush in memory */
+enum { HELD_MAX = 1024 * 1024 }; /* bytes that wait for the flush in memory */
 
 struct audit_writer {
     int folder, lock, file; /* file is -1 if the next record starts a new file */
@@ -273,7 +273,7 @@ static int sync_held(struct audit_writer *writer, struct wf_error *error)
 static int hold(struct audit_writer *writer, struct wf_error *error)
 {
     writer->is_dirty = true;
-    return writer->held.length < HELD_MOST ? 0 : write_held(writer, error);
+    return writer->held.length < HELD_MAX ? 0 : write_held(writer, error);
 }
 
 /* Appends writer->body as a record.  We wrote it, so the state must accept it. */
@@ -385,8 +385,8 @@ int audit_writer_line(struct audit_writer *writer, wf_time now, unsigned stream,
     if (ensure_file(writer, now, error))
         return -1;
     audit_stream_name(stream, line.stream);
-    if (line.line.length > AUDIT_LINE_MOST)
-        line.line.length = AUDIT_LINE_MOST;
+    if (line.line.length > AUDIT_LINE_MAX)
+        line.line.length = AUDIT_LINE_MAX;
     audit_state_judge(writer->state, stream, line.line, &judged);
     *fit = judged.fit;
     if (judged.line && audit_list_note(writer->folder, &line, judged.line, error))

@@ -9,7 +9,7 @@
 #include "audit_survey.h"
 
 /* Longer entries are copied only up to this size.  No line of ours is that long. */
-enum { AUDIT_LINE_MOST = AUDIT_BODY_MOST - 64 };
+enum { AUDIT_LINE_MAX = AUDIT_BODY_MAX - 64 };
 
 struct audit_writer;
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-enum { SHIFT_MOST = 64 * 1024 }; /* the longest insertion that is searched past */
+enum { SHIFT_MAX = 64 * 1024 }; /* the longest insertion that is searched past */
 
 static struct wf_bytes behind(struct wf_bytes bytes, size_t count)
 {
@@ -69,7 +69,7 @@ static bool take_damaged(const struct audit_stitching *stitching, struct audit_r
 static struct wf_bytes pass(struct wf_bytes bytes, size_t length,
                             const struct audit_record *checkpoint)
 {
-    const uint8_t *found = bytes.length ? memmem(bytes.data, MIN(bytes.length, length + SHIFT_MOST),
+    const uint8_t *found = bytes.length ? memmem(bytes.data, MIN(bytes.length, length + SHIFT_MAX),
                                                  checkpoint->digest, AUDIT_TAIL)
                                         : NULL;
     return behind(bytes, found ? (size_t)(found - bytes.data) + AUDIT_TAIL : length);

@@ -11,8 +11,8 @@
 
 enum {
     SECTOR = 4096,
-    BLOCK_MOST = AUDIT_HEAD + AUDIT_BODY_MOST + AUDIT_TAIL,
-    WINDOW = 4 * BLOCK_MOST
+    BLOCK_MAX = AUDIT_HEAD + AUDIT_BODY_MAX + AUDIT_TAIL,
+    WINDOW = 4 * BLOCK_MAX
 };
 
 /* ---- points and notes ---- */
@@ -169,7 +169,7 @@ void audit_walk_close(struct audit_walk *walk)
 static struct wf_bytes ahead(struct audit_walk *walk)
 {
     uint64_t rest = walk->file->is.size - walk->offset;
-    if (walk->offset + MIN(rest, BLOCK_MOST) > walk->window_at + walk->window.length) {
+    if (walk->offset + MIN(rest, BLOCK_MAX) > walk->window_at + walk->window.length) {
         audit_file_read(walk->opened, walk->offset, MIN(rest, WINDOW), &walk->window);
         walk->window_at = walk->offset;
     }

@@ -3,8 +3,8 @@
 enum {
     FIRST_PAGE = 32, /* entries of a stream in the first round of a cycle: most have none */
     LONG_PAGE = 256, /* entries in later rounds, for streams that have more */
-    RESTS_MOST = 6, /* skipped cycles; an administrator can edit a stream and not move the marker */
-    ROUNDS_MOST = 400 /* per service and cycle; the rest waits for the next cycle */
+    RESTS_MAX = 6, /* skipped cycles; an administrator can edit a stream and not move the marker */
+    ROUNDS_MAX = 400 /* per service and cycle; the rest waits for the next cycle */
 };
 
 const enum wf_service audit_services[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM, WF_DESK,
@@ -81,7 +81,7 @@ static void judge(struct round *round, const struct wf_journals_ask *ask, uint64
                                      .partition = ask->partition,
                                      .ms = row->last_ms,
                                      .n = row->last_n,
-                                     .most = LONG_PAGE};
+                                     .max = LONG_PAGE};
 }
 
 static void take_answer(void *context, size_t index, uint64_t length,
@@ -97,7 +97,7 @@ static void take_answer(void *context, size_t index, uint64_t length,
         round->lines++;
     }
     if (!round->has_failed)
-        judge(round, &ask, length, count == ask.most);
+        judge(round, &ask, length, count == ask.max);
 }
 
 /* ---- telling what was found ---- */
@@ -130,7 +130,7 @@ static int tell(struct round *round, size_t index, struct wf_journals *journals,
                                       .partition = alarm.stream % WF_PARTITIONS,
                                       .ms = alarm.ms,
                                       .n = alarm.n,
-                                      .most = 1,
+                                      .max = 1,
                                       .is_exact = true};
         if (wf_journals_read(journals, &ask, 1, note_there, &is_there, error))
             return -1;
@@ -152,7 +152,7 @@ static void ask_all(struct audit_follow *follow, const struct audit_state *state
                                                    .partition = p,
                                                    .ms = row->last_ms,
                                                    .n = row->last_n,
-                                                   .most = FIRST_PAGE};
+                                                   .max = FIRST_PAGE};
     }
     follow->ask_count = WF_PARTITIONS;
     follow->rounds = 0;
@@ -179,7 +179,7 @@ static int run_round(struct round *round, struct wf_journals *journals, bool *is
 static bool rests(struct audit_follow *follow, struct wf_journals *journals)
 {
     uint64_t mark = wf_journals_mark(journals);
-    bool is_same = mark && mark == follow->mark && follow->rests < RESTS_MOST;
+    bool is_same = mark && mark == follow->mark && follow->rests < RESTS_MAX;
     follow->rests = is_same ? follow->rests + 1 : 0;
     follow->mark = mark;
     return is_same;
@@ -199,7 +199,7 @@ int audit_follow_step(struct audit_follow *follow, struct audit_writer *writer,
         ask_all(follow, audit_writer_state(writer));
     int status = run_round(&round, journals, is_disk, error);
     step->lines = round.lines;
-    follow->ask_count = status || ++follow->rounds >= ROUNDS_MOST ? 0 : round.again_count;
+    follow->ask_count = status || ++follow->rounds >= ROUNDS_MAX ? 0 : round.again_count;
     if (status) {
         follow->service = 0;
         follow->mark = 0;

@@ -100,7 +100,7 @@ static void note_line(struct comparison *comparison, const struct audit_record *
                                  .partition = stream % WF_PARTITIONS,
                                  .ms = line.ms,
                                  .n = line.n,
-                                 .most = 1,
+                                 .max = 1,
                                  .is_exact = true};
 }
 
@@ -113,8 +113,8 @@ static void compare_answer(void *context, size_t index, uint64_t length,
     if (!count)
         return;
     struct wf_bytes line = entries[0].line;
-    if (line.length > AUDIT_LINE_MOST)
-        line.length = AUDIT_LINE_MOST;
+    if (line.length > AUDIT_LINE_MAX)
+        line.length = AUDIT_LINE_MAX;
     wf_sha256(line, hash);
     comparison->rows[index].is_there = true;
     comparison->rows[index].is_same = memcmp(hash, comparison->rows[index].hash, AUDIT_HASH) == 0;
@@ -176,12 +176,12 @@ static int compare(struct comparison *comparison, struct audit_writer *writer,
 
 /* Reads until it has enough lines, the files end, or it finds them altered. */
 static void gather(struct audit_reread *reread, const struct audit_state *state,
-                   const uint8_t public_key[static AUDIT_HASH], size_t most,
+                   const uint8_t public_key[static AUDIT_HASH], size_t max,
                    struct comparison *comparison, struct audit_reread_result *result)
 {
     struct audit_record record;
     enum audit_scanned scanned = AUDIT_SCAN_RECORD;
-    while (comparison->count < most &&
+    while (comparison->count < max &&
            (scanned = audit_scan_next(&reread->scan, &record)) == AUDIT_SCAN_RECORD) {
         if (!is_sound(reread, &record, public_key)) {
             name_place(reread, "the chain of the copy does not fit", result);
@@ -202,21 +202,21 @@ static void gather(struct audit_reread *reread, const struct audit_state *state,
 
 int audit_reread_step(struct audit_reread *reread, struct audit_writer *writer,
                       const uint8_t public_key[static AUDIT_HASH], struct wf_journals *journals,
-                      size_t most, wf_time now, struct audit_reread_result *result, bool *is_disk,
+                      size_t max, wf_time now, struct audit_reread_result *result, bool *is_disk,
                       struct wf_error *error)
 {
     const struct audit_state *state = audit_writer_state(writer);
     struct comparison comparison = {0};
     *result = (struct audit_reread_result){0};
     *is_disk = false;
-    if (!most || !state->number)
+    if (!max || !state->number)
         return 0;
     if (!reread->is_open || reread->generation != state->generation)
         begin(reread, state);
-    comparison.asks = calloc(most, sizeof *comparison.asks);
-    comparison.rows = calloc(most, sizeof *comparison.rows);
+    comparison.asks = calloc(max, sizeof *comparison.asks);
+    comparison.rows = calloc(max, sizeof *comparison.rows);
     WF_ASSERT(comparison.asks && comparison.rows);
-    gather(reread, state, public_key, most, &comparison, result);
+    gather(reread, state, public_key, max, &comparison, result);
     result->lines = comparison.count;
     result->rounds = comparison.count > 0;
     int status = compare(&comparison, writer, journals, now, is_disk, error);

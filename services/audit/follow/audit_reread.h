@@ -8,7 +8,7 @@
 
 #include "wf_journals.h"
 
-enum { AUDIT_REREAD_MOST = 10000 };
+enum { AUDIT_REREAD_MAX = 10000 };
 
 struct audit_reread {
     int folder; /* -1: not open */
@@ -26,11 +26,11 @@ struct audit_reread_result {
     bool is_altered; /* the copy's files were changed: `place` says where */
     char place[160];
 };
-/* Compares the next `most` copied lines with Redis, and writes an alarm for a difference. Call it
+/* Compares the next `max` copied lines with Redis, and writes an alarm for a difference. Call it
  * after a flush. It fails like audit_follow_step. */
 int audit_reread_step(struct audit_reread *reread, struct audit_writer *writer,
                       const uint8_t public_key[static AUDIT_HASH], struct wf_journals *journals,
-                      size_t most, wf_time now, struct audit_reread_result *result, bool *is_disk,
+                      size_t max, wf_time now, struct audit_reread_result *result, bool *is_disk,
                       struct wf_error *error) WF_MUST_CHECK;
 
 #endif

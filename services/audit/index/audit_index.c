@@ -375,7 +375,7 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
             (is_one && strcmp(name, query->aggregate) != 0))
             continue;
         last = place;
-        *is_all = count++ < query->most && each(context, &found, &place);
+        *is_all = count++ < query->max && each(context, &found, &place);
     }
     return sqlite3_reset(row) == SQLITE_OK ? 0 : audit_table_fails(index, "read", error);
 }

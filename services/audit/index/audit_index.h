@@ -55,7 +55,7 @@ struct audit_query {
     const char *aggregate;    /* "application/A-1"; "": all of the stream, one after the other */
     bool is_newest_first;     /* only with a single aggregate */
     struct audit_place after; /* the last one returned; zeros: none */
-    size_t most;
+    size_t max;
 };
 /* `line` is the packed JournalLine, borrowed for the call.  Return false to stop without taking it. */
 typedef bool audit_found_f(void *context, const struct audit_line *line,
@@ -68,7 +68,7 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
 struct audit_outcomes_query {
     const char *portal;
     uint64_t after;
-    size_t most, anchor_count;
+    size_t max, anchor_count;
     struct {
         uint64_t sequence;
         uint8_t id_hash[AUDIT_HASH];

@@ -87,9 +87,9 @@ static void settle(struct numbers *numbers)
     for (guint i = 0; i < numbers->runs->len; i++) {
         struct run *run = &g_array_index(numbers->runs, struct run, i);
         anchor = run->lost >= 0 ? run : anchor;
-        int64_t least = anchor ? MAX(0, anchor->lost - (anchor->gaps - run->gaps)) : 0;
-        int64_t most = anchor ? MIN(run->gaps, anchor->lost) : run->gaps;
-        run->sequence = least == most ? run->known + least + 1 : 0;
+        int64_t min = anchor ? MAX(0, anchor->lost - (anchor->gaps - run->gaps)) : 0;
+        int64_t max = anchor ? MIN(run->gaps, anchor->lost) : run->gaps;
+        run->sequence = min == max ? run->known + min + 1 : 0;
         if (run->sequence)
             numbers->last = MAX(numbers->last, run->sequence + run->count - 1);
     }
@@ -153,7 +153,7 @@ int audit_index_outcomes(struct audit_index *index, const struct audit_outcomes_
             if (found < 0)
                 return audit_table_fails(index, "read", error);
             if (found &&
-                (!each(context, (uint64_t)(run->sequence + n), &line) || ++given == query->most))
+                (!each(context, (uint64_t)(run->sequence + n), &line) || ++given == query->max))
                 return 0;
         }
     }

@@ -16,8 +16,8 @@
 
 enum {
     PAGE_BYTES = 100 * 1024, /* of the 128 KiB of a frame */
-    LINE_MOST = 120 * 1024,
-    LINES_MOST = 1000
+    LINE_LENGTH_MAX = 120 * 1024,
+    LINES_MAX = 1000
 };
 
 /* A program can claim any name on the bus.  A secret that only it and the audit hold proves the name. */
@@ -59,7 +59,7 @@ struct page {
     uint64_t until_ms, until_n;
     struct audit_place last;
     bool is_full;
-    uint32_t count, unproved[LINES_MOST];
+    uint32_t count, unproved[LINES_MAX];
     size_t unproved_count;
 };
 
@@ -87,7 +87,7 @@ static bool take_line(void *context, const struct audit_line *line, const struct
     page->is_full = used > 0 && used + line->line.length > PAGE_BYTES;
     if (page->is_full)
         return false;
-    if (!is_later && line->line.length <= LINE_MOST) {
+    if (!is_later && line->line.length <= LINE_LENGTH_MAX) {
         append_field(page->reply, 1, line->line);
         if (line->is_unproved)
             page->unproved[page->unproved_count++] = page->count;
@@ -131,8 +131,8 @@ int audit_answer_lines(void *service, struct wf_worker *worker, const ProtobufCM
     const Endorse__V1__LinesWanted *wanted = (const Endorse__V1__LinesWanted *)payload;
     struct audit_query query = {.aggregate = wanted->aggregate,
                                 .is_newest_first = wanted->newest_first,
-                                .most = wanted->limit && wanted->limit < LINES_MOST ? wanted->limit
-                                                                                    : LINES_MOST};
+                                .max = wanted->limit && wanted->limit < LINES_MAX ? wanted->limit
+                                                                                  : LINES_MAX};
     struct page page = {.reply = reply,
                         .begin = reply->length,
                         .until_ms = wanted->until_ms,
@@ -207,7 +207,7 @@ static struct audit_outcomes_query outcomes_query(const Endorse__V1__OutcomesWan
 {
     struct audit_outcomes_query query = {.portal = wanted->portal,
                                          .after = wanted->after,
-                                         .most = wanted->limit ? wanted->limit : LINES_MOST};
+                                         .max = wanted->limit ? wanted->limit : LINES_MAX};
     for (size_t i = 0; i < MIN(wanted->n_anchors, G_N_ELEMENTS(query.anchors)); i++) {
         if (wanted->anchors[i]->id_hash.len != AUDIT_HASH)
             continue;
@@ -234,7 +234,7 @@ int audit_answer_outcomes(void *service, struct wf_worker *worker, const Protobu
         return wf_fail(error, WF_INVALID, "portal: there is no such portal");
     if (!is_index_ready(audit))
         return wf_fail(error, WF_AGAIN, "the index of the audit copy is being built");
-    wf_arena_init(&outcomes.arena, LINE_MOST * 2);
+    wf_arena_init(&outcomes.arena, LINE_LENGTH_MAX * 2);
     struct audit_outcomes_query query = outcomes_query(wanted);
     int status = after_reading(audit, audit_index_outcomes(audit->index, &query, take_outcome,
                                                            &outcomes, &end.last, error));

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { FULL_PERCENT = 99, HOURS_A_DAY = 24, PORTALS_MOST = 200 };
+enum { FULL_PERCENT = 99, HOURS_A_DAY = 24, PORTALS_MAX = 200 };
 static const wf_time look_every = 5 * WF_SECOND;
 
 /* Writes "; full in 41 days ...", or nothing if use is not growing or there is no history yet. */
@@ -20,9 +20,9 @@ static void forecast(struct audit *audit, const struct wf_journals_memory *memor
     text[0] = '\0';
     if (!audit->index ||
         audit_index_memory(audit->index, now, memory->used, &hour, &then, &error) || hour == now ||
-        then >= memory->used || memory->used >= memory->most)
+        then >= memory->used || memory->used >= memory->max)
         return;
-    uint64_t hours = (memory->most - memory->used) * (uint64_t)(now - hour) / (memory->used - then);
+    uint64_t hours = (memory->max - memory->used) * (uint64_t)(now - hour) / (memory->used - then);
     uint64_t days = hours / HOURS_A_DAY;
     if (days < 2)
         (void)snprintf(text, size, "; full within two days at the current pace");
@@ -37,7 +37,7 @@ struct portals {
     struct {
         char name[WF_ID_MAX + 1];
         uint64_t bytes;
-    } rows[PORTALS_MOST];
+    } rows[PORTALS_MAX];
     size_t count;
     uint64_t bytes;
 };
@@ -46,7 +46,7 @@ static void take_portal(void *context, const char *name, uint64_t bytes)
 {
     struct portals *portals = context;
     portals->bytes += bytes;
-    if (portals->count == PORTALS_MOST || !wf_id_is_valid(name))
+    if (portals->count == PORTALS_MAX || !wf_id_is_valid(name))
         return;
     (void)snprintf(portals->rows[portals->count].name, WF_ID_MAX + 1, "%s", name);
     portals->rows[portals->count++].bytes = bytes;
@@ -65,13 +65,13 @@ static void judge_shares(struct audit *audit)
     struct wf_error error = {0};
     size_t length = 0;
     audit->over[0] = '\0';
-    if (!audit->index || !memory->most || (double)memory->used < share * (double)memory->most ||
+    if (!audit->index || !memory->max || (double)memory->used < share * (double)memory->max ||
         audit_index_portals(audit->index, since, take_portal, &portals, &error) ||
         portals.count < 2)
         return;
     for (size_t i = 0; i < portals.count && length + WF_ID_MAX + 4 < sizeof audit->over; i++) {
         double part = (double)portals.rows[i].bytes / (double)portals.bytes;
-        if (part * (double)memory->used > share * (double)memory->most)
+        if (part * (double)memory->used > share * (double)memory->max)
             length += (size_t)snprintf(audit->over + length, sizeof audit->over - length,
                                        "%s\"%s\"", length ? "," : "", portals.rows[i].name);
     }
@@ -94,10 +94,10 @@ wf_time audit_memory_turn(struct audit *audit, wf_time now)
         wf_worker_report(audit->worker);
     wf_worker_condition(audit->worker, WF_CONDITION_PORTAL_SHARE,
                         audit->over[0] ? audit->over : NULL);
-    uint64_t percent = memory.most ? memory.used * 100 / memory.most : 0;
+    uint64_t percent = memory.max ? memory.used * 100 / memory.max : 0;
     forecast(audit, &memory, when, sizeof when);
     (void)snprintf(detail, sizeof detail, "%llu%% of %llu MiB%s", (unsigned long long)percent,
-                   (unsigned long long)(memory.most >> 20), when);
+                   (unsigned long long)(memory.max >> 20), when);
     bool is_full = percent >= FULL_PERCENT;
     wf_worker_condition(audit->worker, WF_CONDITION_STORE_FULL, is_full ? detail : NULL);
     wf_worker_condition(audit->worker, WF_CONDITION_STORE_FILLING,

@@ -16,7 +16,7 @@ struct work {
     struct order *order; /* NULL: the payer has no such order */
 };
 
-static int64_t least(int64_t a, int64_t b)
+static int64_t min(int64_t a, int64_t b)
 {
     return a < b ? a : b;
 }
@@ -193,7 +193,7 @@ static struct wf_verdict rule_opened(struct work *work)
 static struct wf_verdict rule_failed(struct work *work)
 {
     struct order *order = work->order;
-    order->due = work->now + least(first_retry << least(order->failures, 20), longest_retry);
+    order->due = work->now + min(first_retry << min(order->failures, 20), longest_retry);
     order->failures++;
     if ((order->state == ORDER_CREATING && order->failures >= CARD_QUICK_TRIES) ||
         (order->state == ORDER_OPEN && work->now - order->since > WF_DAY))
@@ -267,7 +267,7 @@ static struct card_task *task_for(const struct work *work, const struct card_tas
     task->is_reversed = news->is_reversed;
     task->is_pending = news->is_pending;
     task->is_open = !(task->is_reversed && task->is_pending);
-    task->on = (wf_date)wf_most(task->on, work->event->seen_on);
+    task->on = (wf_date)wf_max(task->on, work->event->seen_on);
     return task;
 }
 
@@ -278,7 +278,7 @@ static struct wf_verdict rule_went_back(struct work *work)
     struct card_task *task = task_for(work, &work->event->task);
     if (!task)
         return wf_ignored();
-    task->on = (wf_date)wf_most(task->on, work->order->on);
+    task->on = (wf_date)wf_max(task->on, work->order->on);
     struct card_task *refused = WITH_ID(tasks, work->after, work->order->id);
     if (refused && refused->is_open && task->kind == TASK_REFUND && has_left(task)) {
         int64_t back = payer_went_back(work->after, work->order->id);

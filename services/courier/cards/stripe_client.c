@@ -7,8 +7,8 @@
 #include "card_texts.def"
 
 #define STRIPE_VERSION "2026-12-16.endive"
-enum { ANSWER_MOST = 8 * 1024 * 1024 }; /* a list of 100 checkouts has about 400 KiB */
-enum { NAME_MAX_BYTES = 80 };           /* of an error's code or parameter */
+enum { ANSWER_MAX = 8 * 1024 * 1024 }; /* a list of 100 checkouts has about 400 KiB */
+enum { NAME_MAX_BYTES = 80 };          /* of an error's code or parameter */
 
 static const char *key_of(const struct courier *courier, const char *association)
 {
@@ -137,7 +137,7 @@ void stripe_call(struct stripe_account *account, const char *path, const char *f
                                 .header_count = G_N_ELEMENTS(headers),
                                 .body = wf_bytes_of(form ? form : ""),
                                 .is_get = !form,
-                                .answer_most = ANSWER_MOST};
+                                .answer_max = ANSWER_MAX};
     WF_ASSERT(!account->unfit && !account->is_pretend);
     if (wf_http_client_post(courier->stripe, &post, answered, call, &(struct wf_error){0}))
         answered(call, &(struct wf_http_answer){.detail = "too many calls at once"});

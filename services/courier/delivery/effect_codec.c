@@ -70,7 +70,7 @@ static void take_arguments(struct wf_payload_reader *reader, const mail_requeste
     char name[EFFECT_NAME_MAX + 1], member[EFFECT_NAME_MAX + 16];
     const char *at = which->arguments;
     bool optional = false;
-    while (!reader->bad && kept->argument_count < EFFECT_ARGUMENTS_MOST &&
+    while (!reader->bad && kept->argument_count < EFFECT_ARGUMENTS_MAX &&
            mail_template_next_argument(&at, name, sizeof name, &optional)) {
         const char *value = find_value(message, name);
         if (!value && optional)
@@ -278,8 +278,8 @@ static const struct record_member argument[] = {
     RECORD(2, TEXT, effect_argument, value),
 };
 static const struct record_collection arguments[] = {
-    RECORD_COLLECTION("argument", effect, mail.argument_count, mail.arguments,
-                      EFFECT_ARGUMENTS_MOST, argument, NULL),
+    RECORD_COLLECTION("argument", effect, mail.argument_count, mail.arguments, EFFECT_ARGUMENTS_MAX,
+                      argument, NULL),
 };
 
 static void write_effect(const void *state, struct wf_fields *fields)
@@ -359,7 +359,7 @@ static void say_waiting(const void *policy, const void *state, struct wf_buffer 
     (void)policy;
     wf_say(out, texts[effect->state], {"time", courier_moment(effect->due, &time)},
            {"attempt", wf_number(effect->attempt - effect->uncounted)},
-           {"attempts", wf_number(EFFECT_ATTEMPTS_MOST)});
+           {"attempts", wf_number(EFFECT_ATTEMPTS_MAX)});
     wf_buffer_fini(&time);
 }
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* The wait after attempt 1, 2, and so on.  See SPEC-mail.md, "Retries". */
-static const wf_time delays[EFFECT_ATTEMPTS_MOST - 1] = {
+static const wf_time delays[EFFECT_ATTEMPTS_MAX - 1] = {
     1 * WF_MINUTE, 5 * WF_MINUTE, 30 * WF_MINUTE, 2 * WF_HOUR,
     5 * WF_HOUR,   10 * WF_HOUR,  14 * WF_HOUR,   24 * WF_HOUR,
 };
@@ -103,7 +103,7 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
     uint32_t counted = after->attempt - after->uncounted;
     if (after->unwanted)
         return finish(work, EFFECT_WITHDRAWN);
-    if (counted >= EFFECT_ATTEMPTS_MOST)
+    if (counted >= EFFECT_ATTEMPTS_MAX)
         return finish(work, EFFECT_GIVEN_UP);
     after->state = EFFECT_WAITING;
     after->due = work->now + courier_jittered(delays[counted - 1], work->event->meta.entropy);
@@ -269,7 +269,7 @@ static struct wf_verdict rule_miss(const struct work *work)
     if (work->event->is_unwanted)
         return finish(work, EFFECT_WITHDRAWN);
     after->missing++;
-    if (after->mail.link_application[0] || after->missing >= EFFECT_MISSING_MOST)
+    if (after->mail.link_application[0] || after->missing >= EFFECT_MISSING_MAX)
         return finish(work, EFFECT_NO_ADDRESS);
     return wait_or_give_up(work);
 }
@@ -284,7 +284,7 @@ static struct wf_verdict rule_stand_back(const struct work *work)
     if (after->unwanted)
         return finish(work, EFFECT_WITHDRAWN);
     after->state = EFFECT_REFUSED;
-    after->due = work->now + courier_jittered(EFFECT_REFUSED_MOST, work->event->meta.entropy);
+    after->due = work->now + courier_jittered(EFFECT_REFUSED_MAX, work->event->meta.entropy);
     report_late_once(work, true);
     return wf_applied();
 }
@@ -443,9 +443,9 @@ bool effect_holds(const void *state, const char **broken)
     else if (effect->state == EFFECT_NONE)
         *broken = effect->attempt ? "attempts without a request" : NULL;
     else if ((effect->attempt < 1 && !may_be_unsent) || effect->uncounted > effect->attempt ||
-             effect->attempt - effect->uncounted > EFFECT_ATTEMPTS_MOST)
+             effect->attempt - effect->uncounted > EFFECT_ATTEMPTS_MAX)
         *broken = "attempts that count are at most 9";
-    else if (effect->mail.argument_count > EFFECT_ARGUMENTS_MOST)
+    else if (effect->mail.argument_count > EFFECT_ARGUMENTS_MAX)
         *broken = "too many arguments";
     else if (effect->missing > effect->attempt || effect->possibly_twice > effect->attempt)
         *broken = "more failures than attempts";

@@ -7,9 +7,9 @@
 #include "wf_step.h"
 
 enum {
-    EFFECT_ATTEMPTS_MOST = 9, /* not counting the relay's refusals of us */
-    EFFECT_MISSING_MOST = 3,  /* attempts without an address */
-    EFFECT_ARGUMENTS_MOST = 20,
+    EFFECT_ATTEMPTS_MAX = 9, /* not counting the relay's refusals of us */
+    EFFECT_MISSING_MAX = 3,  /* attempts without an address */
+    EFFECT_ARGUMENTS_MAX = 20,
     EFFECT_NAME_MAX = 48,    /* of a template or an argument */
     EFFECT_VALUE_MAX = 3000, /* of an argument: a whole list in words */
     EFFECT_DETAIL_MAX = 39,
@@ -18,7 +18,7 @@ enum {
 #define EFFECT_OVERDUE (2 * WF_MINUTE)
 #define EFFECT_RETENTION (30 * WF_DAY)
 /* The longest wait after the relay refused us; pace_queue.c retries sooner. */
-#define EFFECT_REFUSED_MOST (1 * WF_DAY)
+#define EFFECT_REFUSED_MAX (1 * WF_DAY)
 /* After failing this long, a letter that announces a deadline is late. */
 #define EFFECT_LATE_AFTER (30 * WF_MINUTE)
 /* The same limit for a letter that waits in the queue longer than expected. */
@@ -53,7 +53,7 @@ struct effect_mail {
     uint32_t link_request;
     uint32_t link_generation;
     uint8_t link_purpose; /* the protocol's LinkPurpose */
-    struct effect_argument arguments[EFFECT_ARGUMENTS_MOST];
+    struct effect_argument arguments[EFFECT_ARGUMENTS_MAX];
     int32_t argument_count;
     bool hold;                      /* the template forbids a second mail after an unknown result */
     bool announces;                 /* it names a deadline that moves if it is late */

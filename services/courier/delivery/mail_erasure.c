@@ -21,7 +21,7 @@
 #include <unistd.h>
 
 enum { LETTERS_A_TURN = 32 };
-static const wf_time patience = 3 * WF_SECOND;
+static const wf_time timeout = 3 * WF_SECOND;
 /* Only one instance hears of an erasure, so several look at their letters this often. */
 static const wf_time between_rounds = 10 * WF_MINUTE;
 
@@ -150,7 +150,7 @@ static void try_later(struct mail_erasure *erasure, char *path, const struct wf_
     struct wf_clock *clock = wf_worker_clock(erasure->courier->worker);
     wf_log(WF_LOG_MAIL_KEPT, "cause=%s", error->text);
     g_ptr_array_insert(erasure->paths, 0, path);
-    erasure->again_at = clock->monotonic(clock) + patience;
+    erasure->again_at = clock->monotonic(clock) + timeout;
 }
 
 /* The first journal line of a letter has its request, which names the people. */
@@ -274,7 +274,7 @@ static wf_time turn_unsent(struct mail_erasure *erasure, wf_time now)
     if (!result)
         return unsent->length ? now : erasure->round_at;
     wf_log(WF_LOG_MAIL_KEPT, "cause=%s", error.text);
-    return erasure->unsent_at = now + patience;
+    return erasure->unsent_at = now + timeout;
 }
 
 /* ---- emails that were kept ---- */

@@ -34,7 +34,7 @@
 /* A refusal must last this long to be shown: a busy relay may refuse one letter and take the next. */
 #define REFUSAL_SHOWN_AFTER (2 * WF_SECOND)
 /* A limit of rate or connections is trouble only if slowing down this often has not helped. */
-enum { SLOWDOWNS_MOST = 3 };
+enum { SLOWDOWNS_MAX = 3 };
 
 struct job {
     struct mail_sender *sender;
@@ -140,7 +140,7 @@ static bool is_trouble(struct mail_sender *sender, const struct job *job,
     if (refusal->limit == WF_MAIL_LIMIT_NONE)
         return sender->accepted <= job->begun && relay_refusals_is_sure(&sender->history, refusal);
     return refusal->limit == WF_MAIL_LIMIT_DAY ||
-           pace_queue_pace(sender->release)->refusals > SLOWDOWNS_MOST;
+           pace_queue_pace(sender->release)->refusals > SLOWDOWNS_MAX;
 }
 
 static void note_answer(struct mail_sender *sender, const struct job *job,

@@ -33,8 +33,7 @@ static void put_text(struct older *older, const char *name)
     int32_t at = 0;
     while (at < mail->argument_count && strcmp(mail->arguments[at].name, name) != 0)
         at++;
-    if (at < EFFECT_ARGUMENTS_MOST && older->text.length &&
-        older->text.length <= EFFECT_VALUE_MAX) {
+    if (at < EFFECT_ARGUMENTS_MAX && older->text.length && older->text.length <= EFFECT_VALUE_MAX) {
         struct effect_argument *argument = &mail->arguments[at];
         mail->argument_count += at == mail->argument_count;
         (void)g_strlcpy(argument->name, name, sizeof argument->name);

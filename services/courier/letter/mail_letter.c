@@ -448,7 +448,7 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
                           struct mail_filled *filled)
 {
     const char *locale = letter->look->locale;
-    for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MOST; i++) {
+    for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MAX; i++) {
         const struct effect_argument *argument = &filled->mail.arguments[i];
         bool is_opened = letter->words && strcmp(argument->name, "sealed-words") == 0;
         const char *value = is_opened ? letter->words : value_in(locale, &filled->mail, argument);

@@ -25,15 +25,15 @@ enum mail_value {
 #undef MAIL_VALUE
     VALUE_COUNT
 };
-enum { MAIL_VALUES_MOST = VALUE_COUNT + EFFECT_ARGUMENTS_MOST };
+enum { MAIL_VALUES_MAX = VALUE_COUNT + EFFECT_ARGUMENTS_MAX };
 
 /* A letter in words, and what its placeholders stood for. */
 struct mail_filled {
     struct wf_buffer subject, body;
-    struct wf_value values[MAIL_VALUES_MOST];
+    struct wf_value values[MAIL_VALUES_MAX];
     size_t count;
-    struct wf_buffer texts[MAIL_VALUES_MOST]; /* the memory of the values */
-    struct effect_mail mail;                  /* ... and of their names */
+    struct wf_buffer texts[MAIL_VALUES_MAX]; /* the memory of the values */
+    struct effect_mail mail;                 /* ... and of their names */
 };
 /* The letter's look must have a template.  Free the result with mail_filled_free. */
 struct mail_filled *mail_letter_fill(const struct courier *courier,

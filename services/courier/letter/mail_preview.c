@@ -68,7 +68,7 @@ int mail_answer_letters(void *service, struct wf_worker *worker, const ProtobufC
 
 static void add_argument(struct effect_mail *mail, const char *name, const char *value)
 {
-    if (mail->argument_count == EFFECT_ARGUMENTS_MOST)
+    if (mail->argument_count == EFFECT_ARGUMENTS_MAX)
         return;
     struct effect_argument *argument = &mail->arguments[mail->argument_count++];
     (void)g_strlcpy(argument->name, name, sizeof argument->name);

@@ -3,7 +3,7 @@
 #include <limits.h>
 #include <string.h>
 
-enum { REFUSALS_BEFORE_PAUSE = 3, LEARNED_LEAST = 10 };
+enum { REFUSALS_BEFORE_PAUSE = 3, LEARNED_MIN = 10 };
 #define LEARNED_FOR (15 * WF_MINUTE)
 
 static const wf_time lengths[PACE_SPANS] = {WF_SECOND, WF_MINUTE, WF_DAY};
@@ -199,16 +199,16 @@ void pace_accepted(struct pace *pace)
 
 static wf_time pause_after(enum pace_refusal refusal, unsigned in_a_row)
 {
-    static const wf_time first[] = {[PACE_OTHER] = PACE_PAUSE_MOST,
+    static const wf_time first[] = {[PACE_OTHER] = PACE_PAUSE_MAX,
                                     [PACE_TOO_MANY_AT_ONCE] = 2 * WF_SECOND,
                                     [PACE_TOO_FAST] = 15 * WF_SECOND,
-                                    [PACE_DAY_IS_FULL] = PACE_PAUSE_MOST};
+                                    [PACE_DAY_IS_FULL] = PACE_PAUSE_MAX};
     wf_time pause = first[refusal];
     if (refusal == PACE_OTHER && in_a_row < REFUSALS_BEFORE_PAUSE)
         return 0; /* the refusal may be about one letter */
-    for (unsigned i = 1; i < in_a_row && pause < PACE_PAUSE_MOST; i++)
+    for (unsigned i = 1; i < in_a_row && pause < PACE_PAUSE_MAX; i++)
         pause *= 2;
-    return pause < PACE_PAUSE_MOST ? pause : PACE_PAUSE_MOST;
+    return pause < PACE_PAUSE_MAX ? pause : PACE_PAUSE_MAX;
 }
 
 void pace_refused(struct pace *pace, enum pace_refusal refusal)
@@ -221,15 +221,15 @@ void pace_refused(struct pace *pace, enum pace_refusal refusal)
     if (refusal == PACE_TOO_MANY_AT_ONCE && at_once(pace) > 1)
         pace->learned.connections = at_once(pace) - 1;
     if (refusal == PACE_TOO_FAST)
-        pace->learned.per_minute = last_minute > LEARNED_LEAST ? last_minute : LEARNED_LEAST;
+        pace->learned.per_minute = last_minute > LEARNED_MIN ? last_minute : LEARNED_MIN;
     pace->refusal = refusal;
     pace->refused_at = pace->now;
     pace->paused_until = pace->now + pause_after(refusal, ++pace->refusals);
     pace->closed = pace->connections - 1;
 }
 
-void pace_shorten_pause(struct pace *pace, wf_time most)
+void pace_shorten_pause(struct pace *pace, wf_time max)
 {
-    if (pace->paused_until > pace->refused_at + most)
-        pace->paused_until = pace->refused_at + most;
+    if (pace->paused_until > pace->refused_at + max)
+        pace->paused_until = pace->refused_at + max;
 }

@@ -19,7 +19,7 @@ enum pace_rank {
 enum pace_span { PACE_SECOND, PACE_MINUTE, PACE_DAY, PACE_SPANS };
 enum pace_refusal { PACE_OTHER, PACE_TOO_MANY_AT_ONCE, PACE_TOO_FAST, PACE_DAY_IS_FULL };
 
-#define PACE_PAUSE_MOST (5 * WF_MINUTE)
+#define PACE_PAUSE_MAX (5 * WF_MINUTE)
 
 struct pace_use {
     wf_time at;
@@ -69,7 +69,7 @@ wf_time pace_estimate(struct pace *copy, unsigned waiting[static PACE_RANKS], en
 void pace_count(struct pace *pace, enum pace_rank rank);
 void pace_accepted(struct pace *pace);
 void pace_refused(struct pace *pace, enum pace_refusal refusal);
-/* Ends a pause at the latest `most` after the refusal that began it. */
-void pace_shorten_pause(struct pace *pace, wf_time most);
+/* Ends a pause at the latest `max` after the refusal that began it. */
+void pace_shorten_pause(struct pace *pace, wf_time max);
 
 #endif

@@ -11,7 +11,7 @@
 
 enum { LOG_SPARE = 4096, OFTEN_REFUSED = 3 };
 /* Business time, like every wait of a letter: */
-#define PROBE_EVERY PACE_PAUSE_MOST
+#define PROBE_EVERY PACE_PAUSE_MAX
 #define LINK_PROBES_AFTER (30 * WF_SECOND)
 #define WITHDRAWAL_TAKES (5 * WF_SECOND)
 /* Monotonic time.  A released letter may be parked and never reach the sender, and a commit's

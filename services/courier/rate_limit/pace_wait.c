@@ -28,7 +28,7 @@ int mail_pace_mark(void *service, const struct wf_event_meta *meta, struct wf_by
     struct courier *courier = service;
     (void)meta;
     if (!courier->release || (!pace_is_limited(pace_queue_pace(courier->release)) &&
-                              mail_sender_in_hand(courier->mail_sender) < courier->in_hand_most)) {
+                              mail_sender_in_hand(courier->mail_sender) < courier->in_hand_max)) {
         wf_buffer_append(kept, payload.data, payload.length);
         return 0;
     }

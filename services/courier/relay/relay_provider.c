@@ -5,7 +5,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { LIMIT_MOST = 1000000 };
+enum { LIMIT_MAX = 1000000 };
 
 static const struct {
     const char *hosts, *logins;
@@ -25,7 +25,7 @@ static bool read_limit(const struct wf_config *config, const char *setting, unsi
     if (strcmp(text, "auto") == 0)
         return true;
     if (strcmp(text, "none") != 0 &&
-        !g_ascii_string_to_unsigned(text, 10, 1, LIMIT_MOST, &number, NULL))
+        !g_ascii_string_to_unsigned(text, 10, 1, LIMIT_MAX, &number, NULL))
         return false;
     *limit = (unsigned)number;
     return true;
@@ -51,7 +51,7 @@ int mail_provider_check(const struct wf_config *config, struct wf_error *error)
     for (size_t i = 0; i < G_N_ELEMENTS(limits); i++) {
         if (!read_limit(config, limits[i], &(unsigned){0}))
             return wf_fail(error, WF_CONFIG, "%s must be auto, none or a number from 1 to %d",
-                           limits[i], LIMIT_MOST);
+                           limits[i], LIMIT_MAX);
     }
     return check_name(wf_config_text(config, "mail_provider"), error);
 }

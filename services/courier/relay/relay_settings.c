@@ -110,7 +110,7 @@ struct curl_mailer_settings mail_relay_of(const struct wf_config *config, const 
         .tls = mail_relay_tls(config, given),
         .login = mail_login_of(config),
         .login_needs_tls = mail_relay_login_needs_tls(config),
-        .most = mail_relay_connections(config),
+        .max = mail_relay_connections(config),
     };
 }
 

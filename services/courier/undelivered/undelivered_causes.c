@@ -16,7 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { RUNS_KEPT = 8, RUN_LETTERS_MOST = 2000, CAUSES_MOST = 100, NAMED_MOST = 100 };
+enum { RUNS_KEPT = 8, RUN_LETTERS_MAX = 2000, CAUSES_MAX = 100, NAMED_MAX = 100 };
 enum { ROW_ARENA = 64 * WF_KIB };
 
 /* The letters of one MailResend.  Only memory knows them; the letters do not depend on it. */
@@ -24,7 +24,7 @@ struct mail_run {
     char name[WF_ID_MAX + 1];
     wf_time begun;
     size_t count, left_out;
-    char ids[RUN_LETTERS_MOST][WF_ID_MAX + 1];
+    char ids[RUN_LETTERS_MAX][WF_ID_MAX + 1];
 };
 struct mail_runs {
     struct mail_run ring[RUNS_KEPT];
@@ -81,7 +81,7 @@ static bool is_stuck(const Endorse__V1__MailRow *row)
 
 static void count_cause(json_t *causes, const Endorse__V1__MailRow *row)
 {
-    const char *code = json_object_size(causes) < CAUSES_MOST ? row->detail : "";
+    const char *code = json_object_size(causes) < CAUSES_MAX ? row->detail : "";
     g_autofree char *key = g_strconcat(row->state, " ", code, NULL);
     if (!json_object_get(causes, key))
         wf_put(causes, key,
@@ -153,7 +153,7 @@ static void count_row(void *context, Endorse__V1__MailRow *row)
     if (!is_stuck(row))
         return;
     count_cause(counting->causes, row);
-    if (counting->association[0] && json_array_size(counting->letters) < NAMED_MOST)
+    if (counting->association[0] && json_array_size(counting->letters) < NAMED_MAX)
         wf_append(counting->letters,
                   json_pack("{s:s,s:s,s:s,s:I}", "asker", row->asker, "code", row->detail, "state",
                             row->state, "since", (json_int_t)row->at_ms));
@@ -249,7 +249,7 @@ static void resend(struct wf_worker *worker, struct mail_run *run, const char *a
                          .key = run->name,
                          .message_id = run->name,
                          .happened = run->begun};
-    if (run->count < RUN_LETTERS_MOST && wf_worker_submit(worker, &act))
+    if (run->count < RUN_LETTERS_MAX && wf_worker_submit(worker, &act))
         (void)g_strlcpy(run->ids[run->count++], id, sizeof run->ids[0]);
     else
         run->left_out++;

@@ -26,10 +26,10 @@ static wf_time delay_after(uint32_t failures)
 static struct wf_verdict attempt(const struct work *work)
 {
     struct endpoint *after = work->after;
-    wf_time patience = after->failures ? delay_after(after->failures - 1) : 0;
+    wf_time timeout = after->failures ? delay_after(after->failures - 1) : 0;
     after->state = ENDPOINT_SENDING;
     after->attempt++;
-    after->due = work->now + (patience < ENDPOINT_OVERDUE ? ENDPOINT_OVERDUE : patience);
+    after->due = work->now + (timeout < ENDPOINT_OVERDUE ? ENDPOINT_OVERDUE : timeout);
     work->effects->send = true;
     return wf_applied();
 }
@@ -170,16 +170,15 @@ static struct wf_verdict rule_delivered(const struct work *work)
 static struct wf_verdict rule_failed(const struct work *work)
 {
     struct endpoint *after = work->after;
-    bool is_hopeless =
-        after->failing_since && work->now - after->failing_since >= ENDPOINT_PATIENCE;
+    bool is_hopeless = after->failing_since && work->now - after->failing_since >= ENDPOINT_TIMEOUT;
     if (is_hopeless && (is_current_attempt(work) || is_next_outcome(work)))
         return disable(work);
     if (!is_current_attempt(work))
         return wf_ignored();
     wf_time delay = delay_after(after->failures);
     wf_time asked = (wf_time)work->event->retry_after_s * WF_SECOND;
-    if (asked > ENDPOINT_RETRY_AFTER_MOST)
-        asked = ENDPOINT_RETRY_AFTER_MOST;
+    if (asked > ENDPOINT_RETRY_AFTER_MAX)
+        asked = ENDPOINT_RETRY_AFTER_MAX;
     if (delay < asked)
         delay = asked;
     take_detail(work);

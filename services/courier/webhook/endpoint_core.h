@@ -13,8 +13,8 @@ enum {
     ENDPOINT_TOLD_AFTER = 3
 };
 #define ENDPOINT_OVERDUE (60 * WF_SECOND)
-#define ENDPOINT_PATIENCE (3 * WF_DAY)
-#define ENDPOINT_RETRY_AFTER_MOST WF_DAY
+#define ENDPOINT_TIMEOUT (3 * WF_DAY)
+#define ENDPOINT_RETRY_AFTER_MAX WF_DAY
 
 enum endpoint_state {
 #define ENDPOINT_STATE(symbol, name) ENDPOINT_##symbol,

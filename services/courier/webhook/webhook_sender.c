@@ -37,10 +37,10 @@ struct webhook_sender {
 
 enum { SLOW_DOWN_S = 60 }; /* the shortest wait after 429, 502, or 504 */
 
-/* A sandbox's clock waits this long for receivers, then moves on.  A pause shorter than CALM_LEAST, as between
+/* A sandbox's clock waits this long for receivers, then moves on.  A pause shorter than CALM_MIN, as between
  * two outcomes, does not restart that time. */
-#define HOLD_MOST (5 * WF_SECOND)
-#define CALM_LEAST WF_SECOND
+#define HOLD_MAX (5 * WF_SECOND)
+#define CALM_MIN WF_SECOND
 
 static wf_time monotonic(const struct webhook_sender *sender)
 {
@@ -269,7 +269,7 @@ void webhook_sender_add(struct webhook_sender *sender, const char *portal,
     call->sender = sender;
     memcpy(call->portal, portal, strlen(portal) + 1);
     call->job = *job;
-    if (!sender->first && monotonic(sender) - sender->calm_since >= CALM_LEAST)
+    if (!sender->first && monotonic(sender) - sender->calm_since >= CALM_MIN)
         sender->busy_since = monotonic(sender);
     while (*at)
         at = &(*at)->next;
@@ -299,7 +299,7 @@ wf_time webhook_sender_turn(struct webhook_sender *sender, wf_time now)
 bool webhook_sender_is_engaged(const struct webhook_sender *sender)
 {
     return sender->first && (wf_worker_is_draining(sender->courier->worker) ||
-                             monotonic(sender) - sender->busy_since < HOLD_MOST);
+                             monotonic(sender) - sender->busy_since < HOLD_MAX);
 }
 
 /* The HTTP client is destroyed first, so no callback can follow. */

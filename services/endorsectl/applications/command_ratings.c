@@ -29,12 +29,12 @@ static int ask_page(struct ctl *ctl, const char *to, Endorse__V1__RatingsWanted 
 
 /* ---- for people ---- */
 
-static void print_domain(const json_t *domain, long long most)
+static void print_domain(const json_t *domain, long long max)
 {
     const json_t *mean = json_object_get(domain, "mean");
     if (json_is_number(mean))
         (void)printf("\n  %s: %.2f of %lld\n", wf_text_in(domain, "domain"),
-                     json_number_value(mean), most);
+                     json_number_value(mean), max);
     else
         (void)printf("\n  %s: not enough information\n", wf_text_in(domain, "domain"));
     FOR_EACH_IN (answer, json_object_get(domain, "answers")) {
@@ -55,13 +55,13 @@ static void print_answer(const json_t *rating)
 {
     const json_t *domain = NULL;
     size_t i = 0;
-    long long most = wf_number_in(rating, "most");
+    long long max = wf_number_in(rating, "most");
     (void)printf("  %s.\n", wf_text_in(rating, "recommendationText"));
     if (*wf_text_in(rating, "remarks")) {
         (void)puts("  For the reviewers:");
         ctl_prose(stdout, 4, wf_text_in(rating, "remarks"));
     }
-    json_array_foreach(json_object_get(rating, "domains"), i, domain) print_domain(domain, most);
+    json_array_foreach(json_object_get(rating, "domains"), i, domain) print_domain(domain, max);
 }
 
 static void print_rating(const json_t *rating)

@@ -13,19 +13,19 @@ static json_t *quality_json(const struct assignment_plan *plan,
                             const struct assignment_problem *problem,
                             const struct assignment_quality *quality)
 {
-    uint32_t *load = calloc((size_t)problem->reviewer_count + 1, sizeof *load), most = 0;
+    uint32_t *load = calloc((size_t)problem->reviewer_count + 1, sizeof *load), max = 0;
     WF_ASSERT(load);
     for (uint32_t exam = 0; exam < problem->exam_count; exam++)
         for (uint32_t i = 0; i < problem->exams[exam].demand; i++) {
             uint32_t reader = assignment_readers(plan, exam)[i];
-            if (reader != ASSIGNMENT_NOBODY && ++load[reader] > most)
-                most = load[reader];
+            if (reader != ASSIGNMENT_NOBODY && ++load[reader] > max)
+                max = load[reader];
         }
     free(load);
     json_t *value = json_pack(
         "{s:I,s:I,s:I,s:i,s:i,s:i,s:I,s:I}", "readings", (json_int_t)quality->readings,
         "violations", (json_int_t)quality->violations, "unfilled", (json_int_t)quality->unfilled,
-        "max_load", (int)most, "max_pair", (int)quality->max_pair, "pair_95", (int)quality->pair_95,
+        "max_load", (int)max, "max_pair", (int)quality->max_pair, "pair_95", (int)quality->pair_95,
         "moves", (json_int_t)quality->moves, "swaps", (json_int_t)quality->swaps);
     ctl_exam_set(value, "max_utilisation", quality->max_utilisation);
     ctl_exam_set(value, "optimum", quality->optimum);

@@ -13,9 +13,9 @@
 
 /* The plot area of every chart, in units of its viewBox. */
 enum { LEFT = 160, WIDTH = 520, ROW = 28, BAR = 16, BELOW = 26 };
-enum { CHART_NAME = 20, CHART_READER = 8 };  /* letters of a name that have room beside a chart */
-static const char undefined[] = "\u2013";    /* an en dash */
-static const double coefficient_least = -.2; /* what lies below is drawn at the edge */
+enum { CHART_NAME = 20, CHART_READER = 8 }; /* letters of a name that have room beside a chart */
+static const char undefined[] = "\u2013";   /* an en dash */
+static const double coefficient_min = -.2;  /* what lies below is drawn at the edge */
 
 static double number_of(const json_t *line, const char *name)
 {
@@ -36,24 +36,24 @@ static void model_figure(json_t *model, const char *name, double value, enum fig
     wf_put_text(model, name, isnan(value) ? undefined : text);
 }
 
-static void model_span(json_t *model, const char *name, double least, double most)
+static void model_span(json_t *model, const char *name, double min, double max)
 {
     wf_put_text(model, name,
-                isnan(least) || isnan(most) ? undefined : ctl_format("%.2f to %.2f", least, most));
+                isnan(min) || isnan(max) ? undefined : ctl_format("%.2f to %.2f", min, max));
 }
 
 /* Where a value lies between two others on the plot; kept inside it. */
-static int64_t place(double value, double least, double most)
+static int64_t place(double value, double min, double max)
 {
-    double share = (value - least) / (most - least);
+    double share = (value - min) / (max - min);
     return LEFT + (int64_t)lround(WIDTH * fmin(1, fmax(0, share)));
 }
 
-static void add_mark(json_t *marks, double value, double least, double most, enum figure figure,
+static void add_mark(json_t *marks, double value, double min, double max, enum figure figure,
                      int64_t bottom)
 {
     json_t *mark = json_object();
-    wf_put_number(mark, "x", place(value, least, most));
+    wf_put_number(mark, "x", place(value, min, max));
     wf_put_number(mark, "bottom", bottom);
     wf_put_number(mark, "label_y", bottom + 18);
     wf_put_text(mark, "kind", fabs(value) < 1e-9 ? "zero" : "grid");
@@ -74,22 +74,22 @@ static void place_row(json_t *model, size_t number)
 static void add_coefficients(json_t *row, const json_t *line, int64_t top)
 {
     double kappa = number_of(line, "kappa_quadratic"), icc = number_of(line, "icc_1_1");
-    double least = number_of(line, "icc_1_1_least"), most = number_of(line, "icc_1_1_most");
+    double min = number_of(line, "icc_1_1_least"), max = number_of(line, "icc_1_1_most");
     model_figure(row, "kappa_linear", number_of(line, "kappa_linear"), PLAIN_3);
     model_figure(row, "kappa_quadratic", kappa, PLAIN_3);
     model_figure(row, "icc_1_1", icc, PLAIN_3);
-    model_span(row, "icc_1_1_interval", least, most);
+    model_span(row, "icc_1_1_interval", min, max);
     model_figure(row, "icc_1_2", number_of(line, "icc_1_2"), PLAIN_3);
     model_figure(row, "smd", number_of(line, "smd"), SIGNED_3);
-    bool sure = !isnan(kappa) && !isnan(icc) && !isnan(least) && !isnan(most);
+    bool sure = !isnan(kappa) && !isnan(icc) && !isnan(min) && !isnan(max);
     wf_put_flag(row, "sure", sure);
     if (!sure)
         return;
-    wf_put_number(row, "kappa_x", place(kappa, coefficient_least, 1));
+    wf_put_number(row, "kappa_x", place(kappa, coefficient_min, 1));
     wf_put_number(row, "kappa_y", top + 1);
-    wf_put_number(row, "icc_x", place(icc, coefficient_least, 1));
-    wf_put_number(row, "icc_least_x", place(least, coefficient_least, 1));
-    wf_put_number(row, "icc_most_x", place(most, coefficient_least, 1));
+    wf_put_number(row, "icc_x", place(icc, coefficient_min, 1));
+    wf_put_number(row, "icc_least_x", place(min, coefficient_min, 1));
+    wf_put_number(row, "icc_most_x", place(max, coefficient_min, 1));
     wf_put_number(row, "icc_y", top + 13);
 }
 
@@ -142,7 +142,7 @@ static void add_agreement(json_t *model, const json_t *lines)
     }
     int64_t bottom = (int64_t)json_array_size(lines) * ROW;
     for (size_t i = 0; i < sizeof coefficients / sizeof *coefficients; i++)
-        add_mark(marks, coefficients[i], coefficient_least, 1, PLAIN_2, bottom);
+        add_mark(marks, coefficients[i], coefficient_min, 1, PLAIN_2, bottom);
     wf_put_flag(model, "agreement_any", bottom > 0);
     wf_put_flag(model, "few_any", few);
     wf_put_number(model, "height", bottom + BELOW);
@@ -163,11 +163,11 @@ static void add_shares(json_t *model, size_t rows)
 
 static double widest(const json_t *lines)
 {
-    double most = .1;
+    double max = .1;
     FOR_EACH_IN (line, lines) {
-        most = fmax(most, fmax(fabs(number_of(line, "least")), fabs(number_of(line, "most"))));
+        max = fmax(max, fmax(fabs(number_of(line, "least")), fabs(number_of(line, "most"))));
     }
-    return most;
+    return max;
 }
 
 /* Labels a reader: by number in a score file, and by random name in a running installation. */
@@ -189,23 +189,23 @@ static void name_reader(json_t *row, const json_t *line)
 static void add_severity(json_t *model, const json_t *lines)
 {
     json_t *rows = json_array(), *marks = json_array();
-    double most = widest(lines);
+    double max = widest(lines);
     for (size_t i = 0; i < json_array_size(lines); i++) {
         const json_t *line = json_array_get(lines, i);
         json_t *row = json_object();
         place_row(row, i);
         name_reader(row, line);
         wf_put_number(row, "n", wf_number_in(line, "n"));
-        wf_put_number(row, "x", place(number_of(line, "severity"), -most, most));
-        wf_put_number(row, "least_x", place(number_of(line, "least"), -most, most));
-        wf_put_number(row, "most_x", place(number_of(line, "most"), -most, most));
+        wf_put_number(row, "x", place(number_of(line, "severity"), -max, max));
+        wf_put_number(row, "least_x", place(number_of(line, "least"), -max, max));
+        wf_put_number(row, "most_x", place(number_of(line, "most"), -max, max));
         model_figure(row, "severity_text", number_of(line, "severity"), SIGNED_2);
         model_span(row, "interval", number_of(line, "least"), number_of(line, "most"));
         wf_append(rows, row);
     }
     int64_t bottom = (int64_t)json_array_size(lines) * ROW;
     for (int i = -2; i <= 2; i++)
-        add_mark(marks, most * i / 2, -most, most, SIGNED_2, bottom);
+        add_mark(marks, max * i / 2, -max, max, SIGNED_2, bottom);
     wf_put_flag(model, "severity_any", bottom > 0);
     wf_put_number(model, "severity_height", bottom + BELOW);
     wf_put(model, "severity", rows);
@@ -215,17 +215,17 @@ static void add_severity(json_t *model, const json_t *lines)
 static void add_draw(json_t *rows, const json_t *value, const char *name, const char *label)
 {
     const json_t *line = json_object_get(value, name);
-    double least = number_of(line, "pass_rate_least"), most = number_of(line, "pass_rate_most");
+    double min = number_of(line, "pass_rate_least"), max = number_of(line, "pass_rate_most");
     if (!line)
         return;
     json_t *row = json_object();
     place_row(row, json_array_size(rows) + 1);
     wf_put_text(row, "label", label);
-    wf_put_number(row, "least_x", place(least, 0, 1));
-    wf_put_number(row, "most_x", place(most, 0, 1));
+    wf_put_number(row, "least_x", place(min, 0, 1));
+    wf_put_number(row, "most_x", place(max, 0, 1));
     wf_put_text(row, "sentence",
                 ctl_format("%s: %.1f %% to %.1f %% pass, with a standard deviation of %.1f points.",
-                           label, 100 * least, 100 * most,
+                           label, 100 * min, 100 * max,
                            100 * number_of(line, "pass_rate_deviation")));
     wf_append(rows, row);
 }
@@ -248,13 +248,13 @@ static void add_icc(json_t *model, const json_t *icc)
                                            {"icc_2_k", "ICC(2,k)"}, {"icc_3_k", "ICC(3,k)"}};
     json_t *rows = json_array();
     for (size_t i = 0; icc && i < sizeof names / sizeof *names; i++) {
-        char least[32], most[32];
+        char min[32], max[32];
         json_t *row = json_object();
-        (void)snprintf(least, sizeof least, "%s_least", names[i][0]);
-        (void)snprintf(most, sizeof most, "%s_most", names[i][0]);
+        (void)snprintf(min, sizeof min, "%s_least", names[i][0]);
+        (void)snprintf(max, sizeof max, "%s_most", names[i][0]);
         wf_put_text(row, "label", names[i][1]);
         model_figure(row, "value", number_of(icc, names[i][0]), PLAIN_3);
-        model_span(row, "interval", number_of(icc, least), number_of(icc, most));
+        model_span(row, "interval", number_of(icc, min), number_of(icc, max));
         wf_append(rows, row);
     }
     wf_put_flag(model, "icc_any", json_array_size(rows) > 0);

@@ -12,7 +12,7 @@
 
 #include "exam_reader_texts.def"
 
-enum { CAPACITY_MOST = 1000 };
+enum { CAPACITY_MAX = 1000 };
 
 json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *error)
 {
@@ -116,7 +116,7 @@ static bool read_change(const struct ctl *ctl, Endorse__V1__ReaderChange *change
     const char *active = ctl_value(ctl, "--active");
     const char *capacity = ctl_value(ctl, "--capacity");
     guint64 number = 0;
-    if (capacity && !g_ascii_string_to_unsigned(capacity, 10, 0, CAPACITY_MOST, &number, NULL))
+    if (capacity && !g_ascii_string_to_unsigned(capacity, 10, 0, CAPACITY_MAX, &number, NULL))
         return false;
     change->sets_capacity = capacity != NULL;
     change->capacity = (uint32_t)number;

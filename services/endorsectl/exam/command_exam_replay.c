@@ -318,7 +318,7 @@ static int ctl_exam_replay_tell(struct ctl *ctl, const struct pool_replay_report
     return account.repeats ? CTL_OK : CTL_NO;
 }
 
-enum { PATH_MOST = 4096, PROGRESS_LINES = 10000 };
+enum { PATH_LENGTH_MAX = 4096, PROGRESS_LINES = 10000 };
 
 /* ---- the hashes that were noted when they were announced ---- */
 
@@ -389,11 +389,11 @@ static bool take_line(void *context, const struct audit_line *line, bool fits)
 static int read_copy(const struct ctl *ctl, const char *folder, struct reading *reading,
                      struct audit_break *breaks, struct wf_error *error)
 {
-    char own[PATH_MOST];
+    char own[PATH_LENGTH_MAX];
     struct wf_error cause = {0};
     struct audit_copy *copy = NULL;
     if (!folder) {
-        if (snprintf(own, sizeof own, "%s/audit", ctl->state_dir) >= PATH_MOST)
+        if (snprintf(own, sizeof own, "%s/audit", ctl->state_dir) >= PATH_LENGTH_MAX)
             return wf_fail(error, WF_CONFIG, "The name of the state folder is too long.");
         folder = own;
     }

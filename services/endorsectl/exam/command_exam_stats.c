@@ -17,11 +17,11 @@ static int32_t score_of(const struct scores_row *row, int reader, int score)
     return score < 2 ? row->domain[reader][score] : row->trait[reader][score - 2];
 }
 
-static void set_interval(json_t *line, const char *least, const char *most,
+static void set_interval(json_t *line, const char *min, const char *max,
                          struct stats_interval interval)
 {
-    ctl_exam_set(line, least, interval.least);
-    ctl_exam_set(line, most, interval.most);
+    ctl_exam_set(line, min, interval.min);
+    ctl_exam_set(line, max, interval.max);
 }
 
 static json_t *agreement_json(const struct stats_agreement *seen, int set, int score)
@@ -34,7 +34,7 @@ static json_t *agreement_json(const struct stats_agreement *seen, int set, int s
     json_t *line =
         json_pack("{s:i,s:s,s:I,s:I,s:I,s:i,s:i,s:b}", "set", set, "score", unit, "n",
                   (json_int_t)seen->n, "exact_count", (json_int_t)seen->exact, "adjacent_count",
-                  (json_int_t)seen->adjacent, "least", seen->least, "most", seen->most, "few", few);
+                  (json_int_t)seen->adjacent, "least", seen->min, "most", seen->max, "few", few);
     if (few)
         return line;
     ctl_exam_set(line, "exact", (double)seen->exact / n);
@@ -97,8 +97,8 @@ static json_t *lottery_json(const struct scores_file *file, double cut, const ui
     struct stats_lottery lottery;
     stats_lottery(file->crossed_scores, file->count, file->readers, cut, order, &lottery);
     json_t *line = json_pack("{s:I}", "pairs", (json_int_t)lottery.pairs);
-    ctl_exam_set(line, "pass_rate_least", lottery.least);
-    ctl_exam_set(line, "pass_rate_most", lottery.most);
+    ctl_exam_set(line, "pass_rate_least", lottery.min);
+    ctl_exam_set(line, "pass_rate_most", lottery.max);
     ctl_exam_set(line, "pass_rate_deviation", lottery.deviation);
     return line;
 }
@@ -155,8 +155,8 @@ static json_t *crossed(const struct scores_file *file, double cut)
         json_t *line = json_pack("{s:i,s:I}", "reader", (int)i + 1, "n", (json_int_t)severity[i].n);
         ctl_exam_set(line, "mean_residual", severity[i].raw);
         ctl_exam_set(line, "severity", severity[i].shrunk);
-        ctl_exam_set(line, "least", severity[i].least);
-        ctl_exam_set(line, "most", severity[i].most);
+        ctl_exam_set(line, "least", severity[i].min);
+        ctl_exam_set(line, "most", severity[i].max);
         wf_append(lines, line);
         places[i].reader = i;
         for (size_t j = 0; j < file->count; j++)

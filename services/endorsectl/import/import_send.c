@@ -5,7 +5,7 @@
 
 #include "import_texts.def"
 
-enum { PATIENCE_MS = 60000 };
+enum { TIMEOUT_MS = 60000 };
 
 json_t *import_ask(void *context, enum wf_message owner, const char *view, json_t *arguments)
 {
@@ -54,7 +54,7 @@ json_t *import_carry_out(struct import_run *run, const struct wf_bulk *bulk, con
         return json_array();
     if (!wf_bulk_begin(bulk, &port, &head))
         return NULL;
-    json_t *items = wf_bulk_wait(&port, head.id, PATIENCE_MS)
+    json_t *items = wf_bulk_wait(&port, head.id, TIMEOUT_MS)
                         ? wf_bulk_rows(&port, WF_MESSAGE_BULKS_READ, "items",
                                        json_pack("{s:s}", "bulk", head.id))
                         : NULL;

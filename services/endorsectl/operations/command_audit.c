@@ -5,7 +5,7 @@
 #include "ctl_rows.h"
 #include "wf_health.h"
 
-#include "audit_mend.h"
+#include "audit_repair.h"
 #include "audit_verify.h"
 #include "wf_arena.h"
 #include "wf_journal.h"
@@ -19,7 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LINE_MEMORY = 2 * AUDIT_BODY_MOST };
+enum { LINE_MEMORY = 2 * AUDIT_BODY_MAX };
 
 static const char *folder_of(const struct ctl *ctl)
 {
@@ -87,35 +87,35 @@ static int read_own_key(const struct ctl *ctl, struct audit_key *key, struct wf_
 /* Takes `answer`. */
 static int tell_rest(const struct ctl *ctl, json_t *answer, const struct audit_survey *survey)
 {
-    const json_t *mended = json_object_get(answer, "mended");
+    const json_t *repaired = json_object_get(answer, "mended");
     wf_put(answer, "damage", damage_value(survey));
     if (ctl->json) {
         ctl_json(answer);
     } else {
         (void)puts(survey->damage->len ? "The copy is NOT whole." : "The copy is whole.");
-        for (size_t i = 0; i < json_array_size(mended); i++)
-            (void)printf("  mended       %s\n", json_string_value(json_array_get(mended, i)));
+        for (size_t i = 0; i < json_array_size(repaired); i++)
+            (void)printf("  mended       %s\n", json_string_value(json_array_get(repaired, i)));
         print_damage(json_object_get(answer, "damage"));
     }
     json_decref(answer);
     return audit_survey_open(survey, 0) ? CTL_NO : CTL_OK;
 }
 
-int ctl_audit_mend(struct ctl *ctl, struct wf_error *error)
+int ctl_audit_repair(struct ctl *ctl, struct wf_error *error)
 {
     const char *replaced = ctl_value(ctl, "--replaced");
     struct audit_survey survey;
     struct audit_key key;
-    g_autoptr(GArray) mended = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    g_autoptr(GArray) repaired = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     json_auto_t *names = json_array();
     audit_survey_init(&survey);
     bool has_failed =
         read_own_key(ctl, &key, error) ||
-        audit_mend(folder_of(ctl), ctl->words[0],
-                   replaced ? replaced : ctl_format("%s/replaced/audit", ctl->state_dir),
-                   key.public, mended, &survey, error);
-    for (guint i = 0; i < mended->len; i++)
-        wf_append(names, json_string(audit_name_of(g_array_index(mended, uint64_t, i)).text));
+        audit_repair(folder_of(ctl), ctl->words[0],
+                     replaced ? replaced : ctl_format("%s/replaced/audit", ctl->state_dir),
+                     key.public, repaired, &survey, error);
+    for (guint i = 0; i < repaired->len; i++)
+        wf_append(names, json_string(audit_name_of(g_array_index(repaired, uint64_t, i)).text));
     int code = has_failed ? -1 : tell_rest(ctl, json_pack("{s:O}", "mended", names), &survey);
     explicit_bzero(&key, sizeof key);
     audit_survey_fini(&survey);
@@ -239,7 +239,7 @@ int ctl_audit_verify(struct ctl *ctl, struct wf_error *error)
     struct audit_copy *copy = NULL;
     struct audit_report report;
     uint8_t public_key[AUDIT_HASH];
-    char line[AUDIT_CHECKPOINT_MOST + 2] = "";
+    char line[AUDIT_CHECKPOINT_MAX + 2] = "";
     int status = ctl_audit_open(ctl, &copy, error);
     if (!status)
         status = find_key(copy, key, public_key, error);

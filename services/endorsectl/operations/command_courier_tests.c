@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "mend_texts.def"
+#include "repair_texts.def"
 
 /* The courier ends a test sooner than this. */
-enum { PATIENCE_MS = 60000, LOOK_MS = 100, SAY_MS = 5000 };
+enum { TIMEOUT_MS = 60000, LOOK_MS = 100, SAY_MS = 5000 };
 
 static json_t *ask(struct ctl *ctl, json_t *arguments, struct wf_error *error)
 {
@@ -31,7 +31,7 @@ static json_t *send_and_follow(struct ctl *ctl, const char *address, struct wf_e
         (void)fprintf(stderr, "%s\n", TEXT_TEST_SENDING);
     ctl_record(ctl, "ops", TEXT_RECORD_TEST, NULL, NULL);
     int64_t begun = ctl_monotonic_ms(), waited = 0, said = 0;
-    while (has_result(report, "underway") && waited < PATIENCE_MS) {
+    while (has_result(report, "underway") && waited < TIMEOUT_MS) {
         if (!ctl->json && waited - said >= SAY_MS) {
             (void)fprintf(stderr, "%3d s  %s\n", (int)(waited / 1000),
                           wf_text_in(report, "summary"));
@@ -104,6 +104,6 @@ int ctl_cards_test(struct ctl *ctl, struct wf_error *error)
         g_usleep(report ? LOOK_MS * G_TIME_SPAN_MILLISECOND : 0);
         report = ctl_view(ctl, WF_MESSAGE_CARDS_TEST, "courier", ctl->words[0], 0,
                           json_pack("{s:s}", "key", key), error);
-    } while (has_result(report, "underway") && ctl_monotonic_ms() - begun < PATIENCE_MS);
+    } while (has_result(report, "underway") && ctl_monotonic_ms() - begun < TIMEOUT_MS);
     return report ? conclude(ctl, report) : -1;
 }

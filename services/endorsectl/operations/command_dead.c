@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "mend_texts.def"
+#include "repair_texts.def"
 
 #define STEP(name) ENDORSE__V1__MEND_STEP__MEND_##name
 
@@ -157,19 +157,19 @@ struct tally {
     bool is_stuck;
 };
 
-static int mend_one(struct ctl *ctl, const struct verb *verb, const json_t *letter,
-                    const char *reason, struct tally *tally, struct wf_error *error)
+static int repair_one(struct ctl *ctl, const struct verb *verb, const json_t *letter,
+                      const char *reason, struct tally *tally, struct wf_error *error)
 {
-    Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
-    mend.id = (char *)wf_text_in(letter, "id");
-    mend.step = verb->step;
-    mend.reason = (char *)reason;
+    Endorse__V1__DeadMend repair = ENDORSE__V1__DEAD_MEND__INIT;
+    repair.id = (char *)wf_text_in(letter, "id");
+    repair.step = verb->step;
+    repair.reason = (char *)reason;
     json_t *result = ctl_ask_json(ctl, WF_MESSAGE_DEAD_MEND, wf_text_in(letter, "program"),
                                   (unsigned)wf_number_in(letter, "instance"), ctl_random_key(),
-                                  &mend.base, error);
+                                  &repair.base, error);
     if (!result)
         return -1;
-    wf_put_text(result, "id", mend.id);
+    wf_put_text(result, "id", repair.id);
     const char *slash = strrchr(wf_text_in(letter, "aggregate"), '/');
     if (slash && !wf_flag_in(result, "confidential"))
         wf_append(tally->records, json_string(slash + 1));
@@ -183,8 +183,8 @@ static int mend_one(struct ctl *ctl, const struct verb *verb, const json_t *lett
 }
 
 /* A run that is cut short still says how far it came. */
-static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *letters,
-                    const char *reason, struct wf_error *error)
+static int repair_all(struct ctl *ctl, const struct verb *verb, const json_t *letters,
+                      const char *reason, struct wf_error *error)
 {
     json_auto_t *results = json_array();
     json_auto_t *records = json_array();
@@ -192,7 +192,7 @@ static int mend_all(struct ctl *ctl, const struct verb *verb, const json_t *lett
     size_t total = json_array_size(letters);
     int result = 0;
     for (size_t i = 0; i < total && !result; i++)
-        result = mend_one(ctl, verb, json_array_get(letters, i), reason, &tally, error);
+        result = repair_one(ctl, verb, json_array_get(letters, i), reason, &tally, error);
     if (ctl->json)
         ctl_json_new(json_pack("{s:I,s:I,s:O}", "total", (json_int_t)total, "done",
                                (json_int_t)tally.done, "letters", results));
@@ -228,7 +228,7 @@ int ctl_dead_show(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-static int mend_named(struct ctl *ctl, struct verb verb, bool is_all, struct wf_error *error)
+static int repair_named(struct ctl *ctl, struct verb verb, bool is_all, struct wf_error *error)
 {
     json_auto_t *rows = json_array();
     struct listing listing = {.rows = rows, .is_discarded = verb.step == STEP(RESTORE)};
@@ -237,35 +237,35 @@ static int mend_named(struct ctl *ctl, struct verb verb, bool is_all, struct wf_
     json_auto_t *chosen = is_bulk ? json_incref(rows) : choose(rows, ctl->word_count, ctl->words);
     if (code || !chosen)
         return code ? code : ctl_refuse(CTL_NO, TEXT_NO_SUCH_LETTER);
-    return mend_all(ctl, &verb, chosen, ctl_value_or(ctl, "--reason", ""), error);
+    return repair_all(ctl, &verb, chosen, ctl_value_or(ctl, "--reason", ""), error);
 }
 
 int ctl_dead_try(struct ctl *ctl, struct wf_error *error)
 {
-    return mend_named(ctl, (struct verb){STEP(TRIAL), NULL}, ctl_flag(ctl, "--all"), error);
+    return repair_named(ctl, (struct verb){STEP(TRIAL), NULL}, ctl_flag(ctl, "--all"), error);
 }
 
 int ctl_dead_retry(struct ctl *ctl, struct wf_error *error)
 {
-    return mend_named(ctl, (struct verb){STEP(RETRY), TEXT_RECORD_RETRY}, ctl_flag(ctl, "--all"),
-                      error);
+    return repair_named(ctl, (struct verb){STEP(RETRY), TEXT_RECORD_RETRY}, ctl_flag(ctl, "--all"),
+                        error);
 }
 
 int ctl_dead_repair(struct ctl *ctl, struct wf_error *error)
 {
-    return mend_named(ctl, (struct verb){STEP(REPAIR), TEXT_RECORD_REPAIR}, ctl_flag(ctl, "--all"),
-                      error);
+    return repair_named(ctl, (struct verb){STEP(REPAIR), TEXT_RECORD_REPAIR},
+                        ctl_flag(ctl, "--all"), error);
 }
 
 int ctl_dead_restore(struct ctl *ctl, struct wf_error *error)
 {
-    return mend_named(ctl, (struct verb){STEP(RESTORE), TEXT_RECORD_RESTORE},
-                      ctl_flag(ctl, "--all"), error);
+    return repair_named(ctl, (struct verb){STEP(RESTORE), TEXT_RECORD_RESTORE},
+                        ctl_flag(ctl, "--all"), error);
 }
 
 int ctl_dead_discard(struct ctl *ctl, struct wf_error *error)
 {
     if (!*ctl_value_or(ctl, "--reason", ""))
         return ctl_usage(ctl);
-    return mend_named(ctl, (struct verb){STEP(DISCARD), TEXT_RECORD_DISCARD}, false, error);
+    return repair_named(ctl, (struct verb){STEP(DISCARD), TEXT_RECORD_DISCARD}, false, error);
 }

@@ -16,7 +16,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "mend_texts.def"
+#include "repair_texts.def"
 
 /* A filter; an empty one selects every undelivered email. */
 struct mails_wanted {
@@ -183,7 +183,7 @@ int ctl_mails_list(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-enum { PATIENCE_S = 30, CODES_MOST = 16 };
+enum { TIMEOUT_S = 30, CODES_MAX = 16 };
 
 struct retry {
     json_t *rows; /* as they were before */
@@ -220,7 +220,7 @@ struct outcome {
     struct {
         char code[48];
         size_t count;
-    } codes[CODES_MOST];
+    } codes[CODES_MAX];
     bool is_refusing; /* the relay refuses us */
     char refusal[48];
     json_t *pace;
@@ -231,7 +231,7 @@ static void count_code(struct outcome *outcome, const char *code)
     size_t i = 0;
     while (i < outcome->code_count && strcmp(outcome->codes[i].code, code) != 0)
         i++;
-    if (i == CODES_MOST)
+    if (i == CODES_MAX)
         i--;
     else if (i == outcome->code_count)
         (void)snprintf(outcome->codes[outcome->code_count++].code, sizeof outcome->codes[i].code,
@@ -340,7 +340,7 @@ static int follow(struct ctl *ctl, const struct retry *retry, struct outcome *ou
                   struct wf_error *error)
 {
     static const struct timespec pause = {.tv_nsec = 300 * 1000 * 1000};
-    const time_t until = time(NULL) + PATIENCE_S;
+    const time_t until = time(NULL) + TIMEOUT_S;
     size_t told = 0;
     for (;;) {
         if (look(ctl, retry, outcome, error) < 0)

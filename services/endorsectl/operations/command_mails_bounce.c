@@ -8,7 +8,7 @@
 #include <glib.h>
 #include <stdio.h>
 
-#include "mend_texts.def"
+#include "repair_texts.def"
 
 /* Reads to the end, so that the relay gets no broken pipe, but keeps only the beginning. */
 static void read_message(struct wf_buffer *message)
@@ -16,7 +16,7 @@ static void read_message(struct wf_buffer *message)
     char piece[16384];
     size_t length;
     while ((length = fread(piece, 1, sizeof piece, stdin)) > 0) {
-        if (message->length < WF_MAIL_RETURN_MOST)
+        if (message->length < WF_MAIL_RETURN_MAX)
             wf_buffer_append(message, piece, length);
     }
 }

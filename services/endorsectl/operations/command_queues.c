@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "mend_texts.def"
+#include "repair_texts.def"
 
 #define MODE(name) ENDORSE__V1__FLOW_MODE__FLOW_##name
 

@@ -16,7 +16,7 @@
 
 #include "rights_texts.def"
 
-enum { FOUND_MOST = 50, JOIN_LOOKS = 100, JOIN_LOOK_MS = 100 };
+enum { FOUND_MAX = 50, JOIN_LOOKS = 100, JOIN_LOOK_MS = 100 };
 
 /* One command, which reads as the association's coordinator would. */
 struct request {
@@ -102,7 +102,7 @@ int ctl_people_find(struct ctl *ctl, struct wf_error *error)
         return ctl_usage(ctl);
     const json_t *found =
         view(&request, json_pack("{s:s s:s}", "view", "ids", "find", request.person));
-    if (json_array_size(json_object_get(found, "rows")) > FOUND_MOST)
+    if (json_array_size(json_object_get(found, "rows")) > FOUND_MAX)
         return ctl_refuse(CTL_NO, TEXT_TOO_MANY);
     const json_t *rows = rows_of(&request, found);
     if (!rows)

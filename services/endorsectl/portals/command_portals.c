@@ -19,8 +19,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "mend_texts.def"
 #include "portals_texts.def"
+#include "repair_texts.def"
 
 /* The first outcome that a webhook did not get, as a number; null where it got everything, or there is none. */
 static json_t *undelivered_from(const Endorse__V1__PortalRow *row)

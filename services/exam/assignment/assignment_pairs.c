@@ -8,7 +8,7 @@
 
 #include <glib.h>
 
-enum { TRIES = 24, TIMES_BITS = 24, SLOTS_LEAST = 1024 };
+enum { TRIES = 24, TIMES_BITS = 24, SLOTS_MIN = 1024 };
 
 static const uint64_t TIMES = (UINT64_C(1) << TIMES_BITS) - 1;
 _Static_assert(ASSIGNMENT_EXAMS_MAX < 1 << TIMES_BITS, "a pair meets at every exam");
@@ -32,7 +32,7 @@ static uint64_t *find(uint64_t *pairs, size_t slots, uint64_t key)
 /* Sized so that it never grows with two readers per exam. */
 void assignment_pairs_begin(struct assignment_plan *plan)
 {
-    plan->pair_slots = SLOTS_LEAST;
+    plan->pair_slots = SLOTS_MIN;
     while (plan->pair_slots < 2 * (size_t)plan->room)
         plan->pair_slots *= 2;
     plan->pairs = g_new0(uint64_t, plan->pair_slots);
@@ -78,15 +78,15 @@ void assignment_pair_count(struct assignment_plan *plan, uint32_t a, uint32_t b,
 uint32_t assignment_most_often(const struct assignment_plan *plan, uint32_t exam)
 {
     const uint32_t *reader = assignment_readers(plan, exam);
-    uint32_t most = 0;
+    uint32_t max = 0;
     for (uint32_t i = 0; i < plan->exams[exam].demand; i++)
         for (uint32_t j = 0; j < i; j++) {
             if (reader[i] == NONE || reader[j] == NONE)
                 continue;
             uint32_t times = assignment_pair_times(plan, reader[i], reader[j]);
-            most = times > most ? times : most;
+            max = times > max ? times : max;
         }
-    return most;
+    return max;
 }
 
 bool assignment_can_swap(const struct assignment_plan *plan, uint32_t a, uint32_t b)
@@ -172,12 +172,12 @@ static uint64_t swap_round(struct assignment_plan *plan, const uint32_t *order,
 {
     uint32_t words[ASSIGNMENT_WORDS];
     uint64_t before = plan->swaps;
-    uint32_t most = 2;
+    uint32_t max = 2;
     for (size_t i = 0; i < plan->pair_slots; i++)
-        if (assignment_pair_slot_times(plan, i) > most)
-            most = assignment_pair_slot_times(plan, i);
+        if (assignment_pair_slot_times(plan, i) > max)
+            max = assignment_pair_slot_times(plan, i);
     for (uint32_t exam = 0; exam < plan->exam_count; exam++) {
-        if (assignment_most_often(plan, exam) < most)
+        if (assignment_most_often(plan, exam) < max)
             continue;
         const uint32_t *begin = &begins[plan->exams[exam].category];
         assignment_keyed_words(plan, plan->exams[exam].handle, round, 0, words);

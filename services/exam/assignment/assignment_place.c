@@ -109,12 +109,12 @@ static size_t best_alone(const struct candidate *candidates, size_t count)
 static uint32_t pairs_with(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer)
 {
     const uint32_t *reader = assignment_readers(plan, exam);
-    uint32_t most = 0;
+    uint32_t max = 0;
     for (uint32_t i = 0; i < plan->exams[exam].demand; i++) {
         uint32_t times = reader[i] == NONE ? 0 : assignment_pair_times(plan, reader[i], reviewer);
-        most = times > most ? times : most;
+        max = times > max ? times : max;
     }
-    return most;
+    return max;
 }
 
 /* Picks by lowest load band, then fewest exams shared with the current readers, then random number. */

@@ -53,27 +53,27 @@ static int take_id(const struct where *where, const json_t *object, json_t *plac
 }
 
 static int take_number(const struct where *where, const json_t *object, const char *key,
-                       json_int_t otherwise, json_int_t least, json_int_t most, uint32_t *number)
+                       json_int_t otherwise, json_int_t min, json_int_t max, uint32_t *number)
 {
     const json_t *value = json_object_get(object, key);
     double given =
         value ? json_number_value(value) : (double)otherwise; /* some programs write 2.0 */
-    if ((value && !json_is_number(value)) || given > floor(given) || given < (double)least ||
-        given > (double)most)
+    if ((value && !json_is_number(value)) || given > floor(given) || given < (double)min ||
+        given > (double)max)
         return wf_fail(
             where->error, WF_INVALID,
             "%s[%zu].%s must be a whole number from %lld to %lld, without quotation marks",
-            where->array, where->index, key, (long long)least, (long long)most);
+            where->array, where->index, key, (long long)min, (long long)max);
     *number = (uint32_t)given;
     return 0;
 }
 
 /* Gives each distinct word a number; a new word gets the next free one. */
-static int number_of(json_t *words, const char *word, json_int_t most, uint32_t *number)
+static int number_of(json_t *words, const char *word, json_int_t max, uint32_t *number)
 {
     const json_t *value = json_object_get(words, word);
     if (!value) {
-        if ((json_int_t)json_object_size(words) == most)
+        if ((json_int_t)json_object_size(words) == max)
             return -1;
         *number = (uint32_t)json_object_size(words);
         return json_object_set_new(words, word, json_integer(*number));

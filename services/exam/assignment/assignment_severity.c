@@ -50,11 +50,11 @@ static bool try_swap(const struct balance *balance, uint32_t exam, uint32_t othe
     uint32_t b = plan->first[other] + (word >> 8) % plan->exams[other].demand;
     if (!is_nearer(balance, a, b) || !assignment_can_swap(plan, a, b))
         return false;
-    uint32_t most = assignment_most_often(plan, exam);
+    uint32_t max = assignment_most_often(plan, exam);
     uint32_t beside = assignment_most_often(plan, other);
-    most = beside > most ? beside : most;
-    if (!assignment_swap_is_rarer(plan, a, b, most + 1) ||
-        !assignment_swap_is_rarer(plan, b, a, most + 1))
+    max = beside > max ? beside : max;
+    if (!assignment_swap_is_rarer(plan, a, b, max + 1) ||
+        !assignment_swap_is_rarer(plan, b, a, max + 1))
         return false;
     assignment_swap(plan, a, b);
     return true;

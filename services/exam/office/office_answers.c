@@ -7,7 +7,7 @@
 #include "wf_staff.h"
 #include "wf_views.h"
 
-enum { ROWS_MOST = 50, NEWS_MOST = 251 };
+enum { ROWS_MAX = 50, NEWS_MAX = 251 };
 /* The filters of the list of papers: each enum paper_wait, and then these. */
 enum {
     KIND_LATE = PAPER_WAIT_COUNT,
@@ -192,7 +192,7 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
             }
         }
     }
-    struct wf_slice slice = wf_slice_of(asked, found->len, ROWS_MOST, mark);
+    struct wf_slice slice = wf_slice_of(asked, found->len, ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, paper_json(viewing, found->pdata[i], asked));
     for (int kind = 0; kind < KIND_COUNT; kind++)
@@ -221,7 +221,7 @@ static json_t *view_unattended(void *context, const json_t *asked, struct wf_err
         for (size_t i = 0; waits && i < json_array_size(chiefs); i++)
             waits = !is_theirs(paper, json_array_get(chiefs, i));
         if (waits)
-            news = 1 + (news + g_str_hash(paper->handle)) % NEWS_MOST;
+            news = 1 + (news + g_str_hash(paper->handle)) % NEWS_MAX;
     }
     return json_pack("{s:i}", "news", (int)news);
 }
@@ -247,7 +247,7 @@ static json_t *sheet_json(const struct paper *paper, const int32_t *points)
     for (int32_t i = 0; i < paper->pack.criteria_count; i++)
         wf_put_number(scores, paper->pack.criteria[i].name, points[i]);
     return json_pack("{s:o s:i s:i s:b}", "scores", scores, "total",
-                     adjudicate_total(&paper->pack, points), "most", paper->pack.total_most,
+                     adjudicate_total(&paper->pack, points), "most", paper->pack.total_max,
                      "passes", tried->result.passed);
 }
 

@@ -58,9 +58,9 @@ static bool all_attested(const struct paper *paper)
 
 static wf_time end_of_hold(const struct exam_policy *policy, const struct paper *paper)
 {
-    wf_time least = paper->resolved_at + policy->gate_hold_hours * WF_HOUR;
-    wf_time most = paper->resolved_at + policy->attestation_hours * WF_HOUR;
-    return all_attested(paper) || most < least ? least : most;
+    wf_time min = paper->resolved_at + policy->gate_hold_hours * WF_HOUR;
+    wf_time max = paper->resolved_at + policy->attestation_hours * WF_HOUR;
+    return all_attested(paper) || max < min ? min : max;
 }
 
 static wf_time end_of_keeping(const struct exam_policy *policy, const struct paper *paper)
@@ -383,7 +383,7 @@ bool paper_calibrates(const struct paper *paper)
 
 int64_t paper_key(const struct paper *paper)
 {
-    return paper->result.score * paper->pack.total_most / paper_most(&paper->pack);
+    return paper->result.score * paper->pack.total_max / paper_max(&paper->pack);
 }
 
 static int32_t lent_to(const struct paper *paper, const char *reader)

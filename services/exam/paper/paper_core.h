@@ -268,7 +268,7 @@ bool paper_calibrates(const struct paper *paper);
 /* The score that a calibration is compared with: the result in hundredths, scaled to one sheet. */
 int64_t paper_key(const struct paper *paper);
 /* The highest possible result, in points. */
-int32_t paper_most(const struct adjudicate_pack *pack);
+int32_t paper_max(const struct adjudicate_pack *pack);
 /* Whether any place needs a reader. */
 bool paper_lacks(const struct paper *paper);
 

@@ -253,13 +253,13 @@ static void prove(const struct outgoing *out, uint8_t digest[static 32])
 }
 
 /* Collects the comments of the counted sheets, or of those that the committee saw, without duplicates. */
-static size_t fill_comments(const struct paper *paper, char **codes, size_t most)
+static size_t fill_comments(const struct paper *paper, char **codes, size_t max)
 {
     size_t count = 0;
     for (int32_t i = 0; i < paper->seat_count; i++) {
         const struct paper_seat *seat = &paper->seats[i];
         for (int32_t j = 0; paper_rests_on(paper, seat) && j < seat->sheet.comment_count; j++) {
-            bool again = count == most;
+            bool again = count == max;
             for (size_t k = 0; k < count && !again; k++)
                 again = strcmp(codes[k], seat->sheet.comments[j].code) == 0;
             if (!again)
@@ -277,19 +277,19 @@ static void resolve(const struct outgoing *out)
     Endorse__V1__CriterionResult criteria[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
     char *comments[EXAM_PLACES * EXAM_COMMENTS_MAX];
     uint8_t proof[32];
-    int32_t scale = paper_most(pack) / pack->total_most;
+    int32_t scale = paper_max(pack) / pack->total_max;
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         endorse__v1__criterion_result__init(&criteria[i]);
         criteria[i].criterion = (char *)pack->criteria[i].name;
         criteria[i].hundredths = (int32_t)paper->result.criteria[i];
-        criteria[i].most = pack->criteria[i].most * scale;
+        criteria[i].most = pack->criteria[i].max * scale;
         rows[i] = &criteria[i];
     }
     prove(out, proof);
     message.resolution = paper->resolution;
     message.passed = paper->result.passed;
     message.score_hundredths = (int32_t)paper->result.score;
-    message.most = paper_most(pack);
+    message.most = paper_max(pack);
     message.pass_percent = pack->pass_percent > 0 ? pack->pass_percent : 0;
     message.criteria = rows;
     message.n_criteria = (size_t)pack->criteria_count;

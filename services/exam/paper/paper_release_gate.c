@@ -41,12 +41,12 @@ json_t *exam_gate_pack(const struct adjudicate_pack *pack)
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *row = &pack->criteria[i];
         wf_append(criteria, json_pack("{s:s s:i s:i s:i s:i s:b}", "name", row->name, "least",
-                                      row->least, "most", row->most, "weight", row->weight, "floor",
+                                      row->min, "most", row->max, "weight", row->weight, "floor",
                                       row->floor, "core", row->core));
     }
     return json_pack("{s:s s:i s:o s:i s:b s:b s:i s:i s:s s:i s:s s:s s:s s:i s:i s:b}", "name",
                      pack->name, "version", pack->version, "criteria", criteria, "total_most",
-                     pack->total_most, "unit_criterion", pack->unit_criterion, "unit_total",
+                     pack->total_max, "unit_criterion", pack->unit_criterion, "unit_total",
                      pack->unit_total, "criterion_tolerance", pack->criterion_tolerance,
                      "total_tolerance", pack->total_tolerance, "cusp", cusps[pack->cusp],
                      "cusp_level", pack->cusp_level, "within", withins[pack->within], "combine",

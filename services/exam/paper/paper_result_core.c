@@ -39,9 +39,9 @@ bool paper_rests_on(const struct paper *paper, const struct paper_seat *seat)
     return seat->round == paper->round && (seat->counted || was_seen);
 }
 
-int32_t paper_most(const struct adjudicate_pack *pack)
+int32_t paper_max(const struct adjudicate_pack *pack)
 {
-    return pack->total_most * (pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1);
+    return pack->total_max * (pack->within == ADJUDICATE_WITHIN_SUM ? 2 : 1);
 }
 
 void paper_split(struct paper *paper)
@@ -53,7 +53,7 @@ void paper_split(struct paper *paper)
     result->path = ADJUDICATE_PATH_COMMITTEE_WANTED;
     result->score = PLACES * scale * adjudicate_total(pack, paper->split);
     result->passed =
-        pack->pass_percent >= 0 && result->score >= scale * pack->pass_percent * pack->total_most;
+        pack->pass_percent >= 0 && result->score >= scale * pack->pass_percent * pack->total_max;
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         result->criteria[i] = PLACES * scale * paper->split[i];
         result->passed =

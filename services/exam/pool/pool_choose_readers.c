@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { CLOSED_MOST = (ASSIGNMENT_EXAMS_MAX - POOL_PAPERS_MAX) / POOL_READERS_MAX };
+enum { CLOSED_MAX = (ASSIGNMENT_EXAMS_MAX - POOL_PAPERS_MAX) / POOL_READERS_MAX };
 
 /* The pool as an assignment problem. */
 struct problem {
@@ -97,7 +97,7 @@ static int32_t closed_of(const struct problem *problem, int32_t reader)
 {
     int32_t closed =
         pool_load(&problem->pool->readers[reader], problem->today) - problem->live[reader];
-    return closed < 0 ? 0 : closed > CLOSED_MOST ? CLOSED_MOST : closed;
+    return closed < 0 ? 0 : closed > CLOSED_MAX ? CLOSED_MAX : closed;
 }
 
 /* Adds a reader's finished readings as opened dummy exams, which use capacity and cannot move. */

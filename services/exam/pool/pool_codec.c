@@ -67,9 +67,9 @@ static void decode_card(struct wf_payload_reader *reader, const Endorse__V1__Rea
 /* ---- what a paper needs ---- */
 
 static void take_names(struct wf_payload_reader *reader, char **from, size_t count,
-                       struct pool_name *to, int32_t *to_count, int32_t most)
+                       struct pool_name *to, int32_t *to_count, int32_t max)
 {
-    if (count > (size_t)most)
+    if (count > (size_t)max)
         exam_complain(reader, "a paper names too many readers");
     for (size_t i = 0; i < count && !reader->bad; i++)
         wf_payload_text(reader, to[(*to_count)++].id, sizeof to->id, from[i], "held");

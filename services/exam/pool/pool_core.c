@@ -767,10 +767,10 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
 /* ---- what a paper needs ---- */
 
 static void take_names(const struct pool *pool, const struct pool_name *names, int32_t count,
-                       struct pool_held *rows, int32_t *row_count, int32_t most)
+                       struct pool_held *rows, int32_t *row_count, int32_t max)
 {
     *row_count = 0;
-    for (int32_t i = 0; i < count && *row_count < most; i++) {
+    for (int32_t i = 0; i < count && *row_count < max; i++) {
         int32_t reader = pool_reader_of(pool, names[i].id);
         if (reader != POOL_NOBODY)
             rows[(*row_count)++].reader = reader;

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { NEWEST = 2, AUTHORS_MOST = 256, GIVEN_MOST = 64, TOKEN = 16 };
+enum { NEWEST = 2, AUTHORS_MAX = 256, GIVEN_MAX = 64, TOKEN = 16 };
 
 /* A cursor; after an error every read gives 0. */
 struct cursor {
@@ -62,16 +62,16 @@ static void take_text(struct cursor *cursor, char *text, size_t size)
         take(cursor, text, length);
 }
 
-static int32_t take_count(struct cursor *cursor, int32_t most)
+static int32_t take_count(struct cursor *cursor, int32_t max)
 {
     int32_t count = take_int(cursor);
-    cursor->bad = cursor->bad || count < 0 || count > most;
+    cursor->bad = cursor->bad || count < 0 || count > max;
     return cursor->bad ? 0 : count;
 }
 
-static int32_t take_tokens(struct cursor *cursor, struct pool_token *tokens, int32_t most)
+static int32_t take_tokens(struct cursor *cursor, struct pool_token *tokens, int32_t max)
 {
-    int32_t count = take_count(cursor, most);
+    int32_t count = take_count(cursor, max);
     for (int32_t i = 0; i < count; i++) {
         struct exam_token token = {.kind = take_int(cursor)};
         take(cursor, token.bytes, TOKEN);
@@ -105,7 +105,7 @@ static void take_card(struct cursor *cursor, struct pool_card *card)
 /* This format has one day per seat, unsorted. */
 static void take_given(struct cursor *cursor, struct pool_reader *reader)
 {
-    int32_t count = take_count(cursor, GIVEN_MOST);
+    int32_t count = take_count(cursor, GIVEN_MAX);
     for (int32_t i = 0; i < count; i++) {
         wf_date on = take_int(cursor);
         int32_t at = reader->given_count;
@@ -128,7 +128,7 @@ static void take_reader(struct cursor *cursor, struct pool *pool, struct pool_re
     take_text(cursor, reader->id, sizeof reader->id);
     take_card(cursor, &reader->card);
     reader->author_at = pool->author_count;
-    reader->author_count = take_tokens(cursor, &pool->authors[reader->author_at], AUTHORS_MOST);
+    reader->author_count = take_tokens(cursor, &pool->authors[reader->author_at], AUTHORS_MAX);
     pool->author_count += reader->author_count;
     take_given(cursor, reader);
     reader->seats = take_int(cursor);
@@ -149,9 +149,9 @@ static void take_reader(struct cursor *cursor, struct pool *pool, struct pool_re
     reader->lent.opened = take_bool(cursor);
 }
 
-static int32_t take_held(struct cursor *cursor, struct pool_held *held, int32_t most)
+static int32_t take_held(struct cursor *cursor, struct pool_held *held, int32_t max)
 {
-    int32_t count = take_count(cursor, most);
+    int32_t count = take_count(cursor, max);
     for (int32_t i = 0; i < count; i++)
         held[i].reader = take_int(cursor);
     return count;

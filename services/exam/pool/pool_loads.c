@@ -7,7 +7,7 @@
 
 #include <glib.h>
 
-enum { SILENT_MOST = 100 /* as many as intake names in one answer */ };
+enum { SILENT_MAX = 100 /* as many as intake names in one answer */ };
 
 /* A calibration counts like any other paper.  Otherwise a chief reader who also scores papers could
  * tell which of their own is a calibration. */
@@ -47,7 +47,7 @@ static void add_shortage(json_t *answer, const struct pool *pool, const json_t *
 static json_t *silent_readers(const struct pool *pool, wf_date today)
 {
     json_t *silent = json_object();
-    for (int32_t i = 0; pool && i < pool->reader_count && json_object_size(silent) < SILENT_MOST;
+    for (int32_t i = 0; pool && i < pool->reader_count && json_object_size(silent) < SILENT_MAX;
          i++)
         if (pool->readers[i].card.active && pool_is_silent(pool, &pool->readers[i], today))
             wf_put_number(silent, pool->readers[i].id, pool->readers[i].silent_until);

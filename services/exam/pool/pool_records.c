@@ -121,9 +121,9 @@ static struct record_table lists_of_reader(const struct pool *pool, int32_t at, 
     return (struct record_table){rows->list, rows->count};
 }
 
-static bool is_within(int32_t count, int32_t most)
+static bool is_within(int32_t count, int32_t max)
 {
-    return count >= 0 && count <= most;
+    return count >= 0 && count <= max;
 }
 
 static bool reader_is_bounded(const struct pool *pool, const struct pool_reader *reader)

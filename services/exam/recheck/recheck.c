@@ -38,7 +38,7 @@ static char *write_answer(const struct recheck_exam *exam, const struct recheck_
         "{s:b, s:s, s:I, s:s, s:o, s:o, s:I, s:o, s:b, s:b}", "sound", exam->why[0] == '\0', "why",
         exam->why, "round", (json_int_t)exam->round_count, "path", result->path, "counted",
         counted_codes(result), "score", result->exists ? json_integer(result->score) : json_null(),
-        "most", (json_int_t)result->most, "criteria", criteria_points(exam, result), "passed",
+        "most", (json_int_t)result->max, "criteria", criteria_points(exam, result), "passed",
         result->passed, "kept", result->kept);
     char *text = json_dumps(answer, JSON_COMPACT);
     json_decref(answer);

@@ -18,7 +18,7 @@ bool recheck_read_points(const json_t *json, struct recheck_exam *exam,
         if (!json_is_integer(value))
             return recheck_unsound(exam, "a sheet has no points for %s", criterion->name);
         points->of[i] = json_integer_value(value);
-        if (points->of[i] < criterion->least || points->of[i] > criterion->most)
+        if (points->of[i] < criterion->min || points->of[i] > criterion->max)
             return recheck_unsound(exam, "points for %s are outside the rubric", criterion->name);
     }
     return true;

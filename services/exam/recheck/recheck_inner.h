@@ -20,14 +20,14 @@ enum {
 
 struct recheck_criterion {
     char name[RECHECK_NAME];
-    int64_t least, most, weight, floor;
+    int64_t min, max, weight, floor;
     bool core;
 };
 
 struct recheck_pack {
     struct recheck_criterion criteria[RECHECK_CRITERIA];
     size_t criteria_count;
-    int64_t total_most, criterion_tolerance, total_tolerance, cusp_level, committee_span,
+    int64_t total_max, criterion_tolerance, total_tolerance, cusp_level, committee_span,
         pass_percent;
     bool unit_criterion, unit_total, never_lower;
     char cusp[RECHECK_NAME], within[RECHECK_NAME], combine[RECHECK_NAME], unasked[RECHECK_NAME];
@@ -68,7 +68,7 @@ struct recheck_exam {
 struct recheck_result {
     const char *path;
     bool exists, passed, kept;
-    int64_t score, most;
+    int64_t score, max;
     int64_t criteria[RECHECK_CRITERIA];
     const struct recheck_seat *counted[RECHECK_PLACES];
     size_t counted_count;

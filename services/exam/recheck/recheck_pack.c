@@ -48,13 +48,13 @@ static bool take_criterion(const json_t *json, struct recheck_exam *exam,
     if (!name || !name[0] || strlen(name) >= RECHECK_NAME)
         return recheck_unsound(exam, "a criterion of the pack has no name");
     (void)snprintf(criterion->name, sizeof criterion->name, "%s", name);
-    if (!take_number(json, "least", exam, &criterion->least) ||
-        !take_number(json, "most", exam, &criterion->most) ||
+    if (!take_number(json, "least", exam, &criterion->min) ||
+        !take_number(json, "most", exam, &criterion->max) ||
         !take_number(json, "weight", exam, &criterion->weight) ||
         !take_number(json, "floor", exam, &criterion->floor) ||
         !take_flag(json, "core", exam, &criterion->core))
         return false;
-    if (criterion->least > criterion->most)
+    if (criterion->min > criterion->max)
         return recheck_unsound(exam, "criterion %s has no points to give", name);
     return true;
 }
@@ -81,7 +81,7 @@ bool recheck_read_pack(const json_t *json, struct recheck_exam *exam)
 {
     struct recheck_pack *pack = &exam->pack;
     return take_criteria(json_object_get(json, "criteria"), exam) &&
-           take_number(json, "total_most", exam, &pack->total_most) &&
+           take_number(json, "total_most", exam, &pack->total_max) &&
            take_flag(json, "unit_criterion", exam, &pack->unit_criterion) &&
            take_flag(json, "unit_total", exam, &pack->unit_total) &&
            take_number(json, "criterion_tolerance", exam, &pack->criterion_tolerance) &&

@@ -29,7 +29,7 @@ static bool passes(const struct recheck_pack *pack, const struct recheck_points 
         if (pack->criteria[i].floor != -1 && points->of[i] < pack->criteria[i].floor)
             return false;
     }
-    return 100 * total(pack, points) >= pack->pass_percent * pack->total_most;
+    return 100 * total(pack, points) >= pack->pass_percent * pack->total_max;
 }
 
 /* Whether x has every core criterion at the cusp level, and y is one point short in all. */
@@ -71,22 +71,22 @@ static bool is_triggered(const struct recheck_pack *pack, const struct recheck_p
 
 /* ---- step 5: too far apart for three ---- */
 
-static int64_t least_of(const int64_t amounts[static RECHECK_PLACES])
+static int64_t min_of(const int64_t amounts[static RECHECK_PLACES])
 {
-    int64_t least = amounts[A] < amounts[B] ? amounts[A] : amounts[B];
-    return least < amounts[C] ? least : amounts[C];
+    int64_t min = amounts[A] < amounts[B] ? amounts[A] : amounts[B];
+    return min < amounts[C] ? min : amounts[C];
 }
 
-static int64_t most_of(const int64_t amounts[static RECHECK_PLACES])
+static int64_t max_of(const int64_t amounts[static RECHECK_PLACES])
 {
-    int64_t most = amounts[A] > amounts[B] ? amounts[A] : amounts[B];
-    return most > amounts[C] ? most : amounts[C];
+    int64_t max = amounts[A] > amounts[B] ? amounts[A] : amounts[B];
+    return max > amounts[C] ? max : amounts[C];
 }
 
 static bool is_wide(const struct recheck_pack *pack, const int64_t amounts[static RECHECK_PLACES],
                     int64_t tolerance)
 {
-    return 10000 * (most_of(amounts) - least_of(amounts)) > pack->committee_span * tolerance;
+    return 10000 * (max_of(amounts) - min_of(amounts)) > pack->committee_span * tolerance;
 }
 
 static bool wants_committee(const struct recheck_pack *pack,
@@ -144,7 +144,7 @@ static int64_t combine_three(const struct recheck_pack *pack,
         int64_t nearer = llabs(higher - c) <= llabs(lower - c) ? higher : lower;
         return share(k * (c + nearer), 2);
     }
-    return 100 * k * (a + b + c - least_of(amounts) - most_of(amounts));
+    return 100 * k * (a + b + c - min_of(amounts) - max_of(amounts));
 }
 
 static int64_t combined(const struct recheck_pack *pack,
@@ -158,7 +158,7 @@ static int64_t combined(const struct recheck_pack *pack,
 static bool result_passes(const struct recheck_pack *pack, const struct recheck_result *result)
 {
     int64_t k = scale(pack);
-    if (pack->pass_percent < 0 || result->score < k * pack->pass_percent * pack->total_most)
+    if (pack->pass_percent < 0 || result->score < k * pack->pass_percent * pack->total_max)
         return false;
     for (size_t i = 0; i < pack->criteria_count; i++) {
         int64_t floor = pack->criteria[i].floor;
@@ -226,7 +226,7 @@ static struct recheck_result of_round(const struct recheck_pack *pack,
     struct recheck_result result = from_sheets(pack, round);
     if (!result.exists && round->has_split)
         result = from_split(pack, &round->split);
-    result.most = scale(pack) * pack->total_most;
+    result.max = scale(pack) * pack->total_max;
     result.passed = result.exists && result_passes(pack, &result);
     return result;
 }

@@ -3,13 +3,13 @@
 #include <string.h>
 
 static int check_points(const struct scores_file *file, const struct scores_row *row,
-                        const char *unit, int reader, int32_t points, int32_t least, int32_t most,
+                        const char *unit, int reader, int32_t points, int32_t min, int32_t max,
                         struct wf_error *error)
 {
-    if (points == SCORES_MISSING || (points >= least && points <= most))
+    if (points == SCORES_MISSING || (points >= min && points <= max))
         return 0;
     return wf_fail(error, WF_INVALID, "%s:%u: reader %d gave %d for %s; the rubric has %d to %d",
-                   file->path, row->line, reader + 1, points, unit, least, most);
+                   file->path, row->line, reader + 1, points, unit, min, max);
 }
 
 /* A sheet is complete when it has the total and every criterion that the rules need.  A third sheet that
@@ -24,8 +24,8 @@ static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *fi
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         int32_t points = row->trait[reader][criterion->name[5] - '1'];
-        if (check_points(file, row, criterion->name, reader, points, criterion->least,
-                         criterion->most, error))
+        if (check_points(file, row, criterion->name, reader, points, criterion->min, criterion->max,
+                         error))
             return -1;
         floors = floors || criterion->floor >= 0;
         criteria = criteria && points != SCORES_MISSING;
@@ -43,7 +43,7 @@ static int take_sheet(const struct adjudicate_pack *pack, struct scores_file *fi
             file, row->line,
             "The total of reader %d is %d, but their traits add up to %d. The traits count.",
             reader + 1, written, total);
-    if (check_points(file, row, "the total", reader, total, pack->total_least, pack->total_most,
+    if (check_points(file, row, "the total", reader, total, pack->total_min, pack->total_max,
                      error))
         return -1;
     sheet->whole = total != SCORES_MISSING && (criteria || replaces || !looked_at);

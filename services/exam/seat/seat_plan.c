@@ -32,7 +32,7 @@ static Endorse__V1__PassRule *pass_rule_of(const struct adjudicate_pack *pack,
         rule->rows[i] = &rule->criteria[i];
     }
     rule->message.pass_percent = pack->pass_percent;
-    rule->message.total_max = pack->total_most;
+    rule->message.total_max = pack->total_max;
     rule->message.criteria = rule->rows;
     rule->message.n_criteria = (size_t)pack->criteria_count;
     return &rule->message;

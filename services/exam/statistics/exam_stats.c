@@ -44,8 +44,8 @@ struct gathering {
 
 static bool has_same_scale(const struct adjudicate_pack *one, const struct adjudicate_pack *other)
 {
-    return one->criteria_count == other->criteria_count && one->total_least == other->total_least &&
-           one->total_most == other->total_most;
+    return one->criteria_count == other->criteria_count && one->total_min == other->total_min &&
+           one->total_max == other->total_max;
 }
 
 static struct form_stats *form_of(struct gathering *gathering, const struct paper *paper)
@@ -181,11 +181,11 @@ static json_t *agreement_json(const struct form_stats *form, size_t score)
     set(line, "kappa_linear", seen.kappa_linear);
     set(line, "kappa_quadratic", seen.kappa_quadratic);
     set(line, "icc_1_1", seen.icc_1_1);
-    set(line, "icc_1_1_least", seen.icc_1_1_within.least);
-    set(line, "icc_1_1_most", seen.icc_1_1_within.most);
+    set(line, "icc_1_1_least", seen.icc_1_1_within.min);
+    set(line, "icc_1_1_most", seen.icc_1_1_within.max);
     set(line, "icc_1_2", seen.icc_1_2);
-    set(line, "icc_1_2_least", seen.icc_1_2_within.least);
-    set(line, "icc_1_2_most", seen.icc_1_2_within.most);
+    set(line, "icc_1_2_least", seen.icc_1_2_within.min);
+    set(line, "icc_1_2_most", seen.icc_1_2_within.max);
     set(line, "smd", seen.smd);
     return line;
 }
@@ -204,8 +204,8 @@ static json_t *severity_json(const struct gathering *gathering, const struct for
         json_t *row =
             json_pack("{s:s s:I}", "reader", gathering->readers[i], "n", (json_int_t)readers[i].n);
         set(row, "severity", readers[i].shrunk);
-        set(row, "least", readers[i].least);
-        set(row, "most", readers[i].most);
+        set(row, "least", readers[i].min);
+        set(row, "most", readers[i].max);
         wf_append(rows, row);
     }
     g_free(readers);
@@ -232,8 +232,8 @@ static json_t *form_json(const struct gathering *gathering, const struct form_st
     json_t *blindness = json_object_get(value, "blindness");
     if (blind.no + blind.suspect + blind.yes >= STATS_FEW) {
         set(blindness, "index", blind.index);
-        set(blindness, "known_least", blind.known.least);
-        set(blindness, "known_most", blind.known.most);
+        set(blindness, "known_least", blind.known.min);
+        set(blindness, "known_most", blind.known.max);
     }
     return value;
 }

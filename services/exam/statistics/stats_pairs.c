@@ -12,12 +12,12 @@ struct margins {
 };
 
 /* Disagreement seen over disagreement expected by chance; the weights' scale cancels. */
-static double kappa(const struct margins *margins, double seen, int32_t least, int32_t most,
-                    double n, int power)
+static double kappa(const struct margins *margins, double seen, int32_t min, int32_t max, double n,
+                    int power)
 {
     double chance = 0;
-    for (int32_t i = least; i <= most; i++)
-        for (int32_t j = least; j <= most; j++)
+    for (int32_t i = min; i <= max; i++)
+        for (int32_t j = min; j <= max; j++)
             chance += pow(fabs((double)(i - j)), power) * margins->first[i] * margins->second[j];
     return chance > 0 ? 1 - seen * n / chance : NAN;
 }
@@ -29,8 +29,8 @@ static void count_pair(struct stats_agreement *result, int32_t a, int32_t b)
     WF_ASSERT(low >= 0 && high <= STATS_POINTS_MAX);
     result->exact += gap == 0;
     result->adjacent += gap <= 1;
-    result->least = low < result->least ? low : result->least;
-    result->most = high > result->most ? high : result->most;
+    result->min = low < result->min ? low : result->min;
+    result->max = high > result->max ? high : result->max;
 }
 
 /* NaN if the divisor is 0, which means that nothing varies. */
@@ -78,7 +78,7 @@ void stats_agreement(const int32_t *first, const int32_t *second, size_t n,
 {
     double linear = 0, quadratic = 0;
     *result = (struct stats_agreement){.n = n,
-                                       .least = STATS_POINTS_MAX,
+                                       .min = STATS_POINTS_MAX,
                                        .kappa_linear = NAN,
                                        .kappa_quadratic = NAN,
                                        .icc_1_1 = NAN,
@@ -100,9 +100,8 @@ void stats_agreement(const int32_t *first, const int32_t *second, size_t n,
     if (n > 1) {
         result->mean_first /= (double)n;
         result->mean_second /= (double)n;
-        result->kappa_linear = kappa(margins, linear, result->least, result->most, (double)n, 1);
-        result->kappa_quadratic =
-            kappa(margins, quadratic, result->least, result->most, (double)n, 2);
+        result->kappa_linear = kappa(margins, linear, result->min, result->max, (double)n, 1);
+        result->kappa_quadratic = kappa(margins, quadratic, result->min, result->max, (double)n, 2);
         one_way(first, second, result);
         double pooled = sqrt(
             (variance(first, n, result->mean_first) + variance(second, n, result->mean_second)) /

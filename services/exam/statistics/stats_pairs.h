@@ -15,13 +15,13 @@ enum {
 
 /* 95 %; NaN where the data define none. */
 struct stats_interval {
-    double least, most;
+    double min, max;
 };
 
 /* A coefficient that the data do not define is NaN. */
 struct stats_agreement {
     size_t n, exact, adjacent;
-    int32_t least, most; /* lowest and highest score seen */
+    int32_t min, max; /* lowest and highest score seen */
     double mean_first, mean_second;
     double kappa_linear, kappa_quadratic;
     double icc_1_1, icc_1_2;
@@ -54,9 +54,9 @@ struct stats_observation {
 };
 struct stats_severity {
     size_t n;
-    double raw;         /* mean residual: positive is lenient */
-    double shrunk;      /* raw * n / (n + 10) */
-    double least, most; /* 95 % interval of the shrunk value */
+    double raw;      /* mean residual: positive is lenient */
+    double shrunk;   /* raw * n / (n + 10) */
+    double min, max; /* 95 % interval of the shrunk value */
 };
 /* The additive fit score = exam + reader, readers' effects summing to 0 over the readings.  `result`
  * has one entry a reader. */
@@ -66,7 +66,7 @@ void stats_severity(const struct stats_observation *observations, size_t count, 
 /* How much the pass rate depends on which pair of readers is drawn. */
 struct stats_lottery {
     size_t pairs;
-    double least, most, deviation; /* of the pass rate; standard deviation over the pairs */
+    double min, max, deviation; /* of the pass rate; standard deviation over the pairs */
 };
 /* `table`: n exams by k readers; a pair passes an exam when its mean reaches `cut`.  `order`: readers
  * from severe to lenient for pairs of opposites, NULL for every pair. */

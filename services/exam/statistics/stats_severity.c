@@ -84,8 +84,8 @@ void stats_severity(const struct stats_observation *observations, size_t count, 
         result[i] = (struct stats_severity){.n = (size_t)n,
                                             .raw = fit.reader[i],
                                             .shrunk = shrunk,
-                                            .least = shrunk - reach,
-                                            .most = shrunk + reach};
+                                            .min = shrunk - reach,
+                                            .max = shrunk + reach};
     }
     free(memory);
 }
@@ -105,8 +105,8 @@ struct spread {
 
 static void add_rate(struct stats_lottery *result, struct spread *spread, double rate)
 {
-    result->least = result->pairs ? fmin(result->least, rate) : rate;
-    result->most = result->pairs ? fmax(result->most, rate) : rate;
+    result->min = result->pairs ? fmin(result->min, rate) : rate;
+    result->max = result->pairs ? fmax(result->max, rate) : rate;
     result->pairs++;
     spread->sum += rate;
     spread->squares += rate * rate;

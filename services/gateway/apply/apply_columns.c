@@ -22,8 +22,8 @@ enum meaning {
     MEANINGS
 };
 /* The file or text comes back in one form and the rows in another, and each must fit in a request. */
-enum { FILE_MOST = 2 << 20, CELLS_MOST = 300000, ROWS_MOST = 300, ROWS_READ = 5000 };
-enum { SHEETS_MOST = 30, TITLES_MOST = 30, COLUMNS_MOST = 30, SAMPLES = 3, SAMPLE_MOST = 40 };
+enum { FILE_MAX = 2 << 20, CELLS_MAX = 300000, ROWS_MAX = 300, ROWS_READ = 5000 };
+enum { SHEETS_MAX = 30, TITLES_MAX = 30, COLUMNS_MAX = 30, SAMPLES = 3, SAMPLE_MAX = 40 };
 
 static const struct wf_value meanings[MEANINGS] = {{"unused", TEXT_COLUMN_UNUSED},
                                                    {"title", TEXT_COLUMN_TITLE},
@@ -50,7 +50,7 @@ struct sheet {
     size_t first, rows, width; /* the first row below the headings */
     size_t known;              /* how many headings have a meaning */
     bool has_tabs, is_unsure;
-    enum meaning columns[COLUMNS_MOST];
+    enum meaning columns[COLUMNS_MAX];
 };
 
 /* Minutes and CEUs fill a row's hours too. */
@@ -89,8 +89,8 @@ static void find_headings(struct sheet *sheet)
 {
     sheet->rows = wf_table_rows(sheet->table);
     for (size_t row = 0; row < sheet->rows; row++)
-        sheet->width = MIN(MAX(sheet->width, wf_table_cells(sheet->table, row)), COLUMNS_MOST);
-    for (size_t row = 0; row < MIN(sheet->rows, TITLES_MOST); row++) {
+        sheet->width = MIN(MAX(sheet->width, wf_table_cells(sheet->table, row)), COLUMNS_MAX);
+    for (size_t row = 0; row < MIN(sheet->rows, TITLES_MAX); row++) {
         size_t known = 0, seen[MEANINGS] = {0};
         for (size_t i = 0; i < sheet->width; i++) {
             const char *cell = wf_table_cell(sheet->table, row, i);
@@ -139,7 +139,7 @@ static size_t merit_of(const struct sheet *sheet, size_t column, enum meaning me
     enum meaning kind = meaning > UNITS ? TITLE : cell_for(meaning);
     size_t rank = meaning == UNITS ? 1 : is_sure ? 2 : 0;
     rank += mostly(sheet, column, seen) == kind ? 4 : 0;
-    return (rank * (ROWS_MOST + 1) + seen[kind]) * 2 + is_end + 1;
+    return (rank * (ROWS_MAX + 1) + seen[kind]) * 2 + is_end + 1;
 }
 
 /* A renewal counts hours by their days, so it also takes the first day that stands before a last one. */
@@ -230,7 +230,7 @@ static void add_columns(const struct sheet *sheet)
              row < sheet->rows && json_array_size(samples) < SAMPLES; row++) {
             const char *cell = wf_table_cell(sheet->table, row, i);
             g_autofree char *cut =
-                g_utf8_substring(cell, 0, MIN(g_utf8_strlen(cell, -1), SAMPLE_MOST));
+                g_utf8_substring(cell, 0, MIN(g_utf8_strlen(cell, -1), SAMPLE_MAX));
             if (cell[0])
                 wf_append(samples, json_string(cut));
         }
@@ -255,13 +255,13 @@ static void add_columns(const struct sheet *sheet)
 /* How many cells a row has if no comma splits one, as it does in "1,5". */
 static size_t usual_cells(const struct sheet *sheet)
 {
-    size_t least = sheet->width;
+    size_t min = sheet->width;
     for (size_t row = sheet->first - (sheet->first > 0);
          row < (sheet->first ? sheet->first : sheet->rows); row++) {
-        while (wf_table_cells(sheet->table, row) > 2 && wf_table_is_short(sheet->table, row, least))
-            least--;
+        while (wf_table_cells(sheet->table, row) > 2 && wf_table_is_short(sheet->table, row, min))
+            min--;
     }
-    return least;
+    return min;
 }
 
 /* Of a column of hours and one of CEUs, each row takes the CEUs only if they alone have a number. */
@@ -310,7 +310,7 @@ static void choose_sheet(struct wf_table *table, const struct visit *visit)
 {
     json_t *others = json_array();
     size_t chosen = wf_table_chosen(table), best = 0;
-    for (size_t i = 0; i < MIN(wf_table_sheets(table), SHEETS_MOST); i++) {
+    for (size_t i = 0; i < MIN(wf_table_sheets(table), SHEETS_MAX); i++) {
         const struct wf_table_sheet *about = wf_table_sheet(table, i);
         struct sheet sheet = {.table = table};
         wf_table_choose(table, i);
@@ -338,9 +338,9 @@ static void choose_sheet(struct wf_table *table, const struct visit *visit)
 static bool is_too_much(const struct sheet *sheet)
 {
     size_t bytes = 0;
-    for (size_t n = 0; n < MIN(sheet->rows, ROWS_MOST) * sheet->width; n++)
+    for (size_t n = 0; n < MIN(sheet->rows, ROWS_MAX) * sheet->width; n++)
         bytes += strlen(wf_table_cell(sheet->table, n / sheet->width, n % sheet->width));
-    return sheet->rows > ROWS_MOST || bytes > CELLS_MOST;
+    return sheet->rows > ROWS_MAX || bytes > CELLS_MAX;
 }
 
 static void read_sheet(struct sheet *sheet)
@@ -397,7 +397,7 @@ bool apply_read_sheet(struct visit *visit)
                           .has_tabs = is_pasted && strchr(text, '\t')};
     if (is_pasted ? !text[strspn(text, " \t\n")] : !sent.length)
         page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_EMPTY : TEXT_NO_SHEET);
-    else if (sent.length > (is_pasted ? CELLS_MOST : FILE_MOST))
+    else if (sent.length > (is_pasted ? CELLS_MAX : FILE_MAX))
         page_problem(page, sheet.field, is_pasted ? TEXT_PASTE_LONG : TEXT_SHEET_LARGE);
     if (page_has_problems(page))
         return false;

@@ -7,7 +7,7 @@
 #include "apply_documents_texts.def"
 #include "apply_texts.def"
 
-enum { KILOBYTE = 1000, KILOBYTES_LEAST = 100 /* so that tiny files have an end too */ };
+enum { KILOBYTE = 1000, KILOBYTES_MIN = 100 /* so that tiny files have an end too */ };
 
 static struct wf_document_visit shelf_of(const struct visit *visit)
 {
@@ -89,10 +89,10 @@ static unsigned kilobytes_of(struct page *page)
 {
     g_autoptr(GArray) files = page_uploads(page, WF_DOCUMENT_FILES);
     size_t sum =
-        files->len ? 0 : MAX(page_upload(page, "file").bytes.length / KILOBYTE, KILOBYTES_LEAST);
+        files->len ? 0 : MAX(page_upload(page, "file").bytes.length / KILOBYTE, KILOBYTES_MIN);
     for (guint i = 0; i < files->len; i++)
         sum +=
-            MAX(g_array_index(files, struct page_file, i).bytes.length / KILOBYTE, KILOBYTES_LEAST);
+            MAX(g_array_index(files, struct page_file, i).bytes.length / KILOBYTE, KILOBYTES_MIN);
     return (unsigned)sum;
 }
 
@@ -186,7 +186,7 @@ void apply_documents(struct page *page)
         say_failure(&visit, &shelf);
     page->frame.script = "photos.js";
     wf_put_text(visit.model, "too_large", apply_in(&visit, TEXT_FILES_TOO_LARGE));
-    wf_put_number(visit.model, "bytes_most", WF_DOCUMENT_MOST);
+    wf_put_number(visit.model, "bytes_most", WF_DOCUMENT_MAX);
     apply_show(&visit, "apply_documents.html", TEXT_TASK_DOCUMENTS);
 }
 

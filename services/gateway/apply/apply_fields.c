@@ -24,7 +24,7 @@ enum type {
     YES_NO,
     FLAG
 };
-enum { EARLIEST_YEAR = 1950, HOURS_MOST = 999999 /* hundredths */ };
+enum { EARLIEST_YEAR = 1950, HOURS_MAX = 999999 /* hundredths */ };
 
 static const struct field {
     const char *kind;
@@ -32,12 +32,12 @@ static const struct field {
     const char *group, *words;
     enum type type;
     bool is_needed;
-    size_t most;
+    size_t max;
 } fields[] = {
-#define FIELD(kind, type, name, is_needed, most, group, label)                                     \
-    {#kind, #name, "", group, label, type, is_needed, most},
-#define SHARED(kind, type, name, renewal_name, is_needed, most, group, label)                      \
-    {#kind, #name, #renewal_name, group, label, type, is_needed, most},
+#define FIELD(kind, type, name, is_needed, max, group, label)                                      \
+    {#kind, #name, "", group, label, type, is_needed, max},
+#define SHARED(kind, type, name, renewal_name, is_needed, max, group, label)                       \
+    {#kind, #name, #renewal_name, group, label, type, is_needed, max},
 #define RENEWAL(kind, type, name, is_needed, label)                                                \
     {#kind, "", #name, "", label, type, is_needed, 0},
 #define HINT(name, sentence) {"", #name, "", "", sentence, HINT_ROW, false, 0},
@@ -137,10 +137,10 @@ static void read_figure(struct visit *visit, const struct field *field, const ch
     }
     bool is_hours = field->type == HOURS;
     int64_t figure = is_hours ? import_typed_hours(typed) : g_ascii_strtoll(typed, NULL, 10);
-    if (is_hours ? figure == 0 || figure > HOURS_MOST
+    if (is_hours ? figure == 0 || figure > HOURS_MAX
                  : !g_regex_match_simple("^[0-9]{1,5}$", typed, 0, 0))
         complain(visit, field, is_hours ? TEXT_ENTER_SOME_HOURS : TEXT_ENTER_WHOLE);
-    else if (!is_hours && figure > (int64_t)field->most)
+    else if (!is_hours && figure > (int64_t)field->max)
         complain(visit, field, TEXT_TOO_HIGH);
     wf_put_number(data, field->name, figure);
 }
@@ -184,7 +184,7 @@ void apply_read_fields(struct visit *visit, const char *kind, json_t *data)
             wf_put_text(data, field->name, apply_email_field(page, field->name));
         else
             wf_put_text(data, field->name,
-                        page_required(page, field->name, field->most, TEXT_FILL_THIS));
+                        page_required(page, field->name, field->max, TEXT_FILL_THIS));
     }
 }
 

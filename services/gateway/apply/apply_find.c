@@ -14,7 +14,7 @@
 #include "apply_find_api_texts.def"
 #include "apply_find_texts.def"
 
-enum { FEES_PATIENCE_MS = 500, NEAR_MISSING = 2 /* a category that lacks more is folded up */ };
+enum { FEES_TIMEOUT_MS = 500, NEAR_MISSING = 2 /* a category that lacks more is folded up */ };
 enum unit { WHOLE = 1, YEARS = 12, HOURS = 100 }; /* a portal's units in one that is typed */
 
 enum figure_id {
@@ -25,13 +25,13 @@ enum figure_id {
 };
 static const struct figure {
     const char *name;
-    int32_t most;
+    int32_t max;
     const char *field;
     enum unit unit;
     const char *part, *label, *hint;
 } figures[FIGURES] = {
-#define FIGURE(name, most, field, unit, part, label, hint, matters)                                \
-    {#name, most, field, unit, part, label, hint},
+#define FIGURE(name, max, field, unit, part, label, hint, matters)                                 \
+    {#name, max, field, unit, part, label, hint},
 #include "apply_find.def"
 #undef FIGURE
 };
@@ -56,7 +56,7 @@ static unsigned figures_that_matter(const struct wf_edition *edition)
     unsigned bits = 0;
     for (const struct wf_category_policy *own = edition->categories + 1;
          own < edition->categories + WF_CATEGORIES; own++) {
-#define FIGURE(name, most, field, unit, part, label, hint, matters)                                \
+#define FIGURE(name, max, field, unit, part, label, hint, matters)                                 \
     bits |= (unsigned)(own->offered && (matters)) << FIGURE_##name;
 #include "apply_find.def"
 #undef FIGURE
@@ -115,14 +115,14 @@ static bool take_education(json_t *said, const char *code)
 }
 
 static const struct page_answer *ask(struct page *page, const struct wf_association *association,
-                                     json_t *said, wf_time patience)
+                                     json_t *said, wf_time timeout)
 {
     wf_put_text(said, "association", association->id);
     wf_put_optional(said, "locale", page->web.locale);
     return page_query(page, &(struct page_call){.message = WF_MESSAGE_FIT_ASKED,
                                                 .to = "intake",
                                                 .data = json_incref(said),
-                                                .patience = patience,
+                                                .timeout = timeout,
                                                 .is_optional = true});
 }
 
@@ -138,8 +138,8 @@ static bool read_parameters(struct page *page, const struct wf_edition *edition,
     for (const struct figure *one = figures; one < figures + FIGURES; one++) {
         int64_t number = -1;
         const char *rule =
-            page_say(page, TEXT_FIT_BAD_NUMBER, {"most", page_format(page, "%d", one->most)});
-        if (!api_number(page, one->name, 0, one->most, rule, &number))
+            page_say(page, TEXT_FIT_BAD_NUMBER, {"most", page_format(page, "%d", one->max)});
+        if (!api_number(page, one->name, 0, one->max, rule, &number))
             return false;
         if (number >= 0)
             wf_put_number(said, one->name, number);
@@ -178,7 +178,7 @@ void serve_fit(struct page *page)
 const json_t *find_ask_fees(struct page *page, int age_line)
 {
     json_t *said = page_keep(page, json_pack("{s:s}", "ageLine", wf_age_line_code(age_line)));
-    return registry_may_ask(page) ? ask(page, page->frame.policy, said, FEES_PATIENCE_MS)->json
+    return registry_may_ask(page) ? ask(page, page->frame.policy, said, FEES_TIMEOUT_MS)->json
                                   : NULL;
 }
 
@@ -210,7 +210,7 @@ static void read_figure(struct page *page, const struct figure *one, json_t *sai
     bool is_zero = typed[0] && !typed[strspn(typed, "0.,")];
     if (!typed[0])
         return;
-    if ((hundredths || is_zero) && number <= one->most &&
+    if ((hundredths || is_zero) && number <= one->max &&
         (one->unit != WHOLE || hundredths % 100 == 0))
         wf_put_number(said, one->name, number);
     else
@@ -218,7 +218,7 @@ static void read_figure(struct page *page, const struct figure *one, json_t *sai
                      page_say(page,
                               wf_in(page->web.locale, one->unit == WHOLE ? TEXT_FIND_ENTER_WHOLE
                                                                          : TEXT_FIND_ENTER_NUMBER),
-                              {"most", page_format(page, "%d", one->most / (int)one->unit)}));
+                              {"most", page_format(page, "%d", one->max / (int)one->unit)}));
 }
 
 static json_t *read_form(struct page *page, const struct wf_edition *edition)

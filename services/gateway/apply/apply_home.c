@@ -8,7 +8,7 @@
 #include "apply_known_texts.def"
 #include "apply_texts.def"
 
-enum { NAME_MOST = 120, PERSON_DIGITS = 12, FILE_DIGITS = 8 };
+enum { NAME_LENGTH_MAX = 120, PERSON_DIGITS = 12, FILE_DIGITS = 8 };
 #define STATUS(name) ENDORSE__V1__STANDING_STATUS__STANDING_##name
 
 /* A copy of the person's list, with each row's category as a code and in words. */
@@ -92,7 +92,7 @@ static bool save_details(struct visit *visit, const char *id)
 {
     struct page *page = visit->page;
     const char *name =
-        may_rename(visit) ? page_required(page, "name", NAME_MOST, TEXT_ENTER_NAME) : "";
+        may_rename(visit) ? page_required(page, "name", NAME_LENGTH_MAX, TEXT_ENTER_NAME) : "";
     const char *region = read_region(visit);
     apply_act_as(visit, id);
     return (!name[0] ||

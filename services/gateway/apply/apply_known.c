@@ -12,13 +12,13 @@
 #include "apply_known_texts.def"
 #include "apply_trainings_texts.def"
 
-enum { ID_DIGITS = 12, DAY_HUNDREDTHS = 2400, HOURS_MOST = 208000 };
+enum { ID_DIGITS = 12, DAY_HUNDREDTHS = 2400, HOURS_MAX = 208000 };
 #define RECORD "" /* as a source: the person's hours for renewals */
 #define TRAININGS apply_kind_named("training")
 
 static bool texts_fit(const json_t *one, const json_t *other, const char *name)
 {
-    char first[WF_MOST_training_added_title + 1], second[sizeof first];
+    char first[WF_MAX_training_added_title + 1], second[sizeof first];
     import_plain(wf_text_in(one, name), first, sizeof first);
     import_plain(wf_text_in(other, name), second, sizeof second);
     return !first[0] || !second[0] || strcmp(first, second) == 0;
@@ -148,7 +148,7 @@ static json_t *add_offers(struct visit *visit, json_t *there, const char *target
         FOR_EACH_IN (row, rows) {
             int64_t hundredths = wf_number_in(row, "hoursHundredths");
             if (wf_flag_in(row, "dropped") || strcmp(wf_text_in(row, "completedOn"), since) < 0 ||
-                hundredths > HOURS_MOST || names_the_erased(row) || is_there(row, there, source))
+                hundredths > HOURS_MAX || names_the_erased(row) || is_there(row, there, source))
                 continue;
             wf_put_text(row, "source", source);
             wf_put_text(row, "amount", apply_hours_words(visit, hundredths));
@@ -403,7 +403,7 @@ void apply_known(struct page *page)
     const struct apply_kind *kind = apply_kind_named(page_field(page, "of"));
     const char *no_room = kind == TRAININGS ? TEXT_KNOWN_NO_ROOM : TEXT_COPIES_NO_ROOM;
     apply_done(&visit, page_format(page, "/entries?of=%s", kind->name),
-               json_array_size(entries) + json_array_size(chosen) > APPLY_ENTRIES_MOST
+               json_array_size(entries) + json_array_size(chosen) > APPLY_ENTRIES_MAX
                    ? no_room
                    : copy(&visit, chosen, false));
 }

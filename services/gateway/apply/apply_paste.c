@@ -17,7 +17,7 @@
 #include "apply_trainings_texts.def"
 #include "renew_texts.def"
 
-enum { ROWS_MOST = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MOST = 208000 };
+enum { ROWS_MAX = 300, FIRST_DAY = -7305 /* of 1950 */, HOURS_USUAL = 6000, HOURS_MAX = 208000 };
 enum { HOURS_USUAL_OF_UNITS = 1200 /* one answer covers all CEUs, and may not fit each row */ };
 enum { SUPERVISORS_MAX = 10 /* each may become a record and a question for the coordinator */ };
 enum { DAY_HUNDREDTHS = 2400 };
@@ -186,7 +186,7 @@ static void read_hours(struct paste *paste)
         paste->lacks_unit = true;
         return;
     }
-    if (hundredths <= 0 || hundredths > HOURS_MOST) {
+    if (hundredths <= 0 || hundredths > HOURS_MAX) {
         complain(paste, "hours", TEXT_ENTER_SOME_HOURS);
         return;
     }
@@ -194,9 +194,9 @@ static void read_hours(struct paste *paste)
     wf_put_text(paste->row, "amount", apply_hours_words(paste->visit, hundredths));
 }
 
-static void read_words(struct paste *paste, const char *cell, size_t most)
+static void read_words(struct paste *paste, const char *cell, size_t max)
 {
-    if (strlen(cell_of(paste, cell)) > most)
+    if (strlen(cell_of(paste, cell)) > max)
         complain(paste, cell, TEXT_ROW_TOO_LONG);
     wf_put_optional(paste->data, cell, cell_of(paste, cell));
 }
@@ -299,7 +299,7 @@ static const char *id_of(struct paste *paste)
 {
     struct page *page = paste->visit->page;
     const char *words = cell_of(paste, "title");
-    char plain[WF_MOST_training_added_title + 1];
+    char plain[WF_MAX_training_added_title + 1];
     import_plain(paste->renewal ? page_join(page, words, " ", cell_of(paste, "presenter")) : words,
                  plain, sizeof plain);
     const char *figures = page_format(page, "%s %d", wf_text_in(paste->data, "completedOn"),
@@ -439,7 +439,7 @@ static const char *judge(struct paste *paste)
         return TEXT_ROW_TOTAL;
     if (!cell_of(paste, "title")[0] && !paste->renewal)
         complain(paste, "title", TEXT_ROW_NO_TITLE);
-    read_words(paste, "title", WF_MOST_training_added_title);
+    read_words(paste, "title", WF_MAX_training_added_title);
     read_day(paste);
     if (json_object_get(paste->data, "fromOn") &&
         paste->days.last < renew_hours_from(paste->renewal))
@@ -452,8 +452,8 @@ static const char *judge(struct paste *paste)
     if (wf_flag_in(paste->data, "is_supervision"))
         read_supervisor(paste);
     else
-        read_words(paste, "presenter", WF_MOST_training_added_presenter);
-    read_words(paste, "description", WF_MOST_training_added_description);
+        read_words(paste, "presenter", WF_MAX_training_added_presenter);
+    read_words(paste, "description", WF_MAX_training_added_description);
     const char *left_out = paste->renewal && is_whole(paste) ? judge_for_renewal(paste) : NULL;
     if (left_out)
         return left_out;
@@ -573,7 +573,7 @@ static void preview(struct visit *visit, json_t *entries)
                           .topics = visit->renewal ? renew_topics(visit->renewal, "")
                                                    : apply_choices(visit, "topic"),
                           .named = json_array(),
-                          .room = APPLY_ENTRIES_MOST - (int64_t)json_array_size(entries)};
+                          .room = APPLY_ENTRIES_MAX - (int64_t)json_array_size(entries)};
     if (paste
             .renewal) /* The person's record makes room by dropping old hours, so only it can tell. */
         paste.room = INT32_MAX;
@@ -583,7 +583,7 @@ static void preview(struct visit *visit, json_t *entries)
     wf_put(visit->model, "rows", rows);
     wf_put_number(visit->model, "room", paste.room);
     survey_dates(&paste, numbers);
-    for (size_t i = 0; i < MIN(json_array_size(numbers), ROWS_MOST); i++) {
+    for (size_t i = 0; i < MIN(json_array_size(numbers), ROWS_MAX); i++) {
         paste.number = json_string_value(json_array_get(numbers, i));
         wf_append(rows, read_row(&paste));
     }

@@ -20,7 +20,7 @@ static bool ask(struct visit *visit, const char *section)
 {
     struct page *page = visit->page;
     const char *words =
-        page_required(page, "question", WF_MOST_notice_given_note, TEXT_WRITE_QUESTION);
+        page_required(page, "question", WF_MAX_notice_given_note, TEXT_WRITE_QUESTION);
     bool is_shared = strcmp(page_field(page, "readers"), "advisor") == 0;
     return !page_has_problems(page) &&
            gateway_allows(page, LIMIT_LETTERS, page->session->sign_in.email, 1) &&

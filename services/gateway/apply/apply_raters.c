@@ -11,7 +11,7 @@
 
 #include "apply_texts.def"
 
-enum { NAME_MOST = 120 };
+enum { NAME_LENGTH_MAX = 120 };
 
 static const struct rating_state {
     const char *code, *words, *tone;
@@ -165,9 +165,9 @@ static const char *recognize(struct visit *visit, const char *name, const char *
 static bool name_rater(struct visit *visit, const json_t *replaced)
 {
     struct page *page = visit->page;
-    const char *name = page_required(page, "name", NAME_MOST, TEXT_ENTER_RATER);
+    const char *name = page_required(page, "name", NAME_LENGTH_MAX, TEXT_ENTER_RATER);
     const char *email = apply_email_field(page, "email"), *role = page_field(page, "role");
-    const char *waived = page_required(page, "waived", NAME_MOST, TEXT_CHOOSE_WAIVER);
+    const char *waived = page_required(page, "waived", NAME_LENGTH_MAX, TEXT_CHOOSE_WAIVER);
     if (!wf_label("role", role, NULL))
         page_problem(page, "role", TEXT_CHOOSE_ROLE);
     const char *known = page_has_problems(page) ? NULL : recognize(visit, name, email, replaced);

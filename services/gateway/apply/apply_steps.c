@@ -9,7 +9,7 @@
 
 #include "apply_texts.def"
 
-enum { NOTE_MOST = 2000, UNFOLDED_MOST = 5 };
+enum { NOTE_MAX = 2000, UNFOLDED_MAX = 5 };
 
 static bool lacks(const struct visit *visit, const char *code)
 {
@@ -20,7 +20,7 @@ static bool lacks(const struct visit *visit, const char *code)
 static const char *read_note(struct page *page, bool is_needed)
 {
     return is_needed || page_field(page, "note")[0]
-               ? page_required(page, "note", NOTE_MOST, TEXT_WRITE_NOTE)
+               ? page_required(page, "note", NOTE_MAX, TEXT_WRITE_NOTE)
                : "";
 }
 
@@ -230,8 +230,7 @@ static json_t *by_kind(struct visit *visit, const json_t *entries)
                                 !wf_flag_in(entry, "dropped") &&
                                     strcmp(wf_text_in(entry, "kind_of_entry"), kinds[n].name) == 0);
         /* A long list is folded before submitting, unless one of its entries needs a look. */
-        bool folds = json_array_size(kept) > UNFOLDED_MOST &&
-                     wf_flag_in(visit->model, "can_edit") &&
+        bool folds = json_array_size(kept) > UNFOLDED_MAX && wf_flag_in(visit->model, "can_edit") &&
                      !ANY_IN(one, kept,
                              wf_text_in(one, "doubt")[0] || wf_flag_in(one, "is_repeated") ||
                                  json_object_get(one, "differs"));
@@ -328,7 +327,7 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
     const char *wish = page_say(page, apply_in(visit, TEXT_RETAKE_NOTE),
                                 {"date", wf_day(page->web.locale, sitting)});
     /* What waits may be an accommodation, which the new message must not push out of sight. */
-    bool keeps = waits[0] && strlen(waits) + strlen(wish) < NOTE_MOST;
+    bool keeps = waits[0] && strlen(waits) + strlen(wish) < NOTE_MAX;
     return give_notice(visit, "NOTICE_EXAM",
                        keeps ? page_format(page, "%s\n%s", waits, wish) : wish, false);
 }

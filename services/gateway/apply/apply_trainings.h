@@ -6,7 +6,7 @@
 
 #include "apply.h"
 
-enum { APPLY_ENTRIES_MOST = 200 /* intake's APPLICATION_ENTRIES */ };
+enum { APPLY_ENTRIES_MAX = 200 /* intake's APPLICATION_ENTRIES */ };
 /* The field with which apply_refuse_document() leads back to a form. */
 #define APPLY_TOO_LARGE "too-large"
 

@@ -137,12 +137,12 @@ static void store(const struct wf_health *health, struct wf_buffer *text)
 {
     FOR_EACH_IN (row, health->rows) {
         const json_t *memory = json_object_get(row, "store");
-        double most = json_number_value(json_object_get(memory, "most"));
-        if (most <= 0)
+        double max = json_number_value(json_object_get(memory, "most"));
+        if (max <= 0)
             continue;
         head(text, "store_used_ratio", "gauge", "How much of its memory Redis uses, from 0 to 1.");
         wf_buffer_format(text, "endorse_store_used_ratio %.2f\n",
-                         json_number_value(json_object_get(memory, "used")) / most);
+                         json_number_value(json_object_get(memory, "used")) / max);
         return;
     }
 }

@@ -23,9 +23,9 @@ bool pay_is_offered(struct page *page, const json_t *fees)
 {
     struct page_call call = {.message = WF_MESSAGE_CARDS_OFFERED,
                              .to = "courier",
-                             .patience = 2 * WF_SECOND,
+                             .timeout = 2 * WF_SECOND,
                              .is_optional = true};
-    return pay_total(fees) >= CARD_LEAST_MINOR &&
+    return pay_total(fees) >= CARD_MIN_MINOR &&
            wf_flag_in(page_query(page, &call)->json, "isOffered");
 }
 

@@ -136,13 +136,13 @@ bool api_query_only(struct page *page, const char *names)
     return !wrong || api_refuse(page, 400, page_own_buffer(page, &detail), wrong, reason);
 }
 
-bool api_number(struct page *page, const char *name, int64_t least, int64_t most, const char *rule,
+bool api_number(struct page *page, const char *name, int64_t min, int64_t max, const char *rule,
                 int64_t *number)
 {
     const char *text = api_parameter(page, name);
     return !text ||
            (g_ascii_isdigit(text[0]) &&
-            g_ascii_string_to_signed(text, 10, least, most, number, NULL)) ||
+            g_ascii_string_to_signed(text, 10, min, max, number, NULL)) ||
            api_refuse(page, 400, rule, name, "invalid");
 }
 
@@ -195,18 +195,18 @@ bool api_in_sandbox(struct page *page)
            api_refuse(page, 403, TEXT_SANDBOX_ONLY, NULL, "not-a-sandbox");
 }
 
-bool api_admit(struct page *page, unsigned cost, unsigned most, const char *if_too_many)
+bool api_admit(struct page *page, unsigned cost, unsigned max, const char *if_too_many)
 {
     unsigned others = 0;
     if (page->has_credit)
         return true;
-    for (const GList *link = page->gateway->site.pages.head; link && most < PORTAL_CREDIT;
+    for (const GList *link = page->gateway->site.pages.head; link && max < PORTAL_CREDIT;
          link = link->next) {
         const struct page *other = link->data;
         others +=
             other->has_credit && other->place == page->place && other->web.serve == page->web.serve;
     }
-    if (others >= most)
+    if (others >= max)
         return api_busy(page, 429, 0, if_too_many);
     page->has_credit = portal_take_batch(page->place, page->gateway->monotonic, cost);
     return page->has_credit || api_busy(page, 429, 0, NULL);

@@ -5,7 +5,7 @@
 #include "gateway.h"
 
 /* After this long, a request that waits for something is answered 202. */
-#define API_PATIENCE (20 * WF_SECOND)
+#define API_TIMEOUT (20 * WF_SECOND)
 
 /* Authenticates the portal, and then serves the page.  The body is JSON, unless it is a form with a file. */
 void api_serve(struct gateway *gateway, const struct wf_http_request *request,
@@ -30,7 +30,7 @@ void api_act_as_portal(struct page *page);
 /* Refuses a parameter that is not among `names` ("after limit") or has two values. */
 bool api_query_only(struct page *page, const char *names);
 /* Leaves `number` as it is if the parameter is absent. */
-bool api_number(struct page *page, const char *name, int64_t least, int64_t most, const char *rule,
+bool api_number(struct page *page, const char *name, int64_t min, int64_t max, const char *rule,
                 int64_t *number);
 bool api_limit(struct page *page, int64_t *limit);
 struct api_field {
@@ -45,8 +45,8 @@ bool api_in_sandbox(struct page *page);
 /* Where real people may be reached, a moved clock or an invented score would send them letters. */
 bool api_may_pretend(struct page *page);
 /* A page must pass this before it waits.  It counts `cost` events toward the portal's rate, once, and refuses with
- * `if_too_many` (may be NULL) if the portal has `most` others of these pages under way. */
-bool api_admit(struct page *page, unsigned cost, unsigned most, const char *if_too_many);
+ * `if_too_many` (may be NULL) if the portal has `max` others of these pages under way. */
+bool api_admit(struct page *page, unsigned cost, unsigned max, const char *if_too_many);
 
 /* Without a page: the first wrong parameter as api_query_only() finds it, with its problem; or NULL. */
 const char *api_wrong_parameter(json_t *query, const char *text, const char *names,

@@ -285,7 +285,7 @@ static void send_answer(const struct batch *batch, struct wf_http_response respo
 {
     char policy[64], left[64];
     struct portal_quota quota = portal_quota(batch->place, batch->gateway->monotonic);
-    (void)snprintf(policy, sizeof policy, "\"events\";q=%" PRId64 ";w=%d", quota.most,
+    (void)snprintf(policy, sizeof policy, "\"events\";q=%" PRId64 ";w=%d", quota.max,
                    PORTAL_BURST_S);
     (void)snprintf(left, sizeof left, "\"events\";r=%" PRId64 ";t=%" PRId64, quota.left,
                    ((quota.left ? quota.until_full : quota.until_next) + WF_SECOND - 1) /

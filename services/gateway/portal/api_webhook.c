@@ -199,7 +199,7 @@ void serve_webhook_test(struct page *page)
     json_t *delivery = wf_list_find(deliveries, "id", key);
     if (delivery)
         api_send(page, 200, json_incref(delivery));
-    if (page->gateway->monotonic - page->arrived >= API_PATIENCE)
+    if (page->gateway->monotonic - page->arrived >= API_TIMEOUT)
         api_send(page, 202, json_pack("{s:s}", "id", key));
     if (page_may_answer(page)) {
         page_forget(page);

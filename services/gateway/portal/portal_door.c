@@ -153,17 +153,17 @@ bool portal_may_speak_for(const struct portal_place *place, const char *associat
 /* Events a second are thousandths of an event a millisecond. */
 static int64_t tokens_at(const struct portal_place *place, wf_time now)
 {
-    int64_t most = place->rate * PORTAL_BURST_S * 1000;
+    int64_t max = place->rate * PORTAL_BURST_S * 1000;
     int64_t tokens = place->tokens + (now - place->filled_at) * place->rate;
-    return tokens < most ? tokens : most;
+    return tokens < max ? tokens : max;
 }
 
 struct portal_quota portal_quota(const struct portal_place *place, wf_time now)
 {
-    int64_t tokens = tokens_at(place, now), most = place->rate * PORTAL_BURST_S;
-    return (struct portal_quota){.most = most,
+    int64_t tokens = tokens_at(place, now), max = place->rate * PORTAL_BURST_S;
+    return (struct portal_quota){.max = max,
                                  .left = tokens > 0 ? tokens / 1000 : 0,
-                                 .until_full = (most * 1000 - tokens) / place->rate,
+                                 .until_full = (max * 1000 - tokens) / place->rate,
                                  .until_next = tokens < 1000 ? (1000 - tokens) / place->rate : 0};
 }
 

@@ -57,7 +57,7 @@ bool portal_may_speak_for(const struct portal_place *place, const char *associat
 bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events);
 /* What is left in the bucket, for the RateLimit headers. */
 struct portal_quota {
-    int64_t most, left;             /* events */
+    int64_t max, left;              /* events */
     wf_time until_full, until_next; /* ms */
 };
 struct portal_quota portal_quota(const struct portal_place *place, wf_time now);

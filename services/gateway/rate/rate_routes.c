@@ -13,7 +13,7 @@
 #include "limit_texts.def"
 #include "rate_texts.def"
 
-enum { KEY_TEXT = 33, REASON_MAX = 1000, LOOKS_MOST = 4 };
+enum { KEY_TEXT = 33, REASON_MAX = 1000, LOOKS_MAX = 4 };
 
 /* ---- asking the owner ---- */
 
@@ -274,7 +274,7 @@ static void serve(struct page *page, enum rate_want want)
         visit.want = WANT_AUTOSAVE;
     if (!is_form(page))
         gateway_show_message(page, 415, TEXT_BAD_FORM, TEXT_BAD_FORM_HELP, NULL);
-    for (; page_may_answer(page) && visit.looks < LOOKS_MOST; visit.looks++)
+    for (; page_may_answer(page) && visit.looks < LOOKS_MAX; visit.looks++)
         look(&visit); /* again only if its act was overtaken */
     if (page_may_answer(page))
         rate_send_unavailable(&visit);

@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { WAITING_MOST = 24, OF_ONE_CLIENT_MOST = 8, KEPT = 64, EXIT_NO_FONT = 3 };
+enum { WAITING_MAX = 24, OF_ONE_CLIENT_MAX = 8, KEPT = 64, EXIT_NO_FONT = 3 };
 
 struct job {
     char *order;
@@ -81,7 +81,7 @@ static bool has_room(const struct draw_queue *queue, uint64_t client)
     unsigned own = 0;
     for (const GList *link = queue->jobs.head; link; link = link->next)
         own += ((const struct job *)link->data)->client == client;
-    return own < OF_ONE_CLIENT_MOST && queue->jobs.length < WAITING_MOST;
+    return own < OF_ONE_CLIENT_MAX && queue->jobs.length < WAITING_MAX;
 }
 
 void draw_queue_add(struct draw_queue *queue, const json_t *order, uint64_t client,

@@ -11,7 +11,7 @@
 #include "page_texts.def"
 #include "registry_texts.def"
 
-enum { HANDLE_DIGITS = REGISTRY_HANDLE_TEXT - 1, CREDENTIAL_MOST = 8000 };
+enum { HANDLE_DIGITS = REGISTRY_HANDLE_TEXT - 1, CREDENTIAL_MAX = 8000 };
 
 /* People copy numbers from paper, with any separators, and take 0 for O and 1 for I or l. */
 static bool read_number(const char *text, char digits[static REGISTRY_HANDLE_TEXT])
@@ -77,7 +77,7 @@ static void check(struct page *page, struct wf_bytes given, const char *if_unrea
 {
     char digits[REGISTRY_HANDLE_TEXT];
     g_autofree char *text = g_strndup(given.length ? (const char *)given.data : "",
-                                      MIN(given.length, (size_t)CREDENTIAL_MOST));
+                                      MIN(given.length, (size_t)CREDENTIAL_MAX));
     bool is_signed = read_credential(g_strstrip(text), digits);
     if (!is_signed && !read_link(given, digits) && !read_number(text, digits)) {
         show(page, registry_refuse(page, 422, if_unreadable), NULL);

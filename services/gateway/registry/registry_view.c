@@ -281,12 +281,12 @@ size_t registry_list_count(const struct registry_list *list)
 /* ---- names ---- */
 
 size_t registry_list_wanting(struct registry_list *list, struct registry_entry **entries,
-                             size_t most)
+                             size_t max)
 {
     size_t count = 0;
-    for (unsigned i = 0; i < WF_PARTITIONS && count < most; i++) {
+    for (unsigned i = 0; i < WF_PARTITIONS && count < max; i++) {
         struct slice *slice = &list->slices[i];
-        for (size_t k = 0; slice->wanting && k < slice->entries.count && count < most; k++) {
+        for (size_t k = 0; slice->wanting && k < slice->entries.count && count < max; k++) {
             if (slice->entries.rows[k]->wants_name)
                 entries[count++] = slice->entries.rows[k];
         }
@@ -582,11 +582,11 @@ void registry_list_query(struct registry_list *list, const struct registry_query
         filter(list, &search);
 }
 
-static void keep_first(const struct registry_entry **rows, size_t *count, size_t most,
+static void keep_first(const struct registry_entry **rows, size_t *count, size_t max,
                        const struct registry_entry *entry)
 {
     size_t low = 0;
-    if (*count == most && compare_names(rows[most - 1], entry, REGISTRY_BY_LAST_NAME) <= 0)
+    if (*count == max && compare_names(rows[max - 1], entry, REGISTRY_BY_LAST_NAME) <= 0)
         return;
     for (size_t high = *count; low < high;) {
         size_t middle = low + (high - low) / 2;
@@ -595,7 +595,7 @@ static void keep_first(const struct registry_entry **rows, size_t *count, size_t
         else
             low = middle + 1;
     }
-    *count += *count < most;
+    *count += *count < max;
     memmove(rows + low + 1, rows + low, (*count - low - 1) * sizeof(struct registry_entry *));
     rows[low] = entry;
 }
@@ -640,12 +640,12 @@ static const struct registry_entry *continuation(struct registry_list *list,
 
 const struct registry_entry *registry_list_find(struct registry_list *list, const char *handle)
 {
-    enum { JOINS_MOST = 16 };
+    enum { JOINS_MAX = 16 };
     g_autofree char *digits = g_ascii_strdown(handle, -1);
     const struct registry_entry *entry =
         *digits ? g_hash_table_lookup(list->by_digits, digits) : NULL;
     for (int i = 0; entry && entry->row.joined[0]; i++)
-        entry = i < JOINS_MOST ? continuation(list, entry) : NULL;
+        entry = i < JOINS_MAX ? continuation(list, entry) : NULL;
     return entry;
 }
 

@@ -79,9 +79,9 @@ size_t registry_list_count(
     const struct registry_list *list); /* named or not, but neither ended nor unlisted */
 
 /* ---- names ---- */
-/* Up to `most` entries that want a name, borrowed until the next put. */
+/* Up to `max` entries that want a name, borrowed until the next put. */
 size_t registry_list_wanting(struct registry_list *list, struct registry_entry **entries,
-                             size_t most);
+                             size_t max);
 /* NULL or "": unknown; the entry is then not shown. */
 void registry_list_name(struct registry_list *list, struct registry_entry *entry, const char *name);
 /* No inactive registry lists someone who has died, whichever association recorded that. */

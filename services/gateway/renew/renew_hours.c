@@ -19,10 +19,10 @@ enum { UNFOLDED_MAX = 20 /* entries of one list, so that "Sign and send" stays n
 static const struct detail {
     const char *name;
     size_t max;
-} details[] = {{"title", WF_MOST_activity_added_title},
-               {"presenter", WF_MOST_activity_added_presenter},
-               {"frequency", WF_MOST_activity_added_frequency},
-               {"description", WF_MOST_activity_added_description}};
+} details[] = {{"title", WF_MAX_activity_added_title},
+               {"presenter", WF_MAX_activity_added_presenter},
+               {"frequency", WF_MAX_activity_added_frequency},
+               {"description", WF_MAX_activity_added_description}};
 
 wf_date renew_hours_from(const struct renewal *renewal)
 {

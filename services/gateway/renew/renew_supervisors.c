@@ -96,7 +96,7 @@ static json_t *find_supervisor(struct renewal *renewal, const char *suffix)
     const char *name = typed_in(page, "supervisor", suffix),
                *email = typed_in(page, "supervisor_email", suffix);
     bool is_name =
-        name[0] && !strchr(name, '@') && strlen(name) <= WF_MOST_person_name_changed_display_name;
+        name[0] && !strchr(name, '@') && strlen(name) <= WF_MAX_person_name_changed_display_name;
     if (!is_name)
         (void)refuse(page, "supervisor", suffix, TEXT_RENEW_NO_SUPERVISOR);
     if (email[0] && (strlen(email) > WF_EMAIL_MAX || !wf_email_is_valid(email)))

@@ -180,7 +180,7 @@ void serve_clock_move(struct page *page)
     if (!page->has_credit && !begin_move(page))
         return;
     struct clock_move *move = page->gateway->move;
-    move->is_watched = move->is_moving && page->gateway->monotonic - page->arrived < API_PATIENCE;
+    move->is_watched = move->is_moving && page->gateway->monotonic - page->arrived < API_TIMEOUT;
     if (move->is_watched)
         page_pause(page, WATCH_MS);
     else if (move->refusal[0])

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { LINKS_MAILED_MOST = 5 /* per lifetime of a link */ };
+enum { LINKS_MAILED_MAX = 5 /* per lifetime of a link */ };
 
 const struct wf_reason account_reasons[ACCOUNT_REASON_COUNT] = {
 #define ACCOUNT_REASON(symbol, its_code, its_text)                                                 \
@@ -410,7 +410,7 @@ static int32_t mailed_lately(const struct account_state *account, wf_time wall)
 
 bool account_mails_link(const struct account_state *account, wf_time wall)
 {
-    return account->grant_count && mailed_lately(account, wall) < LINKS_MAILED_MOST;
+    return account->grant_count && mailed_lately(account, wall) < LINKS_MAILED_MAX;
 }
 
 static struct wf_verdict rule_mail_link(struct work *work)

@@ -145,7 +145,7 @@ static const struct record_member exam[] = {
     RECORD(15, INT, application_exam, appeals),
     RECORD(16, INT, application_exam, resolution),
     RECORD(17, INT, application_exam, score_hundredths),
-    RECORD(18, INT, application_exam, most),
+    RECORD(18, INT, application_exam, max),
     RECORD(19, DATE, application_exam, resolved_on),
     RECORD(20, INT, application_exam, essays_on),
     RECORD(21, INT, application_exam, parts),
@@ -178,7 +178,7 @@ static const struct record_member attempt[] = {
     RECORD(5, INT, application_attempt, correct),
     RECORD(6, INT, application_attempt, items),
     RECORD(7, INT, application_attempt, score_hundredths),
-    RECORD(8, INT, application_attempt, most),
+    RECORD(8, INT, application_attempt, max),
     RECORD(9, INT, application_attempt, appeals),
     RECORD(10, INT, application_attempt, sitting_on),
     RECORD(11, INT, application_attempt, essays_on),
@@ -216,7 +216,7 @@ static const struct record_member written_feedback[] = {
 static const struct record_member criterion[] = {
     RECORD(1, TEXT, application_criterion, id),
     RECORD(2, INT, application_criterion, hundredths),
-    RECORD(3, INT, application_criterion, most),
+    RECORD(3, INT, application_criterion, max),
 };
 static const struct record_member comment[] = {
     RECORD(1, TEXT, application_comment, code),
@@ -333,14 +333,14 @@ static const struct record_member held[] = {
      sizeof(((struct object *)0)->member), NULL, 0, #member}
 #define CONTENT(content) static const struct record_member held_##content[] = {
 #define FIELD(content, held, listed, type, name) HELD_ROW(held, type, application_##content, name),
-#define FIELD_TEXT(content, held, listed, most, name) FIELD(content, held, listed, TEXT, name)
+#define FIELD_TEXT(content, held, listed, max, name) FIELD(content, held, listed, TEXT, name)
 #define FIELD_CODES(content, held, listed, name) REASONS(HELD_ROW, held, application_##content, name),
 #define CONTENT_END };
 #include "application_fields.def"
 
 #define CONTENT(content) static const struct record_member listed_##content[] __attribute__((unused)) = {
 #define FIELD(content, held, listed, type, name) RECORD(listed, type, application_##content, name),
-#define FIELD_TEXT(content, held, listed, most, name) FIELD(content, held, listed, TEXT, name)
+#define FIELD_TEXT(content, held, listed, max, name) FIELD(content, held, listed, TEXT, name)
 #define FIELD_CODES(content, held, listed, name) REASONS(RECORD, listed, application_##content, name),
 #define CONTENT_END };
 #include "application_fields.def"

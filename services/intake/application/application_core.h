@@ -136,7 +136,7 @@ enum {
 };
 struct application_criterion {
     char id[EXAM_CODE + 1];
-    int32_t hundredths, most;
+    int32_t hundredths, max;
 };
 struct application_comment {
     char code[EXAM_CODE + 1];
@@ -164,7 +164,7 @@ struct application_exam {
     int32_t appeals;       /* a bit for each kind of appeal that was used */
     uint32_t resolution;   /* counts the results of part two; 0: none yet */
     wf_date resolved_on;   /* day of the latest result; WF_NO_DATE: not known */
-    int32_t score_hundredths, most;
+    int32_t score_hundredths, max;
     int32_t pass_percent; /* by which the paper was judged; 0: not known */
     int32_t criterion_count, comment_count;
     struct application_criterion criteria[EXAM_CRITERIA];
@@ -196,7 +196,7 @@ enum exam_news {
 };
 /* What lists and reports keep of an attempt. */
 struct application_attempt {
-    int32_t number, parts, part_one, part_two, correct, items, score_hundredths, most, appeals;
+    int32_t number, parts, part_one, part_two, correct, items, score_hundredths, max, appeals;
     wf_date sitting_on, essays_on, result_on, first_result_on;
     bool is_elsewhere, is_lapsed;
     char form[EXAM_FORM + 1], sitting_form[EXAM_FORM + 1];
@@ -257,7 +257,7 @@ enum application_entry_kind { ENTRY_NONE, ENTRY_EDUCATION, ENTRY_WORK, ENTRY_TRA
 /* clang-format off */
 #define CONTENT(content) struct application_##content {
 #define FIELD(content, held, listed, type, name) APPLICATION_TYPE_##type name;
-#define FIELD_TEXT(content, held, listed, most, name) char name[(most) + 1];
+#define FIELD_TEXT(content, held, listed, max, name) char name[(max) + 1];
 #define FIELD_CODES(content, held, listed, name) char name[APPLICATION_REASONS][APPLICATION_CODE + 1];
 #define CONTENT_END };
 #include "application_fields.def"
@@ -515,7 +515,7 @@ union application_content {
         char handle[EXAM_HANDLE + 1];
         uint32_t resolution; /* 0: no result, only a change of `is_doubted` */
         bool passed, is_doubted;
-        int32_t score_hundredths, most;
+        int32_t score_hundredths, max;
         int32_t pass_percent; /* by which the paper was judged; 0: not known */
         int32_t criterion_count, comment_count;
         struct application_criterion criteria[EXAM_CRITERIA];
@@ -552,7 +552,7 @@ union application_held_content {
 /* clang-format off */
 #define CONTENT(content) struct application_##content content;
 #define FIELD(content, held, listed, type, name)
-#define FIELD_TEXT(content, held, listed, most, name)
+#define FIELD_TEXT(content, held, listed, max, name)
 #define FIELD_CODES(content, held, listed, name)
 #define CONTENT_END
 #include "application_fields.def"

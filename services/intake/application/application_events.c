@@ -394,12 +394,12 @@ DECODING(paper_result, PaperResult)
     result->is_doubted = from->is_doubted;
     result->passed = from->passed;
     result->score_hundredths = from->score_hundredths;
-    result->most = from->most;
+    result->max = from->most;
     result->pass_percent = from->pass_percent;
     for (size_t i = 0; i < from->n_criteria && i < EXAM_CRITERIA; i++) {
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;
-        result->criteria[i].most = from->criteria[i]->most;
+        result->criteria[i].max = from->criteria[i]->most;
         result->criterion_count++;
     }
     for (size_t i = 0; i < from->n_comments && i < EXAM_COMMENTS; i++) {
@@ -624,10 +624,10 @@ static void decode_sent(struct wf_payload_reader *reader, const ProtobufCMessage
 #define FIELD(...)
 #define FIELD_TEXT(...)
 #define FIELD_CODES(...)
-#define FIELD_SENT(content, held, listed, most, name, message) \
-    _Static_assert((int)(most) >= WF_MOST_##message##_##name, #message "." #name " may be longer"); \
+#define FIELD_SENT(content, held, listed, max, name, message) \
+    _Static_assert((int)(max) >= WF_MAX_##message##_##name, #message "." #name " may be longer"); \
     if (payload->descriptor == &endorse__v1__##message##__descriptor) \
-        copy_text(reader, payload, #name, ((struct application_##content *)is)->name, (most) + 1);
+        copy_text(reader, payload, #name, ((struct application_##content *)is)->name, (max) + 1);
 #define CONTENT_END
 #include "application_fields.def"
     /* clang-format on */

@@ -2,7 +2,7 @@
 
 #include "application_exam.h"
 
-static const wf_time reviewer_patience = 7 * WF_DAY;
+static const wf_time reviewer_timeout = 7 * WF_DAY;
 
 wf_time intake_watch_raters(const struct application_state *application)
 {
@@ -26,7 +26,7 @@ wf_time intake_watch_reviewer(const struct application_state *application)
     if (application->review_opens != WF_NO_DATE &&
         wf_time_from_utc_date(application->review_opens) > since)
         since = wf_time_from_utc_date(application->review_opens);
-    return since + reviewer_patience;
+    return since + reviewer_timeout;
 }
 
 static wf_time late_after(wf_date day)
@@ -56,10 +56,10 @@ const struct wf_watched intake_watched[] = {
     {.condition = WF_CONDITION_PAPER_UNCHECKED,
      .index = "redaction",
      .is_number_secret = true,
-     .patience = 3 * WF_DAY},
+     .timeout = 3 * WF_DAY},
     {.condition = WF_CONDITION_PAPER_ON_HOLD,
      .index = "paper-held",
      .is_number_secret = true,
-     .patience = 14 * WF_DAY},
+     .timeout = 14 * WF_DAY},
 };
 const size_t intake_watched_count = sizeof intake_watched / sizeof intake_watched[0];

@@ -21,13 +21,13 @@ enum {
         4, /* so that intake, renewal, and Redis each have work while the others have theirs */
     REFRESH_EVERY = 8, /* parts */
     QUIET_MS = 5,      /* the usual gap between two questions of one page */
-    YIELD_MOST_MS = 60,
-    PAUSE_LEAST_MS = 4,
+    YIELD_MAX_MS = 60,
+    PAUSE_MIN_MS = 4,
     PAUSE_SHARED_MS = 50, /* an item whose pause is longer has waited for a quarter of a second */
-    PAUSE_MOST_MS = 1000,
-    TEXT_MOST = 600
+    PAUSE_MAX_MS = 1000,
+    TEXT_MAX = 600
 };
-static const wf_time result_patience = 5 * WF_MINUTE;
+static const wf_time result_timeout = 5 * WF_MINUTE;
 
 struct task { /* an item on its way */
     struct bulk_run *run;
@@ -38,7 +38,7 @@ struct task { /* an item on its way */
     bool has_failed, has_changed; /* the step before */
     bool has_first_failed;
     Endorse__V1__BulkResult result;
-    char reason[WF_ID_MAX + 1], text[TEXT_MOST];
+    char reason[WF_ID_MAX + 1], text[TEXT_MAX];
 };
 
 struct bulk_run {          /* of one part */
@@ -74,7 +74,7 @@ static void make_key(const struct task *task, char key[static WF_ID_MAX + 1])
 
 static void try_later(struct task *task, int phase)
 {
-    task->pause = CLAMP(task->pause + task->pause / 4, PAUSE_LEAST_MS, PAUSE_MOST_MS);
+    task->pause = CLAMP(task->pause + task->pause / 4, PAUSE_MIN_MS, PAUSE_MAX_MS);
     task->due = monotonic(task->run) + task->pause;
     task->phase = phase;
 }
@@ -131,7 +131,7 @@ static void take_result(struct task *task, const Endorse__V1__EventResult *resul
 {
     wf_time now = monotonic(task->run);
     if (!task->gives_up_at)
-        task->gives_up_at = now + result_patience;
+        task->gives_up_at = now + result_timeout;
     if (!result)
         end_step(task, RESULT(APPLIED), "", "");
     else if (result->kind != RESULT(PENDING))
@@ -287,7 +287,7 @@ static wf_time advance(struct bulk_run *run, wf_time now)
     wf_time next = WF_NEVER, results_at = 0;
     size_t open = 0;
     /* Pause briefly for a page's questions, each of which would otherwise wait for a commit. */
-    wf_time yields_until = MIN(run->intake->page_asked_at + QUIET_MS, run->sent_at + YIELD_MOST_MS);
+    wf_time yields_until = MIN(run->intake->page_asked_at + QUIET_MS, run->sent_at + YIELD_MAX_MS);
     if (now < yields_until)
         return yields_until;
     run->sent_at = now;

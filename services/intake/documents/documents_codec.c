@@ -7,7 +7,7 @@
 #include "endorse/v1/internal.pb-c.h"
 
 _Static_assert((int)DOCUMENT_HEX == (int)WF_DOCUMENT_HEX &&
-                   (int)DOCUMENT_NAME == (int)WF_MOST_document_act_name,
+                   (int)DOCUMENT_NAME == (int)WF_MAX_document_act_name,
                "the core has room for what is sent");
 
 static const struct record_member document[] = {
@@ -27,7 +27,7 @@ static const struct record_member document[] = {
     RECORD(14, TEXT, document, key),
 };
 static const struct record_collection list =
-    RECORD_COLLECTION("document", documents, count, list, DOCUMENTS_MOST, document, NULL);
+    RECORD_COLLECTION("document", documents, count, list, DOCUMENTS_MAX, document, NULL);
 
 void documents_write(const void *state, struct wf_fields *fields)
 {

@@ -74,7 +74,7 @@ static bool has_room(const struct documents *documents, int64_t size, bool count
         count += counts;
         size += counts ? one->size : 0;
     }
-    return counts_removed ? count <= DOCUMENTS_MOST && size <= DOCUMENTS_BYTES_MOST
+    return counts_removed ? count <= DOCUMENTS_MAX && size <= DOCUMENTS_BYTES_MAX
                           : count <= DOCUMENTS_IN_USE && size <= DOCUMENTS_BYTES_IN_USE;
 }
 

@@ -8,9 +8,9 @@
 /* Removed documents count only toward the larger limits, so a removal makes room. */
 enum {
     DOCUMENTS_IN_USE = 60,
-    DOCUMENTS_MOST = 90,
+    DOCUMENTS_MAX = 90,
     DOCUMENTS_BYTES_IN_USE = 40 * 1024 * 1024,
-    DOCUMENTS_BYTES_MOST = 2 * DOCUMENTS_BYTES_IN_USE
+    DOCUMENTS_BYTES_MAX = 2 * DOCUMENTS_BYTES_IN_USE
 };
 enum { DOCUMENT_HEX = 32, DOCUMENT_NAME = 200 };
 #define DOCUMENT_COMES_WITHIN WF_HOUR
@@ -49,7 +49,7 @@ struct document {
 };
 struct documents {
     int32_t count;
-    struct document list[DOCUMENTS_MOST];
+    struct document list[DOCUMENTS_MAX];
 };
 struct documents_event {
     struct wf_event_meta meta;

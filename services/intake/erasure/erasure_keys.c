@@ -45,10 +45,10 @@ wf_time erasure_removed_turn(struct intake *intake, wf_time now)
     if (!intake->erasure->removed)
         return WF_NEVER;
     struct wf_error error = {0};
-    size_t count = 0, most = g_slist_length(intake->erasure->removed);
+    size_t count = 0, max = g_slist_length(intake->erasure->removed);
     g_autofree struct person_state *state = g_new0(struct person_state, 1);
-    g_autofree struct wf_secret_read *keys = g_new0(struct wf_secret_read, most);
-    g_autofree char *names = g_malloc_n(most, WF_KEY_NAME);
+    g_autofree struct wf_secret_read *keys = g_new0(struct wf_secret_read, max);
+    g_autofree char *names = g_malloc_n(max, WF_KEY_NAME);
     for (const GSList *id = intake->erasure->removed; id; id = id->next) {
         if (wf_current_read(intake->worker, &person_machine, id->data, state, &error)) {
             wf_log(WF_LOG_ERASURE, "person=%s cause=%s", (const char *)id->data, error.text);

@@ -7,7 +7,7 @@
     for (size_t at = 0; at < INTAKE_FLOORS; at++)                                                  \
         for (__typeof__(*(*(parts))->list) *row = (parts)[at]->list; (row) && (row)->first; (row)++)
 
-enum { MACHINES_MOST = 32 };
+enum { MACHINES_MAX = 32 };
 
 /* The runtime gets a copy of the machine, since a higher floor may show its state. */
 static void add_machine(const struct intake_part *const *parts,
@@ -33,14 +33,14 @@ static void add_machine(const struct intake_part *const *parts,
 
 void intake_declare(const struct intake_part *const *parts, struct wf_domain *domain)
 {
-    static struct wf_machine machines[MACHINES_MOST];
+    static struct wf_machine machines[MACHINES_MAX];
     static struct wf_handler handlers[WF_MESSAGE_COUNT];
     static struct wf_question questions[WF_MESSAGE_COUNT];
     struct wf_handler by_message[WF_MESSAGE_COUNT] = {0};
     size_t machine_count = 0;
     EACH_ROW(row, parts, machines, machine)
     {
-        WF_ASSERT(machine_count < MACHINES_MOST);
+        WF_ASSERT(machine_count < MACHINES_MAX);
         if (row->decode)
             add_machine(parts, row, &machines[machine_count++], by_message);
     }

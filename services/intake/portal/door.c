@@ -315,11 +315,11 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
 
 /* ---- pages ---- */
 
-enum { PAGE_DEFAULT = 100, PAGE_MOST = 500 };
+enum { PAGE_DEFAULT = 100, PAGE_MAX = 500 };
 
 size_t door_page_size(uint32_t asked)
 {
-    return asked == 0 ? PAGE_DEFAULT : asked > PAGE_MOST ? PAGE_MOST : asked;
+    return asked == 0 ? PAGE_DEFAULT : asked > PAGE_MAX ? PAGE_MAX : asked;
 }
 
 void door_append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)

@@ -107,14 +107,14 @@ void outcome_plan_hold(struct outcome_plan *outcomes)
     (void)snprintf(name, sizeof name, "held:%s", portal);
     (void)snprintf(member, sizeof member, "%s %s", subject, outcomes->meta->message_id);
     /* Old rows are trimmed now and then, once their idempotency keys have expired. */
-    char least[24] = "";
+    char min[24] = "";
     if (wf_plan_version(outcomes->plan) % HELD_CUT_EVERY == 0)
-        (void)snprintf(least, sizeof least, "%lld",
+        (void)snprintf(min, sizeof min, "%lld",
                        (long long)(wf_plan_now(outcomes->plan) - held_for));
     struct wf_index index = {.op = WF_INDEX_ZSET_PUT,
                              .name = wf_bytes_of(name),
                              .member = wf_bytes_of(member),
-                             .value = wf_bytes_of(least),
+                             .value = wf_bytes_of(min),
                              .score = wf_plan_now(outcomes->plan)};
     wf_plan_index(outcomes->plan, &index);
     set_result(outcomes, RESULT(APPLIED), NULL);

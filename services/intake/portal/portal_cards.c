@@ -30,10 +30,10 @@ static struct portal_card *place_of(struct portal_cards *cards, struct wf_bytes 
 }
 
 /* Copies texts that fit; what does not fit was not written by the portal's machine. */
-static int32_t take_texts(char *to, size_t size, size_t most, char *const *from, size_t count)
+static int32_t take_texts(char *to, size_t size, size_t max, char *const *from, size_t count)
 {
     size_t taken = 0;
-    for (size_t i = 0; i < count && taken < most; i++) {
+    for (size_t i = 0; i < count && taken < max; i++) {
         if (strlen(from[i]) >= size)
             continue;
         memset(to + taken * size, 0, size);

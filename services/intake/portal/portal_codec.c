@@ -79,10 +79,10 @@ Endorse__V1__Restore portal_restore_message(const struct portal_restore *restore
 typedef void decode_f(struct wf_payload_reader *reader, const ProtobufCMessage *payload,
                       struct portal_event *event);
 
-static void too_many(struct wf_payload_reader *reader, const char *member, int32_t most)
+static void too_many(struct wf_payload_reader *reader, const char *member, int32_t max)
 {
     reader->bad = true;
-    (void)wf_fail(reader->error, WF_INVALID, "%s has more than %d items", member, most);
+    (void)wf_fail(reader->error, WF_INVALID, "%s has more than %d items", member, max);
 }
 
 static void take_keys(struct wf_payload_reader *reader, const char *key_text,

@@ -99,20 +99,19 @@ static void set_endpoint(struct planning *planning)
 
 /* Sets where the log is trimmed.  It keeps the newest outcomes and any that an active webhook still
  * needs; endorse-audit has the rest.  See proto/SPEC-doors.md, "Outcomes". */
-static void least_of_log(const struct portal_state *after, char least[static 24])
+static void min_of_log(const struct portal_state *after, char min[static 24])
 {
-    least[0] = '\0';
+    min[0] = '\0';
     if (after->outcomes <= LOG_KEPT || after->outcomes % LOG_CUT_EVERY)
         return;
     uint64_t first = after->outcomes - LOG_KEPT;
     bool is_behind = after->webhook_url[0] && !after->webhook_off && after->delivered < first;
-    (void)snprintf(least, 24, "%llu",
-                   (unsigned long long)(is_behind ? after->delivered + 1 : first));
+    (void)snprintf(min, 24, "%llu", (unsigned long long)(is_behind ? after->delivered + 1 : first));
 }
 
 static void log_outcome(struct planning *planning)
 {
-    char least[24];
+    char min[24];
     const struct portal_event *event = planning->event;
     Endorse__V1__Outcome outcome = ENDORSE__V1__OUTCOME__INIT;
     struct wf_buffer packed = {0};
@@ -127,10 +126,10 @@ static void log_outcome(struct planning *planning)
     outcome.data_json = (char *)event->is.outcome.data;
     wf_pack(&outcome.base, &packed);
     (void)snprintf(name, sizeof name, "log:%s", planning->id);
-    least_of_log(planning->after, least);
+    min_of_log(planning->after, min);
     struct wf_index index = {.op = WF_INDEX_LOG_APPEND,
                              .name = wf_bytes_of(name),
-                             .member = wf_bytes_of(least),
+                             .member = wf_bytes_of(min),
                              .value = wf_buffer_bytes(&packed),
                              .score = (int64_t)planning->after->outcomes};
     wf_plan_index(planning->plan, &index);

@@ -8,7 +8,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { SUGGESTIONS_MOST = 10 };
+enum { SUGGESTIONS_MAX = 10 };
 
 /* {id, periods}.  What other associations verified or linked is theirs. */
 static json_t *person_json(const struct read_asked *asked, const char *id, struct wf_error *error)
@@ -48,7 +48,7 @@ json_t *read_endorsed(const struct read_asked *asked, const char *person, struct
             : json_false();
     if (!answer || !other)
         return NULL;
-    for (guint i = 0; !is_linked && i < MIN(entries->len, SUGGESTIONS_MOST); i++) {
+    for (guint i = 0; !is_linked && i < MIN(entries->len, SUGGESTIONS_MAX); i++) {
         const struct person_entry *entry = entries->pdata[i];
         if (json_array_append_new(suggested, person_json(asked, entry->id, error)))
             return NULL;

@@ -13,7 +13,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { ROWS_MOST = 80, BRIEF_ROWS_MOST = 170, SITTINGS_MOST = 200 }; /* fit one frame */
+enum { ROWS_MAX = 80, BRIEF_ROWS_MAX = 170, SITTINGS_MAX = 200 }; /* fit one frame */
 
 /* One attempt, an absence, or the wait for the first. */
 struct row {
@@ -220,7 +220,7 @@ static void take_file(void *context, const char *id, const struct read_brief *br
     if (row.kept->exam.is_doubted && exam_is_under_way(&row.kept->exam) &&
         exam_parts_in(&row.kept->exam) & EXAM_TWO) {
         row.attempt.part_two = EXAM_OPEN;
-        row.attempt.score_hundredths = row.attempt.most = 0;
+        row.attempt.score_hundredths = row.attempt.max = 0;
     }
     wf_date today = wf_policy_local_date(book, row.association, listing->asked.now);
     row.today = today;
@@ -304,7 +304,7 @@ static json_t *rows_json(const struct listing *listing)
     for (guint i = 0; i < rows->len; i++)
         mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
     struct wf_slice slice = wf_slice_of(listing->asked.arguments, rows->len,
-                                        is_brief ? BRIEF_ROWS_MOST : ROWS_MOST, mark);
+                                        is_brief ? BRIEF_ROWS_MAX : ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, row_json(listing, &g_array_index(rows, struct row, i)));
     wf_put_number(slice.answer, "total", rows->len);
@@ -391,7 +391,7 @@ static json_t *sittings_json(const struct listing *listing)
     }
     size_t count = json_array_size(all);
     struct wf_slice slice =
-        wf_slice_of(listing->asked.arguments, count, SITTINGS_MOST, (uint32_t)count);
+        wf_slice_of(listing->asked.arguments, count, SITTINGS_MAX, (uint32_t)count);
     for (size_t i = slice.from; i < slice.to; i++)
         (void)json_array_append(slice.rows, json_array_get(all, i));
     wf_put_number(slice.answer, "total", (int64_t)count);

@@ -11,7 +11,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { ROWS_MOST = 150 }; /* fit one frame */
+enum { ROWS_MAX = 150 }; /* fit one frame */
 
 /* ---- a view looks at each file, counts, and picks rows ---- */
 
@@ -376,7 +376,7 @@ static json_t *page_json(const struct listing *listing, const GArray *rows)
     uint32_t mark = 0;
     for (size_t i = 0; i < rows->len; i++)
         mark = wf_slice_mark(mark, g_array_index(rows, struct row, i).id);
-    struct wf_slice slice = wf_slice_of(asked->arguments, rows->len, ROWS_MOST, mark);
+    struct wf_slice slice = wf_slice_of(asked->arguments, rows->len, ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, row_json(listing, &g_array_index(rows, struct row, i)));
     if (view_of(asked) == view_figures) {

@@ -11,7 +11,7 @@
 
 #include <glib.h>
 
-enum { MONTHS_MOST = 1200, RSC_MONTHS_MOST = 60, AMOUNT_MOST = 1000000, TOPIC_OTHER = 1 };
+enum { MONTHS_MAX = 1200, RSC_MONTHS_MAX = 60, AMOUNT_MAX = 1000000, TOPIC_OTHER = 1 };
 static const char provider[] = "provider";
 
 struct fitting {
@@ -28,9 +28,9 @@ struct fitting {
 
 /* ---- the application ---- */
 
-static int32_t said(const struct fitting *at, const char *name, int32_t most)
+static int32_t said(const struct fitting *at, const char *name, int32_t max)
 {
-    return (int32_t)CLAMP(wf_number_in(at->said, name), 0, most);
+    return (int32_t)CLAMP(wf_number_in(at->said, name), 0, max);
 }
 
 /* The first day of a period of so many months that ends today. */
@@ -66,21 +66,20 @@ static void add_background(const struct fitting *at)
 {
     const ProtobufCEnumValue *level = protobuf_c_enum_descriptor_get_value_by_name(
         &endorse__v1__education_level__descriptor, wf_text_in(at->said, "education"));
-    int32_t paid = said(at, "workMonths", MONTHS_MOST),
-            families = said(at, "families", AMOUNT_MOST);
-    wf_date finished = months_ago(at, said(at, "sinceEducationMonths", MONTHS_MOST));
+    int32_t paid = said(at, "workMonths", MONTHS_MAX), families = said(at, "families", AMOUNT_MAX);
+    wf_date finished = months_ago(at, said(at, "sinceEducationMonths", MONTHS_MAX));
     if (level && level->value)
         (void)add(at, ENTRY_EDUCATION, level->value, WF_NO_DATE, MIN(finished, at->today));
     add_work(at, WORK_IS_PRACTICE, paid, 0, families);
-    add_work(at, WORK_IS_VOLUNTEER, said(at, "volunteerMonths", MONTHS_MOST), paid,
+    add_work(at, WORK_IS_VOLUNTEER, said(at, "volunteerMonths", MONTHS_MAX), paid,
              paid ? 0 : families);
-    add_work(at, WORK_IS_GIVING_RSC, said(at, "givingRscMonths", MONTHS_MOST), 0, 0);
-    add_work(at, WORK_IS_LEADERSHIP, said(at, "leadershipMonths", MONTHS_MOST), 0, 0);
+    add_work(at, WORK_IS_GIVING_RSC, said(at, "givingRscMonths", MONTHS_MAX), 0, 0);
+    add_work(at, WORK_IS_LEADERSHIP, said(at, "leadershipMonths", MONTHS_MAX), 0, 0);
 }
 
 static void add_training(const struct fitting *at)
 {
-    int32_t rest = said(at, "trainingHundredths", AMOUNT_MOST);
+    int32_t rest = said(at, "trainingHundredths", AMOUNT_MAX);
     int32_t diversity = said(at, "diversityHundredths", rest),
             giving = said(at, "givingRscHundredths", rest - diversity);
     add(at, ENTRY_TRAINING, TOPIC_DEI, WF_NO_DATE, at->today)->hours_hundredths = diversity;
@@ -93,7 +92,7 @@ static void add_training(const struct fitting *at)
  * shares are in steps of three minutes, which have exact hundredths, and the last month takes the rest. */
 static void add_monthly(const struct fitting *at, int64_t hours, bool is_about_given)
 {
-    int32_t months = said(at, "rscMonths", RSC_MONTHS_MOST);
+    int32_t months = said(at, "rscMonths", RSC_MONTHS_MAX);
     wf_date first = months_ago(at, months);
     for (int32_t i = 0; i < months && hours > 0; i++) {
         struct application_entry *entry = add(at, ENTRY_RSC, 0, wf_date_add_months(first, i),
@@ -110,7 +109,7 @@ static void add_monthly(const struct fitting *at, int64_t hours, bool is_about_g
  * one is assumed. */
 static void add_supervision(const struct fitting *at)
 {
-    int32_t hours = said(at, "rscHundredths", AMOUNT_MOST),
+    int32_t hours = said(at, "rscHundredths", AMOUNT_MAX),
             about = said(at, "rscAboutGivenHundredths", hours);
     add_monthly(at, hours - about, false);
     add_monthly(at, about, true);

@@ -91,12 +91,12 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
         (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
         return NULL;
     }
-    size_t most = MIN((size_t)count, at->limit ? at->limit : PAGE_ENTRIES), bytes = 0, n = 0;
+    size_t max = MIN((size_t)count, at->limit ? at->limit : PAGE_ENTRIES), bytes = 0, n = 0;
     at->competencies = list_of(at);
-    at->details = application_details_open(at->intake, at->id, at->state, places, most, at->error);
+    at->details = application_details_open(at->intake, at->id, at->state, places, max, at->error);
     if (!at->details)
         return NULL;
-    for (size_t i = 0; i < most; i++) {
+    for (size_t i = 0; i < max; i++) {
         const struct application_entry *entry = &at->state->entries[places[i]];
         if (application_details_hide_erased(at->intake, entry->provider,
                                             at->state->registration.association,
@@ -106,7 +106,7 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
     json_t *rows = json_array();
     json_t *page = at->audience == TO_PORTAL ? json_pack("{s:o s:n}", "entries", rows, "next")
                                              : json_pack("{s:o}", "rows", rows);
-    for (; n < most && bytes < READ_PAGE_BYTES; n++) {
+    for (; n < max && bytes < READ_PAGE_BYTES; n++) {
         json_t *row = view(at, places[n]);
         bytes += json_dumpb(row, NULL, 0, JSON_COMPACT);
         wf_append(rows, row);

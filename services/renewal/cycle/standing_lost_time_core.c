@@ -106,13 +106,13 @@ static void give_late_outage_days(struct standing_work *work, int32_t days)
 }
 
 /* The days that an outage gives if it swallows a reminder: the longest reminder lead time that is
- * at most `most` days, and at least STANDING_OUTAGE_DAYS. */
-static int32_t days_at_reminder(const struct standing_work *work, int32_t most)
+ * at most `max` days, and at least STANDING_OUTAGE_DAYS. */
+static int32_t days_at_reminder(const struct standing_work *work, int32_t max)
 {
     const struct wf_edition *edition = standing_cycle_edition(work);
     int32_t days = STANDING_OUTAGE_DAYS;
     for (int32_t i = 0; i < edition->renewal_reminders; i++) {
-        if (edition->renewal_reminder_days[i] <= most)
+        if (edition->renewal_reminder_days[i] <= max)
             days = standing_later(days, edition->renewal_reminder_days[i]);
     }
     return days;

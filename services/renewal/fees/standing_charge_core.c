@@ -32,7 +32,7 @@ int64_t standing_late_fee(const struct standing_work *work, wf_date due)
 static int64_t fee_of_renewed(const struct standing_work *work, wf_date due)
 {
     struct wf_fee_case at = fee_case(work, due);
-    int64_t most = -1;
+    int64_t max = -1;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         struct standing_designation one = work->after->designations[i];
         one.term = standing_has_moved(&one) ? one.left_last : one.last;
@@ -40,9 +40,9 @@ static int64_t fee_of_renewed(const struct standing_work *work, wf_date due)
             continue;
         bool is_free = (standing_first_exemptions(&one, at.edition) & WF_NEED_FEE) != 0;
         int64_t fee = is_free ? 0 : wf_fee_of(&at, WF_FEE_RENEWAL, one.category).minor;
-        most = fee > most ? fee : most;
+        max = fee > max ? fee : max;
     }
-    return most;
+    return max;
 }
 
 void standing_apply_waivers(const struct standing *standing, wf_date due,
@@ -159,13 +159,13 @@ static void add_renewal(const struct standing_work *work, struct standing_accoun
 {
     const struct standing_line *stored = standing_line_of(account, due);
     struct standing_charge highest = {0};
-    int64_t most = stored != NULL ? stored->charge.fee_minor : -1;
+    int64_t max = stored != NULL ? stored->charge.fee_minor : -1;
     FOR_EACH (one, designations, work->after) {
         if (!standing_is_open(one, due))
             continue;
         struct standing_charge charge = charge_of(work, one);
-        if (amount_of(&charge) > most) {
-            most = amount_of(&charge);
+        if (amount_of(&charge) > max) {
+            max = amount_of(&charge);
             highest = charge;
         }
     }

@@ -16,7 +16,7 @@ struct settling {
     struct lot lots[STANDING_PAYMENTS_MAX + 1]; /* oldest first */
 };
 
-static int64_t least(int64_t a, int64_t b)
+static int64_t min(int64_t a, int64_t b)
 {
     return a < b ? a : b;
 }
@@ -120,22 +120,22 @@ static void price(const struct settling *all, struct standing_line *line)
     line->owed = charge->fee_minor + line->late;
     if (charge->waived_on == 0)
         return;
-    wf_date through = (wf_date)least(charge->waived_on, charge->last_day);
-    int64_t kept = wf_most(available(all, line, through, INT32_MAX), charge->unwaived_minor);
-    line->waived = line->owed - least(line->owed, kept);
+    wf_date through = (wf_date)min(charge->waived_on, charge->last_day);
+    int64_t kept = wf_max(available(all, line, through, INT32_MAX), charge->unwaived_minor);
+    line->waived = line->owed - min(line->owed, kept);
     line->owed -= line->waived;
 }
 
 static void take_from(struct lot *lot, struct standing_line *line)
 {
     struct standing_use *use = lot->use;
-    int64_t taken = least(use->left, line->owed);
+    int64_t taken = min(use->left, line->owed);
     if (taken <= 0)
         return;
     use->left -= taken;
     line->owed -= taken;
     line->paid += taken;
-    line->paid_on = (wf_date)wf_most(line->paid_on, lot->payment->paid_on);
+    line->paid_on = (wf_date)wf_max(line->paid_on, lot->payment->paid_on);
     use->due = use->due != 0 ? use->due : line->charge.due;
     /* Up to a tenth too much on the one payment of a charge is a card's surcharge. */
     if (taken == line->paid && taken + use->left == standing_brought(lot->payment) &&
@@ -185,8 +185,8 @@ static void pay(struct settling *all, struct standing_line *line)
             continue;
         wf_date on =
             lot->payment->refunded_on != 0 ? lot->payment->refunded_on : line->charge.last_day;
-        take(all, line, (wf_date)least(on, before_next(all, line)));
-        int64_t given_back = least(lot->refunded, line->owed);
+        take(all, line, (wf_date)min(on, before_next(all, line)));
+        int64_t given_back = min(lot->refunded, line->owed);
         lot->refunded -= given_back;
         lot->use->given_back += given_back;
         line->given_back += given_back;
@@ -218,7 +218,7 @@ static void hold_surplus(struct settling *all, const struct standing_line *line)
         return;
     if (line->charge.waived_on != 0 && line->charge.waived_on < until)
         until = line->charge.waived_on;
-    until = (wf_date)least(until, before_next(all, line));
+    until = (wf_date)min(until, before_next(all, line));
     FOR_EACH (lot, lots, all) {
         const struct standing_payment *payment = lot->payment;
         lot->use->is_held |= !is_free(payment) && !is_for_return(payment) &&
@@ -257,11 +257,11 @@ void standing_settle(const struct standing *standing, wf_date out_since,
             account->uses[i] = (struct standing_use){.earlier = standing_held(payment)};
             continue;
         }
-        int64_t gift = least(payment->gift_minor, standing_held(payment));
+        int64_t gift = min(payment->gift_minor, standing_held(payment));
         account->uses[i] =
             (struct standing_use){.left = standing_held(payment) - gift, .gift = gift};
         int64_t refunded =
-            least(standing_refunded(payment) - payment->lost_minor, standing_brought(payment));
+            min(standing_refunded(payment) - payment->lost_minor, standing_brought(payment));
         all.lots[all.lot_count++] = (struct lot){payment, &account->uses[i], refunded};
     }
     FOR_EACH (line, lines, account) {

@@ -80,13 +80,13 @@ wf_date standing_payment_due(const struct standing_case *at, const struct standi
 
 int64_t standing_owed_for(const struct standing_case *at, wf_date due)
 {
-    int64_t most = 0, owed = 0;
+    int64_t max = 0, owed = 0;
     FOR_EACH (one, designations, at->standing) {
         if (at->association != NULL && standing_is_open(one, due))
             (void)standing_lacks(VIEW_OF(at), one, &owed);
-        most = MAX(most, owed);
+        max = MAX(max, owed);
     }
-    return most;
+    return max;
 }
 
 wf_date standing_next_paid_due(const struct standing_case *at)

@@ -88,11 +88,11 @@ static void find_twins(struct standing_work *work, const struct standing *theirs
                 memcpy(twin->check, payment->check, sizeof twin->check);
             if (standing_method(twin) == WF_METHOD_UNKNOWN && payment->method != 0)
                 twin->method = payment->method;
-            twin->set_aside_minor = wf_most(twin->set_aside_minor, payment->set_aside_minor);
+            twin->set_aside_minor = wf_max(twin->set_aside_minor, payment->set_aside_minor);
             twin->has_receipt |= payment->has_receipt;
             twin->is_freed |= payment->is_freed;
             twin->is_for_earlier |= payment->is_for_earlier;
-            twin->gift_minor = wf_most(twin->gift_minor, payment->gift_minor);
+            twin->gift_minor = wf_max(twin->gift_minor, payment->gift_minor);
             twin->decided_on = standing_later(twin->decided_on, payment->decided_on);
         }
     }

@@ -182,9 +182,9 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
                             const struct standing_case *at, const struct standing_mail *about,
                             const Endorse__V1__Judgement *judgement, bool is_rsc)
 {
-    enum { MOST = 3 };
+    enum { COUNT_MAX = 3 };
     wf_date earlier = at->standing->designations[__builtin_ctz(about->designations)].last.due;
-    for (size_t i = 0, count = 0; i < judgement->n_doubts && count < MOST; i++) {
+    for (size_t i = 0, count = 0; i < judgement->n_doubts && count < COUNT_MAX; i++) {
         const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
         const struct standing_activity *one = WITH_ID(activities, at->standing, doubt->id);
         struct wf_buffer hours = {0};

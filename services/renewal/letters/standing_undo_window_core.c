@@ -109,7 +109,7 @@ wf_time standing_letters_wait_until(const struct standing *standing, wf_time now
     wf_time until = 0;
     FOR_EACH (act, recent_acts, standing) {
         if (can_cancel(act, now))
-            until = wf_most(until, act->letters_at);
+            until = wf_max(until, act->letters_at);
     }
     return until;
 }
@@ -270,7 +270,7 @@ static void drop_acts(struct standing *after, unsigned dropped)
 
 /* One answer about a provider is a step for each entry of hours, and may fill the list. The first
  * act knows the standing before them all, and those with letters are there to be canceled. */
-static int32_t least_needed(const struct standing *standing)
+static int32_t min_needed(const struct standing *standing)
 {
     int32_t index = standing->recent_act_count - 1;
     while (index > 0 && standing->recent_acts[index].letter_count > 0)
@@ -285,7 +285,7 @@ static void keep_act(struct standing_work *work, struct standing_recent_act *act
     if (act->letter_count > 0)
         memcpy(act->letter_seed, work->event->meta.entropy + SEED_OFFSET, sizeof act->letter_seed);
     if (after->recent_act_count == STANDING_RECENT_ACTS_MAX)
-        drop_acts(after, 1u << least_needed(after));
+        drop_acts(after, 1u << min_needed(after));
     memcpy(&after->recent_acts[after->recent_act_count++], act, sizeof *act);
     work->effects->not_before = act->letters_at;
 }

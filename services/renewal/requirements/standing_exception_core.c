@@ -76,7 +76,7 @@ static int64_t paid_toward(const struct standing_work *work, wf_date due)
     int64_t paid = 0;
     FOR_EACH (one, designations, work->after) {
         if (standing_is_open(one, due))
-            paid = wf_most(paid, standing_fee_line(work, one, false).paid);
+            paid = wf_max(paid, standing_fee_line(work, one, false).paid);
     }
     return paid;
 }

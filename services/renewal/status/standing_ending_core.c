@@ -241,7 +241,7 @@ bool standing_is_removable(const struct standing_designation *one)
             one->status == STANDING_IS_EMERITUS);
 }
 
-/* Archives one designation, or with NOTHING removes it, so that standing_mend() can undo that. */
+/* Archives one designation, or with NOTHING removes it, so that standing_repair() can undo that. */
 static void set_apart(struct standing_work *work, struct standing_designation *one,
                       enum standing_status to)
 {
@@ -256,7 +256,7 @@ static void set_apart(struct standing_work *work, struct standing_designation *o
     standing_try(work);
 }
 
-struct wf_verdict standing_mend(struct standing_work *work)
+struct wf_verdict standing_repair(struct standing_work *work)
 {
     struct standing_designation *one = STANDING_LIKE(work->after, work->event);
     if (!work->event->is_undone) {

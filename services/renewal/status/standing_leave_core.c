@@ -8,8 +8,8 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
     if (standing_has_lapsed_before(work))
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     wf_date due = work->after->cycle.due != 0 ? work->after->cycle.due : work->after->last.due;
-    int32_t most = standing_edition(work->association, due)->leave_months_max;
-    if (most == 0)
+    int32_t max = standing_edition(work->association, due)->leave_months_max;
+    if (max == 0)
         return standing_refuse(STANDING_BECAUSE_LEAVE_NOT_OFFERED);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
@@ -18,7 +18,7 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_LAPSED);
     if (event->until > since && event->until <= work->today)
         return standing_refuse(STANDING_BECAUSE_LEAVE_OVER);
-    if (event->until <= work->today || event->until > wf_date_add_months(since, most))
+    if (event->until <= work->today || event->until > wf_date_add_months(since, max))
         return standing_refuse(STANDING_BECAUSE_LEAVE_TOO_LONG);
     unsigned moved = standing_change_all(work, STANDING_BIT(ACTIVE), STANDING_IS_ON_LEAVE, since);
     standing_rest_in(work, STANDING_LEAVE);

@@ -31,7 +31,7 @@ static int32_t training_owed(const struct standing *standing, const struct wf_ed
     int64_t owed = 0;
     FOR_EACH (one, designations, standing) {
         if (edition->leave_return_hours && one->status == STANDING_IS_ON_LEAVE)
-            owed = wf_most(owed, edition->categories[one->category].renewal_training_hundredths);
+            owed = wf_max(owed, edition->categories[one->category].renewal_training_hundredths);
     }
     return (int32_t)owed;
 }
@@ -42,7 +42,7 @@ static int64_t fee_owed(const struct standing *standing, const struct wf_fee_cas
     int64_t processing = 0;
     FOR_EACH (one, designations, standing) {
         if (standing_can_return(one))
-            processing = wf_most(processing, wf_fee_of(at, WF_FEE_PROCESSING, one->category).minor);
+            processing = wf_max(processing, wf_fee_of(at, WF_FEE_PROCESSING, one->category).minor);
     }
     bool owes_processing = at->edition->reinstate_processing_fee && !is_from_leave(standing);
     return wf_fee_of(at, WF_FEE_REINSTATEMENT, 0).minor + (owes_processing ? processing : 0);
@@ -138,7 +138,7 @@ struct standing_return standing_return_needs(const struct standing_policy *polic
     needs.training = standing_training_of_a_year(&work);
     /* An application has its own fee, which no credit on the account pays. */
     if (needs.is_by_application || standing->cycle.due != 0)
-        needs.fee_missing_minor += wf_most(0, fee.paid - standing_return_paid(standing));
+        needs.fee_missing_minor += wf_max(0, fee.paid - standing_return_paid(standing));
     unsigned missing = needs.fee_missing_minor > 0 ? WF_NEED_FEE : 0;
     if (edition->code_of_ethics && standing->cycle.ethics_on == 0)
         missing |= WF_NEED_ETHICS;

@@ -282,14 +282,14 @@ static int64_t paid_since(const struct standing *standing, wf_date day)
 static int64_t owed_on(const SHOWING *at, wf_date due, wf_date day)
 {
     struct standing_work then = standing_view(at->of->policy, at->standing, day);
-    int64_t most = 0;
+    int64_t max = 0;
     FOR_EACH (one, designations, at->standing) {
         int64_t owed = 0;
         if (standing_is_open(one, due))
             (void)standing_lacks(&then, one, &owed);
-        most = MAX(most, owed);
+        max = MAX(max, owed);
     }
-    return most;
+    return max;
 }
 
 /* The last day of a membership bought on the day of the notice, or else the least that will do. */

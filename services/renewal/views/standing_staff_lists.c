@@ -343,7 +343,7 @@ static json_t *entries_in_full(const struct standing *standing)
 }
 
 /* The most that a payment could be meant to cover: what is charged, a renewal that has not opened, or a return. */
-static int64_t most_owed(const json_t *shown)
+static int64_t max_owed(const json_t *shown)
 {
     int64_t charged = wf_number_in(json_object_get(shown, "account"), "owedMinor"),
             to_return = wf_number_in(json_object_get(shown, "wayBack"), "owed");
@@ -377,7 +377,7 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         wf_append(answers, answer);
         if (!shown)
             continue;
-        wf_put_number(answer, "owed", most_owed(shown));
+        wf_put_number(answer, "owed", max_owed(shown));
         wf_put_number(answer, "due", standing_next_paid_due(&roster->at));
         wf_put_number(answer, "lastDay",
                       MAX(wf_number_in(shown, "lastDay"), wf_number_in(shown, "missedUntil")));

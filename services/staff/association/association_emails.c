@@ -14,7 +14,7 @@
 #include "privacy_texts.def"
 
 #define SUBJECT "Subject: "
-enum { SUBJECT_MOST = 200, BODY_MOST = WF_BRANDING_WORDING_MAX - 500, EXAMPLE_CHARACTERS = 70 };
+enum { SUBJECT_MAX = 200, BODY_MAX = WF_BRANDING_WORDING_MAX - 500, EXAMPLE_CHARACTERS = 70 };
 
 static const char *title_in(struct page *page, const char *title, const char *language)
 {
@@ -180,8 +180,8 @@ void emails_show(struct page *page)
 /* "" if the form has a problem. */
 static const char *typed_text(struct page *page)
 {
-    const char *subject = page_required(page, "subject", SUBJECT_MOST, TEXT_NO_SUBJECT);
-    const char *body = page_required(page, "body", BODY_MOST, TEXT_NO_BODY);
+    const char *subject = page_required(page, "subject", SUBJECT_MAX, TEXT_NO_SUBJECT);
+    const char *body = page_required(page, "body", BODY_MAX, TEXT_NO_BODY);
     if (!wf_text_is_readable(subject, strlen(subject), false))
         page_problem(page, "subject", TEXT_BAD_BODY);
     if (!wf_text_is_readable(body, strlen(body), true))

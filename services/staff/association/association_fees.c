@@ -207,11 +207,11 @@ static void read_season(struct staff_form *form, const struct staff_row *row)
 
 static void read_prose(struct staff_form *form, const struct staff_row *row)
 {
-    const size_t most = sizeof((struct wf_paying *)0)->text - 1;
+    const size_t max = sizeof((struct wf_paying *)0)->text - 1;
     const char *text = page_field(form->page, row->name);
-    if (strlen(text) > most)
+    if (strlen(text) > max)
         page_problem(form->page, row->name,
-                     page_say(form->page, TEXT_LONG_PAYING, {"most", wf_number(most)}));
+                     page_say(form->page, TEXT_LONG_PAYING, {"most", wf_number(max)}));
     wf_put_optional(form->data, row->name, text);
 }
 

@@ -66,10 +66,10 @@ static json_t *line_model(struct page *page, const json_t *line)
 }
 
 /* NULL: the names or the numbers have not come. */
-static json_t *in_words(struct page *page, const json_t *lines, size_t from, size_t most)
+static json_t *in_words(struct page *page, const json_t *lines, size_t from, size_t max)
 {
     json_t *shown = page_keep(page, json_array()), *payments = page_keep(page, json_array());
-    for (size_t i = from; i < MIN(json_array_size(lines), from + most); i++) {
+    for (size_t i = from; i < MIN(json_array_size(lines), from + max); i++) {
         (void)json_array_append(shown, json_array_get(lines, i));
         (void)json_array_append(payments, json_object_get(json_array_get(lines, i), "payment"));
     }

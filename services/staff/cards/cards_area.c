@@ -250,7 +250,7 @@ static struct page_call correction_of(struct page *page, const json_t *order, co
     int64_t on =
         what == ENTER
             ? wf_number_in(order, "on")
-            : MOST_IN(task, tasks, wf_flag_in(task, "isPending") ? 0 : wf_number_in(task, "on"));
+            : MAX_IN(task, tasks, wf_flag_in(task, "isPending") ? 0 : wf_number_in(task, "on"));
     bool is_dated =
         what != UNDO_REFUNDS ||
         ANY_IN(task, tasks, wf_flag_in(task, "isReversed") && !wf_flag_in(task, "isPending"));

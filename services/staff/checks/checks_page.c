@@ -6,7 +6,7 @@
 
 #include "checks_texts.def"
 
-enum { LINES_MOST = 50, LINES_AT_FIRST = 8, EMPTY_LINES = 4 };
+enum { LINES_MAX = 50, LINES_AT_FIRST = 8, EMPTY_LINES = 4 };
 
 static void add_item(struct page *page, struct wf_bulk *bulk, const json_t *line)
 {
@@ -112,7 +112,7 @@ static void add_empty_lines(struct page *page, json_t *lines, int last, json_t *
         if (!wf_flag_in(line, "is_empty") && wf_text_in(line, "date")[0])
             date = wf_text_in(line, "date");
     }
-    for (; wanted > 0 && last < LINES_MOST; wanted--) {
+    for (; wanted > 0 && last < LINES_MAX; wanted--) {
         checks_add_line(page, lines, ++last);
         wf_put_text(json_array_get(lines, json_array_size(lines) - 1), "date", date);
     }
@@ -150,7 +150,7 @@ static void checks_page(struct page *page)
         page_not_found(page);
         return;
     }
-    for (int number = 1; page->web.is_post && number <= LINES_MOST; number++) {
+    for (int number = 1; page->web.is_post && number <= LINES_MAX; number++) {
         if (json_object_get(page->web.fields, page_format(page, "person-%d", number)))
             checks_add_line(page, lines, last = number);
     }

@@ -25,7 +25,7 @@ struct wf_value checks_read(struct page *page, struct checks_fields fields, stru
     row->title = number;
     if (row->on > page->today)
         return (struct wf_value){fields.date, TEXT_CHECK_AHEAD};
-    if (number[0] && !wf_text_is_clean(number, strlen(number), WF_MOST_fee_paid_reference))
+    if (number[0] && !wf_text_is_clean(number, strlen(number), WF_MAX_fee_paid_reference))
         return (struct wf_value){fields.number, TEXT_CHECK_NUMBER_LONG};
     return (struct wf_value){0};
 }

@@ -76,7 +76,7 @@ static bool read_line(struct page *page, int line, struct import_row *row)
     (void)g_strlcpy(row->provider_id, id ? id : "", sizeof row->provider_id);
     if (row->topic < IMPORT_SUPERVISION && what[0])
         row->title =
-            page_required(page, field(page, "what", line), WF_MOST_activity_added_title, "");
+            page_required(page, field(page, "what", line), WF_MAX_activity_added_title, "");
     return is_good && (!row->provider || row->provider_id[0]);
 }
 

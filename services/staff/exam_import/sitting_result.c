@@ -90,7 +90,7 @@ static json_t *entries_of(struct page *page, const json_t *bulk, const json_t *u
 static bool describe(struct page *page, const json_t *entries, struct sitting_roster *roster)
 {
     json_t *by_id = page_keep(page, json_object());
-    json_int_t last = MOST_IN(entry, entries, wf_number_in(entry, "row"));
+    json_int_t last = MAX_IN(entry, entries, wf_number_in(entry, "row"));
     const json_t *shared = rows_of(page, page->second_id, "shared",
                                    json_pack("{s:b s:I}", "onlyWhat", true, "limit", MAX(last, 1)));
     /* A question has room for the IDs of one page, but not for those of "Show all". */

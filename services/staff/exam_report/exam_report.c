@@ -145,12 +145,12 @@ static void add_times(struct page *page, json_t *model, const json_t *attempts)
 static json_t *range_model(struct page *page, const json_t *criterion, const char *name)
 {
     const json_t *range = json_object_get(criterion, name);
-    int least = percent_of(wf_number_in(range, "least"), wf_number_in(criterion, "papers")),
-        most = percent_of(wf_number_in(range, "most"), wf_number_in(criterion, "papers"));
-    return json_pack("{s:i s:i s:s}", "least", least, "most", most, "said",
-                     least == most ? page_format(page, "%d%%", least)
-                                   : page_say(page, TEXT_REPORT_RANGE, {"least", wf_number(least)},
-                                              {"most", wf_number(most)}));
+    int min = percent_of(wf_number_in(range, "least"), wf_number_in(criterion, "papers")),
+        max = percent_of(wf_number_in(range, "most"), wf_number_in(criterion, "papers"));
+    return json_pack("{s:i s:i s:s}", "least", min, "most", max, "said",
+                     min == max ? page_format(page, "%d%%", min)
+                                : page_say(page, TEXT_REPORT_RANGE, {"least", wf_number(min)},
+                                           {"most", wf_number(max)}));
 }
 
 /* Forms that share their rules may still give a criterion different titles. */

@@ -15,7 +15,7 @@ page_f files_form, files_paper, files_supervisor, files_named; /* files_form.c *
 page_f files_advising, files_advise, files_answer_question;    /* files_advice.c */
 page_f files_confirm;                                          /* files_confirm.c */
 
-enum { FILES_WHY_MOST = 4000, FILES_WORDS_MOST = 1400 }; /* bytes, as in fields.def */
+enum { FILES_WHY_MAX = 4000, FILES_WORDS_MAX = 1400 }; /* bytes, as in fields.def */
 #define FILES_HOLD (30 * WF_MINUTE)
 
 /* ---- files_model.c ---- */
@@ -44,7 +44,7 @@ void files_log(struct page *page, struct staff_record_entry logged);
 /* Sends a FileAct to the route's file, and takes the data. */
 bool files_act(struct page *page, json_t *data);
 /* A text of several lines; `if_empty` is NULL if it is optional. */
-const char *files_prose(struct page *page, const char *name, size_t most, const char *if_empty);
+const char *files_prose(struct page *page, const char *name, size_t max, const char *if_empty);
 
 /* From labels.def; "" for an unknown code. */
 const char *files_name(const char *group, const char *code);
@@ -73,7 +73,7 @@ extern const struct staff_field files_amount_field;
     OFFER(detail, "fund", "", "Fund",                                                              \
           "The grant or scholarship that pays. Write it the same way each time, and name no "      \
           "applicant.",                                                                            \
-          .most = WF_MOST_file_act_fund)                                                           \
+          .max = WF_MAX_file_act_fund)                                                             \
     OFFER(date, "untilOn", "", "Day of the award",                                                 \
           "For the report to the funder. Leave it empty for today.")
 

@@ -100,7 +100,7 @@ static bool save(struct page *page, json_t *sections)
         const char *name = wf_text_in(section, "field");
         if (json_array_size(page_fields(page, name)) == 0)
             continue;
-        const char *words = files_prose(page, name, FILES_WORDS_MOST, NULL);
+        const char *words = files_prose(page, name, FILES_WORDS_MAX, NULL);
         if (!staff_is(section, "comment", words))
             wf_append(acts, json_pack("{s:s s:s s:s s:s*}", "kind", "FILE_ADVISE", "reviewerId",
                                       page->person, "itemId", wf_text_in(section, "value"), "words",
@@ -159,7 +159,7 @@ void files_answer_question(struct page *page)
     json_t *file = open_draft(page);
     if (!file)
         return;
-    const char *words = files_prose(page, "answer", FILES_WORDS_MOST, TEXT_WRITE_ANSWER);
+    const char *words = files_prose(page, "answer", FILES_WORDS_MAX, TEXT_WRITE_ANSWER);
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_ANSWER});
     if (files_act(page, json_pack("{s:s s:s s:s s:s}", "kind", "FILE_ADVISE", "reviewerId",
                                   page->person, "itemId", "answer", "words", words)))

@@ -6,7 +6,7 @@
 
 #include "files_texts.def"
 
-enum { CHOSEN_MOST = 500 }; /* as many as a page awaits of a bulk act */
+enum { CHOSEN_MAX = 500 }; /* as many as a page awaits of a bulk act */
 
 /* ---- reviewers ---- */
 
@@ -84,7 +84,7 @@ void files_assign(struct page *page)
     bool is_done = true;
     if (!file)
         return;
-    bool is_fit = json_array_size(chosen) > 0 && json_array_size(chosen) <= CHOSEN_MOST;
+    bool is_fit = json_array_size(chosen) > 0 && json_array_size(chosen) <= CHOSEN_MAX;
     for (size_t i = 0; is_fit && i < json_array_size(chosen); i++) {
         const json_t *colleague =
             colleague_named(page, json_string_value(json_array_get(chosen, i)));
@@ -254,9 +254,9 @@ void files_chosen(struct page *page)
     struct staff_bulk bulk = {.form = {page, model, .send = send_act}};
     wf_put_text(model, "reviewer", page_field(page, "reviewer"));
     if (!staff_form_open(&bulk.form, forms, page_field(page, "act")) || json_array_size(ids) == 0 ||
-        json_array_size(ids) > CHOSEN_MOST) {
+        json_array_size(ids) > CHOSEN_MAX) {
         page_problem(page, NULL,
-                     page_say(page, TEXT_CHOOSE_FILES, {"most", wf_number(CHOSEN_MOST)}));
+                     page_say(page, TEXT_CHOOSE_FILES, {"most", wf_number(CHOSEN_MAX)}));
         files_list(page);
         return;
     }

@@ -125,7 +125,7 @@ const char *files_say_unmet(struct page *page, const json_t *items, const char *
         const char *text = wf_text_in(json_array_get(items, i), "text");
         if (is_marked(marks, i))
             continue;
-        if (left_out > 0 || said->len + strlen(text) + ROOM_FOR_REST > FILES_WORDS_MOST)
+        if (left_out > 0 || said->len + strlen(text) + ROOM_FOR_REST > FILES_WORDS_MAX)
             left_out++;
         else
             g_string_append_printf(said, "\n- %s", text);

@@ -6,7 +6,7 @@
 
 #include "confirm_texts.def"
 
-enum { ROWS_MOST = 12 };
+enum { ROWS_MAX = 12 };
 
 static const struct staff_row official_rows[] = {
     // clang-format off
@@ -20,7 +20,7 @@ static const struct staff_row official_rows[] = {
 struct choice {
     struct staff_form form;
     /* The form's rows, with field names that no other field of the page has. */
-    struct staff_row rows[ROWS_MOST];
+    struct staff_row rows[ROWS_MAX];
     json_t *part, *shown;
 };
 
@@ -66,7 +66,7 @@ static void offer(struct sheet *sheet, const char *name, const char *label, json
                           name);
     const struct staff_row *row = choice->form.row;
     for (size_t i = 0; i == 0 || row[i].kind > STAFF_FORM; i++) {
-        WF_ASSERT(i + 1 < ROWS_MOST);
+        WF_ASSERT(i + 1 < ROWS_MAX);
         choice->rows[i] = row[i];
         choice->rows[i].field =
             page_format(page, "%s-%s-%s", key, name, row[i].name ? row[i].name : "");

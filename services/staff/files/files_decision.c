@@ -85,7 +85,7 @@ static json_t *read_decision(struct page *page, const json_t *file, wf_date *ans
     json_t *act = files_read_verdict(page, file, "FILE_DECIDE");
     *answer_by = 0;
     if (decision == MORE || decision == DEFER)
-        wf_put_text(act, "words", files_prose(page, "words", FILES_WORDS_MOST, TEXT_WRITE_WORDS));
+        wf_put_text(act, "words", files_prose(page, "words", FILES_WORDS_MAX, TEXT_WRITE_WORDS));
     if (decision == MORE && page_field(page, "until")[0]) {
         *answer_by = page_date_field(page, "until");
         if (*answer_by != WF_NO_DATE && *answer_by <= page->today)

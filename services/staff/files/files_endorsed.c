@@ -9,7 +9,7 @@
 
 #include "files_texts.def"
 
-enum { TYPED_MOST = 254 };
+enum { TYPED_MAX = 254 };
 
 bool files_is_about_named(const char *form)
 {
@@ -22,7 +22,7 @@ bool files_is_about_named(const char *form)
 static void read_endorsed(struct staff_form *form, const struct staff_row *row)
 {
     const json_t *chosen = json_object_get(json_object_get(form->facts, "about_named"), "chosen");
-    const char *typed = staff_typed(form, row, TYPED_MOST), *problem = NULL;
+    const char *typed = staff_typed(form, row, TYPED_MAX), *problem = NULL;
     const char *id = !typed[0] ? NULL
                      : staff_is(chosen, "name", typed)
                          ? wf_text_in(chosen, "id")

@@ -6,7 +6,7 @@
 
 #include "files_texts.def"
 
-enum { FIGURE_MOST = 64 };
+enum { FIGURE_MAX = 64 };
 
 static bool is_field(const struct staff_row *row)
 {
@@ -61,7 +61,7 @@ static void complain(struct staff_form *form, const struct staff_row *row, const
 
 static void read_hours(struct staff_form *form, const struct staff_row *row)
 {
-    int32_t hundredths = import_typed_hours(staff_typed(form, row, FIGURE_MOST));
+    int32_t hundredths = import_typed_hours(staff_typed(form, row, FIGURE_MAX));
     wf_put_number(form->data, row->name, hundredths);
     if (hundredths == 0)
         complain(form, row, TEXT_ENTER_AMOUNT);
@@ -69,7 +69,7 @@ static void read_hours(struct staff_form *form, const struct staff_row *row)
 
 static void read_week(struct staff_form *form, const struct staff_row *row)
 {
-    if (!import_put_week(form->data, staff_typed(form, row, FIGURE_MOST)))
+    if (!import_put_week(form->data, staff_typed(form, row, FIGURE_MAX)))
         complain(form, row, TEXT_ENTER_WEEK);
 }
 
@@ -77,7 +77,7 @@ static void read_day_or_month(struct staff_form *form, const struct staff_row *r
 {
     bool is_month = false;
     wf_date day =
-        import_typed_day(staff_typed(form, row, FIGURE_MOST), form->page->locale, &is_month);
+        import_typed_day(staff_typed(form, row, FIGURE_MAX), form->page->locale, &is_month);
     wf_put_text(form->data, row->name, staff_iso(form->page, day));
     wf_put_flag(form->data, "monthOnly", is_month);
     if (day == WF_NO_DATE)

@@ -165,7 +165,7 @@ static const json_t *standing_of(struct page *page, const char *person)
     struct page_call call = {.message = WF_MESSAGE_RENEWAL_READ,
                              .to = page_format(page, "renewal/standing/%s", id),
                              .is_optional = true,
-                             .patience = WF_SECOND};
+                             .timeout = WF_SECOND};
     return wf_id_is_valid(id) ? page_query(page, &call)->json : NULL;
 }
 

@@ -163,7 +163,7 @@ void files_note(struct page *page)
 {
     if (!files_open(page))
         return;
-    const char *note = files_prose(page, "note", FILES_WHY_MOST, TEXT_WRITE_NOTE);
+    const char *note = files_prose(page, "note", FILES_WHY_MAX, TEXT_WRITE_NOTE);
     files_log(page, (struct staff_record_entry){.what = TEXT_DID_NOTE});
     if (files_act(page, json_pack("{s:s s:s}", "kind", "FILE_NOTE", "why", note)))
         page_done(page, files_url(page, ""), TEXT_NOTED);

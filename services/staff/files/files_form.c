@@ -9,14 +9,14 @@
 
 #include "files_texts.def"
 
-enum { TEXT_MOST = 64, PERSON_NAME_MOST = 120, EMAIL_MOST = 254, FILE_DIGITS = 8 };
+enum { TEXT_MAX = 64, PERSON_NAME_MAX = 120, EMAIL_MAX = 254, FILE_DIGITS = 8 };
 
 /* ---- fields ---- */
 
 static void read_figure(struct staff_form *form, const struct staff_row *row, const char *pattern,
                         int scale)
 {
-    const char *text = staff_typed(form, row, TEXT_MOST);
+    const char *text = staff_typed(form, row, TEXT_MAX);
     if (g_regex_match_simple(pattern, text, 0, 0))
         wf_put_number(form->data, row->name,
                       (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
@@ -44,7 +44,7 @@ static void read_amount(struct staff_form *form, const struct staff_row *row)
 
 static void read_choice(struct staff_form *form, const struct staff_row *row)
 {
-    const char *value = staff_typed(form, row, TEXT_MOST);
+    const char *value = staff_typed(form, row, TEXT_MAX);
     if (strcmp(value, "yes") == 0 || strcmp(value, "no") == 0)
         wf_put_flag(form->data, row->name, strcmp(value, "yes") == 0);
     else
@@ -54,7 +54,7 @@ static void read_choice(struct staff_form *form, const struct staff_row *row)
 /* "FS-IMH" */
 static void read_endorsement(struct staff_form *form, const struct staff_row *row)
 {
-    const char *code = staff_typed(form, row, TEXT_MOST), *line = strchr(code, '-');
+    const char *code = staff_typed(form, row, TEXT_MAX), *line = strchr(code, '-');
     if (!line)
         return;
     wf_put_text(form->data, row->name, page_format(form->page, "%.*s", (int)(line - code), code));
@@ -67,7 +67,7 @@ static void read_endorsement(struct staff_form *form, const struct staff_row *ro
 /* "MI" or "US-MI" */
 static void read_region(struct staff_form *form, const struct staff_row *row)
 {
-    char *region = g_ascii_strup(staff_typed(form, row, TEXT_MOST), -1);
+    char *region = g_ascii_strup(staff_typed(form, row, TEXT_MAX), -1);
     const char *home = form->page->locale + strlen("en-");
     const char *code =
         strchr(region, '-') ? region : page_format(form->page, "%s-%s", home, region);
@@ -125,8 +125,8 @@ static void read_person(struct staff_form *form, const struct staff_row *row)
         wf_put_optional(form->data, row->name, wf_text_in(form->facts, "provider_id"));
         return;
     }
-    const char *name = staff_typed(form, &named, PERSON_NAME_MOST);
-    const char *email = files_prose(page, "email", EMAIL_MOST,
+    const char *name = staff_typed(form, &named, PERSON_NAME_MAX);
+    const char *email = files_prose(page, "email", EMAIL_MAX,
                                     strcmp(row->source, "emailed") == 0 ? TEXT_ENTER_EMAIL : NULL);
     if (!name[0] || page_has_problems(page))
         return;
@@ -367,7 +367,7 @@ static json_t *choices_of(const struct staff_form *form, const struct staff_row 
 }
 
 static const struct staff_field rater_address_field = {read_rater_address, "text",
-                                                       .most = EMAIL_MOST};
+                                                       .max = EMAIL_MAX};
 static const struct staff_field rater_field = {read_rater, .section = "is_person"};
 static const struct staff_field number_field = {read_number, "text", .is_short = true};
 const struct staff_field files_amount_field = {read_amount, "text", true, .is_decimal = true};

@@ -5,7 +5,7 @@
 
 #include "files_texts.def"
 
-enum { FILTER_MOST = 254, FOUND_MOST = 150, LONG_WAIT_DAYS = 28 };
+enum { FILTER_MAX = 254, FOUND_MAX = 150, LONG_WAIT_DAYS = 28 };
 static const char *const filters[] = {"endorsement", "waits", "year", "event",
                                       "person",      "from",  "until"};
 
@@ -23,7 +23,7 @@ static const char *list_url(struct page *page, const char *stage)
 static const char *filter(struct page *page, const char *name)
 {
     const char *value = page_field(page, name);
-    return strlen(value) > FILTER_MOST ? "?" : value; /* matches nothing */
+    return strlen(value) > FILTER_MAX ? "?" : value; /* matches nothing */
 }
 
 /* A search, and the list behind a figure, take in closed files too. */
@@ -134,7 +134,7 @@ void files_list(struct page *page)
         return;
     }
     json_t *list =
-        ask_rows(page, is_search ? json_pack("{s:i}", "limit", FOUND_MOST) : staff_this_page(page));
+        ask_rows(page, is_search ? json_pack("{s:i}", "limit", FOUND_MAX) : staff_this_page(page));
     json_t *rows = json_object_get(list, "rows");
     size_t total = (size_t)wf_number_in(list, "total");
     if (!list || page_is_waiting(page) ||

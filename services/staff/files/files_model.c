@@ -251,7 +251,7 @@ bool files_act(struct page *page, json_t *data)
         ->is_ok;
 }
 
-const char *files_prose(struct page *page, const char *name, size_t most, const char *if_empty)
+const char *files_prose(struct page *page, const char *name, size_t max, const char *if_empty)
 {
-    return if_empty || page_field(page, name)[0] ? page_required(page, name, most, if_empty) : "";
+    return if_empty || page_field(page, name)[0] ? page_required(page, name, max, if_empty) : "";
 }

@@ -104,7 +104,7 @@ static const char *read_words(struct page *page, json_t *file, bool objects)
 {
     bool is_asked = objects && json_array_size(page_fields(page, "words")) > 0;
     const char *words =
-        files_prose(page, "words", FILES_WORDS_MOST, is_asked ? TEXT_WRITE_WORDS : NULL);
+        files_prose(page, "words", FILES_WORDS_MAX, is_asked ? TEXT_WRITE_WORDS : NULL);
     if (objects && words[0] && files_quotes_rating(page, file, words))
         page_problem(page, "words", TEXT_QUOTES_RATING);
     if (objects && has_own_name(page, words) && !page_field(page, "named")[0])
@@ -128,7 +128,7 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
     wf_put_optional(act, "words", words);
     wf_put_text(
         act, "why",
-        files_prose(page, "why", FILES_WHY_MOST, objects && !words[0] ? TEXT_WRITE_REASONS : NULL));
+        files_prose(page, "why", FILES_WHY_MAX, objects && !words[0] ? TEXT_WRITE_REASONS : NULL));
     wf_put_text(act, "reviewerId", page->person);
     const json_t *items = files_competencies(page);
     const char *marks = files_read_marks(page, items);

@@ -2,7 +2,7 @@
 
 #include "endorse/v1/ops.pb-c.h"
 
-enum { PATIENCE_MS = 2000 };
+enum { TIMEOUT_MS = 2000 };
 
 /* Logs do not keep a letter's ID.  It was asked for at the time of its line, unless a retry has changed that time or
  * another program wrote it.  Then it is the last one before the courier got the request. */
@@ -59,7 +59,7 @@ const json_t *files_mark_unsent(struct page *page, json_t *model, json_t *emails
     struct page_call call = {.message = WF_MESSAGE_MAIL_CAUSES,
                              .to = "courier",
                              .payload = &question.base,
-                             .patience = PATIENCE_MS,
+                             .timeout = TIMEOUT_MS,
                              .is_optional = true};
     const json_t *answer = page_query(page, &call)->json;
     const json_t *letters = json_object_get(answer, "unsent");

@@ -5,22 +5,22 @@
 
 #include "log_texts.def"
 
-enum { ROWS_MOST = 10000, DAYS_MOST = 3660 };
+enum { ROWS_MAX = 10000, DAYS_MAX = 3660 };
 
 static json_t *filter_of(struct page *page)
 {
     guint64 days = 0;
-    (void)g_ascii_string_to_unsigned(page_field(page, "days"), 10, 1, DAYS_MOST, &days, NULL);
+    (void)g_ascii_string_to_unsigned(page_field(page, "days"), 10, 1, DAYS_MAX, &days, NULL);
     return json_pack("{s:s, s:s, s:i, s:I}", "word", page_field(page, "word"), "about",
                      page_field(page, "about"), "roles", (int)wf_role_of(page_field(page, "who")),
                      "since", (json_int_t)(days ? page->web.now - (wf_time)days * WF_DAY : 0));
 }
 
-/* The newest entries that match, at most `most`.  NULL: not yet. */
-static json_t *read_entries(struct page *page, size_t most)
+/* The newest entries that match, at most `max`.  NULL: not yet. */
+static json_t *read_entries(struct page *page, size_t max)
 {
     json_t *filter = filter_of(page);
-    wf_put_number(filter, "limit", (int64_t)most);
+    wf_put_number(filter, "limit", (int64_t)max);
     const json_t *list =
         staff_ask_list(page, WF_MESSAGE_DEEDS_ASKED,
                        page_format(page, "intake/deeds/%s", page->association), filter);
@@ -122,21 +122,21 @@ static json_t *by_day(struct page *page, const json_t *entries, size_t from, siz
 
 static void show_record(struct page *page)
 {
-    size_t offset = MIN(staff_offset(page), ROWS_MOST - STAFF_PAGE_ROWS),
-           end = MIN(offset + staff_page_rows(page), ROWS_MOST);
+    size_t offset = MIN(staff_offset(page), ROWS_MAX - STAFF_PAGE_ROWS),
+           end = MIN(offset + staff_page_rows(page), ROWS_MAX);
     const json_t *entries = read_entries(page, end + 1);
     if (!entries)
         return;
-    if (json_array_size(entries) > ROWS_MOST)
-        staff_alarm(page, "", page_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MOST)}), NULL);
+    if (json_array_size(entries) > ROWS_MAX)
+        staff_alarm(page, "", page_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MAX)}), NULL);
     json_t *model = json_pack("{s:o}", "days",
                               by_day(page, entries, offset, MIN(end, json_array_size(entries))));
     wf_put_text(model, "query", page->web.query);
     wf_put_text(model, "all", staff_all_url(page));
     wf_put_optional(model, "previous", offset ? staff_page_url(page, offset - 1) : NULL);
     wf_put_optional(model, "next",
-                    end < MIN(json_array_size(entries), ROWS_MOST) ? staff_page_url(page, end)
-                                                                   : NULL);
+                    end < MIN(json_array_size(entries), ROWS_MAX) ? staff_page_url(page, end)
+                                                                  : NULL);
     wf_put_text(model, "pages",
                 offset || end < json_array_size(entries) ? page_render(page, "pages.html", model)
                                                          : "");
@@ -168,10 +168,10 @@ static void download_record(struct page *page)
 {
     const char *name = strrchr(page->web.path, '/') + 1;
     enum wf_sheet_format format = g_str_has_suffix(name, ".csv") ? WF_SHEET_CSV : WF_SHEET_XLSX;
-    const json_t *entries = read_entries(page, ROWS_MOST + 1);
+    const json_t *entries = read_entries(page, ROWS_MAX + 1);
     struct wf_buffer file = {0};
-    if (json_array_size(entries) > ROWS_MOST) {
-        page_problem(page, "days", page_say(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MOST)}));
+    if (json_array_size(entries) > ROWS_MAX) {
+        page_problem(page, "days", page_say(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MAX)}));
         show_record(page);
         return;
     }

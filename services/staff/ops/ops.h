@@ -14,7 +14,7 @@
 enum { OPS_LOOKS = 12, OPS_LOOK_MS = 400 };
 
 /* A page says "Unknown" rather than wait longer for a program. */
-enum { OPS_PATIENCE_MS = 4000 };
+enum { OPS_TIMEOUT_MS = 4000 };
 
 /* ---- ops_snapshot.c: what the heartbeats show ---- */
 
@@ -68,7 +68,7 @@ const char *ops_mail_part(struct page *page, const struct wf_health *health);
 const struct wf_finding *ops_mail_trouble(const struct wf_health *health);
 
 page_f ops_portals, ops_portals_resend, ops_portal, ops_portal_change;
-const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t most);
+const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t max);
 
 page_f ops_history;
 /* A sentence that counts the last day's incidents; "" if there were none. */

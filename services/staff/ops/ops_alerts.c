@@ -35,5 +35,5 @@ bool ops_alerts_has(const struct ops_alerts *alerts, const struct wf_health *hea
     enum when when = health->findings[condition].holds ? when_of(condition) : NEVER;
     return when == AT_ONCE || (when == UNLESS_SANDBOX && !health->is_sandbox) ||
            (when == AFTER_A_DAY && health->now - health->findings[condition].since >= WF_DAY) ||
-           (when == IF_IT_LASTS && health->now - alerts->since[condition] >= OPS_ALERT_PATIENCE);
+           (when == IF_IT_LASTS && health->now - alerts->since[condition] >= OPS_ALERT_TIMEOUT);
 }

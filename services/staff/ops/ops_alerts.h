@@ -4,7 +4,7 @@
 
 #include "wf_health.h"
 
-#define OPS_ALERT_PATIENCE (15 * WF_MINUTE)
+#define OPS_ALERT_TIMEOUT (15 * WF_MINUTE)
 
 /* Since when each condition has held at every look.  A finding's own `since` is often unknown.  Zero-initialize it. */
 struct ops_alerts {

@@ -102,7 +102,7 @@ json_t *ops_dead_letters(struct page *page, const struct wf_health *health, cons
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
     struct page_call call = {.message = WF_MESSAGE_DEAD_CARDS,
                              .payload = &question.base,
-                             .patience = OPS_PATIENCE_MS,
+                             .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     question.find = (char *)find;
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {

@@ -56,10 +56,10 @@ static struct fact portals_fact(struct page *page, const struct wf_health *healt
 static struct fact storage_fact(struct page *page, const struct wf_health *health)
 {
     const json_t *store = json_object_get(wf_health_live_row(health, WF_AUDIT, 0), "store");
-    int64_t used = wf_number_in(store, "used"), most = wf_number_in(store, "most");
-    if (!most)
+    int64_t used = wf_number_in(store, "used"), max = wf_number_in(store, "most");
+    if (!max)
         return (struct fact){0};
-    int64_t memory = 100 * used / most, disk = health->disk_used_percent;
+    int64_t memory = 100 * used / max, disk = health->disk_used_percent;
     return (struct fact){page_say(page, disk > memory ? TEXT_DISK_FINE : TEXT_MEMORY_FINE,
                                   {"percent", wf_number(MAX(memory, disk) + 1)}),
                          FINE};

@@ -10,7 +10,7 @@
 static const struct cause {
     const char *state;
     enum wf_mail_cause cause;
-    bool is_ours; /* Operations can mend it. */
+    bool is_ours; /* Operations can repair it. */
     const char *text, *help, *for_coordinator;
 } causes[] = {
     {"refused-us", WF_CAUSE_LIMIT, true, TEXT_DAILY_LIMIT, TEXT_DAILY_LIMIT_HELP,
@@ -95,7 +95,7 @@ static json_t *ask_causes(struct page *page, const char *run, unsigned look)
                              .payload = &question.base,
                              .number = look,
                              .delay = look ? OPS_LOOK_MS : 0,
-                             .patience = OPS_PATIENCE_MS,
+                             .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     bool is_whole = true;
     question.association = (char *)(page->policy ? page->association : "");
@@ -114,7 +114,7 @@ static json_t *ask_exam_weeks(struct page *page)
     struct page_call call = {.message = WF_MESSAGE_MAIL_DESK,
                              .to = "courier",
                              .payload = &question.base,
-                             .patience = OPS_PATIENCE_MS,
+                             .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     json_t *counts = page_keep(page, json_object());
     for (; call.instance < page_instances(page, WF_COURIER); call.instance++) {

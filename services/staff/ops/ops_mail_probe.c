@@ -22,7 +22,7 @@ void ops_mail_probe_send(struct page *page)
         page_act(page, &(struct page_call){
                            .message = WF_MESSAGE_MAIL_TEST_OWN,
                            .to = "courier",
-                           .patience = OPS_PATIENCE_MS,
+                           .timeout = OPS_TIMEOUT_MS,
                            .is_optional = true,
                            .data = json_pack("{s:s,s:b}", "key", page->web.form_id, "send", true)});
     if (answer->is_ok || answer->reply == WF_REPLY_BUSY) {
@@ -49,7 +49,7 @@ void ops_mail_probe(struct page *page)
     const struct page_answer *answer =
         page_query(page, &(struct page_call){.message = WF_MESSAGE_MAIL_TEST_OWN,
                                              .to = "courier",
-                                             .patience = OPS_PATIENCE_MS,
+                                             .timeout = OPS_TIMEOUT_MS,
                                              .is_optional = true,
                                              .data = json_pack("{s:s}", "key", page->id)});
     const json_t *report = answer->json;

@@ -1,4 +1,4 @@
-/* Portals: when each was last heard, whether it gets its updates, and what mends that. */
+/* Portals: when each was last heard, whether it gets its updates, and what repairs that. */
 #include "ops_portals.h"
 
 #include "ops.h"
@@ -6,7 +6,7 @@
 #define PART(name) ENDORSE__V1__PORTAL_PART__PORTAL_##name
 
 typedef Endorse__V1__PortalRow portal_row;
-enum { URL_MOST = 500 };
+enum { URL_MAX = 500 };
 
 /* ---- asking ---- */
 
@@ -33,7 +33,7 @@ static GPtrArray *ask_portals(struct page *page, unsigned look)
                              .payload = &question.base,
                              .number = look,
                              .delay = look ? OPS_LOOK_MS : 0,
-                             .patience = OPS_PATIENCE_MS,
+                             .timeout = OPS_TIMEOUT_MS,
                              .is_optional = true};
     g_autoptr(GPtrArray) portals = g_ptr_array_new();
     bool is_whole = true;
@@ -123,14 +123,14 @@ static void describe(struct page *page, const portal_row *portal, json_t *row)
                                 (unsigned long long)portal->outcomes));
 }
 
-const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t most)
+const char *ops_portals_part(struct page *page, const struct wf_health *health, size_t max)
 {
     g_autoptr(GPtrArray) portals = portals_to_show(page, health);
     json_auto_t *model =
         json_pack("{s:b,s:b}", "known", portals != NULL, "any", portals && portals->len);
     for (guint i = 0; portals && i < portals->len; i++) {
         const portal_row *portal = g_ptr_array_index(portals, i);
-        if (i < most || is_troubled(portal))
+        if (i < max || is_troubled(portal))
             describe(page, portal, ops_add_row(model, "rows"));
         else
             wf_put_number(model, "total", portals->len);
@@ -220,7 +220,7 @@ static void tell_associations(struct page *page, const portal_row *portal)
 
 static bool correct_webhook(struct page *page)
 {
-    const char *url = page_required(page, "url", URL_MOST, TEXT_URL_NEEDED);
+    const char *url = page_required(page, "url", URL_MAX, TEXT_URL_NEEDED);
     if (*url && !g_str_has_prefix(url, "https://") && !g_str_has_prefix(url, "http://"))
         page_problem(page, "url", TEXT_URL_NEEDED);
     g_autoptr(GPtrArray) portals = ask_portals(page, 0);

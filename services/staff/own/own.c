@@ -239,7 +239,7 @@ static void ask(struct page *page)
         page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
                                   .to = page_format(page, "intake/account/%s", page->account),
                                   .data = json_pack("{s:s}", "view", "records"),
-                                  .patience = 2 * WF_SECOND,
+                                  .timeout = 2 * WF_SECOND,
                                   .is_optional = true});
     const json_t *records = json_object_get(answer->json, "records");
     FOR_EACH_IN (record, records) {

@@ -2,10 +2,10 @@
 #include "papers.h"
 
 enum {
-    CRITERIA_MOST = 8,
-    POINTS_MOST = 1000,
-    PROPOSALS_MOST = 1000000,
-    REASON_MOST = 200
+    CRITERIA_MAX = 8,
+    POINTS_MAX = 1000,
+    PROPOSALS_MAX = 1000000,
+    REASON_MAX = 200
 }; /* as in fields.def */
 
 void committee_list(struct page *page)
@@ -19,10 +19,10 @@ void committee_list(struct page *page)
     page_show(page, "committee_list.html", TEXT_COMMITTEE, list);
 }
 
-static guint64 number_field(struct page *page, const char *name, guint64 most, const char *if_none)
+static guint64 number_field(struct page *page, const char *name, guint64 max, const char *if_none)
 {
     guint64 number = 0;
-    if (!g_ascii_string_to_unsigned(page_field(page, name), 10, 0, most, &number, NULL))
+    if (!g_ascii_string_to_unsigned(page_field(page, name), 10, 0, max, &number, NULL))
         page_problem(page, name, if_none);
     return number;
 }
@@ -30,22 +30,22 @@ static guint64 number_field(struct page *page, const char *name, guint64 most, c
 static bool vote(struct page *page, const json_t *criteria)
 {
     Endorse__V1__CommitteeVoted voted = ENDORSE__V1__COMMITTEE_VOTED__INIT;
-    Endorse__V1__SeatScore scores[CRITERIA_MOST], *rows[CRITERIA_MOST];
+    Endorse__V1__SeatScore scores[CRITERIA_MAX], *rows[CRITERIA_MAX];
     bool proposes = strcmp(page_field(page, "do"), "confirm") != 0;
-    voted.proposal = (uint32_t)number_field(page, "proposal", PROPOSALS_MOST, TEXT_USE_BUTTONS);
+    voted.proposal = (uint32_t)number_field(page, "proposal", PROPOSALS_MAX, TEXT_USE_BUTTONS);
     voted.scores = rows;
-    voted.n_scores = proposes ? MIN(json_array_size(criteria), CRITERIA_MOST) : 0;
+    voted.n_scores = proposes ? MIN(json_array_size(criteria), CRITERIA_MAX) : 0;
     for (size_t i = 0; i < voted.n_scores; i++) {
         const json_t *criterion = json_array_get(criteria, i);
         rows[i] = &scores[i];
         endorse__v1__seat_score__init(rows[i]);
         scores[i].criterion = (char *)wf_text_in(criterion, "id");
         scores[i].points = (int32_t)number_field(
-            page, scores[i].criterion, POINTS_MOST,
+            page, scores[i].criterion, POINTS_MAX,
             page_say(page, TEXT_NO_POINTS, {"criterion", wf_text_in(criterion, "title")}));
     }
     if (proposes)
-        voted.reason = (char *)page_required(page, "reason", REASON_MOST, TEXT_NO_GROUNDS);
+        voted.reason = (char *)page_required(page, "reason", REASON_MAX, TEXT_NO_GROUNDS);
     bool is_ok =
         page_act(page, &(struct page_call){.message = WF_MESSAGE_COMMITTEE_VOTED,
                                            .to = page_format(page, "exam/paper/%s", page->id),

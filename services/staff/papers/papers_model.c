@@ -3,7 +3,7 @@
 
 #include "wf_labels.h"
 
-enum { NAME_LETTERS = 6, NAMES_MOST = 200 };
+enum { NAME_LETTERS = 6, NAMES_MAX = 200 };
 
 static const json_t *ask_names(struct page *page, const json_t *papers)
 {
@@ -12,7 +12,7 @@ static const json_t *ask_names(struct page *page, const json_t *papers)
         (void)json_array_extend(readers, json_object_get(paper, "seats"));
     for (size_t at = 0; at < json_array_size(readers);) {
         json_t *some = json_array();
-        for (; at < json_array_size(readers) && json_array_size(some) < NAMES_MOST; at++)
+        for (; at < json_array_size(readers) && json_array_size(some) < NAMES_MAX; at++)
             (void)json_array_append(some, json_object_get(json_array_get(readers, at), "reader"));
         (void)json_object_update(
             names,

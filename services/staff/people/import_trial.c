@@ -6,7 +6,7 @@
 #include "import_row_texts.def"
 
 enum { ROWS_AT_ONCE = 20 };
-enum { FILE_MOST = 5600 * 1024 }; /* in base64, it must still fit the next form */
+enum { FILE_MAX = 5600 * 1024 }; /* in base64, it must still fit the next form */
 
 struct import_row *trial_row(const struct trial *trial, size_t index)
 {
@@ -106,7 +106,7 @@ static int read_file(struct wf_bytes file, struct trial *trial)
 {
     if (file.length == 0)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_CHOOSE_FILE);
-    if (file.length > FILE_MOST)
+    if (file.length > FILE_MAX)
         return wf_fail(&trial->error, WF_INVALID, "%s", TEXT_TOO_LARGE);
     if (wf_table_read_upload(file, TRIAL_ROWS_MAX, &trial->table, &trial->error))
         return -1;

@@ -31,7 +31,7 @@ GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *a
 /* Splits IDs that are separated by spaces. */
 void people_split(struct page *page, const char *text, GPtrArray *ids);
 /* Both owners' rows for some of the IDs, without anyone of another association. */
-json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t most);
+json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t max);
 /* Everything about one person, or {"joinedTo"}. */
 json_t *people_one(struct page *page, const char *id);
 /* Adds their titles and other details to the hours of such a person.  False: they have not come. */

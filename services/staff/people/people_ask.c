@@ -96,12 +96,12 @@ static bool add_rows(struct page *page, void *const *ids, size_t count, json_t *
     return people && standings;
 }
 
-json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t most)
+json_t *people_rows(struct page *page, const GPtrArray *ids, size_t from, size_t max)
 {
     if (!ids)
         return NULL;
     json_t *rows = page_keep(page, json_array());
-    size_t end = MIN(ids->len, from + most);
+    size_t end = MIN(ids->len, from + max);
     bool have_come = true;
     for (size_t at = from; at < end; at += ROWS_AT_ONCE)
         have_come &= add_rows(page, ids->pdata + at, MIN(end - at, (size_t)ROWS_AT_ONCE), rows);

@@ -36,7 +36,7 @@ static const char *why_no_renewal(const json_t *person)
 static wf_date leave_end(const json_t *person)
 {
     const json_t *endorsements = json_object_get(person, "endorsements");
-    return (wf_date)MOST_IN(one, endorsements, people_int(one, "leaveEndsOn"));
+    return (wf_date)MAX_IN(one, endorsements, people_int(one, "leaveEndsOn"));
 }
 
 static const char *why_no_deadline(const json_t *person)

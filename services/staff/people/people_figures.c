@@ -164,9 +164,9 @@ static json_t *years_of(struct page *page, const json_t *answer, int last)
     const json_t *all = json_object_get(answer, "years");
     int first = wf_date_to_civil(people_int(answer, "knownSince")).year;
     json_t *rows = json_array();
-    int64_t most = 1;
+    int64_t max = 1;
     for (int i = 0; i < (int)json_array_size(all) && last - i >= first; i++)
-        most = MAX(most, wf_number_in(json_array_get(all, (size_t)i), figures[END].name));
+        max = MAX(max, wf_number_in(json_array_get(all, (size_t)i), figures[END].name));
     for (int i = 0; i < (int)json_array_size(all) && last - i >= first; i++) {
         struct year year = {last - i, json_array_get(all, (size_t)i), NULL};
         int64_t end = count_of(page, &year, END, NULL),
@@ -175,8 +175,8 @@ static json_t *years_of(struct page *page, const json_t *answer, int last)
                                     json_pack("{s:i s:o s:s s:s s:I s:I}", "number", year.number,
                                               "cells", cells_of(page, &year, columns, NULL), "rate",
                                               rate_of(page, &year), "total", wf_number(end), "bar",
-                                              (json_int_t)(BAR_HEIGHT * end / most), "new_bar",
-                                              (json_int_t)(BAR_HEIGHT * MIN(came, end) / most)));
+                                              (json_int_t)(BAR_HEIGHT * end / max), "new_bar",
+                                              (json_int_t)(BAR_HEIGHT * MIN(came, end) / max)));
     }
     return rows;
 }
@@ -334,11 +334,11 @@ static const char *how_left(json_t *row, const json_t *person)
 
 /* Some of the rows, in words.  NULL: the names have not come. */
 static json_t *in_words(struct page *page, enum figure figure, const json_t *rows, size_t from,
-                        size_t most)
+                        size_t max)
 {
     g_autoptr(GPtrArray) ids = g_ptr_array_new();
     json_t *shown = page_keep(page, json_array()), *by_id = page_keep(page, json_object());
-    for (size_t i = from; i < MIN(json_array_size(rows), from + most); i++) {
+    for (size_t i = from; i < MIN(json_array_size(rows), from + max); i++) {
         (void)json_array_append(shown, json_array_get(rows, i));
         g_ptr_array_add(ids, (char *)wf_text_in(json_array_get(rows, i), "id"));
     }

@@ -148,7 +148,7 @@ static void read_died_early(struct staff_form *form, const struct staff_row *fie
 {
     const json_t *held = json_object_get(person_of(form), "endorsements");
     const char *answer = wf_text_in(form->data, field->name);
-    wf_date endorsed = (wf_date)MOST_IN(one, held, people_int(one, "endorsedOn"));
+    wf_date endorsed = (wf_date)MAX_IN(one, held, people_int(one, "endorsedOn"));
     if (endorsed && staff_date_in(form->data, field->name, endorsed) < endorsed)
         people_ask_sure(
             form, "died_early", "early", answer,

@@ -9,7 +9,7 @@
 
 #include "ends_texts.def"
 
-enum { CODE_MOST = 64 };
+enum { CODE_MAX = 64 };
 
 /* ---- fields ---- */
 
@@ -25,7 +25,7 @@ static void put_kind(json_t *data, const char *code, const char *category, const
 /* The source is the member for the age line. */
 static void read_category(struct staff_form *form, const struct staff_row *row)
 {
-    put_kind(form->data, staff_typed(form, row, CODE_MOST), row->name, row->source);
+    put_kind(form->data, staff_typed(form, row, CODE_MAX), row->name, row->source);
 }
 
 /* The link that leads to the form says which endorsement it is about. */
@@ -102,11 +102,10 @@ static json_t *all_endorsements(const struct staff_form *form, const struct staf
     return choices;
 }
 
-const struct staff_field cause_field = {staff_read_text, .choices = causes, .most = CODE_MOST};
-const struct staff_field language_field = {staff_read_text, .choices = languages,
-                                           .most = CODE_MOST};
+const struct staff_field cause_field = {staff_read_text, .choices = causes, .max = CODE_MAX};
+const struct staff_field language_field = {staff_read_text, .choices = languages, .max = CODE_MAX};
 const struct staff_field association_field = {staff_read_text, .choices = associations,
-                                              .most = CODE_MOST};
+                                              .max = CODE_MAX};
 const struct staff_field offered_field = {read_category, .choices = offered};
 const struct staff_field elsewhere_field = {read_category, .choices = all_endorsements};
 const struct staff_field held_field = {.read = read_held};

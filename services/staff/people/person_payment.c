@@ -12,7 +12,7 @@
 #define FEE(name) ENDORSE__V1__FEE_KIND__FEE_##name
 
 enum {
-    CHECK_MOST = 24, /* bytes, as in fields.def */
+    CHECK_MAX = 24, /* bytes, as in fields.def */
     LATE_CHECK_DAYS =
         60, /* A check that comes this long after a last day was probably written for it. */
     READ_AFTER = 100 /* tells the question after an act from those before it */
@@ -342,7 +342,7 @@ const struct staff_field method_field = {read_method, .choices = methods};
 const struct staff_field set_aside_field = {read_set_aside, "text", true, .is_decimal = true};
 const struct staff_field purpose_field = {.read = read_purpose};
 const struct staff_field check_field = {staff_read_text, "text", .is_short = true,
-                                        .most = CHECK_MOST};
+                                        .max = CHECK_MAX};
 
 /* ---- what a payment did ---- */
 

@@ -7,13 +7,13 @@
 
 #include "person_story_texts.def"
 
-enum { PHONE_MOST = 40, POSTAL_MOST = 200, NOTE_MOST = 2000 }; /* as in fields.def */
+enum { PHONE_MAX = 40, POSTAL_MAX = 200, NOTE_MAX = 2000 }; /* as in fields.def */
 
 /* ---- the fields of their forms ---- */
 
 static void read_phone(struct staff_form *form, const struct staff_row *row)
 {
-    const char *phone = staff_typed(form, row, PHONE_MOST);
+    const char *phone = staff_typed(form, row, PHONE_MAX);
     if (phone[0] && !strpbrk(phone, "0123456789"))
         page_problem(form->page, row->name, TEXT_ENTER_PHONE);
     wf_put_optional(form->data, row->name, phone);
@@ -22,11 +22,11 @@ static void read_phone(struct staff_form *form, const struct staff_row *row)
 static void read_note(struct staff_form *form, const struct staff_row *row)
 {
     wf_put_text(form->data, row->name,
-                files_prose(form->page, row->name, NOTE_MOST, TEXT_WRITE_NOTE));
+                files_prose(form->page, row->name, NOTE_MAX, TEXT_WRITE_NOTE));
 }
 
 const struct staff_field phone_field = {read_phone, .input = "tel"};
-const struct staff_field postal_field = {staff_read_text, "text", .most = POSTAL_MOST};
+const struct staff_field postal_field = {staff_read_text, "text", .max = POSTAL_MAX};
 const struct staff_field note_field = {.read = read_note};
 
 /* ---- the story ---- */
@@ -205,7 +205,7 @@ static const char *format_day(struct page *page, wf_date on)
 /* The newest lines stay in sight, as far as they are few, short, and have few links. */
 static void divide(struct page *page, json_t *model, const json_t *lines)
 {
-    enum { LINES_MOST = 6, UNDOS_MOST = 3, BYTES_MOST = 300 };
+    enum { LINES_MAX = 6, UNDOS_MAX = 3, BYTES_MAX = 300 };
     json_t *recent = json_array(), *older = json_array();
     size_t links = 0, bytes = 0;
     for (size_t i = 0; i < json_array_size(lines); i++) {
@@ -213,7 +213,7 @@ static void divide(struct page *page, json_t *model, const json_t *lines)
         wf_put_text(line, "when", format_day(page, staff_date_of(page, wf_number_in(line, "at"))));
         links += json_object_get(line, "undo_form") != NULL;
         bytes += strlen(wf_text_in(line, "text"));
-        bool fits = i < LINES_MOST && links <= UNDOS_MOST && bytes <= BYTES_MOST;
+        bool fits = i < LINES_MAX && links <= UNDOS_MAX && bytes <= BYTES_MAX;
         (void)json_array_append(i == 0 || fits ? recent : older, line);
     }
     wf_put_text(model, "story_count",

@@ -5,7 +5,7 @@
 
 #include "sittings_texts.def"
 
-enum { WORD_MOST = 64 };
+enum { WORD_MAX = 64 };
 
 const char *sittings_refusal(struct page *page, const char *text)
 {
@@ -61,12 +61,12 @@ static const struct staff_field early_reason_field = {read_early_reason, .input 
 
 static void read_score(struct staff_form *form, const struct staff_row *row)
 {
-    const char *typed = staff_typed(form, row, WORD_MOST);
-    int64_t most = wf_number_in(form->facts, "questions");
+    const char *typed = staff_typed(form, row, WORD_MAX);
+    int64_t max = wf_number_in(form->facts, "questions");
     gint64 score = 0;
-    if (typed[0] && !g_ascii_string_to_signed(typed, 10, 0, most, &score, NULL))
+    if (typed[0] && !g_ascii_string_to_signed(typed, 10, 0, max, &score, NULL))
         page_problem(form->page, row->name,
-                     page_say(form->page, TEXT_NO_SCORE, {"most", wf_number(most)}));
+                     page_say(form->page, TEXT_NO_SCORE, {"most", wf_number(max)}));
     wf_put_number(form->data, row->name, score);
     wf_put_number(form->facts, "new_score", score);
 }
@@ -96,7 +96,7 @@ static json_t *labels_of(const struct staff_form *form, const struct staff_row *
 
 static void read_label(struct staff_form *form, const struct staff_row *row)
 {
-    const char *code = staff_typed(form, row, WORD_MOST);
+    const char *code = staff_typed(form, row, WORD_MAX);
     if (code[0] && !wf_label(row->source, code, NULL))
         page_problem(form->page, row->name, TEXT_NO_CHOICE);
     wf_put_text(form->data, row->name, code);

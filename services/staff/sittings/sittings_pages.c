@@ -27,7 +27,7 @@ static void add_stages(json_t *counted)
 static const char *part_words(struct page *page, const json_t *row, bool is_one)
 {
     const char *result = wf_text_in(row, is_one ? "partOne" : "partTwo");
-    int64_t most = wf_number_in(row, is_one ? "items" : "most");
+    int64_t max = wf_number_in(row, is_one ? "items" : "most");
     int64_t score =
         is_one ? 100 * wf_number_in(row, "correct") : wf_number_in(row, "scoreHundredths");
     if (strcmp(result, "open") == 0 && strcmp(wf_text_in(row, "stage"), "absent") == 0)
@@ -36,10 +36,10 @@ static const char *part_words(struct page *page, const json_t *row, bool is_one)
         return !is_one && wf_flag_in(row, "hasEssays") ? TEXT_ESSAYS_IN : TEXT_NOT_IN;
     const char *text = wf_flag_in(row, "isElsewhere")                   ? TEXT_PART_PLAIN
                        : !wf_flag_in(row, is_one ? "satOne" : "satTwo") ? TEXT_PART_EARLIER
-                       : most                                           ? TEXT_PART_SCORED
+                       : max                                            ? TEXT_PART_SCORED
                                                                         : TEXT_PART_UNSAT;
     return page_say(page, text, {"result", wf_label("examinee", result, "")},
-                    {"score", wf_hundredths(score, "", "")}, {"most", wf_number(most)});
+                    {"score", wf_hundredths(score, "", "")}, {"most", wf_number(max)});
 }
 
 /* It never says who doubts the scoring, or what is done about it. */
@@ -143,9 +143,9 @@ void sittings_one(struct page *page)
 
 void sittings_examinees(struct page *page)
 {
-    enum { FIND_MOST = 200 };
+    enum { FIND_MAX = 200 };
     const char *find = page->web.is_post && page_field(page, "name")[0]
-                           ? page_required(page, "name", FIND_MOST, "")
+                           ? page_required(page, "name", FIND_MAX, "")
                            : "";
     json_t *arguments = staff_this_page(page);
     wf_put_text(arguments, "find", page_has_problems(page) ? "" : find);

@@ -149,7 +149,7 @@ static void invite(struct page *page)
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     char account[STAFF_ACCOUNT_LENGTH + 1];
     act.kind = ACCOUNT_ACT(GRANT);
-    act.name = (char *)page_required(page, "name", STAFF_NAME_MOST, TEXT_NO_NAME);
+    act.name = (char *)page_required(page, "name", STAFF_NAME_MAX, TEXT_NO_NAME);
     act.email = (char *)page_field(page, "email");
     if (!wf_email_is_valid(act.email))
         page_problem(page, "email", TEXT_BAD_EMAIL);

@@ -23,7 +23,7 @@ static const json_t *ask(struct timeline *timeline, enum wf_service service, uns
                                    .to = wf_service_name(service),
                                    .instance = instance,
                                    .payload = &question->base,
-                                   .patience = OPS_PATIENCE_MS,
+                                   .timeout = OPS_TIMEOUT_MS,
                                    .is_optional = true};
     const struct page_answer *answer = page_query(timeline->page, &call);
     if (!answer->json && answer->reply != WF_REPLY_NOT_FOUND && answer->reply != WF_REPLY_INVALID)

@@ -3,7 +3,7 @@
 
 #include "today_texts.def"
 
-enum { ASIDE_DAYS_MOST = 366, ASIDE_DAYS_USUAL = 7 };
+enum { ASIDE_DAYS_MAX = 366, ASIDE_DAYS_USUAL = 7 };
 static const wf_time visit_noted_every = 10 * WF_MINUTE;
 
 static void add_sides(struct page *page, json_t *model)
@@ -33,7 +33,7 @@ static void note_visit(struct page *page)
             page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ACT,
                                       .to = page_format(page, "intake/account/%s", page->account),
                                       .payload = &act.base,
-                                      .patience = WF_SECOND});
+                                      .timeout = WF_SECOND});
 }
 
 /* A person's other lines follow their most urgent one. */
@@ -108,7 +108,7 @@ static bool mark(struct page *page, wf_date until)
 
 static void set_aside(struct page *page)
 {
-    wf_date latest = page->today + ASIDE_DAYS_MOST;
+    wf_date latest = page->today + ASIDE_DAYS_MAX;
     wf_date until = page_field(page, "open-ended")[0] ? latest : page_date_field(page, "until");
     if (until != WF_NO_DATE && (until <= page->today || until > latest))
         page_problem(page, "until", TEXT_BAD_DAY);

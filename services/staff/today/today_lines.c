@@ -161,9 +161,9 @@ static bool read_area(struct page *page, size_t area)
     struct staff_visit *visit = visit_of(page);
     const char *key = page_format(page, "%s %zu", page->association, area);
     wf_time last = wf_number_in(visit->server->today_read, key);
-    page->web.run.patience = 3 * WF_SECOND;
+    page->web.run.timeout = 3 * WF_SECOND;
     staff_areas[area]->today(page);
-    page->web.run.patience = 0;
+    page->web.run.timeout = 0;
     if (!page->web.run.failure) {
         if (!page_is_waiting(page))
             staff_remember(visit->server->today_read, key, json_integer(page->web.now));

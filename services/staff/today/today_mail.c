@@ -6,7 +6,7 @@
 #include "ops/ops.h"
 
 enum {
-    LINES_MOST = 200,
+    LINES_MAX = 200,
     FIRST_HOUR = 8,
     LAST_HOUR = 17,
     EPOCH_WEEKDAY = 3 /* from Monday */,
@@ -35,7 +35,7 @@ static wf_date day_to_tell(struct page *page)
 static void tell_member(struct page *page)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
-    uint32_t numbers[LINES_MOST];
+    uint32_t numbers[LINES_MAX];
     if (!page->policy && strcmp(page->association, STAFF_NETWORK) != 0)
         return;
     wf_date due = day_to_tell(page);
@@ -52,7 +52,7 @@ static void tell_member(struct page *page)
         page->role = roles & -roles;
     struct today_lines lines = today_gather(page);
     /* The newest lines are last. */
-    for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MOST;)
+    for (size_t i = json_array_size(lines.open); i-- > 0 && act.n_lines < LINES_MAX;)
         numbers[act.n_lines++] = (uint32_t)wf_number_in(json_array_get(lines.open, i), "news");
     act.is_reminder |= ANY_IN(line, lines.open, wf_flag_in(line, "reminds"));
     if (ANY_IN(line, lines.open, wf_flag_in(line, "lacks_registrar")))

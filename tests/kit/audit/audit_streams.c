@@ -20,13 +20,13 @@ static void answer(struct audit_streams *streams, const struct wf_journals_ask *
     size_t count = 0;
     uint64_t length = 0;
     unsigned stream = (unsigned)ask->service * WF_PARTITIONS + ask->partition;
-    WF_ASSERT(ask->most <= sizeof rows / sizeof *rows);
+    WF_ASSERT(ask->max <= sizeof rows / sizeof *rows);
     for (size_t i = 0; i < streams->count; i++) {
         const struct audit_entry *entry = &streams->entries[i];
         if (entry->stream != stream || streams->is_gone[i])
             continue;
         length++;
-        if (is_wanted(entry, ask) && count < ask->most)
+        if (is_wanted(entry, ask) && count < ask->max)
             rows[count++] = (struct wf_journals_entry){entry->ms, entry->n, entry->line};
     }
     if (length && streams->late && !ask->is_exact) {
@@ -123,13 +123,13 @@ bool audit_copier_cycle(struct audit_copier *copier)
     return true;
 }
 
-bool audit_copier_reread(struct audit_copier *copier, size_t most)
+bool audit_copier_reread(struct audit_copier *copier, size_t max)
 {
     struct audit_reread_result result;
     struct wf_error error = {0};
     bool is_disk = false;
     WF_ASSERT(audit_reread_step(&copier->reread, copier->kit.writer, copier->kit.key.public,
-                                &copier->streams.base, most, copier->kit.now, &result, &is_disk,
+                                &copier->streams.base, max, copier->kit.now, &result, &is_disk,
                                 &error) == 0);
     audit_kit_flush(&copier->kit);
     return result.is_altered;

@@ -35,7 +35,7 @@ size_t audit_copier_happen(struct audit_copier *copier, unsigned who);
 /* A whole cycle; false: it failed, as the journals were away. */
 bool audit_copier_cycle(struct audit_copier *copier);
 /* Compares the next lines once more; true: the files were altered. */
-bool audit_copier_reread(struct audit_copier *copier, size_t most);
+bool audit_copier_reread(struct audit_copier *copier, size_t max);
 const struct audit_state *audit_copier_state(const struct audit_copier *copier);
 
 #endif

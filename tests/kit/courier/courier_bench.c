@@ -50,9 +50,9 @@ static int start_service(void *service, struct wf_worker *worker, struct wf_erro
     struct courier_outside outside = {0};
     (void)snprintf(url, sizeof url, "smtp://127.0.0.1:%u/courier.test", current->smtp.port);
     struct curl_mailer_settings relay = {
-        .url = url, .most = COURIER_MAILS_AT_ONCE, .connect_timeout = 5000, .timeout = 90000};
+        .url = url, .max = COURIER_MAILS_AT_ONCE, .connect_timeout = 5000, .timeout = 90000};
     struct curl_http_settings webhooks = {
-        .reach = WF_REACH_PRIVATE, .most = COURIER_WEBHOOKS_AT_ONCE, .timeout = 5000};
+        .reach = WF_REACH_PRIVATE, .max = COURIER_WEBHOOKS_AT_ONCE, .timeout = 5000};
     outside.people = redis_fixture_store(&current->redis, WF_INTAKE);
     if (curl_mailer_create(&outside.mailer, wf_worker_bus(worker), &relay, error) ||
         curl_http_client_create(&outside.client, wf_worker_bus(worker), &webhooks, error))

@@ -375,7 +375,7 @@ static void verb_result(const struct words *words, struct application_event *eve
     result->resolution = (uint32_t)atoi(word_or(words, 3, "1"));
     result->is_doubted = strcmp(word_or(words, 2, ""), "doubted") == 0;
     result->score_hundredths = atoi(word_or(words, 4, result->passed ? "1700" : "1450"));
-    result->most = 20;
+    result->max = 20;
     result->pass_percent = 80;
     if (strcmp(word_or(words, 2, ""), "itemized") == 0)
         result->criteria[result->criterion_count++] =

@@ -91,7 +91,7 @@ void intake_world_close(struct intake_world *world)
 
 void intake_world_settle(struct intake_world *world)
 {
-    int turns = world->most_turns ? world->most_turns : TURNS;
+    int turns = world->max_turns ? world->max_turns : TURNS;
     for (int i = 0; i < turns; i++) {
         struct wf_error error = {0};
         WF_ASSERT(wf_worker_turn(world->worker, 0, &error) == 0);

@@ -587,10 +587,10 @@ struct telling {
     const char *separator;
 };
 
-static void tell(struct telling *telling, const char *word, const char *more, const char *most)
+static void tell(struct telling *telling, const char *word, const char *more, const char *max)
 {
     int length = snprintf(telling->text + telling->used, telling->size - telling->used, "%s%s%s%s",
-                          telling->separator, word, more, most);
+                          telling->separator, word, more, max);
     telling->used += (size_t)length;
     ck_assert_uint_lt(telling->used, telling->size);
     telling->separator = ", ";

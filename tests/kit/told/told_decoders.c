@@ -214,19 +214,19 @@ static int first_past(const struct edge *edge, int good, int past, const void *l
     return past;
 }
 
-static void find_edge(const struct edge *edge, const char *name, int least, int usual, int most)
+static void find_edge(const struct edge *edge, const char *name, int min, int usual, int max)
 {
     g_autoptr(GString) found = g_string_new("");
-    for (int size = least; size <= 0; size++)
+    for (int size = min; size <= 0; size++)
         if (is_past(edge, size, NULL))
             g_string_append_printf(found, "!%d", size);
-    if (!is_past(edge, most, NULL)) {
+    if (!is_past(edge, max, NULL)) {
         struct wf_error error = {0};
-        g_autofree void *last = decode_sized(edge, most, &error);
-        if (is_past(edge, most - 1, last) && !is_past(edge, usual, last))
-            g_string_append_printf(found, "~%d", first_past(edge, usual, most, last));
+        g_autofree void *last = decode_sized(edge, max, &error);
+        if (is_past(edge, max - 1, last) && !is_past(edge, usual, last))
+            g_string_append_printf(found, "~%d", first_past(edge, usual, max, last));
     } else if (!is_past(edge, usual, NULL)) {
-        g_string_append_printf(found, "<=%d", first_past(edge, usual, most, NULL) - 1);
+        g_string_append_printf(found, "<=%d", first_past(edge, usual, max, NULL) - 1);
     }
     if (found->len)
         g_string_append_printf(edge->trial->limits, "%s%s%s", name, edge->field ? "" : "[]",

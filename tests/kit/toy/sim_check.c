@@ -54,12 +54,12 @@ struct told {
     struct toy_state state;
 };
 
-enum { TOLD_MOST = 64 /* aggregates of one partition */ };
+enum { TOLD_MAX = 64 /* aggregates of one partition */ };
 
 struct reading {
     struct sim *sim;
     enum wf_service service;
-    struct told rows[TOLD_MOST];
+    struct told rows[TOLD_MAX];
     unsigned count;
     struct wf_arena line, payload;
     uint64_t mails, attempts;
@@ -71,7 +71,7 @@ static struct told *row_of(struct reading *reading, const char *aggregate)
         if (strcmp(reading->rows[i].aggregate, aggregate) == 0)
             return &reading->rows[i];
     }
-    WF_ASSERT(reading->count < TOLD_MOST);
+    WF_ASSERT(reading->count < TOLD_MAX);
     struct told *row = &reading->rows[reading->count++];
     *row = (struct told){0};
     (void)snprintf(row->aggregate, sizeof row->aggregate, "%s", aggregate);

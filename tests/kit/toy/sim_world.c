@@ -43,9 +43,9 @@ static void offer(struct sim_client *client)
     client->is_offered = toy_pay(intake, client->application, client->key, 100, answered, client);
 }
 
-static void offer_all(unsigned most)
+static void offer_all(unsigned max)
 {
-    for (unsigned i = 0; i < most && i < SIM_ACTS; i++)
+    for (unsigned i = 0; i < max && i < SIM_ACTS; i++)
         offer(&sim.clients[i]);
 }
 

@@ -12,7 +12,7 @@
     "no|nr|num|number|id|ref|reference|inv|invoice|receipt|rcpt|txn|trans|transaction|conf|"       \
     "confirmation|po|checks|and|ending|in"
 
-enum { PREFIX_MOST = 3, SUFFIX_MOST = 2, RANDOM_RUNS = 3, RANDOM_LEAST = 14, PAYPAL_LENGTH = 17 };
+enum { PREFIX_MAX = 3, SUFFIX_MAX = 2, RANDOM_RUNS = 3, RANDOM_MIN = 14, PAYPAL_LENGTH = 17 };
 
 static bool is_label(const char *word)
 {
@@ -28,7 +28,7 @@ static bool is_of_processor(const char *token)
                !token[strspn(token, DIGITS G_CSET_A_2_Z)];
     return !token[strspn(token, "_" DIGITS G_CSET_A_2_Z G_CSET_a_2_z)] &&
            (import_rank(prefix, "ch|py|pi|re|pyr|txn|cs|po|tr|pm|cus|card|sub") ||
-            strlen(strrchr(token, '_') + 1) >= RANDOM_LEAST);
+            strlen(strrchr(token, '_') + 1) >= RANDOM_MIN);
 }
 
 /* Whether letters and digits look like a code: up to three letters before a number, two after. */
@@ -41,10 +41,10 @@ static bool is_code_part(const char *part, bool follows_number)
         if (!g_ascii_isdigit(*at))
             (void)g_string_append_c(letters, *at);
     }
-    bool is_hex = strlen(part) > PREFIX_MOST && !part[strspn(part, DIGITS "abcdef")];
-    size_t most = follows_number || g_ascii_isdigit(*part) ? SUFFIX_MOST : PREFIX_MOST;
+    bool is_hex = strlen(part) > PREFIX_MAX && !part[strspn(part, DIGITS "abcdef")];
+    size_t max = follows_number || g_ascii_isdigit(*part) ? SUFFIX_MAX : PREFIX_MAX;
     return runs >= RANDOM_RUNS || is_hex || is_label(letters->str) ||
-           (letters->len <= most && !import_rank(letters->str, "tbd|tba|iou|due|owe|not|bad|nsf"));
+           (letters->len <= max && !import_rank(letters->str, "tbd|tba|iou|due|owe|not|bad|nsf"));
 }
 
 static bool is_code_token(const char *token)

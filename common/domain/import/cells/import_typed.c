@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { HOUR = 100, HALF_HOUR = 50, DAY = 24 * HOUR, WEEK_MOST = 100 * HOUR };
+enum { HOUR = 100, HALF_HOUR = 50, DAY = 24 * HOUR, WEEK_MAX = 100 * HOUR };
 
 int32_t import_typed_hours(const char *text)
 {
@@ -41,7 +41,7 @@ bool import_put_week(json_t *data, const char *text)
     wf_put_number(data, "hoursPerWeek", (hundredths + HALF_HOUR) / HOUR);
     if (hundredths % HOUR != 0)
         wf_put_number(data, "hoursPerWeekHundredths", hundredths);
-    return hundredths >= HOUR && hundredths <= WEEK_MOST;
+    return hundredths >= HOUR && hundredths <= WEEK_MAX;
 }
 
 static wf_date day_in(const json_t *data, const char *member)

@@ -88,10 +88,10 @@ bool import_has_any(const char *words, const char *phrases)
 
 int32_t import_hundredths(const char *text)
 {
-    enum { MOST = 10000 * 100 };
+    enum { HUNDREDTHS_MAX = 10000 * 100 };
     const char *at = text + strspn(text, "USA$ ");
     int32_t number = 0, step = 10;
-    for (; number <= MOST; at++) {
+    for (; number <= HUNDREDTHS_MAX; at++) {
         bool is_grouping = *at == ',' && number > 0 && strspn(at + 1, "0123456789") == 3;
         if (g_ascii_isdigit(*at))
             number = number * 10 + 100 * (*at - '0');
@@ -102,7 +102,7 @@ int32_t import_hundredths(const char *text)
         for (at++; g_ascii_isdigit(*at) && step > 0; at++, step /= 10)
             number += step * (*at - '0');
     }
-    return at[strspn(at, " ")] == '\0' && number <= MOST ? number : 0;
+    return at[strspn(at, " ")] == '\0' && number <= HUNDREDTHS_MAX ? number : 0;
 }
 
 /* Reads "1.5", "1 1/2", or "1½" in hundredths, and moves on.  0 if there is no such number. */

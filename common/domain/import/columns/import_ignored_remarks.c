@@ -5,10 +5,10 @@
 
 #include "import_reading_texts.def"
 
-const char *import_short(struct import_list *list, const char *text, size_t most)
+const char *import_short(struct import_list *list, const char *text, size_t max)
 {
     const char *end = text;
-    (void)g_utf8_validate_len(text, strnlen(text, most), &end);
+    (void)g_utf8_validate_len(text, strnlen(text, max), &end);
     g_autofree char *line = g_strdup_printf("%.*s%s", (int)(end - text), text, *end ? "…" : "");
     return g_string_chunk_insert_const(list->texts, g_strdelimit(line, "\r\n\t", ' '));
 }

@@ -148,10 +148,10 @@ char *import_layout_text(const struct import_list *list)
     {
         (void)json_object_set(fitting, key, value);
         if (json_dumpb(fitting, NULL, 0, JSON_COMPACT | JSON_ENSURE_ASCII) >
-            WF_MOST_bulk_begun_layout)
+            WF_MAX_bulk_begun_layout)
             (void)json_object_del(fitting, key);
     }
-    char *text = g_malloc0(WF_MOST_bulk_begun_layout + 1);
-    (void)json_dumpb(fitting, text, WF_MOST_bulk_begun_layout, JSON_COMPACT | JSON_ENSURE_ASCII);
+    char *text = g_malloc0(WF_MAX_bulk_begun_layout + 1);
+    (void)json_dumpb(fitting, text, WF_MAX_bulk_begun_layout, JSON_COMPACT | JSON_ENSURE_ASCII);
     return text;
 }

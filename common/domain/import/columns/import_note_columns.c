@@ -15,15 +15,15 @@
 static size_t heading_length(const struct import_reading *reading, const char *about)
 {
     const char *colon = strstr(about, ": ");
-    size_t most = colon ? (size_t)(colon - about) : strlen(about);
+    size_t max = colon ? (size_t)(colon - about) : strlen(about);
     for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
         const char *heading = import_column_title(reading->table, reading->list, place);
         size_t length = strlen(heading);
         if (g_ascii_strncasecmp(about, heading, length) == 0 &&
             (!about[length] || about[length] == ':'))
-            most = MAX(most, length);
+            max = MAX(max, length);
     }
-    return most;
+    return max;
 }
 
 static void survey_answers(struct import_reading *reading)

@@ -38,9 +38,9 @@ json_t *import_ask_rows(const struct import_source *source, enum wf_message owne
 
 /* ---- whose row it is ---- */
 
-static const char *if_clean(const char *text, size_t most)
+static const char *if_clean(const char *text, size_t max)
 {
-    return wf_text_is_clean(text, strlen(text), most) ? text : "";
+    return wf_text_is_clean(text, strlen(text), max) ? text : "";
 }
 
 json_t *import_row_json(const struct import_row *row, const char *id)

@@ -286,14 +286,13 @@ static void ask_endings(const struct comparing *at, const GPtrArray *ready)
 
 /* Returns the text if it is to be sent, or else "", which keeps what is on record. */
 static const char *compare_contact(const struct comparing *at, struct import_row *row,
-                                   const char *what, const char *text, size_t most,
-                                   const char *kept)
+                                   const char *what, const char *text, size_t max, const char *kept)
 {
     g_autofree char *key = g_strconcat(row->id, " ", what, NULL);
     const char *earlier = wf_text_in(at->own, key);
     if (!text[0] || strcmp(text, earlier) == 0)
         return "";
-    if (earlier[0] || !wf_text_is_clean(text, strlen(text), most)) {
+    if (earlier[0] || !wf_text_is_clean(text, strlen(text), max)) {
         import_add_note(at->list, row,
                         import_say(at->list,
                                    earlier[0] ? TEXT_CONTACT_OTHER_ROW : TEXT_CONTACT_UNFIT,
@@ -583,7 +582,7 @@ static const json_t *find_other(const struct comparing *at, const struct import_
                                 const json_t *entries)
 {
     const json_t *other = NULL;
-    int64_t least = INT64_MAX;
+    int64_t min = INT64_MAX;
     FOR_EACH_IN (one, entries) {
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
         int64_t distance = (json_object_get(at->shared, key) ? INT32_MAX : 0) +
@@ -591,10 +590,10 @@ static const json_t *find_other(const struct comparing *at, const struct import_
                            (wf_number_in(one, "amount") != row->hundredths);
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
             return one;
-        if (distance > least)
+        if (distance > min)
             continue;
         other = one;
-        least = distance;
+        min = distance;
     }
     return other;
 }

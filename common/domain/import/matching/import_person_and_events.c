@@ -526,7 +526,7 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->set_aside_minor = row->set_aside;
     if ((row->has_check_number || (row->method == ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK &&
                                    strpbrk(row->title, "0123456789"))) &&
-        wf_text_is_clean(row->title, strlen(row->title), WF_MOST_fee_paid_reference))
+        wf_text_is_clean(row->title, strlen(row->title), WF_MAX_fee_paid_reference))
         fee->reference = (char *)row->title;
 }
 

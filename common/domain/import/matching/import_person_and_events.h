@@ -140,7 +140,7 @@ struct import_act {
     } payload;
     char on[WF_DATE_TEXT], until[WF_DATE_TEXT], id[WF_ID_MAX + 1];
     char leave_until[WF_DATE_TEXT], reinstated[WF_DATE_TEXT];
-    char title[WF_MOST_activity_added_title + 1];
+    char title[WF_MAX_activity_added_title + 1];
 };
 void import_act_fill(struct import_act *act, const struct import_row *row, enum import_part part,
                      const struct import_terms *terms);

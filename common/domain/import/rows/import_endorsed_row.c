@@ -182,7 +182,7 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
 /* The earliest and the latest day through which a renewal can have lasted. They differ only if the
  * rules have no renewal window. */
 struct lasting {
-    wf_date least, most;
+    wf_date min, max;
 };
 
 /* Works out how long a renewal made on the day `on` lasts. With yearly due dates on December 31,
@@ -227,7 +227,7 @@ static wf_date read_renewed(const struct import_reading *reading, struct import_
 static bool work_out_until(const struct import_reading *reading, struct import_row *row,
                            wf_date renewed)
 {
-    row->until = renewal_lasts(reading->answers->policy, renewed).least;
+    row->until = renewal_lasts(reading->answers->policy, renewed).min;
     const char *answer = import_choose(
         reading, row,
         &(struct import_question){
@@ -248,10 +248,10 @@ static void check_until(const struct import_reading *reading, struct import_row 
     struct lasting lasts = renewal_lasts(reading->answers->policy, renewed);
     struct import_list *list = reading->list;
     char listed[WF_DATE_TEXT], ruled[WF_DATE_TEXT];
-    if (row->until >= lasts.least && row->until <= lasts.most)
+    if (row->until >= lasts.min && row->until <= lasts.max)
         return;
     wf_date_format(row->until, listed);
-    wf_date_format(lasts.least, ruled);
+    wf_date_format(lasts.min, ruled);
     const char *answer = import_choose(
         reading, row,
         &(struct import_question){
@@ -261,14 +261,14 @@ static void check_until(const struct import_reading *reading, struct import_row 
             .text = import_say(list, TEXT_RENEWED_DIFFERS,
                                {"listed", wf_day(import_locale_of(reading), row->until)},
                                {"date", wf_day(import_locale_of(reading), renewed)},
-                               {"until", wf_day(import_locale_of(reading), lasts.least)}),
+                               {"until", wf_day(import_locale_of(reading), lasts.min)}),
             .choices = {
                 {"listed", import_say(list, TEXT_RENEWED_THROUGH,
                                       {"date", wf_day(import_locale_of(reading), row->until)})},
                 {"rules", import_say(list, TEXT_RENEWED_THROUGH,
-                                     {"date", wf_day(import_locale_of(reading), lasts.least)})}}});
+                                     {"date", wf_day(import_locale_of(reading), lasts.min)})}}});
     if (g_strcmp0(answer, "rules") == 0)
-        row->until = lasts.least;
+        row->until = lasts.min;
 }
 
 /* Whether an endorsement that is not active comes in without a date.  Only a script's --renewed-until or an answer about

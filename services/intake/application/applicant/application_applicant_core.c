@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { REMINDERS_MOST = 3 };
+enum { REMINDERS_MAX = 3 };
 #define REMINDER_GAP (3 * WF_DAY)  /* between two reminders to a rater (assumed) */
 #define GATHERING (10 * WF_MINUTE) /* in which confirmations share a letter (assumed) */
 
@@ -55,8 +55,8 @@ enum application_reason_id application_why_applicant_may_not(const struct applic
 wf_time application_remindable_at(const struct application_rater *rater)
 {
     wf_time last = rater->reminded_at > rater->named_at ? rater->reminded_at : rater->named_at;
-    return application_can_resend(rater) && rater->reminders < REMINDERS_MOST ? last + REMINDER_GAP
-                                                                              : WF_NEVER;
+    return application_can_resend(rater) && rater->reminders < REMINDERS_MAX ? last + REMINDER_GAP
+                                                                             : WF_NEVER;
 }
 
 struct wf_verdict application_rule_rater_reminded(struct application_work *work)

@@ -12,7 +12,7 @@
 #define CONTENT(content) __attribute__((unused)) \
     static bool same_##content(const struct application_##content *a, const struct application_##content *b) { return true
 #define FIELD(content, held, listed, type, name) && memcmp(&a->name, &b->name, sizeof a->name) == 0
-#define FIELD_TEXT(content, held, listed, most, name) && !a->name[0] == !b->name[0] && !wf_sealed_surely_differ(a->name, b->name)
+#define FIELD_TEXT(content, held, listed, max, name) && !a->name[0] == !b->name[0] && !wf_sealed_surely_differ(a->name, b->name)
 #define FIELD_CODES(content, held, listed, name) && memcmp(a->name, b->name, sizeof a->name) == 0
 #define CONTENT_END ; }
 #include "application_fields.def"
@@ -28,12 +28,12 @@ static int32_t find_entry(const struct application_state *state, const char *id)
 }
 
 /* Limits that catch typing errors.  One training cannot exceed a year of full-time work. */
-enum { DAY_HUNDREDTHS = 24 * 100, TRAINING_MOST = 2080 * 100 };
+enum { DAY_HUNDREDTHS = 24 * 100, TRAINING_MAX = 2080 * 100 };
 
 static bool has_impossible_hours(const struct application_entry *entry)
 {
     if (entry->kind == ENTRY_TRAINING)
-        return entry->hours_hundredths > TRAINING_MOST;
+        return entry->hours_hundredths > TRAINING_MAX;
     if (entry->kind != ENTRY_RSC || entry->from == WF_NO_DATE || entry->until == WF_NO_DATE)
         return false;
     int64_t days = (int64_t)entry->until - entry->from + 1;

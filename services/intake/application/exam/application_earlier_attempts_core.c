@@ -15,7 +15,7 @@ void application_sum_up_attempt(const struct application_exam *exam,
     attempt->correct = exam->part_one == EXAM_OPEN ? 0 : exam->correct;
     attempt->items = exam->part_one == EXAM_OPEN ? 0 : exam->items;
     attempt->score_hundredths = exam->score_hundredths;
-    attempt->most = exam->most;
+    attempt->max = exam->max;
     attempt->appeals = exam->appeals;
     attempt->sitting_on = exam->sitting_on;
     attempt->essays_on = exam->essays_on;
@@ -99,7 +99,7 @@ static void restore_essays(const struct application_state *state, struct applica
     exam->resolution = last->resolution + exam->lost_resolutions;
     exam->resolved_on = last->resolved_on ? last->resolved_on : WF_NO_DATE;
     exam->score_hundredths = last->score_hundredths;
-    exam->most = last->most;
+    exam->max = last->max;
     exam->appeals = last->appeals;
     exam->appealed_on = last->is_appealed ? last->appealed_on : 0;
     exam->is_two_untold = last->untold & EXAM_NEWS_FIRST;

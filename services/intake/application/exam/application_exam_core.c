@@ -31,11 +31,11 @@ static int32_t senders_hold(const struct application_work *work)
 static void extend_eligibility(struct application_work *work, int32_t more_days)
 {
     struct application_state *after = work->after;
-    wf_date least = application_today(work) + work->policy->held_days + more_days;
+    wf_date min = application_today(work) + work->policy->held_days + more_days;
     if (after->eligible_until == WF_NO_DATE)
         return;
-    if (after->eligible_until < least)
-        after->eligible_until = least;
+    if (after->eligible_until < min)
+        after->eligible_until = min;
     after->due = application_end_of(work, after->eligible_until);
 }
 
@@ -48,7 +48,7 @@ static void forget_scores(struct application_exam *exam)
     exam->criterion_count = exam->comment_count = 0;
     memset(exam->criteria, 0, sizeof exam->criteria);
     memset(exam->comments, 0, sizeof exam->comments);
-    exam->score_hundredths = exam->most = exam->pass_percent = 0;
+    exam->score_hundredths = exam->max = exam->pass_percent = 0;
 }
 
 static void forget_essays(struct application_exam *exam)
@@ -589,7 +589,7 @@ static void end_earlier_essays(struct application_work *work, struct application
             continue;
         memset(holder->paper, 0, sizeof holder->paper);
         holder->is_appealed = holder->is_doubted = false;
-        holder->score_hundredths = holder->most = holder->appeals = holder->untold =
+        holder->score_hundredths = holder->max = holder->appeals = holder->untold =
             holder->essays_on = 0;
         holder->resolution = 0;
     }
@@ -1060,7 +1060,7 @@ static wf_date carry_essays(struct application_work *work,
     exam->part_two = EXAM_PASSED;
     exam->resolution = attempt->resolution;
     exam->score_hundredths = attempt->score_hundredths;
-    exam->most = attempt->most;
+    exam->max = attempt->max;
     exam->appeals = attempt->appeals;
     application_recall_feedback(work->after, exam);
     return drop_passed_part(work, EXAM_TWO);
@@ -1147,7 +1147,7 @@ static bool take_result(struct application_work *work, struct application_exam *
     if (exam_is_finished(exam) && result->score_hundredths != exam->score_hundredths)
         exam->result_on = application_today(work);
     exam->score_hundredths = result->score_hundredths;
-    exam->most = result->most;
+    exam->max = result->max;
     EXAM_COPY_FEEDBACK(exam, result);
     return true;
 }
@@ -1169,7 +1169,7 @@ static const struct application_attempt *take_earlier_result(struct application_
             attempt->untold = EXAM_NEWS_FIRST;
             attempt->score_hundredths = 0;
             attempt->part_two = EXAM_NOT_PASSED;
-            attempt->most = result->most;
+            attempt->max = result->max;
         }
         attempt->resolved_on = application_today(work);
         if (attempt->is_appealed)

@@ -104,7 +104,7 @@ static json_t *criteria_json(const struct wf_exam_form *form, const struct appli
         if (place >= 0)
             wf_put(object, "title", json_string(form->criteria[place].title));
         wf_put(object, "score", points(criterion->hundredths));
-        wf_put_number(object, "most", criterion->most);
+        wf_put_number(object, "most", criterion->max);
         wf_append(list, object);
     }
     return list;
@@ -132,7 +132,7 @@ static json_t *result_json(const struct wf_materials *forms, const struct applic
     wf_put(data, "partTwo", json_string(application_part_words[exam->part_two]));
     if (exam->resolution > 0) {
         wf_put(data, "score", points(exam->score_hundredths));
-        wf_put_number(data, "most", exam->most);
+        wf_put_number(data, "most", exam->max);
         if (exam->pass_percent)
             wf_put_number(data, "passPercent", exam->pass_percent);
         wf_put(data, "criteria", criteria_json(form, exam));

@@ -31,8 +31,8 @@ static void pack_scores(const struct application_exam *exam, const struct adjudi
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         endorse__v1__criterion_result__init(&rows[i]);
         rows[i].criterion = (char *)criterion->name;
-        rows[i].most = sheets * criterion->most;
-        rows[i].hundredths = MAX(100 * sheets * (passed ? criterion->most : criterion->least),
+        rows[i].most = sheets * criterion->max;
+        rows[i].hundredths = MAX(100 * sheets * (passed ? criterion->max : criterion->min),
                                  exam->criteria[i].hundredths);
         result.score_hundredths += criterion->weight * rows[i].hundredths;
         result.most += criterion->weight * rows[i].most;

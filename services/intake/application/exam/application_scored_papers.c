@@ -17,7 +17,7 @@
 /* Marks the second entry of a paper that was taken back.  It replaces the association and prefixes
  * the handle. */
 #define TAKEN_BACK "~"
-enum { GROUPS_MOST = 150 }; /* as many as fit in one question to exam */
+enum { GROUPS_MAX = 150 }; /* as many as fit in one question to exam */
 enum { KEY_LENGTH = 16 };
 /* The words of an entry.  The handle is its member in the index. */
 enum { RUBRIC, TIME, ASSOCIATION, SITTING, HANDLE, WORDS };
@@ -61,8 +61,8 @@ static char *rubric_key(const struct intake *intake, const struct wf_exam_form *
     g_autoptr(GString) text = g_string_new(NULL);
     for (int32_t i = 0; i < form->criterion_count; i++) {
         const struct wf_exam_criterion *criterion = &form->criteria[i];
-        g_string_append_printf(text, "%s %d %d %s\n", criterion->id, criterion->least,
-                               criterion->most, criterion->title);
+        g_string_append_printf(text, "%s %d %d %s\n", criterion->id, criterion->min, criterion->max,
+                               criterion->title);
     }
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text->str, -1);
     return g_strndup(digest, KEY_LENGTH);
@@ -167,7 +167,7 @@ static json_t *groups_of(const GPtrArray *entries, const char *place, const json
         if (json_array_size(papers) < STAFF_REPORT_GROUP)
             continue;
         int64_t count = wf_number_in(own, words[RUBRIC]);
-        bool fits = json_array_size(groups) < GROUPS_MOST;
+        bool fits = json_array_size(groups) < GROUPS_MAX;
         if (count && fits) {
             (void)json_array_append(groups, papers);
             wf_append(keys, json_string(words[RUBRIC]));

@@ -452,17 +452,17 @@ static void put_rater(struct draft *draft, const struct application_rater *rater
 
 /* ---- exam results: never the number of readers, and never a reader's own words ---- */
 
-/* `score` is in hundredths.  `most` is 0 if no result arrived, `mark` is 0 if it is not known. */
+/* `score` is in hundredths.  `max` is 0 if no result arrived, `mark` is 0 if it is not known. */
 static void say_part(struct draft *draft, const char *locale, const char *text, int32_t part,
-                     int32_t score, int32_t most, int32_t mark)
+                     int32_t score, int32_t max, int32_t mark)
 {
     const struct application_exam *exam = &draft->exam;
     struct wf_buffer *out = &draft->text;
     wf_say(out, wf_in(locale, text),
            {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
-           {"score", wf_hundredths(score, "", "")}, {"most", most ? wf_number(most) : ""},
-           {"mark", most && mark ? wf_number(mark) : ""});
-    if (!most && part != EXAM_PASSED && !application_exam_is_recorded(exam))
+           {"score", wf_hundredths(score, "", "")}, {"most", max ? wf_number(max) : ""},
+           {"mark", max && mark ? wf_number(mark) : ""});
+    if (!max && part != EXAM_PASSED && !application_exam_is_recorded(exam))
         wf_buffer_format(out, " %s",
                          wf_in(locale, exam->missed ? TEXT_PART_MISSED : TEXT_PART_ABSENT));
 }
@@ -473,7 +473,7 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
     const struct wf_edition *edition = edition_on(draft, exam->sitting_on);
     int32_t percent = exam->pass_percent;
     /* A paper that failed by a criterion's floor has reached the mark, so stating it would mislead. */
-    if ((exam->score_hundredths >= percent * exam->most) != (exam->part_two == EXAM_PASSED))
+    if ((exam->score_hundredths >= percent * exam->max) != (exam->part_two == EXAM_PASSED))
         percent = 0;
     if (draft->earlier) {
         wf_say(&draft->text, wf_in(locale, TEXT_OF_EARLIER),
@@ -486,7 +486,7 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
     say_part(draft, locale, TEXT_PART_ONE, exam->part_one, 100 * exam->correct, exam->items,
              edition && exam->sat_one == exam->attempt ? edition->exam_part1_pass : 0);
     wf_buffer_text(&draft->text, "\n");
-    say_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->most,
+    say_part(draft, locale, TEXT_PART_TWO, exam->part_two, exam->score_hundredths, exam->max,
              percent);
     put_text(draft, name);
 }
@@ -507,7 +507,7 @@ static void put_criteria(struct draft *draft, const char *name, const char *loca
         wf_say(next_item(draft), wf_in(locale, TEXT_CRITERION),
                {"title", place >= 0 ? form->criteria[place].title : criterion->id},
                {"score", wf_hundredths(criterion->hundredths, "", "")},
-               {"most", wf_number(criterion->most)});
+               {"most", wf_number(criterion->max)});
     }
     put_text(draft, name);
 }

@@ -224,9 +224,9 @@ void judge_fee(struct judging *judging, enum requirement_id id, enum wf_fee_kind
             reserved = fee_needed(judging, WF_FEE_REINSTATEMENT);
     if (needed <= 0)
         return;
-    reserved = wf_most(reserved - covered_by_scholarships(judging, REQUIREMENT_RETURN_FEE), 0);
+    reserved = wf_max(reserved - covered_by_scholarships(judging, REQUIREMENT_RETURN_FEE), 0);
     struct requirement_result *result =
-        judging_add(judging, id, wf_most(needed - covered_by_scholarships(judging, id), 0), 0);
+        judging_add(judging, id, wf_max(needed - covered_by_scholarships(judging, id), 0), 0);
     result->covered = needed - result->needed;
     for (int32_t i = 0; i < judging->state->fee_count; i++) {
         const struct application_fee *fee = &judging->state->fees[i];

@@ -149,20 +149,20 @@ static wf_date work_since(const struct judging *judging)
 static int32_t practice_months(const struct judging *judging, struct requirement_result *result)
 {
     const struct wf_category_policy *category = judging_category(judging);
-    int32_t most_interned = category->internship_months;
+    int32_t max_interned = category->internship_months;
     struct work_wanted wanted = {
         .kinds = PRACTICE, .since = work_since(judging), .needs_pay = true};
     struct work_wanted interned = {.kinds = INTERNSHIP, .since = WF_NO_DATE};
     if (category->volunteer_work)
         wanted.kinds |= VOLUNTEER;
-    if (most_interned == 0)
+    if (max_interned == 0)
         return months_of(judging, &wanted, result);
     int32_t practice = months_of(judging, &wanted, NULL);
     int32_t internship = months_of(judging, &interned, NULL);
     wanted.kinds |= INTERNSHIP;
     int32_t whole = months_of(judging, &wanted, result);
-    int32_t most = practice + (internship < most_interned ? internship : most_interned);
-    return whole < most ? whole : most;
+    int32_t max = practice + (internship < max_interned ? internship : max_interned);
+    return whole < max ? whole : max;
 }
 
 static enum requirement_doubt_id doubt_work(const struct judging *judging,

@@ -17,7 +17,7 @@
 #include <string.h>
 
 enum { ACT_ARENA = 32 * 1024 };
-_Static_assert(WF_SEALED_MAX(WF_MOST_file_act_words) <= APPLICATION_WORDS,
+_Static_assert(WF_SEALED_MAX(WF_MAX_file_act_words) <= APPLICATION_WORDS,
                "sealed words fit the state");
 
 /* ---- sealing ---- */

@@ -47,9 +47,9 @@ int office_check_secrecy(const struct own *own, const char *form, struct wf_erro
 static json_t *criterion_json(const struct wf_exam_criterion *criterion)
 {
     json_t *levels = json_array();
-    for (int32_t points = criterion->least; points <= criterion->most; points++)
+    for (int32_t points = criterion->min; points <= criterion->max; points++)
         wf_append(levels, json_pack("{s:i s:s}", "points", points, "text",
-                                    criterion->levels[points - criterion->least]));
+                                    criterion->levels[points - criterion->min]));
     return json_pack("{s:s s:s s:s s:o}", "id", criterion->id, "title", criterion->title,
                      "guidance", criterion->guidance, "levels", levels);
 }

@@ -31,7 +31,7 @@ static const struct record_member head[] = {
     RECORD(18, INT, paper_state, resolution),
     RECORD(19, BOOL, paper_state, passed),
     RECORD(20, INT, paper_state, score_hundredths),
-    RECORD(21, INT, paper_state, most),
+    RECORD(21, INT, paper_state, max),
     RECORD(22, INT, paper_state, text.version),
     RECORD(23, BYTES, paper_state, text.sha256),
     RECORD(26, TEXT, paper_state, unblinding.requester),
@@ -241,10 +241,10 @@ static void decode_touched(struct wf_payload_reader *reader, const ProtobufCMess
 /* ---- from the job ---- */
 
 int32_t paper_take_tokens(struct wf_payload_reader *reader, Endorse__V1__ConflictToken **from,
-                          size_t count, struct paper_token *to, size_t most)
+                          size_t count, struct paper_token *to, size_t max)
 {
     size_t i = 0;
-    for (; i < count && i < most; i++) {
+    for (; i < count && i < max; i++) {
         if (from[i]->token.len != PAPER_TOKEN) {
             complain(reader, "a token must have 16 bytes");
             break;
@@ -303,12 +303,12 @@ static void decode_resolved(struct wf_payload_reader *reader, const ProtobufCMes
     result->resolution = from->resolution;
     result->passed = from->passed;
     result->score_hundredths = from->score_hundredths;
-    result->most = from->most;
+    result->max = from->most;
     result->pass_percent = from->pass_percent;
     for (size_t i = 0; i < from->n_criteria && i < EXAM_CRITERIA; i++) {
         PAYLOAD_TEXT(reader, result->criteria[i].id, from->criteria[i], criterion);
         result->criteria[i].hundredths = from->criteria[i]->hundredths;
-        result->criteria[i].most = from->criteria[i]->most;
+        result->criteria[i].max = from->criteria[i]->most;
         result->criterion_count++;
     }
     for (size_t i = 0; i < from->n_comments && i < EXAM_COMMENTS; i++) {

@@ -27,9 +27,9 @@ Endorse__V1__ConflictToken **paper_pack_tokens(const struct paper_token *tokens,
 Endorse__V1__RedactionHit **paper_pack_hits(const struct paper_state *state,
                                             const struct paper_hit *hits, int32_t count,
                                             struct paper_hit_rows *room);
-/* Copies at most `most` tokens of a message, and returns how many. */
+/* Copies at most `max` tokens of a message, and returns how many. */
 int32_t paper_take_tokens(struct wf_payload_reader *reader, Endorse__V1__ConflictToken **from,
-                          size_t count, struct paper_token *to, size_t most);
+                          size_t count, struct paper_token *to, size_t max);
 /* Reads the verified signer from the journaled payload.  Fails with WF_INVALID if the seal was never
  * checked. */
 int paper_take_signer(const Endorse__V1__SealChecked *checked,

@@ -66,7 +66,7 @@ static enum paper_state_id resting(const struct paper_state *state)
 static void gather(struct work *work)
 {
     work->after->gathering++;
-    work->after->due = work->now + PAPER_JOB_PATIENCE;
+    work->after->due = work->now + PAPER_JOB_TIMEOUT;
     push(work, PAPER_GATHER, 0);
 }
 
@@ -121,7 +121,7 @@ static struct wf_verdict rule_received(struct work *work)
     after->has_nickname_tokens = true;
     enter(work, PAPER_GATHERING);
     after->awaited = (uint32_t)after->person_count + 1;
-    after->due = work->now + PAPER_JOB_PATIENCE;
+    after->due = work->now + PAPER_JOB_TIMEOUT;
     link_people(work, PAPER_LINK);
     return wf_applied();
 }
@@ -399,7 +399,7 @@ static struct wf_verdict rule_result(struct work *work)
     after->resolution = result->resolution;
     after->passed = told->passed;
     after->score_hundredths = told->score_hundredths;
-    after->most = told->most;
+    after->max = told->max;
     push(work, PAPER_TELL_RESULT, 0);
     if (after->state != PAPER_CHECKING)
         enter(work, PAPER_RESOLVED);
@@ -445,7 +445,7 @@ static struct wf_verdict rule_ended(struct work *work)
     memset(after->hits, 0, sizeof after->hits);
     after->hit_count = 0;
     enter(work, PAPER_VOIDING);
-    after->due = work->now + PAPER_JOB_PATIENCE;
+    after->due = work->now + PAPER_JOB_TIMEOUT;
     push(work, PAPER_FORGET_KEY, 0);
     return wf_applied();
 }
@@ -454,7 +454,7 @@ static struct wf_verdict rule_forget_again(struct work *work)
 {
     if (work->now < work->after->due)
         return wf_ignored();
-    work->after->due = work->now + PAPER_JOB_PATIENCE;
+    work->after->due = work->now + PAPER_JOB_TIMEOUT;
     push(work, PAPER_FORGET_KEY, 0);
     return wf_applied();
 }

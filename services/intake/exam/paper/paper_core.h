@@ -21,7 +21,7 @@ enum {
     PAPER_OPERATOR = 48,
     PAPER_EFFECTS = 2 * PAPER_PEOPLE + PAPER_OPERATORS + 8
 };
-#define PAPER_JOB_PATIENCE WF_MINUTE
+#define PAPER_JOB_TIMEOUT WF_MINUTE
 #define PAPER_CANARY_REDACTOR "canary-redactor" /* See operator/SPEC.md, "The canary's redactor". */
 #define PAPER_UNBLIND_LIFE WF_HOUR
 
@@ -112,7 +112,7 @@ struct paper_state {
     char waiting[EXAM_CODE + 1]; /* exam's state name */
     uint32_t resolution;
     bool passed;
-    int32_t score_hundredths, most;
+    int32_t score_hundredths, max;
     int32_t prompt_count, person_count, token_count, hit_count, excluded_count;
     struct paper_prompt prompts[PAPER_PROMPTS];
     struct paper_person people[PAPER_PEOPLE];

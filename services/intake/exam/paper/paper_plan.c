@@ -62,8 +62,8 @@ static void add_scale(Endorse__V1__PaperSealed *message, const struct wf_exam_fo
     for (int32_t i = 0; i < form->criterion_count; i++) {
         endorse__v1__criterion_range__init(&scale->rows[i]);
         scale->rows[i].criterion = (char *)form->criteria[i].id;
-        scale->rows[i].min = form->criteria[i].least;
-        scale->rows[i].max = form->criteria[i].most;
+        scale->rows[i].min = form->criteria[i].min;
+        scale->rows[i].max = form->criteria[i].max;
         scale->list[i] = &scale->rows[i];
     }
     message->criteria = scale->list;
@@ -158,7 +158,7 @@ static void tell_result(struct planning *planning)
         endorse__v1__criterion_result__init(&criteria[i]);
         criteria[i].criterion = (char *)result->criteria[i].id;
         criteria[i].hundredths = result->criteria[i].hundredths;
-        criteria[i].most = result->criteria[i].most;
+        criteria[i].most = result->criteria[i].max;
         list[i] = &criteria[i];
     }
     for (int32_t i = 0; i < result->comment_count; i++)
@@ -167,7 +167,7 @@ static void tell_result(struct planning *planning)
     message.resolution = result->resolution;
     message.passed = result->passed;
     message.score_hundredths = result->score_hundredths;
-    message.most = result->most;
+    message.most = result->max;
     message.pass_percent = result->pass_percent;
     message.n_criteria = (size_t)result->criterion_count;
     message.criteria = list;

@@ -12,7 +12,7 @@
 #define PAPER_INDEX_WAITING "redaction"   /* handles */
 #define PAPER_INDEX_HELD "paper-held"     /* "<association>/<handle>" */
 #define PAPER_INDEX_EXAMINING "examining" /* the associations that have had a paper */
-#define PAPER_CHECK_PATIENCE (3 * WF_DAY)
+#define PAPER_CHECK_TIMEOUT (3 * WF_DAY)
 
 struct paper_queued {
     char handle[WF_ID_MAX + 1];

@@ -33,13 +33,13 @@ void redact_learn_companion(struct redact_dictionary *dictionary, const struct p
  * state's code or "Apt 4" are skipped, because they would match common words. */
 static void learn_address(struct redact_dictionary *dictionary, const char *address)
 {
-    enum { LETTERS_LEAST = 4 };
+    enum { LETTERS_MIN = 4 };
     g_auto(GStrv) parts = g_strsplit_set(address, ",;\n", 0);
     for (char **part = parts; *part; part++) {
         int letters = 0;
         for (const char *at = *part; *at; at = g_utf8_next_char(at))
             letters += g_unichar_isalpha(g_utf8_get_char(at)) != 0;
-        if (letters >= LETTERS_LEAST)
+        if (letters >= LETTERS_MIN)
             (void)redact_learn(dictionary, REDACT_PLACE, *part, false);
         explicit_bzero(*part, strlen(*part));
     }

@@ -11,7 +11,7 @@
 #include "wf_slice.h"
 #include "wf_views.h"
 
-enum { ROWS_MOST = 100, HELD_OF_ONE_PARTITION = 500 };
+enum { ROWS_MAX = 100, HELD_OF_ONE_PARTITION = 500 };
 
 static bool may_check(const struct own *own, const char *association, const char *writer)
 {
@@ -58,7 +58,7 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
     const struct paper_queued *oldest = viewing->others->pdata[0];
     struct operator_redactors redactors;
     *is = account_roles_at(&own->member->state, own->place) & STAFF_REGISTRAR ||
-          wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_PATIENCE;
+          wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_TIMEOUT;
     if (*is || paper_has_registrar(own->members, own->place))
         return 0;
     int result = operator_find_redactors(own->intake, &redactors, error);
@@ -105,7 +105,7 @@ static json_t *view_rows(void *context, const json_t *asked, struct wf_error *er
     (void)error;
     for (guint i = 0; i < papers->len; i++)
         mark = wf_slice_mark(mark, ((const struct paper_queued *)papers->pdata[i])->alias);
-    struct wf_slice slice = wf_slice_of(asked, papers->len, ROWS_MOST, mark);
+    struct wf_slice slice = wf_slice_of(asked, papers->len, ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, row_of(viewing->own.intake, papers->pdata[i]));
     wf_put_number(slice.answer, "total", papers->len);

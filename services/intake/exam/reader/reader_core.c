@@ -42,7 +42,7 @@ static void push(struct work *work, enum reader_effect_id effect)
 static void gather(struct work *work)
 {
     work->after->gathering++;
-    work->after->due = work->now + PAPER_JOB_PATIENCE;
+    work->after->due = work->now + PAPER_JOB_TIMEOUT;
     push(work, READER_GATHER);
 }
 

@@ -14,7 +14,7 @@
 
 #include "reader_texts.def"
 
-enum { ROWS_MOST = 25 /* a row takes up to 3.5 KB */, ANSWER_DAYS = 7 };
+enum { ROWS_MAX = 25 /* a row takes up to 3.5 KB */, ANSWER_DAYS = 7 };
 
 struct viewing {
     struct intake *intake;
@@ -131,7 +131,7 @@ static json_t *view_list(void *context, const json_t *asked, struct wf_error *er
         }
     }
     g_ptr_array_sort(found, by_name);
-    struct wf_slice slice = wf_slice_of(asked, found->len, ROWS_MOST, mark);
+    struct wf_slice slice = wf_slice_of(asked, found->len, ROWS_MAX, mark);
     for (size_t i = slice.from; i < slice.to; i++)
         wf_append(slice.rows, row_json(viewing, found->pdata[i]));
     wf_put_number(slice.answer, "total", found->len);

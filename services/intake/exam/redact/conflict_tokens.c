@@ -255,7 +255,7 @@ void conflict_of_reader(struct conflict_set *set, const struct paper_record *rea
     add_surroundings(set, reader);
 }
 
-void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t most)
+void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t max)
 {
     g_auto(GStrv) names = g_strsplit(lines, "\n", 0);
     bool has_more = true;
@@ -263,7 +263,7 @@ void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int3
      * written, which is the only one that older papers have. */
     for (guint rank = 0; has_more; rank++) {
         has_more = false;
-        for (char **name = names; *name && set->count < most; name++) {
+        for (char **name = names; *name && set->count < max; name++) {
             g_auto(GStrv) pairs = wf_name_pairs(*name);
             if (rank <= g_strv_length(pairs))
                 as_supervisor(set, pairs[rank] ? pairs[rank] : *name);

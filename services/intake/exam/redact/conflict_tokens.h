@@ -23,9 +23,9 @@ void conflict_of_email(struct conflict_set *set, const char *email); /* without 
 void conflict_of_supervisor(struct conflict_set *set, const char *name);
 void conflict_of_employer(struct conflict_set *set, const char *name);
 void conflict_of_reader(struct conflict_set *set, const struct paper_record *reader);
-/* Adds the people whom a reader knows, one per line, until the set has `most` tokens.  These match
+/* Adds the people whom a reader knows, one per line, until the set has `max` tokens.  These match
  * the papers that those people wrote, and not those on which they were a rater or supervisor. */
-void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t most);
+void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t max);
 /* Adds the token that the staff of an association, or of STAFF_OPS, share with each paper that they
  * must not read. */
 void conflict_of_staff(struct conflict_set *set, const char *place);

@@ -267,7 +267,7 @@ static struct hit match_whole(const struct search *search, const struct redact_e
 
 static bool may_be_near(const struct redact_word *a, const struct redact_word *b)
 {
-    return a->length >= REDACT_NEAR_LEAST && b->length >= REDACT_NEAR_LEAST && redact_is_near(a, b);
+    return a->length >= REDACT_NEAR_MIN && b->length >= REDACT_NEAR_MIN && redact_is_near(a, b);
 }
 
 /* Matches word by word, allowing one typo in each long word. */
@@ -347,17 +347,16 @@ static struct hit match_some_initials(const struct search *search, const struct 
 /* "Quill" for "Quillington", or "Marie" for "Annemarie".  An ordinary word counts only with a capital inside a sentence. */
 static struct hit match_cut_name(const struct search *search, const struct redact_entry *entry)
 {
-    enum { BEGINNING_LEAST = 3, ENDING_LEAST = 4 };
+    enum { BEGINNING_MIN = 3, ENDING_MIN = 4 };
     const struct redact_token *here = token(search, 0);
     const struct redact_word *word = &here->word, *name = &entry->words[0];
     bool is_word = (here->is.ordinary || here->is.foreign) &&
                    (!here->capital || here->capitals || here->opens || search->at == 0);
     if (!is_name(entry) || entry->count != 1 || is_word || word->length >= name->length)
         return (struct hit){0};
-    bool is_cut =
-        (word->length >= BEGINNING_LEAST && common_beginning(word, name) == word->length) ||
-        (word->length >= ENDING_LEAST &&
-         is_same_rest(word, 0, name, (uint8_t)(name->length - word->length)));
+    bool is_cut = (word->length >= BEGINNING_MIN && common_beginning(word, name) == word->length) ||
+                  (word->length >= ENDING_MIN &&
+                   is_same_rest(word, 0, name, (uint8_t)(name->length - word->length)));
     return (struct hit){is_cut && !redact_is_allowed(search->allowed, word), entry->kind,
                         REDACT_BY_SHORT, false};
 }
@@ -427,7 +426,7 @@ static uint32_t read_digits(const struct search *search, uint32_t digits[static 
 static bool ends_alike(const struct redact_word *phone, const uint32_t *digits, uint32_t count)
 {
     uint32_t shorter = phone->length < count ? phone->length : count;
-    if (shorter < REDACT_PHONE_LEAST)
+    if (shorter < REDACT_PHONE_MIN)
         return false;
     return memcmp(phone->letters + phone->length - shorter, digits + count - shorter,
                   shorter * sizeof digits[0]) == 0;
@@ -458,7 +457,7 @@ static struct hit match_digits(const struct search *search,
             return (struct hit){tokens, REDACT_CONTACT, REDACT_BY_PHONE, true};
         count -= token(search, tokens - 1)->word.length;
     }
-    return all >= REDACT_DIGITS_LEAST ? hit : (struct hit){0};
+    return all >= REDACT_DIGITS_MIN ? hit : (struct hit){0};
 }
 
 /* ---- the text ---- */

@@ -16,9 +16,9 @@ enum {
     REDACT_ENTRIES = 600,
     REDACT_SHORT_FORMS = 128,
     REDACT_ALLOWED = 256,
-    REDACT_NEAR_LEAST = 5, /* shortest word in which a typo is looked for */
-    REDACT_PHONE_LEAST = 7,
-    REDACT_DIGITS_LEAST = 10
+    REDACT_NEAR_MIN = 5, /* shortest word in which a typo is looked for */
+    REDACT_PHONE_MIN = 7,
+    REDACT_DIGITS_MIN = 10
 };
 
 enum redact_kind {

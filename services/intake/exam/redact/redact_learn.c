@@ -131,7 +131,7 @@ bool redact_learn_phone(struct redact_dictionary *dictionary, const char *phone)
         if (g_ascii_isdigit(*at))
             entry->words[0].letters[entry->words[0].length++] = (unsigned char)*at;
     }
-    if (entry->words[0].length < REDACT_PHONE_LEAST)
+    if (entry->words[0].length < REDACT_PHONE_MIN)
         dictionary->count--;
     return true;
 }

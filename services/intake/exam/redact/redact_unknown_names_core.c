@@ -13,7 +13,7 @@ static bool is_of_vignette(const struct reading *in, uint32_t place)
     for (int32_t i = 0; i < in->allowed->count; i++) {
         const struct redact_word *name = &in->allowed->words[i];
         bool may_differ =
-            (!token->is.proper && name->length >= REDACT_NEAR_LEAST) ||
+            (!token->is.proper && name->length >= REDACT_NEAR_MIN) ||
             (token->word.length > name->length && token->word.letters[name->length] == 's');
         if (may_differ ? redact_is_near(name, &token->word) : redact_is_same(name, &token->word))
             return true;

@@ -27,9 +27,9 @@ enum { PROFILE_ARENA = 128 * 1024 };
  * itself copies those of the one that continues. */
 #define ENDED_AS "ended-as:"
 enum {
-    JOINS_MOST = 32 /* two records that are joined into each other make a circle for a moment */
+    JOINS_MAX = 32 /* two records that are joined into each other make a circle for a moment */
 };
-enum { JOINED_MOST = 64, NAMED_MOST = 3 };
+enum { JOINED_MAX = 64, NAMED_MAX = 3 };
 
 struct person_directory {
     struct wf_mirror *mirror;
@@ -417,7 +417,7 @@ GPtrArray *person_directory_joined(const struct intake *intake, const char *id,
     GPtrArray *all = g_ptr_array_new();
     const struct person_entry *entry = person_directory_get(intake, id);
     for (guint next = 0; entry; entry = next < all->len ? all->pdata[next++] : NULL) {
-        for (char **other = entry->others; other && *other && all->len < JOINED_MOST; other++)
+        for (char **other = entry->others; other && *other && all->len < JOINED_MAX; other++)
             g_ptr_array_add(all, (void *)person_directory_get(intake, *other));
     }
     for (guint i = all->len; i-- > 0;) {
@@ -656,10 +656,10 @@ static void note_unopened(struct intake *intake, const char *id, bool is_damaged
     guint count = 0;
     g_autofree void **ids = g_hash_table_get_keys_as_array(unopened, &count);
     g_autoptr(GString) detail = g_string_new(NULL);
-    for (guint i = 0; i < count && i < NAMED_MOST; i++)
+    for (guint i = 0; i < count && i < NAMED_MAX; i++)
         g_string_append_printf(detail, "%sperson/%s", i ? ", " : "", (const char *)ids[i]);
-    if (count > NAMED_MOST)
-        g_string_append_printf(detail, ", and %u more", count - NAMED_MOST);
+    if (count > NAMED_MAX)
+        g_string_append_printf(detail, ", and %u more", count - NAMED_MAX);
     wf_worker_condition(intake->worker, WF_CONDITION_CONTACT_DAMAGED, count ? detail->str : NULL);
 }
 
@@ -857,7 +857,7 @@ void person_directory_plan(struct wf_plan *plan, const char *id, const struct pe
 
 const char *person_directory_continued(const struct intake *intake, const char *person)
 {
-    for (int i = 0; i < JOINS_MOST && person_directory_get(intake, person)->joined[0]; i++)
+    for (int i = 0; i < JOINS_MAX && person_directory_get(intake, person)->joined[0]; i++)
         person = person_directory_get(intake, person)->joined;
     return person;
 }

@@ -15,7 +15,7 @@
 #include <glib.h>
 #include <string.h>
 
-enum { NAMED_MOST = 8, PAGE_ROWS = 200 };
+enum { NAMED_MAX = 8, PAGE_ROWS = 200 };
 static const wf_time look_every = 5 * WF_SECOND;
 
 struct person_doubts {
@@ -140,12 +140,12 @@ static void tell_condition(struct intake *intake)
          at = g_tree_node_next(at)) {
         const json_t *first = json_array_get(g_tree_node_value(at), 0);
         if (strcmp(json_string_value(json_object_get(first, "finding")), "refused") != 0 &&
-            ++count <= NAMED_MOST)
+            ++count <= NAMED_MAX)
             wf_buffer_format(&ids, "%sperson/%s", count > 1 ? ", " : "",
                              (const char *)g_tree_node_key(at));
     }
-    if (count > NAMED_MOST)
-        wf_buffer_format(&ids, ", and %d more", count - NAMED_MOST);
+    if (count > NAMED_MAX)
+        wf_buffer_format(&ids, ", and %d more", count - NAMED_MAX);
     wf_worker_condition(intake->worker, WF_CONDITION_PEOPLE_MIXED,
                         count ? wf_buffer_string(&ids) : NULL);
     wf_buffer_fini(&ids);

@@ -8,13 +8,13 @@
 #include <stdlib.h>
 #include <zlib.h>
 
-enum { NUMBER_MOST = 1 << 24, GZIP_WINDOW = 15 + 16 }; /* zlib's way to ask for gzip */
+enum { NUMBER_MAX = 1 << 24, GZIP_WINDOW = 15 + 16 }; /* zlib's way to ask for gzip */
 
 static void take_number(void *numbers, struct wf_bytes member, struct wf_bytes value)
 {
     g_autofree char *text = g_strndup((const char *)value.data, value.length);
     uint32_t number = text ? (uint32_t)strtoul(text, NULL, 10) : 0;
-    if (member.length > 0 && number < NUMBER_MOST) /* we never write another row */
+    if (member.length > 0 && number < NUMBER_MAX) /* we never write another row */
         (void)g_hash_table_replace(numbers, g_strndup((const char *)member.data, member.length),
                                    g_memdup2(&number, sizeof number));
 }

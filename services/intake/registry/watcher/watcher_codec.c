@@ -29,7 +29,7 @@ static const struct record_member watch[] = {
     RECORD(7, BOOL, watch, is_confirmed), RECORD(8, LONG, watch, until),
 };
 static const struct record_collection watches =
-    RECORD_COLLECTION("watch", watcher, watch_count, watches, WATCHES_MOST, watch, NULL);
+    RECORD_COLLECTION("watch", watcher, watch_count, watches, WATCHES_MAX, watch, NULL);
 
 void watcher_write(const void *state, struct wf_fields *fields)
 {

@@ -86,7 +86,7 @@ static struct watch *watch_of_entry(struct work *work)
         if (strcmp(after->watches[i].entry, work->event->watch.entry) == 0)
             return &after->watches[i];
     }
-    if (after->watch_count == WATCHES_MOST)
+    if (after->watch_count == WATCHES_MAX)
         return NULL;
     struct watch *watch = &after->watches[after->watch_count++];
     *watch = work->event->watch;
@@ -99,7 +99,7 @@ static struct wf_verdict rule_ask(struct work *work)
 {
     struct watcher *after = work->after;
     note_letter(work);
-    if (after->unanswered++ == WATCHER_UNANSWERED_MOST)
+    if (after->unanswered++ == WATCHER_UNANSWERED_MAX)
         return wf_refused(WATCHER_REASON_UNANSWERED);
     if (after->watch_count == 0)
         after->address = work->event->address;
@@ -155,7 +155,7 @@ static struct wf_verdict rule_link(struct work *work)
 {
     struct watcher *after = work->after;
     bool is_open = work->now < after->linked_at + SIGN_IN_WITHIN;
-    if (after->unanswered >= SIGN_IN_UNANSWERED_MOST && is_open)
+    if (after->unanswered >= SIGN_IN_UNANSWERED_MAX && is_open)
         return wf_refused(WATCHER_REASON_LINKED);
     if (!is_open)
         after->spent = after->last_number;

@@ -4,10 +4,10 @@
 
 #include "wf_step.h"
 
-enum { WATCHES_MOST = 64, WATCHER_UNANSWERED_MOST = 3, WATCHER_SEALED = 300 };
+enum { WATCHES_MAX = 64, WATCHER_UNANSWERED_MAX = 3, WATCHER_SEALED = 300 };
 #define WATCH_CONFIRM_WITHIN (3 * WF_DAY)
 #define SIGN_IN_WITHIN WF_HOUR
-enum { SIGN_IN_UNANSWERED_MOST = 5 };
+enum { SIGN_IN_UNANSWERED_MAX = 5 };
 #define WATCH_LASTS (1096 * WF_DAY)
 
 enum watcher_state_id {
@@ -53,7 +53,7 @@ struct watcher {
     uint32_t spent, signed_out;
     wf_time linked_at; /* when the last sign-in link was made */
     int32_t watch_count;
-    struct watch watches[WATCHES_MOST];
+    struct watch watches[WATCHES_MAX];
 };
 struct watcher_event {
     struct wf_event_meta meta;

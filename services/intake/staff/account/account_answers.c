@@ -148,7 +148,7 @@ int account_team_answer(void *service, struct wf_worker *worker, const ProtobufC
     json_array_extend(team, auditors);
     for (size_t i = 0; i < json_array_size(team); i++)
         mark = wf_slice_mark(mark, wf_text_in(json_array_get(team, i), "account"));
-    struct wf_slice slice = wf_slice_of(asked, json_array_size(team), STAFF_NAMES_MOST, mark);
+    struct wf_slice slice = wf_slice_of(asked, json_array_size(team), STAFF_NAMES_MAX, mark);
     json_auto_t *answer = slice.answer;
     for (size_t i = slice.from; i < slice.to; i++)
         json_array_append(slice.rows, json_array_get(team, i));
@@ -172,7 +172,7 @@ int account_names_answer(void *service, struct wf_worker *worker, const Protobuf
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     json_auto_t *rows = json_array();
     const json_t *ids = json_object_get(asked, "ids");
-    for (size_t i = 0; i < MIN(json_array_size(ids), STAFF_NAMES_MOST); i++) {
+    for (size_t i = 0; i < MIN(json_array_size(ids), STAFF_NAMES_MAX); i++) {
         const char *person = json_string_value(json_array_get(ids, i));
         if (person && wf_id_is_valid(person) &&
             (!(question->role & (STAFF_OPERATIONS | STAFF_BLIND)) || wf_is_staff_account(person)))

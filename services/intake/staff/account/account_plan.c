@@ -18,7 +18,7 @@
 
 #include "account_texts.def"
 
-enum { ARGUMENTS = 3, CONDITIONS_MOST = 9 /* so many fit one argument of a letter */ };
+enum { ARGUMENTS = 3, CONDITIONS_MAX = 9 /* so many fit one argument of a letter */ };
 
 struct letter {
     const char *name;
@@ -68,7 +68,7 @@ static void tell_conditions(struct outcome_plan *outcomes, const struct account_
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)i;
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (has_line(event, wf_condition_line(condition)) && count++ < CONDITIONS_MOST)
+        if (has_line(event, wf_condition_line(condition)) && count++ < CONDITIONS_MAX)
             wf_buffer_format(&list, "%s%s (%s)\n%s", list.length ? "\n\n" : "", row->sentence,
                              row->id, wf_health_remedy(condition, wf_snapshot_is_container()));
     }
@@ -78,7 +78,7 @@ static void tell_conditions(struct outcome_plan *outcomes, const struct account_
                     (struct letter){
                         .name = "staff-conditions",
                         .values = {{"conditions", g_strdelimit(text, "`", '"')},
-                                   {"more", count > CONDITIONS_MOST ? TEXT_MORE_CONDITIONS : ""}}});
+                                   {"more", count > CONDITIONS_MAX ? TEXT_MORE_CONDITIONS : ""}}});
     wf_buffer_fini(&list);
 }
 

@@ -11,13 +11,19 @@
 #include <glib.h>
 
 #define STATE(name) ENDORSE__V1__DEED_STATE__DEED_##name
-enum { CHUNK = 128, CHUNKS_MOST = 16, ROW_BYTES = 200, ANSWER_BYTES = 40 * 1024, OPEN_MOST = 64 };
+enum {
+    CHUNK = 128,
+    CHUNKS_MAX = 16,
+    ROW_BYTES = 200,
+    ANSWER_BYTES = 40 * 1024,
+    OPEN_COUNT_MAX = 64
+};
 
 struct reading {
     const struct intake *intake;
     const Endorse__V1__StaffQuestion *question;
     const char *word, *about;
-    json_int_t roles, since, after_wall, most;
+    json_int_t roles, since, after_wall, max;
     json_int_t number; /* of the next entry; 0: the reading is over */
     json_t *rows, *ended, *undone;
     size_t bytes;
@@ -115,7 +121,7 @@ static void add_row(struct reading *reading, const Endorse__V1__Deed *line, json
  * note. */
 static void note(json_t *notes, const char *key, wf_time time)
 {
-    if (json_object_size(notes) >= OPEN_MOST)
+    if (json_object_size(notes) >= OPEN_COUNT_MAX)
         json_object_del(notes, json_object_iter_key(json_object_iter(notes)));
     wf_put_number(notes, key, time);
 }
@@ -155,7 +161,7 @@ static void read_line(struct reading *reading, const Endorse__V1__Deed *line)
 static bool has_room(const struct reading *reading)
 {
     return reading->bytes < ANSWER_BYTES &&
-           (json_int_t)json_array_size(reading->rows) < reading->most;
+           (json_int_t)json_array_size(reading->rows) < reading->max;
 }
 
 static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *error)
@@ -190,7 +196,7 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                               .error = error,
                               .word = "",
                               .about = "",
-                              .most = ANSWER_BYTES,
+                              .max = ANSWER_BYTES,
                               .number = count,
                               .rows = rows,
                               .ended = ended,
@@ -202,12 +208,12 @@ int staff_log_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     json_t *after = json_object_get(asked, "after");
     if (json_unpack(asked, "{s?s, s?s, s?I, s?I, s?I, s?I}", "word", &reading.word, "about",
                     &reading.about, "roles", &reading.roles, "since", &reading.since, "afterWall",
-                    &reading.after_wall, "limit", &reading.most) ||
+                    &reading.after_wall, "limit", &reading.max) ||
         (json_is_array(after) &&
          json_unpack(after, "[I, o, o]", &reading.number, &reading.ended, &reading.undone)))
         return wf_fail(error, WF_INVALID, "the arguments cannot be read");
     wf_arena_init(&reading.arena, CHUNK * 5 * WF_KIB);
-    for (int i = 0; !result && i < CHUNKS_MOST && reading.number >= oldest && has_room(&reading);
+    for (int i = 0; !result && i < CHUNKS_MAX && reading.number >= oldest && has_room(&reading);
          i++)
         result = read_chunk(&reading, oldest, error);
     wf_arena_fini(&reading.arena);

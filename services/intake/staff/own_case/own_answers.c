@@ -9,7 +9,7 @@
 
 #include "own_texts.def"
 
-enum { ROWS_MOST = 100 };
+enum { ROWS_MAX = 100 };
 
 struct asking {
     struct own own;
@@ -51,7 +51,7 @@ static void add_row(const struct asking *asking, json_t *rows, const char *id, c
     const struct person_entry *entry =
         person_directory_get(own->intake, person_directory_continued(own->intake, id));
     bool is_here = own_sees(own, entry);
-    if (json_array_size(rows) == ROWS_MOST ||
+    if (json_array_size(rows) == ROWS_MAX ||
         (!is_here && entry->associations[0] && !asking->is_owner && !asking->is_terminal))
         return;
     json_t *row = json_pack("{s:s s:s s:b}", "id", id, "how", how, "isHere", is_here);
@@ -91,7 +91,7 @@ static void add_namesakes(const struct asking *asking, json_t *rows)
 
 static void add_questions(const struct own *own, const struct account_member *member, json_t *rows)
 {
-    for (int32_t i = 0; i < member->state.tie_count && json_array_size(rows) < ROWS_MOST; i++) {
+    for (int32_t i = 0; i < member->state.tie_count && json_array_size(rows) < ROWS_MAX; i++) {
         const struct account_tie *tie = &member->state.ties[i];
         const struct person_entry *entry = person_directory_get(own->intake, tie->person);
         if (tie->kind == ACCOUNT_DENIED && own_sees(own, entry) &&

@@ -6,7 +6,7 @@
 #include "staff_floor.h"
 #include "wf_log.h"
 
-enum { NAMED_MOST = 8 };
+enum { NAMED_MAX = 8 };
 static const wf_time look_every = 5 * WF_SECOND;
 
 static GList *members_in_order(GHashTable *members)
@@ -146,7 +146,7 @@ static void name_waiting(const struct own *any, const struct account_member *mem
         for (int32_t n = 0; tie->kind == ACCOUNT_DENIED && n < account->grant_count; n++) {
             const char *person = tie->person, *place = account->grants[n].association;
             g_autofree char *line = g_strdup_printf("person/%s (%s)", person, place);
-            if (lines->len < NAMED_MOST && waits_for_operator(any, member, person, place))
+            if (lines->len < NAMED_MAX && waits_for_operator(any, member, person, place))
                 add_once(lines, line);
         }
     }

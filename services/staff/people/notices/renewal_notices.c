@@ -5,7 +5,7 @@
 #include "notices_texts.def"
 #include "people/people_texts.def"
 
-enum { PEOPLE_MOST = 50 };
+enum { PEOPLE_MAX = 50 };
 
 static const struct topic {
     const char *name, *member, *about;
@@ -160,7 +160,7 @@ void renewal_notices_page(struct page *page)
     g_autoptr(GPtrArray) ids = chosen[0] ? g_ptr_array_new() : people_list(page, "noticed");
     if (chosen[0])
         people_split(page, chosen, ids);
-    const json_t *people = people_rows(page, ids, 0, PEOPLE_MOST);
+    const json_t *people = people_rows(page, ids, 0, PEOPLE_MAX);
     if (!people)
         return;
     json_t *lines = lines_of(page, people);
@@ -176,7 +176,7 @@ void renewal_notices_page(struct page *page)
     }
     json_t *model =
         json_pack("{s:o s:s s:b}", "lines", THOSE_IN(line, lines, !wf_flag_in(line, "is_saved")),
-                  "saved", saved > 0 ? said : "", "has_more", ids->len > PEOPLE_MOST);
+                  "saved", saved > 0 ? said : "", "has_more", ids->len > PEOPLE_MAX);
     wf_put(model, "methods", payment_methods());
     wf_put(model, "people", people_row_models(page, people));
     page_show(page, "people_notices.html", TEXT_NOTICES, model);

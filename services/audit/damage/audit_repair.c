@@ -1,4 +1,4 @@
-#include "audit_mend.h"
+#include "audit_repair.h"
 
 #include "audit_stitch.h"
 #include "audit_writer.h"
@@ -52,9 +52,9 @@ void audit_touch_damaged(const char *path, const struct audit_survey *survey)
     (void)close(folder);
 }
 
-/* ---- mending ---- */
+/* ---- repairing ---- */
 
-struct mending {
+struct repair {
     int folder, source;
     const char *replaced;
     const uint8_t *public_key;
@@ -96,160 +96,158 @@ static int save(int file, const struct wf_buffer *bytes, const char *where, stru
     return status;
 }
 
-static int set_aside(const struct mending *mending, struct wf_error *error)
+static int set_aside(const struct repair *repair, struct wf_error *error)
 {
-    if (!mending->ours.length)
+    if (!repair->ours.length)
         return 0;
     g_autofree char *path =
-        g_build_filename(mending->replaced, audit_name_of(mending->id).text, NULL);
+        g_build_filename(repair->replaced, audit_name_of(repair->id).text, NULL);
     g_autofree char *another = g_strconcat(path, ".XXXXXX", NULL);
-    (void)g_mkdir_with_parents(mending->replaced, 0700);
+    (void)g_mkdir_with_parents(repair->replaced, 0700);
     int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    return save(file >= 0 ? file : g_mkstemp(another), &mending->ours, mending->replaced, error);
+    return save(file >= 0 ? file : g_mkstemp(another), &repair->ours, repair->replaced, error);
 }
 
 static void see_ours(void *context, enum audit_walked walked, const struct audit_record *record)
 {
-    struct mending *mending = context;
+    struct repair *repair = context;
     if (walked == AUDIT_WALK_PROVED || walked == AUDIT_WALK_UNPROVED)
-        g_hash_table_add(mending->checkpoints, g_base64_encode(record->digest, AUDIT_HASH));
+        g_hash_table_add(repair->checkpoints, g_base64_encode(record->digest, AUDIT_HASH));
 }
 
 static void see_made(void *context, enum audit_walked walked, const struct audit_record *record)
 {
-    struct mending *mending = context;
+    struct repair *repair = context;
     struct audit_point point;
     if ((walked != AUDIT_WALK_PROVED && walked != AUDIT_WALK_UNPROVED) ||
-        !audit_point_said(record, mending->id, mending->public_key, &point))
+        !audit_point_said(record, repair->id, repair->public_key, &point))
         return;
     g_autofree char *digest = g_base64_encode(record->digest, AUDIT_HASH);
-    g_hash_table_remove(mending->checkpoints, digest);
+    g_hash_table_remove(repair->checkpoints, digest);
     audit_point_advance(&point, record);
-    mending->meets_end =
-        mending->meets_end || (mending->end && audit_point_equals(&point, mending->end));
+    repair->meets_end =
+        repair->meets_end || (repair->end && audit_point_equals(&point, repair->end));
 }
 
-/* Whether the mended file (`is`) should replace ours (`was`). After a restore, an older backup can
+/* Whether the repaired file (`is`) should replace ours (`was`). After a restore, an older backup can
  * hold another history under the same names and key. So a signature is not enough: the new file
  * must also fit our checkpoints, and the files on both sides. */
-static bool is_better(const struct mending *mending, const struct audit_extent *was,
+static bool is_better(const struct repair *repair, const struct audit_extent *was,
                       const struct audit_extent *is)
 {
-    const struct audit_file *before = audit_survey_file(mending->survey, mending->id - 1);
-    const struct audit_file *next = audit_survey_file(mending->survey, mending->id + 1);
+    const struct audit_file *before = audit_survey_file(repair->survey, repair->id - 1);
+    const struct audit_file *next = audit_survey_file(repair->survey, repair->id + 1);
     if (is->size && is->proved == is->size && next && next->is.has_begin &&
         audit_point_equals(&is->end, &next->is.begin))
         return true;
-    if (g_hash_table_size(mending->checkpoints) || is->proved < was->proved ||
-        (mending->end && !mending->meets_end && is->end.records >= mending->end->records) ||
-        (!mending->meets_end && before && is->has_begin &&
+    if (g_hash_table_size(repair->checkpoints) || is->proved < was->proved ||
+        (repair->end && !repair->meets_end && is->end.records >= repair->end->records) ||
+        (!repair->meets_end && before && is->has_begin &&
          before->is.end.records >= is->begin.records &&
          !audit_point_equals(&before->is.end, &is->begin)))
         return false;
     return is->proved > was->proved || is->end.records > was->end.records ||
-           (mending->meets_end && is->size < was->size);
+           (repair->meets_end && is->size < was->size);
 }
 
 /* Returns 1 if the file was replaced. */
-static int try_version(struct mending *mending, struct wf_bytes ours, bool may_grow,
+static int try_version(struct repair *repair, struct wf_bytes ours, bool may_grow,
                        struct wf_error *error)
 {
-    wf_buffer_clear(&mending->made);
-    audit_stitch((struct audit_stitching){mending->id, mending->public_key, ours,
-                                          wf_buffer_bytes(&mending->theirs), mending->end,
-                                          may_grow},
-                 &mending->made);
-    if (!mending->made.length ||
-        (mending->made.length == mending->ours.length &&
-         memcmp(mending->made.data, mending->ours.data, mending->ours.length) == 0))
+    wf_buffer_clear(&repair->made);
+    audit_stitch((struct audit_stitching){repair->id, repair->public_key, ours,
+                                          wf_buffer_bytes(&repair->theirs), repair->end, may_grow},
+                 &repair->made);
+    if (!repair->made.length ||
+        (repair->made.length == repair->ours.length &&
+         memcmp(repair->made.data, repair->ours.data, repair->ours.length) == 0))
         return 0;
-    (void)unlinkat(mending->folder, draft, 0);
-    if (save(audit_folder_create(mending->folder, draft, O_EXCL), &mending->made,
-             "the audit folder", error))
+    (void)unlinkat(repair->folder, draft, 0);
+    if (save(audit_folder_create(repair->folder, draft, O_EXCL), &repair->made, "the audit folder",
+             error))
         return -1;
-    g_hash_table_remove_all(mending->checkpoints);
-    mending->meets_end = false;
-    struct audit_file *was =
-        audit_walk_all(mending->id, audit_file_open(mending->folder, mending->id),
-                       mending->public_key, see_ours, mending);
-    struct audit_file *made = audit_walk_all(
-        mending->id, openat(mending->folder, draft, O_RDONLY | O_CLOEXEC | O_NOFOLLOW),
-        mending->public_key, see_made, mending);
+    g_hash_table_remove_all(repair->checkpoints);
+    repair->meets_end = false;
+    struct audit_file *was = audit_walk_all(repair->id, audit_file_open(repair->folder, repair->id),
+                                            repair->public_key, see_ours, repair);
+    struct audit_file *made =
+        audit_walk_all(repair->id, openat(repair->folder, draft, O_RDONLY | O_CLOEXEC | O_NOFOLLOW),
+                       repair->public_key, see_made, repair);
     /* A file made from the source alone must be whole, or we could lose blocks that only we
      * have. */
-    int result = is_better(mending, &was->is, &made->is) &&
-                 (ours.length == mending->ours.length ||
-                  (made->is.proved == made->is.size && mending->meets_end));
-    if (result && set_aside(mending, error))
+    int result = is_better(repair, &was->is, &made->is) &&
+                 (ours.length == repair->ours.length ||
+                  (made->is.proved == made->is.size && repair->meets_end));
+    if (result && set_aside(repair, error))
         result = -1;
-    else if (result && (renameat(mending->folder, draft, mending->folder,
-                                 audit_name_of(mending->id).text) != 0 ||
-                        fsync(mending->folder) != 0))
-        result = wf_fail(error, WF_AGAIN, "cannot replace %s: %s", audit_name_of(mending->id).text,
+    else if (result && (renameat(repair->folder, draft, repair->folder,
+                                 audit_name_of(repair->id).text) != 0 ||
+                        fsync(repair->folder) != 0))
+        result = wf_fail(error, WF_AGAIN, "cannot replace %s: %s", audit_name_of(repair->id).text,
                          strerror(errno));
     if (result > 0)
-        audit_survey_put(mending->survey, g_steal_pointer(&made));
+        audit_survey_put(repair->survey, g_steal_pointer(&made));
     audit_file_free(was);
     audit_file_free(made);
     return result;
 }
 
-static bool is_wanted(const struct mending *mending, bool *may_grow)
+static bool is_wanted(const struct repair *repair, bool *may_grow)
 {
-    const struct audit_survey *survey = mending->survey;
+    const struct audit_survey *survey = repair->survey;
     bool is_damaged = false;
-    *may_grow = (mending->is_refilling && mending->id >= audit_survey_newest(survey)) ||
-                audit_survey_may_go_on(survey, mending->id);
+    *may_grow = (repair->is_refilling && repair->id >= audit_survey_newest(survey)) ||
+                audit_survey_may_go_on(survey, repair->id);
     for (guint i = 0; i < survey->damage->len; i++) {
         const struct audit_mark *damage = &g_array_index(survey->damage, struct audit_mark, i);
-        is_damaged = is_damaged || damage->file == mending->id;
-        *may_grow = *may_grow || (damage->file == mending->id && !damage->bytes);
+        is_damaged = is_damaged || damage->file == repair->id;
+        *may_grow = *may_grow || (damage->file == repair->id && !damage->bytes);
     }
     return is_damaged || *may_grow;
 }
 
-static int mend_file(struct mending *mending, struct wf_error *error)
+static int repair_file(struct repair *repair, struct wf_error *error)
 {
     bool may_grow = false;
-    if (!is_wanted(mending, &may_grow))
+    if (!is_wanted(repair, &may_grow))
         return 0;
-    if (take_turn(mending->folder, error))
+    if (take_turn(repair->folder, error))
         return -1;
-    load(mending->folder, mending->id, &mending->ours);
-    load(mending->source, mending->id, &mending->theirs);
-    mending->end = audit_survey_end(mending->survey, mending->id);
-    int result = try_version(mending, wf_buffer_bytes(&mending->ours), may_grow, error);
-    if (!result && mending->ours.length)
-        result = try_version(mending, (struct wf_bytes){0}, true, error);
-    if (result > 0 && mending->is_refilling && !audit_reached_read(mending->folder).file &&
-        audit_reached_write(mending->folder,
-                            &(struct audit_mark){.kind = AUDIT_MARK_REACHED, .file = mending->id},
+    load(repair->folder, repair->id, &repair->ours);
+    load(repair->source, repair->id, &repair->theirs);
+    repair->end = audit_survey_end(repair->survey, repair->id);
+    int result = try_version(repair, wf_buffer_bytes(&repair->ours), may_grow, error);
+    if (!result && repair->ours.length)
+        result = try_version(repair, (struct wf_bytes){0}, true, error);
+    if (result > 0 && repair->is_refilling && !audit_reached_read(repair->folder).file &&
+        audit_reached_write(repair->folder,
+                            &(struct audit_mark){.kind = AUDIT_MARK_REACHED, .file = repair->id},
                             error))
         result = -1;
-    (void)unlinkat(mending->folder, draft, 0);
-    (void)flock(mending->folder, LOCK_UN);
-    audit_survey_judge(mending->survey);
+    (void)unlinkat(repair->folder, draft, 0);
+    (void)flock(repair->folder, LOCK_UN);
+    audit_survey_judge(repair->survey);
     return result;
 }
 
-/* A mended file can show that the one before it is too short, so this goes on until nothing changes. */
-static int mend_all(struct mending *mending, GArray *mended, struct wf_error *error)
+/* A repaired file can show that the one before it is too short, so this goes on until nothing changes. */
+static int repair_all(struct repair *repair, GArray *repaired, struct wf_error *error)
 {
-    struct audit_survey *survey = mending->survey;
-    g_autoptr(GArray) ids = audit_folder_list(mending->source, error);
-    if (!ids || audit_survey_take(survey, mending->folder, mending->public_key, NULL, NULL, error))
+    struct audit_survey *survey = repair->survey;
+    g_autoptr(GArray) ids = audit_folder_list(repair->source, error);
+    if (!ids || audit_survey_take(survey, repair->folder, repair->public_key, NULL, NULL, error))
         return -1;
-    mending->is_refilling =
+    repair->is_refilling =
         !survey->reached.point.records && (survey->reached.file || !survey->files->len);
     for (guint before = G_MAXUINT; before != ids->len;) {
         before = ids->len;
         for (guint i = 0; i < ids->len;) {
-            mending->id = g_array_index(ids, uint64_t, i);
-            int result = mend_file(mending, error);
+            repair->id = g_array_index(ids, uint64_t, i);
+            int result = repair_file(repair, error);
             if (result < 0)
                 return -1;
             if (result) {
-                g_array_append_val(mended, mending->id);
+                g_array_append_val(repaired, repair->id);
                 g_array_remove_index(ids, i);
             } else {
                 i++;
@@ -263,28 +261,28 @@ static int mend_all(struct mending *mending, GArray *mended, struct wf_error *er
     return 0;
 }
 
-int audit_mend(const char *folder, const char *source, const char *replaced,
-               const uint8_t *public_key, GArray *mended, struct audit_survey *survey,
-               struct wf_error *error)
+int audit_repair(const char *folder, const char *source, const char *replaced,
+                 const uint8_t *public_key, GArray *repaired, struct audit_survey *survey,
+                 struct wf_error *error)
 {
     g_autoptr(GHashTable) checkpoints =
         g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    struct mending mending = {.folder = open_folder(folder, error),
-                              .replaced = replaced,
-                              .public_key = public_key,
-                              .survey = survey,
-                              .checkpoints = checkpoints};
-    if (mending.folder < 0)
+    struct repair repair = {.folder = open_folder(folder, error),
+                            .replaced = replaced,
+                            .public_key = public_key,
+                            .survey = survey,
+                            .checkpoints = checkpoints};
+    if (repair.folder < 0)
         return -1;
-    mending.source = open_folder(source, error);
-    int status = mending.source < 0 ? -1 : mend_all(&mending, mended, error);
-    point_out(mending.folder, survey);
-    if (mending.source >= 0)
-        (void)close(mending.source);
-    (void)close(mending.folder);
-    wf_buffer_fini(&mending.ours);
-    wf_buffer_fini(&mending.theirs);
-    wf_buffer_fini(&mending.made);
+    repair.source = open_folder(source, error);
+    int status = repair.source < 0 ? -1 : repair_all(&repair, repaired, error);
+    point_out(repair.folder, survey);
+    if (repair.source >= 0)
+        (void)close(repair.source);
+    (void)close(repair.folder);
+    wf_buffer_fini(&repair.ours);
+    wf_buffer_fini(&repair.theirs);
+    wf_buffer_fini(&repair.made);
     return status;
 }
 

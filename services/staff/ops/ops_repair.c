@@ -10,18 +10,18 @@ enum { AT_ONCE = 50 };
 static const struct page_answer *send_step(struct page *page, struct page_call call, const char *id,
                                            Endorse__V1__MendStep step)
 {
-    Endorse__V1__DeadMend mend = ENDORSE__V1__DEAD_MEND__INIT;
-    mend.id = (char *)id;
-    mend.step = step;
+    Endorse__V1__DeadMend repair = ENDORSE__V1__DEAD_MEND__INIT;
+    repair.id = (char *)id;
+    repair.step = step;
     call.message = WF_MESSAGE_DEAD_MEND;
-    call.payload = &mend.base;
+    call.payload = &repair.base;
     call.is_optional = true;
     return step == STEP(TRIAL) ? page_query(page, &call) : page_act(page, &call);
 }
 
 /* `key` is "<program>.<id>", and an id begins with its partition. */
-static const struct page_answer *mend(struct page *page, const char *key,
-                                      Endorse__V1__MendStep step, size_t number)
+static const struct page_answer *repair(struct page *page, const char *key,
+                                        Endorse__V1__MendStep step, size_t number)
 {
     static const struct page_answer none = {
         .has_come = true, .reply = WF_REPLY_NOT_FOUND, .reason = "", .text = ""};
@@ -40,7 +40,7 @@ static const struct page_answer *mend(struct page *page, const char *key,
 }
 
 /* All programs are asked alike, so nothing shows which of them has such a letter. */
-static const char *mend_confidential(struct page *page, Endorse__V1__MendStep step)
+static const char *repair_confidential(struct page *page, Endorse__V1__MendStep step)
 {
     bool is_any_done = false, is_any_left = false, is_trial = step == STEP(TRIAL);
     for (enum wf_service service = WF_INTAKE; service < WF_GATEWAY; service++) {
@@ -74,7 +74,7 @@ static const json_t *letters_now(struct page *page)
 
 static void try_one(struct page *page, json_t *letter, size_t number, json_t *model)
 {
-    json_t *result = mend(page, wf_text_in(letter, "key"), STEP(TRIAL), number)->json;
+    json_t *result = repair(page, wf_text_in(letter, "key"), STEP(TRIAL), number)->json;
     bool passes = wf_flag_in(result, "done");
     json_t *row = ops_add_row(model, passes ? "passing" : "failing");
     (void)json_object_update(row, letter);
@@ -115,7 +115,7 @@ void ops_dead_trial(struct page *page)
     json_auto_t *model =
         json_pack("{s:b,s:b}", "narrow", true, "confidential", is_confidential(page));
     const char *verdict =
-        is_confidential(page) ? mend_confidential(page, STEP(TRIAL)) : try_cause(page, model);
+        is_confidential(page) ? repair_confidential(page, STEP(TRIAL)) : try_cause(page, model);
     if (!verdict) {
         page_done(page, staff_url(page, "/dead"), TEXT_CAUSE_GONE);
         return;
@@ -140,7 +140,7 @@ static const char *retry_checked(struct page *page)
         page_problem(page, NULL, TEXT_TRY_FIRST);
     for (size_t i = 0; i < MIN(total, AT_ONCE); i++) {
         const struct page_answer *answer =
-            mend(page, json_string_value(json_array_get(keys, i)), STEP(REPAIR), i);
+            repair(page, json_string_value(json_array_get(keys, i)), STEP(REPAIR), i);
         done += wf_flag_in(answer->json, "done");
         stuck += wf_flag_in(answer->json, "stuck");
         followed += wf_number_in(answer->json, "followed");
@@ -174,7 +174,7 @@ void ops_dead_retry(struct page *page)
                                                     .people = records_of(page),
                                                     .reason = staff_reason(page)});
     const char *result =
-        is_confidential(page) ? mend_confidential(page, STEP(REPAIR)) : retry_checked(page);
+        is_confidential(page) ? repair_confidential(page, STEP(REPAIR)) : retry_checked(page);
     if (page_has_problems(page)) {
         ops_dead_trial(page);
         return;
@@ -210,7 +210,7 @@ void ops_dead_discard(struct page *page)
                                                     .people = records_of(page),
                                                     .about = about(page),
                                                     .reason = staff_reason(page)});
-    const struct page_answer *answer = mend(page, page->id, STEP(DISCARD), 0);
+    const struct page_answer *answer = repair(page, page->id, STEP(DISCARD), 0);
     if (page_is_waiting(page))
         return;
     if (answer->is_ok) {
@@ -228,7 +228,7 @@ void ops_dead_restore(struct page *page)
     staff_record(page, &(struct staff_record_entry){.what = TEXT_DID_RESTORE,
                                                     .about = about(page),
                                                     .undoes = TEXT_DID_DISCARD});
-    const struct page_answer *answer = mend(page, page->id, STEP(RESTORE), 0);
+    const struct page_answer *answer = repair(page, page->id, STEP(RESTORE), 0);
     if (page_is_waiting(page))
         return;
     if (answer->is_ok) {
