@@ -23,13 +23,13 @@ static inline const char *wf_applicant_person(const char *actor)
 
 /* The association for which staff work, or on whose pages an applicant acts; "" for anyone else. */
 static inline const char *wf_actor_association(const char *actor,
-                                               char code[static STAFF_PLACE_MAX + 1])
+                                               char code[static STAFF_SCOPE_MAX + 1])
 {
     if (!wf_is_applicant(actor))
         return wf_staff_association(actor, code);
     const char *from = actor + strlen(APPLICANT_ACTOR);
     size_t length = 0;
-    for (; length < STAFF_PLACE_MAX && from[length] != '/'; length++)
+    for (; length < STAFF_SCOPE_MAX && from[length] != '/'; length++)
         code[length] = from[length];
     code[length] = '\0';
     return code;
@@ -38,7 +38,7 @@ static inline const char *wf_actor_association(const char *actor,
 static inline bool wf_is_applicant_of(const char *actor, const char *association,
                                       const char *person)
 {
-    char code[STAFF_PLACE_MAX + 1];
+    char code[STAFF_SCOPE_MAX + 1];
     return person[0] && strcmp(wf_applicant_person(actor), person) == 0 &&
            strcmp(wf_actor_association(actor, code), association) == 0;
 }

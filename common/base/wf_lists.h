@@ -1,7 +1,7 @@
 /* wf_lists.h - loops over an array in a struct that also holds its count, and questions about it.  Pure.
  *
  * The struct's header names the count: `#define COUNT_OF_payments payment_count`.  `one` names the pointer to each entry,
- * which `test` may use: ANY(one, payments, standing, one->is_untold). */
+ * which `test` may use: ANY(one, payments, standing, one->is_notice_unsent). */
 #ifndef WF_LISTS_H
 #define WF_LISTS_H
 
@@ -11,7 +11,7 @@
 /* clang-format off */
 #define FOR_EACH(one, list, owner)                                                                 \
     for (__typeof__(&(owner)->list[0]) one = (owner)->list; one < (owner)->list + (owner)->COUNT_OF_##list; one++)
-#define PLACE_OF(one, list, owner) ((int32_t)((one) - (owner)->list))
+#define INDEX_OF(one, list, owner) ((int32_t)((one) - (owner)->list))
 
 /* The first entry that passes the test, or NULL. */
 #define FIRST(one, list, owner, test) __extension__({                                              \

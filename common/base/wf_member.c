@@ -64,11 +64,11 @@ void wf_put_more(json_t *object, const char *name, int64_t more)
     wf_put_number(object, name, wf_number_in(object, name) + more);
 }
 
-void wf_put_said_values(json_t *object, const char *name, const char *text,
-                        const struct wf_value *values, size_t count)
+void wf_put_formatted_values(json_t *object, const char *name, const char *text,
+                             const struct wf_value *values, size_t count)
 {
     struct wf_buffer said = {0};
-    wf_say_values(&said, text, values, count);
+    wf_format_values(&said, text, values, count);
     wf_put_text(object, name, wf_buffer_string(&said));
     wf_buffer_fini(&said);
 }

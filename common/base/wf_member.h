@@ -2,7 +2,7 @@
 #ifndef WF_MEMBER_H
 #define WF_MEMBER_H
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_time.h"
 
 #include <jansson.h>
@@ -40,11 +40,12 @@ void wf_put_more(json_t *object, const char *name, int64_t more);
 /* Adds to an array, and takes the value. */
 void wf_append(json_t *array, json_t *value);
 
-/* Sets a member to a text with its placeholders filled (wf_say.h). */
-void wf_put_said_values(json_t *object, const char *name, const char *text,
-                        const struct wf_value *values, size_t count);
-#define wf_put_said(object, name, text, ...)                                                       \
-    wf_put_said_values(object, name, text, (const struct wf_value[]){__VA_ARGS__},                 \
-                       sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+/* Sets a member to a text with its placeholders filled (wf_format_text.h). */
+void wf_put_formatted_values(json_t *object, const char *name, const char *text,
+                             const struct wf_value *values, size_t count);
+#define wf_put_formatted(object, name, text, ...)                                                  \
+    wf_put_formatted_values(object, name, text, (const struct wf_value[]){__VA_ARGS__},            \
+                            sizeof(const struct wf_value[]){__VA_ARGS__} /                         \
+                                sizeof(struct wf_value))
 
 #endif

@@ -16,7 +16,7 @@
 #define STAFF_OWN_CASE "own-case"
 #define STAFF_OWN_NAME "own-name"
 
-enum { STAFF_PLACE_MAX = 16, STAFF_ACCOUNT_LENGTH = 26 };
+enum { STAFF_SCOPE_MAX = 16, STAFF_ACCOUNT_LENGTH = 26 };
 
 /* Stored: never change a number. */
 enum staff_role {
@@ -54,11 +54,11 @@ static inline bool wf_is_staff(const char *actor)
 
 /* The association for which the actor works; "" unless they are staff. */
 static inline const char *wf_staff_association(const char *actor,
-                                               char code[static STAFF_PLACE_MAX + 1])
+                                               char code[static STAFF_SCOPE_MAX + 1])
 {
     const char *from = wf_is_staff(actor) ? actor + strlen(STAFF_ACTOR) : "";
     size_t length = 0;
-    for (; length < STAFF_PLACE_MAX && from[length] && from[length] != '/'; length++)
+    for (; length < STAFF_SCOPE_MAX && from[length] && from[length] != '/'; length++)
         code[length] = from[length];
     code[length] = '\0';
     return code;
@@ -66,7 +66,7 @@ static inline const char *wf_staff_association(const char *actor,
 
 static inline bool wf_is_staff_of(const char *actor, const char *association)
 {
-    char code[STAFF_PLACE_MAX + 1];
+    char code[STAFF_SCOPE_MAX + 1];
     return association[0] && strcmp(wf_staff_association(actor, code), association) == 0;
 }
 

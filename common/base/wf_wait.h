@@ -2,7 +2,7 @@
 #ifndef WF_WAIT_H
 #define WF_WAIT_H
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_time.h"
 
 /* "1 minute", "36 hours", "3 days".  Minutes are rounded up, and the others to the nearest. */

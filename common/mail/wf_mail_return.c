@@ -290,7 +290,7 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
 static const char for_us[] = "sender refused", for_letter[] = "letter refused",
                   for_now[] = "came back";
 
-void wf_mail_return_tell(const struct wf_mail_return *found, char told[static WF_MAIL_DETAIL])
+void wf_mail_return_encode(const struct wf_mail_return *found, char told[static WF_MAIL_DETAIL])
 {
     const char *words = found->blame == WF_MAIL_BLAME_LETTER ? for_letter : for_now;
     if (found->blame == WF_MAIL_BLAME_ADDRESS)
@@ -301,7 +301,7 @@ void wf_mail_return_tell(const struct wf_mail_return *found, char told[static WF
                        found->detail[0] ? " " : "", found->detail);
 }
 
-enum wf_mail_blame wf_mail_return_told(const char *told)
+enum wf_mail_blame wf_mail_return_decode(const char *told)
 {
     if (g_str_has_prefix(told, for_us))
         return WF_MAIL_BLAME_US;

@@ -46,7 +46,7 @@ struct wf_machine {
     /* WF_NEVER is an explicit none. */
     wf_time (*next_deadline)(const void *policy, const void *state);
     /* Invariants; *broken then names the first that fails. */
-    bool (*holds)(const void *state, const char **broken);
+    bool (*is_valid)(const void *state, const char **broken);
     const struct wf_reason *reasons; /* indexed by wf_verdict.reason */
     size_t reason_count;
 
@@ -66,9 +66,9 @@ struct wf_machine {
     const char *(*locale)(const void *policy, const void *state);
     /* Appends the story's sentence about an event, without personal data.  NULL, or nothing appended: the
      * story shows the event's type. */
-    void (*say_event)(const void *event, const char *locale, struct wf_buffer *out);
+    void (*format_event)(const void *event, const char *locale, struct wf_buffer *out);
     /* Appends what it waits for, until when, and what happens then. */
-    void (*say_waiting)(const void *policy, const void *state, struct wf_buffer *out);
+    void (*format_waiting)(const void *policy, const void *state, struct wf_buffer *out);
     /* Head of the state as a JSON object (references only), owned by the caller's buffer. */
     void (*show)(const void *state, struct wf_buffer *json);
     /* Each requirement as it stands now, as a JSON object: "requirements" (how much is needed,

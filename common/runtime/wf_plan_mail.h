@@ -3,7 +3,7 @@
 #define WF_PLAN_MAIL_H
 
 #include "wf_domain.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

@@ -1,6 +1,6 @@
 #include "wf_queue.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 

@@ -28,7 +28,7 @@ static void notify(const char *text)
     (void)close(fd);
 }
 
-void wf_ready_tell(int fd)
+void wf_ready_notify(int fd)
 {
     if (fd >= 0) {
         ssize_t written = write(fd, "\n", 1);
@@ -38,7 +38,7 @@ void wf_ready_tell(int fd)
     notify("READY=1");
 }
 
-void wf_ready_tell_alive(int fd)
+void wf_ready_notify_alive(int fd)
 {
     struct pollfd pipe = {.fd = fd, .events = POLLOUT};
     if (fd >= 0 && poll(&pipe, 1, 0) == 1 && (pipe.revents & POLLOUT)) {
@@ -49,7 +49,7 @@ void wf_ready_tell_alive(int fd)
         notify("WATCHDOG=1");
 }
 
-void wf_ready_tell_stopping(void)
+void wf_ready_notify_stopping(void)
 {
     notify("STOPPING=1");
 }

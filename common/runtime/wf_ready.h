@@ -4,11 +4,11 @@
 #define WF_READY_H
 
 /* Writes "\n" to `fd` and closes it, unless it is -1; sends READY=1 to $NOTIFY_SOCKET if set. */
-void wf_ready_tell(int fd);
+void wf_ready_notify(int fd);
 /* A sign of life: writes a line to the pipe `fd`, whether or not anyone reads it, and notifies
  * systemd's watchdog if there is one. */
-void wf_ready_tell_alive(int fd);
+void wf_ready_notify_alive(int fd);
 /* STOPPING=1 to $NOTIFY_SOCKET if set. */
-void wf_ready_tell_stopping(void);
+void wf_ready_notify_stopping(void);
 
 #endif

@@ -52,7 +52,7 @@ json_t *wf_timeline_email(const char *id, const char *template_name, uint32_t ra
     json_t *row = json_pack("{s:s s:I s:s s:s s:s s:b}", "email", id, "at", (json_int_t)at, "state",
                             TEXT_EMAIL_QUEUED, "tone", "watch", "cause", TEXT_EMAIL_NOT_TAKEN,
                             "isInOutbox", true);
-    wf_put_said(row, "what", kind ? kind : TEXT_ANY_EMAIL, {"rater", wf_number(rater)});
+    wf_put_formatted(row, "what", kind ? kind : TEXT_ANY_EMAIL, {"rater", wf_number(rater)});
     if (wf_template_is_of_exam(template_name))
         wf_put_flag(row, "isOfExam", true);
     return row;

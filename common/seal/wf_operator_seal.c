@@ -21,7 +21,7 @@ static void leave_out(ProtobufCMessage *copy, const char *name)
 
 /* Writes the text that is signed. A shallow copy of the act is enough to leave out its seal, since
  * the members are only read. */
-static void write_text(const struct wf_operator_place *place, const ProtobufCMessage *act,
+static void write_text(const struct wf_operator_scope *place, const ProtobufCMessage *act,
                        struct wf_buffer *text)
 {
     ProtobufCMessage *copy = malloc(act->descriptor->sizeof_message);
@@ -49,7 +49,7 @@ void wf_operator_keys(uint8_t public_key[static WF_OPERATOR_PUBLIC],
 }
 
 void wf_operator_sign(const uint8_t secret_key[static WF_OPERATOR_SECRET],
-                      const struct wf_operator_place *place, const ProtobufCMessage *act,
+                      const struct wf_operator_scope *place, const ProtobufCMessage *act,
                       uint8_t signature[static WF_OPERATOR_SIGNATURE])
 {
     struct wf_buffer text = {0};
@@ -60,7 +60,7 @@ void wf_operator_sign(const uint8_t secret_key[static WF_OPERATOR_SECRET],
 }
 
 int wf_operator_verify(const uint8_t public_key[static WF_OPERATOR_PUBLIC],
-                       const struct wf_operator_place *place, const ProtobufCMessage *act,
+                       const struct wf_operator_scope *place, const ProtobufCMessage *act,
                        const uint8_t signature[static WF_OPERATOR_SIGNATURE], wf_time now,
                        struct wf_error *error)
 {

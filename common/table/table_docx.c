@@ -1,7 +1,7 @@
 /* Reads a Word document as it looks with all changes accepted. */
 #include "table_zip.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <expat.h>
 

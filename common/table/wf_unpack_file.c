@@ -2,7 +2,7 @@
 
 #include "table_inner.h"
 #include "table_zip.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "unpack_texts.def"
 
@@ -37,7 +37,7 @@ static const char *take_table(struct wf_unpacking *unpacking, const char *name,
     struct wf_buffer fault = {0};
     size_t left = WF_UNPACK_BYTES_MAX - unpacking->bytes;
     if (table_read_prose(file, WF_UNPACK_ROWS_MAX, &left, &found.table, &error)) {
-        wf_say(&fault, TEXT_UNPACK_TABLE, {"why", error.text});
+        wf_format_text(&fault, TEXT_UNPACK_TABLE, {"why", error.text});
         found.fault = wf_buffer_string(&fault);
     }
     unpacking->bytes = WF_UNPACK_BYTES_MAX - left;

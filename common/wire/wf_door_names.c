@@ -2,9 +2,9 @@
  * the error's path afterward. */
 #include "wf_cloudevent.h"
 #include "wf_fields.h"
+#include "wf_format_text.h"
 #include "wf_messages.h"
 #include "wf_path.h"
-#include "wf_say.h"
 
 #include <string.h>
 
@@ -38,7 +38,7 @@ static void list_types(const char *typed, struct wf_buffer *names)
             best[at] = best[at - 1];
         best[at] = row->type;
     }
-    wf_say_list(names, best, SIMILAR);
+    wf_format_list(names, best, SIMILAR);
 }
 
 static void list_fields(const ProtobufCMessageDescriptor *message, struct wf_buffer *names)
@@ -52,7 +52,7 @@ static void list_fields(const ProtobufCMessageDescriptor *message, struct wf_buf
         if (!rows || !rows[i] || rows[i]->presence != WF_PRESENCE_ABSENT)
             parts[count++] = room[i];
     }
-    wf_say_list(names, parts, count);
+    wf_format_list(names, parts, count);
 }
 
 static void list_choices(const ProtobufCEnumDescriptor *choice, struct wf_buffer *names)
@@ -63,7 +63,7 @@ static void list_choices(const ProtobufCEnumDescriptor *choice, struct wf_buffer
         if (choice->values[i].value != 0)
             parts[count++] = choice->values[i].name;
     }
-    wf_say_list(names, parts, count);
+    wf_format_list(names, parts, count);
 }
 
 /* The field that the path begins with, or NULL. */
@@ -85,11 +85,11 @@ static bool say_names(const ProtobufCMessageDescriptor *message, const char *pat
     bool is_unknown = !field;
     if (!field) {
         list_fields(message, &names);
-        wf_say(text, TEXT_FIELDS, {"names", wf_buffer_string(&names)});
+        wf_format_text(text, TEXT_FIELDS, {"names", wf_buffer_string(&names)});
         wf_buffer_text(text, names.length ? "" : TEXT_NO_FIELDS);
     } else if (field->type == PROTOBUF_C_TYPE_ENUM) {
         list_choices(field->descriptor, &names);
-        wf_say(text, TEXT_CHOICES, {"names", wf_buffer_string(&names)});
+        wf_format_text(text, TEXT_CHOICES, {"names", wf_buffer_string(&names)});
     } else if (field->type == PROTOBUF_C_TYPE_MESSAGE && rest) {
         is_unknown = say_names(field->descriptor, rest + 1, text);
     }
@@ -106,7 +106,7 @@ const char *wf_door_event_explain(const char *type, const char *path, const stru
     bool is_unknown = false;
     if (strcmp(path, "type") == 0) {
         list_types(type, &names);
-        wf_say(&more, TEXT_SIMILAR_TYPES, {"names", wf_buffer_string(&names)});
+        wf_format_text(&more, TEXT_SIMILAR_TYPES, {"names", wf_buffer_string(&names)});
     } else if (row->descriptor && strncmp(path, data, strlen(data)) == 0) {
         is_unknown = say_names(row->descriptor, path + strlen(data), &more);
     }

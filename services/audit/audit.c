@@ -3,10 +3,10 @@
 #include "audit_trim.h"
 
 #include "wf_config.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_member.h"
 #include "wf_metrics.h"
-#include "wf_say.h"
 
 #include <inttypes.h>
 #include <jansson.h>
@@ -425,11 +425,11 @@ static wf_time work(struct audit *audit, wf_time now)
 static bool begin_turn(struct audit *audit)
 {
     enum audit_turn turn = audit_writer_begin_turn(audit->writer);
-    if (turn == AUDIT_TURN_CHANGED) {
+    if (turn == AUDIT_LOCK_CHANGED) {
         close_files(audit);
         audit_index_close(&audit->index); /* it may be in a folder that is gone */
     }
-    return turn == AUDIT_TURN_OURS;
+    return turn == AUDIT_LOCK_OURS;
 }
 
 /* The folder was usable at startup, so most likely its disk has been unmounted since. */
@@ -498,7 +498,7 @@ static void watch_backup(struct audit *audit)
         saved || wf_config_flag(config, "sandbox") ? saved : written_at(config, "door.public");
     int64_t hours = (audit_wall(audit) - since) / WF_HOUR, due = setting(audit, "backup_due_hours");
     if (since && due && hours >= due)
-        wf_say(&detail, TEXT_NO_BACKUP, {"hours", wf_counted(hours, "hour", "hours")});
+        wf_format_text(&detail, TEXT_NO_BACKUP, {"hours", wf_counted(hours, "hour", "hours")});
     wf_worker_condition(audit->worker, WF_CONDITION_BACKUP_OLD,
                         detail.length ? wf_buffer_string(&detail) : NULL);
     wf_buffer_fini(&detail);

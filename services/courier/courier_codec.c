@@ -1,7 +1,7 @@
 #include "courier_codec.h"
 
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 #include "wf_validate.h"
 
 #include <stdio.h>
@@ -25,8 +25,8 @@ const char *courier_moment(wf_time time, struct wf_buffer *text)
     char clock[24];
     int hour = (int)(time % WF_DAY / WF_HOUR), minute = (int)(time % WF_HOUR / WF_MINUTE);
     (void)snprintf(clock, sizeof clock, "%d:%02d", (hour + 11) % 12 + 1, minute);
-    wf_say(text, hour < 12 ? TEXT_MORNING : TEXT_AFTERNOON,
-           {"date", wf_day("en-US", wf_time_to_utc_date(time))}, {"clock", clock});
+    wf_format_text(text, hour < 12 ? TEXT_MORNING : TEXT_AFTERNOON,
+                   {"date", wf_day("en-US", wf_time_to_utc_date(time))}, {"clock", clock});
     return wf_buffer_string(text);
 }
 

@@ -57,9 +57,9 @@ static const char *label_of(struct page *page, const char *name)
     if (!id)
         return strcmp(name, "remarks") == 0 ? TEXT_KEPT_NOTES : TEXT_TITLE_DETAILS;
     if (*name == 'p')
-        return page_say(page, TEXT_KEPT_PASSAGE, {"number", id + 1});
+        return page_format_text(page, TEXT_KEPT_PASSAGE, {"number", id + 1});
     id += g_str_has_prefix(id + 1, trait) ? sizeof trait : 1;
-    return page_say(page, *name == 's' ? TEXT_KEPT_SCORE : TEXT_KEPT_NOTE, {"number", id});
+    return page_format_text(page, *name == 's' ? TEXT_KEPT_SCORE : TEXT_KEPT_NOTE, {"number", id});
 }
 
 static void add_kept(struct page *page, json_t *model)

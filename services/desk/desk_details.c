@@ -32,11 +32,12 @@ static const char *read_lines(struct page *page, const char *field, int max, boo
             continue;
         g_auto(GStrv) pairs = wf_name_pairs(strlen(*line) <= LIST_BYTES ? *line : "");
         if (are_names && (strpbrk(*line, ";@(") || !pairs[0] || g_strv_length(pairs) > PAIRS_MAX))
-            page_problem(page, field, page_say(page, TEXT_DETAILS_NAME, {"line", *line}));
+            page_problem(page, field, page_format_text(page, TEXT_DETAILS_NAME, {"line", *line}));
         wf_buffer_format(&text, "%s%s", count++ ? "\n" : "", *line);
     }
     if (count > max || text.length > LIST_BYTES)
-        page_problem(page, field, page_say(page, TEXT_DETAILS_LONG, {"most", wf_number(max)}));
+        page_problem(page, field,
+                     page_format_text(page, TEXT_DETAILS_LONG, {"most", wf_number(max)}));
     return page_own_buffer(page, &text);
 }
 

@@ -7,7 +7,7 @@
 #include "seat_core.h"
 #include "wf_arena.h"
 #include "wf_domain.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_wipe.h"
 #include "wf_worker.h"
 

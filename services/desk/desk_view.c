@@ -28,8 +28,8 @@ static void model_time(json_t *object, const char *name, wf_time time)
         return;
     int minutes = (int)(time % WF_DAY / WF_MINUTE), hour = minutes / 60;
     (void)snprintf(clock, sizeof clock, "%d:%02d", (hour + 11) % 12 + 1, minutes % 60);
-    wf_say(&text, TEXT_TIME, {"date", wf_day(locale, wf_time_to_utc_date(time))}, {"clock", clock},
-           {"half", hour < 12 ? TEXT_BEFORE_NOON : TEXT_AFTER_NOON});
+    wf_format_text(&text, TEXT_TIME, {"date", wf_day(locale, wf_time_to_utc_date(time))},
+                   {"clock", clock}, {"half", hour < 12 ? TEXT_BEFORE_NOON : TEXT_AFTER_NOON});
     wf_put_text(object, name, wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }

@@ -229,7 +229,7 @@ wf_time reader_next_deadline(const void *policy, const void *state)
     return reader->sessions[0].until ? reader->sessions[0].until : WF_NEVER;
 }
 
-bool reader_holds(const void *state, const char **broken)
+bool reader_is_valid(const void *state, const char **broken)
 {
     const struct reader_state *reader = state;
     *broken = NULL;

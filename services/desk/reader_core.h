@@ -69,7 +69,7 @@ struct reader_effects {
 struct wf_verdict reader_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);
 wf_time reader_next_deadline(const void *policy, const void *state);
-bool reader_holds(const void *state, const char **broken);
+bool reader_is_valid(const void *state, const char **broken);
 
 /* Could this link still begin a session?  See SPEC.md, "Sign-in". */
 bool reader_link_is_good(const struct reader_state *state, uint32_t link, uint32_t until_day,

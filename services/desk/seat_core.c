@@ -412,7 +412,7 @@ wf_time seat_next_deadline(const void *policy, const void *state)
     return seat->wipe_at ? seat->wipe_at : WF_NEVER;
 }
 
-bool seat_holds(const void *state, const char **broken)
+bool seat_is_valid(const void *state, const char **broken)
 {
     const struct seat_state *seat = state;
     bool is_there = seat_is_there(seat);

@@ -131,7 +131,7 @@ struct seat_policy {
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects);
 wf_time seat_next_deadline(const void *policy, const void *state);
-bool seat_holds(const void *state, const char **broken);
+bool seat_is_valid(const void *state, const char **broken);
 
 /* Returns why the sheet is refused, or 0.  A draft may lack scores. */
 enum seat_reason seat_check_sheet(const struct wf_exam_form *form, const struct seat_sheet *sheet,

@@ -8,10 +8,10 @@
 
 #include "wf_bytes.h"
 #include "wf_error.h"
+#include "wf_format_text.h"
 #include "wf_list.h"
 #include "wf_member.h"
 #include "wf_messages.h"
-#include "wf_say.h"
 
 #include <jansson.h>
 #include <protobuf-c/protobuf-c.h>
@@ -125,12 +125,12 @@ const char *ctl_address(enum wf_service service, const char *kind, const char *i
 const char *ctl_random_key(void);
 int64_t ctl_monotonic_ms(void);
 /* Asks many instances at once; `answered` is called for each that answers in time. */
-struct ctl_place {
+struct ctl_instance {
     enum wf_service service;
     unsigned instance;
 };
 typedef void ctl_answered_f(void *context, size_t index, const struct ctl_answer *answer);
-int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_place *places,
+int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_instance *places,
                       size_t count, const ProtobufCMessage *payload, ctl_answered_f *answered,
                       void *context, struct wf_error *error) WF_MUST_CHECK;
 /* Sends many acts, 256 at a time and in no guaranteed order.  `make` fills in each act, including its own
@@ -167,13 +167,13 @@ void ctl_json(const json_t *value);
 /* Prints the value and releases it. */
 void ctl_json_new(json_t *value);
 
-/* A text with its placeholders filled (wf_say.h).  Like all strings below, it lives until the program ends. */
+/* A text with its placeholders filled (wf_format_text.h).  Like all strings below, it lives until the program ends. */
 #define ctl_fill(text, ...)                                                                        \
     ctl_fill_values(text, (const struct wf_value[]){__VA_ARGS__},                                  \
                     sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 const char *ctl_fill_values(const char *text, const struct wf_value *values, size_t count);
 /* Prints a filled text as a line of its own, or nothing if no sentence is left. */
-#define ctl_say(text, ...) ctl_line(0, ctl_fill(text, __VA_ARGS__))
+#define ctl_print_text(text, ...) ctl_line(0, ctl_fill(text, __VA_ARGS__))
 void ctl_line(int margin, const char *text);
 /* Prints indented text, wrapped between words. */
 void ctl_prose(FILE *out, int margin, const char *text);

@@ -340,7 +340,7 @@ int ctl_send(struct ctl *ctl, enum wf_message message, const char *to, const Pro
                    answer.reason[0] ? ctl_format(" (%s)", answer.reason) : "");
 }
 
-int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_place *places,
+int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_instance *places,
                       size_t count, const ProtobufCMessage *payload, ctl_answered_f *answered,
                       void *context, struct wf_error *error)
 {

@@ -147,7 +147,7 @@ void ctl_print_requirements(const struct ctl *ctl, const json_t *requirements, b
     }
     (void)puts("");
     ctl_table(ctl, rows, "", with_rules ? full : brief);
-    ctl_say(
+    ctl_print_text(
         TEXT_RULES_OF,
         {"edition", ctl_locale_day(ctl, wf_text_in(json_array_get(requirements, 0), "edition"))});
 }

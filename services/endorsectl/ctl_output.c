@@ -47,7 +47,7 @@ static const char *keep(struct wf_buffer *text)
 const char *ctl_fill_values(const char *text, const struct wf_value *values, size_t count)
 {
     struct wf_buffer out = {0};
-    wf_say_values(&out, text, values, count);
+    wf_format_values(&out, text, values, count);
     return keep(&out);
 }
 
@@ -67,7 +67,7 @@ const char *ctl_list(const json_t *texts)
     const char **parts = g_new0(const char *, count + 1);
     for (size_t i = 0; i < count; i++)
         parts[i] = json_string_value(json_array_get(texts, i));
-    wf_say_list(&out, parts, count);
+    wf_format_list(&out, parts, count);
     g_free(parts);
     return keep(&out);
 }

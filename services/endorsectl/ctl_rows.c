@@ -41,7 +41,7 @@ static void take_row(void *rows, size_t index, const struct ctl_answer *answer)
 int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
 {
     Endorse__V1__Empty question = ENDORSE__V1__EMPTY__INIT;
-    struct ctl_place places[PLACES_MAX];
+    struct ctl_instance places[PLACES_MAX];
     size_t count = 0;
     if (ctl_installation_reach(ctl, error) < 0)
         return -1;
@@ -49,7 +49,7 @@ int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
         const char *program = wf_service_name(services[i]);
         for (unsigned instance = 0;
              instance < ctl_instances(ctl, services[i]) && count < PLACES_MAX; instance++) {
-            places[count++] = (struct ctl_place){services[i], instance};
+            places[count++] = (struct ctl_instance){services[i], instance};
             wf_append(rows, json_pack("{s:s,s:o,s:s,s:I}", "state", "silent", "name",
                                       json_sprintf("%s.%u", program, instance), "program", program,
                                       "instance", (json_int_t)instance));
@@ -64,7 +64,7 @@ json_t *ctl_row_of(struct ctl *ctl, enum wf_service service, unsigned instance)
     Endorse__V1__Empty question = ENDORSE__V1__EMPTY__INIT;
     struct wf_error error = {0};
     json_auto_t *rows = json_pack("[{s:s}]", "state", "silent");
-    return ctl_ask_everybody(ctl, WF_MESSAGE_STATUS, &(struct ctl_place){service, instance}, 1,
+    return ctl_ask_everybody(ctl, WF_MESSAGE_STATUS, &(struct ctl_instance){service, instance}, 1,
                              &question.base, take_row, rows, &error) < 0
                ? NULL
                : json_incref(json_array_get(rows, 0));

@@ -119,7 +119,7 @@ static void add_corrections(json_t *answer, const struct board_paper *paper)
                            : seat->knows_writer   ? TEXT_KNOWS_LATE
                                                   : TEXT_ASKED_LATE;
         if (seat->is_asking)
-            wf_put_said(asked, seat->code, text, {"code", seat->code});
+            wf_put_formatted(asked, seat->code, text, {"code", seat->code});
     }
     if (json_object_size(asked))
         (void)json_object_set(answer, "corrections", asked);

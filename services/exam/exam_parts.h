@@ -21,7 +21,7 @@ enum {
     EXAM_COMMENTS_MAX = 40, /* of a sheet: the whole bank of a form */
     EXAM_TEXT_MAX = 92 * 1024,
     EXAM_KEY_MAX = 256,
-    EXAM_PLACES = 3,   /* the pair and the third */
+    EXAM_SLOTS = 3,    /* the pair and the third */
     EXAM_LENT_MAX = 8, /* calibrations per paper: each bars a reader from its appeal */
     EXAM_CERTIFICATE_MAX = 480,
     EXAM_NIGHT_HOUR = 2,    /* UTC hour of the nightly planning */

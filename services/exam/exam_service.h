@@ -6,8 +6,8 @@
 
 #include "wf_arena.h"
 #include "wf_domain.h"
+#include "wf_format_text.h"
 #include "wf_payload.h"
-#include "wf_say.h"
 #include "wf_worker.h"
 
 #include "exam_texts.def"

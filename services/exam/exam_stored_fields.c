@@ -221,13 +221,13 @@ static const struct record_member token_rows[] = {
     RECORD(2, BYTES, exam_token, bytes),
 };
 static const struct record_member paper_seat_rows[] = {
-    RECORD(1, TEXT, paper_seat, code),       RECORD(2, TEXT, paper_seat, reader),
-    RECORD(3, INT, paper_seat, place),       RECORD(4, INT, paper_seat, round),
-    RECORD(5, INT, paper_seat, state),       RECORD(6, BOOL, paper_seat, counted),
-    RECORD(7, INT, paper_seat, known),       RECORD(8, BOOL, paper_seat, asking),
-    RECORD(9, BOOL, paper_seat, told_late),  RECORD(10, BOOL, paper_seat, doubts),
-    RECORD(11, BOOL, paper_seat, avoids),    RECORD(12, BOOL, paper_seat, has_feedback),
-    RECORD(13, BOOL, paper_seat, is_source), SHEET(paper_seat),
+    RECORD(1, TEXT, paper_seat, code),          RECORD(2, TEXT, paper_seat, reader),
+    RECORD(3, INT, paper_seat, place),          RECORD(4, INT, paper_seat, round),
+    RECORD(5, INT, paper_seat, state),          RECORD(6, BOOL, paper_seat, counted),
+    RECORD(7, INT, paper_seat, known),          RECORD(8, BOOL, paper_seat, asking),
+    RECORD(9, BOOL, paper_seat, is_late_doubt), RECORD(10, BOOL, paper_seat, doubts),
+    RECORD(11, BOOL, paper_seat, avoids),       RECORD(12, BOOL, paper_seat, has_feedback),
+    RECORD(13, BOOL, paper_seat, is_source),    SHEET(paper_seat),
 };
 static const struct record_member lent_rows[] = {
     RECORD(1, TEXT, paper_lent, code),

@@ -7,9 +7,9 @@
 #include "http_guard.h"
 #include "registry_preferences.h"
 #include "renew.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_materials.h"
-#include "wf_say.h"
 #include "wf_shared_settings.h"
 
 #include <glib.h>
@@ -237,7 +237,7 @@ static void on_request(void *context, const struct wf_http_request *request)
 
 /* A portal is authenticated before its body is read, and counts as one client whatever its address. */
 static void on_head(void *context, const struct wf_http_request *request,
-                    struct wf_http_place *place)
+                    struct wf_http_slot *place)
 {
     struct gateway *gateway = context;
     struct http_params params;
@@ -258,7 +258,7 @@ static void on_head(void *context, const struct wf_http_request *request,
         apply_admit_document(gateway, request, &params, place);
     if (!is_for_portals(route))
         return;
-    const struct portal_place *portal = gateway_portal(gateway, request);
+    const struct portal_slot *portal = gateway_portal(gateway, request);
     place->client = (uintptr_t)portal;
     if (route->share == GATEWAY_DOCUMENTS) {
         place->longest_body = route->post ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;

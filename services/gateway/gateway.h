@@ -99,7 +99,7 @@ struct page {
     struct apply_session *session; /* of an applicant's request (apply.h); owned */
 
     /* Of a portal's request (api.h). */
-    struct portal_place *place;
+    struct portal_slot *place;
     json_t *body; /* NULL: it is no JSON object */
     bool has_credit;
     wf_time arrived; /* monotonic */
@@ -212,7 +212,7 @@ void ops_serve(struct gateway *gateway, const struct wf_http_request *request,
                const struct http_params *params, page_f *serve);
 
 /* Authenticates the portal.  On failure, answers the request and returns NULL. */
-struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
+struct portal_slot *gateway_portal(struct gateway *gateway, const struct wf_http_request *request);
 
 /* Every link that we did not make gets this same page, so that it reveals nothing.  See SPEC.md, "Tokens". */
 page_f rate_show_dead_link;

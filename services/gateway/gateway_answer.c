@@ -3,8 +3,8 @@
 #include "api.h"
 #include "apply.h"
 #include "gateway_assets.h"
+#include "wf_format_text.h"
 #include "wf_loading.h"
-#include "wf_say.h"
 
 #include "gateway_texts.def"
 
@@ -70,8 +70,8 @@ static void show_failure(struct page *page, enum page_failure failure)
     else if (page->web.run.loading)
         gateway_show_message(
             page, 503, TEXT_PAGE_AWAY,
-            page_say(page, wf_in(page->frame.locale, TEXT_PAGE_LOADING),
-                     {"percent", wf_number(wf_loading_percent(page->web.run.loading))}),
+            page_format_text(page, wf_in(page->frame.locale, TEXT_PAGE_LOADING),
+                             {"percent", wf_number(wf_loading_percent(page->web.run.loading))}),
             TEXT_PAGE_AWAY_HELP);
     else
         gateway_show_message(page, failure == PAGE_UNAVAILABLE ? 503 : 500, TEXT_PAGE_AWAY,

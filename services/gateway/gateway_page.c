@@ -2,7 +2,7 @@
 
 #include "gateway_assets.h"
 #include "page_site.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <string.h>

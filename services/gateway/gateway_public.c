@@ -5,7 +5,7 @@
 #include "http_asset.h"
 #include "registry_pages.h"
 #include "wf_category_names.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <string.h>

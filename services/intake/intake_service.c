@@ -47,7 +47,7 @@ static int reload(void *service, struct wf_error *error)
     struct intake *intake = service;
     if (intake_read_texts(intake, error))
         return -1;
-    if (policy_watch_files(intake) && intake->holds_door)
+    if (policy_watch_files(intake) && intake->owns_door)
         person_doubts_look(
             intake); /* If a policy file is gone, the answer to the reload must say whether even the newest
      * records need it. */

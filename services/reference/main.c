@@ -116,7 +116,7 @@ static int answer_read(void *service, struct wf_worker *worker, const ProtobufCM
                        struct wf_error *error)
 {
     struct reference *reference = service;
-    return ratings_tell(&reference->ratings, state, id, (const Endorse__V1__RatingsWanted *)payload,
+    return ratings_send(&reference->ratings, state, id, (const Endorse__V1__RatingsWanted *)payload,
                         wf_worker_now(worker), reply, error);
 }
 

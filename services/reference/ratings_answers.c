@@ -208,7 +208,7 @@ static void pack(json_t *list, uint32_t next, struct wf_buffer *reply)
     free(text.ratings_json);
 }
 
-int ratings_tell(struct ratings_service *service, const struct ratings_state *state,
+int ratings_send(struct ratings_service *service, const struct ratings_state *state,
                  const char *application, const Endorse__V1__RatingsWanted *wanted, wf_time now,
                  struct wf_buffer *reply, struct wf_error *error)
 {

@@ -815,7 +815,7 @@ static bool is_twice(const struct ratings_state *state, int32_t place)
     return false;
 }
 
-bool ratings_hold(const void *state, const char **broken)
+bool ratings_are_valid(const void *state, const char **broken)
 {
     const struct ratings_state *ratings = state;
     *broken = NULL;

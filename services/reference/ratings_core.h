@@ -157,7 +157,7 @@ struct ratings_policy {
 struct wf_verdict ratings_step(const void *policy, const void *before, const void *event,
                                wf_time now, void *after, void *effects);
 wf_time ratings_next_deadline(const void *policy, const void *state);
-bool ratings_hold(const void *state, const char **broken);
+bool ratings_are_valid(const void *state, const char **broken);
 
 /* The request's form with only its items, in `copy`.  NULL if the form is gone. */
 const struct wf_form *ratings_asked_form(const struct ratings_policy *policy,

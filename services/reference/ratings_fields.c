@@ -86,7 +86,8 @@ static const struct record_words format_1[] = {
 static int check(const struct ratings_state *ratings, struct wf_error *error)
 {
     const char *broken;
-    return ratings_hold(ratings, &broken) ? 0 : wf_fail(error, WF_BROKEN, "ratings: %s", broken);
+    return ratings_are_valid(ratings, &broken) ? 0
+                                               : wf_fail(error, WF_BROKEN, "ratings: %s", broken);
 }
 
 int ratings_read(const struct wf_fields *fields, void *state, struct wf_error *error)

@@ -3,9 +3,9 @@
 #include "ratings_service.h"
 
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_mail_facts.h"
 #include "wf_plan_mail.h"
-#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>

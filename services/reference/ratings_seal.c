@@ -114,7 +114,7 @@ static int make_key(struct ratings_service *service, const char *application, ui
     return result;
 }
 
-static void paper_place(const char *application, uint32_t number, char place[static PLACE_MAX])
+static void paper_scope(const char *application, uint32_t number, char place[static PLACE_MAX])
 {
     (void)snprintf(place, PLACE_MAX, "%s/%u", application, number);
 }
@@ -128,7 +128,7 @@ int ratings_seal_text(struct ratings_service *service, const char *application, 
         return wf_fail(error, WF_INVALID, "The answers are longer than a form can be.");
     if (make_key(service, application, number, key, error))
         return -1;
-    paper_place(application, number, place);
+    paper_scope(application, number, place);
     wf_seal(key, place, text, sealed);
     explicit_bzero(key, sizeof key);
     return 0;
@@ -144,7 +144,7 @@ int ratings_unseal_text(struct ratings_service *service, const char *application
     bool has_key = !open_key(service, application, (struct wf_bytes){0}, key, &cause);
     if (!has_key && cause.code != WF_NOT_FOUND)
         return wf_fail(error, cause.code, "%s", cause.text);
-    paper_place(application, number, place);
+    paper_scope(application, number, place);
     bool opened = has_key && wf_unseal(key, place, sealed, text);
     explicit_bzero(key, sizeof key);
     if (opened)

@@ -49,15 +49,15 @@ const struct wf_machine ratings_machine = {
     .effects_size = sizeof(struct ratings_effects),
     .step = ratings_step,
     .next_deadline = ratings_next_deadline,
-    .holds = ratings_hold,
+    .is_valid = ratings_are_valid,
     .reasons = reasons,
     .reason_count = sizeof reasons / sizeof reasons[0],
     .read = ratings_read,
     .write = ratings_write,
     .plan = ratings_plan,
     .locale = ratings_locale,
-    .say_event = ratings_say_event,
-    .say_waiting = ratings_say_waiting,
+    .format_event = ratings_format_event,
+    .format_waiting = ratings_format_waiting,
     .show = ratings_show,
 };
 

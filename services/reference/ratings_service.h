@@ -40,8 +40,8 @@ extern const size_t ratings_handler_count;
 const char *ratings_state_text(enum ratings_state_name state);
 const char *ratings_role_words(int32_t role);
 const char *ratings_locale(const void *policy, const void *state);
-void ratings_say_event(const void *event, const char *locale, struct wf_buffer *out);
-void ratings_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void ratings_format_event(const void *event, const char *locale, struct wf_buffer *out);
+void ratings_format_waiting(const void *policy, const void *state, struct wf_buffer *out);
 void ratings_show(const void *state, struct wf_buffer *json);
 
 /* ---- ratings_fields.c: stored fields <-> state ---- */
@@ -105,7 +105,7 @@ void ratings_paper_index(const char *application, char name[static RATINGS_INDEX
 /* ---- ratings_answers.c: what raters wrote, for those who review ---- */
 /* Packs one page of the answers that this reader was just recorded for.  WF_DENIED: there are
  * none. */
-int ratings_tell(struct ratings_service *service, const struct ratings_state *state,
+int ratings_send(struct ratings_service *service, const struct ratings_state *state,
                  const char *application, const Endorse__V1__RatingsWanted *wanted, wf_time now,
                  struct wf_buffer *reply, struct wf_error *error);
 

@@ -2,9 +2,9 @@
  * rated.  See SPEC.md, "Secrecy". */
 #include "ratings_service.h"
 
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 #include "wf_staff.h"
 
 #include <jansson.h>
@@ -52,7 +52,7 @@ const char *ratings_locale(const void *policy, const void *state)
     return association ? association->locale : "en-US";
 }
 
-void ratings_say_event(const void *event, const char *locale, struct wf_buffer *out)
+void ratings_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[RATINGS_EVENT_COUNT] = {
 #define WF_CELLS(name, ...) TEXT_ON_##name,
@@ -64,9 +64,10 @@ void ratings_say_event(const void *event, const char *locale, struct wf_buffer *
     struct wf_buffer reader = {0};
     (void)locale;
     const char *unnamed = wf_is_staff(what->meta.actor) ? TEXT_STAFF : TEXT_OPERATOR;
-    wf_say(&reader, what->reader[0] ? TEXT_REVIEWER : unnamed, {"id", what->reader});
-    wf_say(out, reads_all ? TEXT_READ_ALL : texts[what->kind], {"number", wf_number(what->request)},
-           {"reason", what->reason}, {"reader", wf_buffer_string(&reader)});
+    wf_format_text(&reader, what->reader[0] ? TEXT_REVIEWER : unnamed, {"id", what->reader});
+    wf_format_text(out, reads_all ? TEXT_READ_ALL : texts[what->kind],
+                   {"number", wf_number(what->request)}, {"reason", what->reason},
+                   {"reader", wf_buffer_string(&reader)});
     wf_buffer_fini(&reader);
 }
 
@@ -91,21 +92,22 @@ static void say_request(const struct ratings_policy *policy, const struct rating
 {
     const char *locale = ratings_locale(policy, state);
     if (request->state == RATINGS_COMPLETED) {
-        wf_say(out, TEXT_WAITS_EXPIRY, {"number", wf_number(request->number)},
-               {"since", wf_day(locale, ratings_local_date(policy, state, request->answered_at))},
-               {"until", wf_day(locale, ratings_local_date(policy, state, due - 1))});
+        wf_format_text(
+            out, TEXT_WAITS_EXPIRY, {"number", wf_number(request->number)},
+            {"since", wf_day(locale, ratings_local_date(policy, state, request->answered_at))},
+            {"until", wf_day(locale, ratings_local_date(policy, state, due - 1))});
         return;
     }
     wf_date reminder =
         due < request->link_until ? ratings_local_date(policy, state, due) : WF_NO_DATE;
-    wf_say(out, request->state == RATINGS_BOUNCED ? TEXT_WAITS_ADDRESS : TEXT_WAITS_RATER,
-           {"number", wf_number(request->number)}, {"rater", request->rater_id},
-           {"since", wf_day(locale, ratings_local_date(policy, state, request->link_at))},
-           {"reminder", wf_day(locale, reminder)},
-           {"until", wf_day(locale, ratings_due_on(policy, state, request))});
+    wf_format_text(out, request->state == RATINGS_BOUNCED ? TEXT_WAITS_ADDRESS : TEXT_WAITS_RATER,
+                   {"number", wf_number(request->number)}, {"rater", request->rater_id},
+                   {"since", wf_day(locale, ratings_local_date(policy, state, request->link_at))},
+                   {"reminder", wf_day(locale, reminder)},
+                   {"until", wf_day(locale, ratings_due_on(policy, state, request))});
 }
 
-void ratings_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+void ratings_format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct ratings_state *ratings = state;
     wf_time due;
@@ -117,8 +119,8 @@ void ratings_say_waiting(const void *policy, const void *state, struct wf_buffer
     for (int32_t i = 0; i < ratings->request_count; i++) {
         request = &ratings->requests[i];
         if (request->late_letter[0]) {
-            wf_say(out, TEXT_WAITS_LETTER, {"number", wf_number(request->number)},
-                   {"rater", request->rater_id});
+            wf_format_text(out, TEXT_WAITS_LETTER, {"number", wf_number(request->number)},
+                           {"rater", request->rater_id});
             return;
         }
     }

@@ -236,7 +236,7 @@ static struct wf_verdict decide(struct standing_work *work, struct standing_even
         return wf_applied();
     /* Someone who has transferred or archived everything rests in LAPSED, but nothing of theirs has lapsed. */
     if (verdict.step == WF_REFUSED && verdict.reason == STANDING_BECAUSE_LAPSED &&
-        !standing_holding(work->before, ~(STANDING_BIT(ARCHIVED) | STANDING_BIT(NOTHING))))
+        !standing_with_status(work->before, ~(STANDING_BIT(ARCHIVED) | STANDING_BIT(NOTHING))))
         return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
     return verdict;
 }
@@ -381,7 +381,7 @@ static const char *broken_rule(const struct standing *standing)
     return NULL;
 }
 
-bool standing_holds(const void *state, const char **broken)
+bool standing_is_valid(const void *state, const char **broken)
 {
     *broken = broken_rule(state);
     return *broken == NULL;

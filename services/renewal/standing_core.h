@@ -27,7 +27,7 @@ enum {
     STANDING_WHY_MAX = WF_SEALED_MAX(200), /* bytes of an exception's reason */
     STANDING_FAIR_DAYS = 30,               /* minimum days left when a deadline is reset */
     STANDING_ASK_MINUTES = 15,  /* lets facts sent together arrive before we ask for any */
-    STANDING_HOLD_MINUTES = 30, /* time to undo an act before its letter leaves */
+    STANDING_UNDO_MINUTES = 30, /* time to undo an act before its letter leaves */
     STANDING_OUTAGE_HOURS = 1,  /* a final deadline this overdue means an outage */
     STANDING_OUTAGE_DAYS = 7,   /* minimum days left after an outage of Endorse */
     STANDING_REMIND_DAYS = 7,   /* between two reminders */
@@ -210,7 +210,7 @@ struct standing_designation {
         wf_date due; /* of that renewal; 0: none did */
         wf_date on;
         enum standing_loss lost;
-        bool is_told;              /* the person was told that it reopened */
+        bool is_notified;          /* the person was told that it reopened */
         bool precedes_failure;     /* it was complete when the audit failed */
         struct standing_term next; /* the following term, on hold; due 0: none */
     } reopened;
@@ -249,7 +249,7 @@ struct standing_payment {
     bool is_by_staff;       /* false: a portal sent it, or an earlier release stored it */
     bool is_freed;          /* the coordinator said that what is left of it is a credit */
     bool is_refund_undated; /* a renewal that was complete stands, whatever the refund's date */
-    bool is_untold;         /* the receipt or returned-check notice is still unsent */
+    bool is_notice_unsent;  /* the receipt or returned-check notice is still unsent */
     bool has_receipt;       /* it got one, or will */
     bool is_for_earlier;    /* it paid a renewal from before the import, and pays nothing here */
     wf_time confirmed_at;   /* the `at` of the recent act whose letter is its receipt; 0: none */
@@ -453,10 +453,10 @@ struct standing_recent_act {
     struct standing_digests digests;
     wf_time asks_at, bounced_at;
     wf_date asked_on, reminded_on, withdrawn_until;
-    int32_t return_told;
-    bool is_wait_told;
+    int32_t return_notified;
+    bool is_wait_notified;
     bool was_current;
-    int32_t untold_reopened; /* bits by index of designations */
+    int32_t unnotified_reopened; /* bits by index of designations */
 };
 
 /* The last renewal that a coordinator entered from paper. */
@@ -483,19 +483,19 @@ struct standing {
     wf_date leave_until;           /* LEAVE: its last day */
     wf_date reminded_of;           /* the end of a leave that the person was last reminded of */
     wf_date return_on;             /* RETURNING: the day it was asked for */
-    int32_t return_told;           /* RETURNING: WF_NEED_... that the person knows to be missing */
+    int32_t return_notified;       /* RETURNING: WF_NEED_... that the person knows to be missing */
     wf_date lifted_on; /* a sanction was lifted and the person is not back yet; else 0 */
     bool gives_rsc;    /* as the last form said */
     enum standing_audit audit;
-    wf_date audit_until; /* ASKED: the last day of its answer */
-    wf_date audit_from;  /* the last audit is about the hours since this day; 0: not kept */
-    uint64_t audit_seed; /* of the last draw; 0: none was made */
-    wf_date audited_due; /* of the last renewal that was audited; 0: none, or not known */
-    bool is_audit_short; /* that audit opened because the hours entered fall short */
-    bool recounts;       /* the hours of an attested renewal changed; look again at asks_at */
-    bool is_wait_told;   /* the last letter about the renewal said that it waits for the office */
-    bool is_indexed;     /* the registry knows which designations are inactive */
-    bool is_unlisted;    /* in no public list or search */
+    wf_date audit_until;   /* ASKED: the last day of its answer */
+    wf_date audit_from;    /* the last audit is about the hours since this day; 0: not kept */
+    uint64_t audit_seed;   /* of the last draw; 0: none was made */
+    wf_date audited_due;   /* of the last renewal that was audited; 0: none, or not known */
+    bool is_audit_short;   /* that audit opened because the hours entered fall short */
+    bool recounts;         /* the hours of an attested renewal changed; look again at asks_at */
+    bool is_wait_notified; /* the last letter about the renewal said that it waits for the office */
+    bool is_indexed;       /* the registry knows which designations are inactive */
+    bool is_unlisted;      /* in no public list or search */
     bool is_unlisted_by_import; /* and no one has chosen that since, so an Undo may end it */
     wf_time asks_at;            /* when to send the letter about missing items; 0: none */
     wf_time reminds_at;         /* when a coordinator's reminder leaves; 0: none is held */
@@ -567,7 +567,7 @@ extern const struct wf_sparse standing_layout;
 #define COUNT_OF_recent_acts recent_act_count
 
 /* A set of designations has one bit for each place in their list.  THOSE is the set of those that pass a test. */
-#define standing_bit(standing, one) (1u << PLACE_OF(one, designations, standing))
+#define standing_bit(standing, one) (1u << INDEX_OF(one, designations, standing))
 /* clang-format off */
 #define THOSE(one, standing, test) __extension__({                                                 \
     unsigned one##_set = 0;                                                                        \
@@ -706,15 +706,15 @@ struct standing_effects {
     uint16_t reports; /* bits by index of designations: status, due or application changed */
     int32_t mail_count;
     struct standing_mail mails[STANDING_MAILS_MAX + 1]; /* the last one is never sent */
-    wf_time not_before;   /* the letters belong to the last recent act; 0: they leave at once */
-    uint32_t canceled;    /* bits by index of the recent acts before the step */
-    wf_date outage_until; /* the new last day that an outage gave; 0: none */
-    uint16_t told;        /* why a stored fact has no effect yet; reported to the portal */
-    bool told_unchanged;  /* report that reason as "unchanged", not as a refusal */
-    uint16_t moves;       /* bits by index of designations that go to another standing */
-    uint16_t corrected;   /* the bit of the designation that staff corrected */
-    bool audit_changed;   /* the portals are told */
-    bool hands_on;        /* everything goes to the person's other record */
+    wf_time not_before;      /* the letters belong to the last recent act; 0: they leave at once */
+    uint32_t canceled;       /* bits by index of the recent acts before the step */
+    wf_date outage_until;    /* the new last day that an outage gave; 0: none */
+    uint16_t told;           /* why a stored fact has no effect yet; reported to the portal */
+    bool reported_unchanged; /* report that reason as "unchanged", not as a refusal */
+    uint16_t moves;          /* bits by index of designations that go to another standing */
+    uint16_t corrected;      /* the bit of the designation that staff corrected */
+    bool audit_changed;      /* the portals are told */
+    bool hands_on;           /* everything goes to the person's other record */
     char recall[STANDING_END_COUNT][WF_ID_MAX + 1]; /* letters to withdraw */
     char edition[STANDING_EDITION_MAX + 1];         /* the edition that decided, or "" */
 };
@@ -730,7 +730,7 @@ struct standing_policy {
 struct wf_verdict standing_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
 wf_time standing_next_deadline(const void *policy, const void *state);
-bool standing_holds(const void *state, const char **broken);
+bool standing_is_valid(const void *state, const char **broken);
 /* The name under which a state is stored. */
 const char *standing_phase_name(int phase);
 /* The name of a letter's template in deploy/mail. */
@@ -820,7 +820,7 @@ enum standing_form { STANDING_FORM_NONE, STANDING_FORM_SHORT, STANDING_FORM_RECE
 enum standing_form standing_form_of(const struct standing_policy *policy,
                                     const struct standing *standing, int32_t designation);
 /* The last day an active designation is held: its due date plus any extension. */
-wf_date standing_held_until(const struct standing *standing, int32_t designation);
+wf_date standing_valid_until(const struct standing *standing, int32_t designation);
 /* WF_NEED_... bits that the designation lacks on a day, and the fee that is still owed. */
 uint16_t standing_missing(const struct standing_policy *policy, const struct standing *standing,
                           int32_t designation, wf_date today, int64_t *fee_missing_minor);

@@ -14,12 +14,12 @@
 static wf_date listed_until(const struct standing_case *at, int32_t index)
 {
     const struct standing_designation *one = &at->standing->designations[index];
-    wf_date held_until = standing_held_until(at->standing, index);
+    wf_date endorsed_until = standing_valid_until(at->standing, index);
     if (at->association == NULL || one->status != STANDING_IS_ACTIVE ||
-        (held_until == one->term.due &&
+        (endorsed_until == one->term.due &&
          standing_cycle_of(at->standing, one->term.due)->late_given == 0))
         return 0;
-    return standing_later(standing_listed_until(VIEW_OF(at), one->term.due), held_until);
+    return standing_later(standing_listed_until(VIEW_OF(at), one->term.due), endorsed_until);
 }
 
 /* Reports one designation to intake. `mistaken` is its state before a correction, or NULL. */
@@ -40,7 +40,7 @@ static void report(const struct standing_case *at, const struct standing_event *
     message.status = (Endorse__V1__StandingStatus)one->status;
     message.since_on = DATE_TEXT(one->since);
     message.renewal_due_on =
-        DATE_TEXT(one->status == STANDING_IS_ACTIVE ? standing_held_until(standing, index) : 0);
+        DATE_TEXT(one->status == STANDING_IS_ACTIVE ? standing_valid_until(standing, index) : 0);
     message.listed_until_on = DATE_TEXT(listed_until(at, index));
     message.held_from_on = DATE_TEXT(came_ended ? one->endorsed_on : 0);
     message.application_id = (char *)(one->imported_on == 0 ? one->application : "");
@@ -73,7 +73,7 @@ static bool has_moved(const struct standing_case *at, const struct standing *bef
     struct standing_case earlier = {at->policy, at->association, before, at->today};
     return before->designations[index].status == STANDING_IS_ACTIVE &&
            at->standing->designations[index].status == STANDING_IS_ACTIVE &&
-           (standing_held_until(before, index) != standing_held_until(at->standing, index) ||
+           (standing_valid_until(before, index) != standing_valid_until(at->standing, index) ||
             listed_until(&earlier, index) != listed_until(at, index));
 }
 
@@ -117,7 +117,7 @@ static void tell_reason(const struct standing_case *at, const struct standing_ev
     struct wf_buffer text = {0};
     wf_buffer_text(&text, reason->text);
     if (number == STANDING_BECAUSE_ETHICS_VERSION)
-        standing_say_versions(at, &text);
+        standing_format_versions(at, &text);
     message.text = (char *)wf_buffer_string(&text);
     message.applied = is_applied;
     message.unchanged = is_unchanged;
@@ -218,8 +218,9 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         if (!is_joined && !is_undo && one->moved.on != 0) {
             message.transferred_from = (char *)after->association;
             moved = MAX(one->since, one->active_since);
-            extended =
-                standing_held_until(before, i) > one->left.due ? standing_held_until(before, i) : 0;
+            extended = standing_valid_until(before, i) > one->left.due
+                           ? standing_valid_until(before, i)
+                           : 0;
         }
         /* A joined record forwards what a transfer brought. The receiver tells that from an
          * approval by `transferred_on` or `active_since_on`, so one of them must be set. */
@@ -321,7 +322,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
                        what->association);
     if (!is_applied) {
         tell_reason(&at, event, verdict.reason, false, plan);
-        standing_tell_applications(&at, before, event, verdict, plan);
+        standing_notify_applications(&at, before, event, verdict, plan);
         return 0;
     }
     if (what->kind == STANDING_ON_ERASED)
@@ -335,12 +336,12 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         pass_on_withdrawal(standing, what, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
-    tell_reason(&at, event, done->told, done->told_unchanged, plan);
+    tell_reason(&at, event, done->told, done->reported_unchanged, plan);
     if (done->audit_changed)
         note(standing, "audit", standing_audit_note(standing, event, done), plan);
     for (int32_t i = 0; i < done->mail_count; i++)
         standing_letter(&at, event, done, i, plan);
-    standing_tell_applications(&at, before, event, verdict, plan);
+    standing_notify_applications(&at, before, event, verdict, plan);
     for (int i = 0; i < STANDING_END_COUNT; i++) {
         if (done->recall[i][0] != '\0')
             wf_plan_send(plan, WF_MESSAGE_MAIL_WITHDRAWN, done->recall[i], &withdrawn.base);

@@ -367,13 +367,13 @@ standing_rule_f standing_hear_mail;
 void standing_withdraw_outdated_letters(struct standing_work *work);
 
 /* ---- letters/standing_letters_core.c ---- */
-standing_rule_f standing_send_link, standing_tell_former;
+standing_rule_f standing_send_link, standing_notify_former;
 /* Adds a letter about the designations that lack something for the renewal due on `due`. Returns
  * NULL if none does. */
 struct standing_mail *standing_cycle_mail(struct standing_work *work,
                                           enum standing_template template, wf_date due);
 /* Adds the letter that says that the renewal due on `due` has reopened. False: none is owed. */
-bool standing_tell_reopened(struct standing_work *work, wf_date due);
+bool standing_notify_reopened(struct standing_work *work, wf_date due);
 struct standing_mail *standing_mail_add(struct standing_work *work,
                                         enum standing_template template);
 /* Schedules a letter about missing items for STANDING_ASK_MINUTES from now. */
@@ -551,7 +551,7 @@ enum standing_reason standing_ended_refusal(const struct standing_work *work);
 /* ---- status/standing_leave_core.c ---- */
 standing_rule_f standing_take_leave, standing_retire;
 void standing_end_leave_on(struct standing *standing, wf_date until);
-void standing_tell_leave(struct standing_work *work);
+void standing_notify_leave(struct standing_work *work);
 /* Reopens a leave that ran out, through the event's last day. False: no leave had run out. */
 bool standing_resume_leave(struct standing_work *work);
 /* The reminder before a leave ends, then its end. */
@@ -583,7 +583,7 @@ void standing_arrive_sanctioned(struct standing_work *work, struct standing_desi
 /* Puts a designation whose ending is undone under the sanction, saving what its Undo needs. */
 void standing_put_under_sanction(struct standing_work *work, struct standing_designation *one);
 /* The letter that a sanction in force made this designation inactive. */
-void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one);
+void standing_notify_sanctioned(struct standing_work *work, const struct standing_designation *one);
 /* Call after a withdrawn grant's designation is restored, so that a sanction reported since applies
  * to the restored one. Returns the sanction that had made the grant inactive, or NULL. */
 struct standing_sanction *standing_sanction_instead(struct standing *standing,
@@ -599,7 +599,7 @@ standing_rule_f standing_undo_lift;
 struct standing_sanction standing_take_last_sanction(struct standing *standing);
 /* Tells the person that the sanction was a mistake, even if they go back to a leave or to
  * retirement, whose own letters do not say so. */
-void standing_tell_unsanctioned(struct standing_work *work, wf_date on);
+void standing_notify_unsanctioned(struct standing_work *work, wf_date on);
 /* Undoes a sanction that was reported while another was in force. No status depends on it. */
 void standing_undo_further_sanction(struct standing_work *work,
                                     const struct standing_sanction *last);
@@ -627,10 +627,10 @@ bool standing_has_lapsed_before(const struct standing_work *work);
 unsigned standing_change_all(struct standing_work *work, unsigned statuses, enum standing_status to,
                              wf_date since);
 /* Bits of the designations that have one of `statuses`. */
-unsigned standing_holding(const struct standing *standing, unsigned statuses);
+unsigned standing_with_status(const struct standing *standing, unsigned statuses);
 /* A letter about these designations, unless there are none. */
-void standing_tell(struct standing_work *work, enum standing_template template,
-                   unsigned designations, wf_date since);
+void standing_notify(struct standing_work *work, enum standing_template template,
+                     unsigned designations, wf_date since);
 /* Enters a state that has no renewal cycle. */
 void standing_rest_in(struct standing_work *work, enum standing_phase phase);
 bool standing_has_overdue(const struct standing *standing);

@@ -47,7 +47,7 @@ static struct wf_verdict step(const void *policy, const void *before, const void
         return wf_refused(STANDING_BECAUSE_NOT_ENDORSED); /* there is no standing to store */
     memcpy(after, before, sizeof(struct standing));
     done->told = STANDING_BECAUSE_UNCHANGED;
-    done->told_unchanged = true;
+    done->reported_unchanged = true;
     return wf_applied();
 }
 
@@ -60,15 +60,15 @@ const struct wf_machine standing_machine = {
     .effects_size = sizeof(struct standing_effects),
     .step = step,
     .next_deadline = standing_next_deadline,
-    .holds = standing_holds,
+    .is_valid = standing_is_valid,
     .reasons = reasons,
     .reason_count = STANDING_REASON_COUNT,
     .read = standing_read,
     .write = standing_write,
     .plan = standing_plan,
     .locale = standing_locale,
-    .say_event = standing_say_event,
-    .say_waiting = standing_say_waiting,
+    .format_event = standing_format_event,
+    .format_waiting = standing_format_waiting,
     .show = standing_show,
     .judged = standing_judged,
 };

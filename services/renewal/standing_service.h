@@ -85,8 +85,8 @@ struct standing_items {
     const char *language; /* NULL: English */
 };
 /* Appends the items as "a, b, and c" and as "- a" on a line each (unless `lines` is NULL), and frees them. */
-void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
-                        struct wf_buffer *lines);
+void standing_items_format(struct standing_items *items, struct wf_buffer *sentence,
+                           struct wf_buffer *lines);
 struct standing_items standing_category_items(const struct standing_case *at,
                                               uint16_t designations);
 /* The items that a renewal still lacks. */
@@ -96,8 +96,8 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
 /* For an entry that does not count in this renewal, appends which hours would:
  * "hours from ... through ...". Appends nothing if the text of the entry's doubt already says
  * so. */
-void standing_say_would_count(const struct standing_case *at, const struct standing_mail *about,
-                              const char *id, const char *language, struct wf_buffer *out);
+void standing_format_would_count(const struct standing_case *at, const struct standing_mail *about,
+                                 const char *id, const char *language, struct wf_buffer *out);
 /* Whether what is lapsed or inactive comes back only by an application. */
 bool standing_returns_by_application(const struct standing_case *at);
 /* Whether a return takes an application, but the association accepts none for these categories. */
@@ -110,8 +110,8 @@ struct standing_wording {
     bool is_return, is_waived;
     wf_date due; /* of the renewal; 0: a return */
 };
-void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
-                       struct wf_buffer *out);
+void standing_format_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
+                          struct wf_buffer *out);
 
 /* ---- standing_unsent_letters.c: what the courier needs to judge a letter that has not left ---- */
 void standing_mail_facts(const struct standing_case *at, const struct standing *before,
@@ -121,9 +121,9 @@ void standing_mail_facts(const struct standing_case *at, const struct standing *
 /* ---- standing_application_reports.c: what applications hear of a sanction and of a grant ---- */
 /* Within a plan.  `at` is the standing after the event, or before it if it was refused.  Call it after the
  * reports: a return must learn that its endorsement is active again before it learns that the sanction is gone. */
-void standing_tell_applications(const struct standing_case *at, const struct standing *before,
-                                const struct standing_event *event, struct wf_verdict verdict,
-                                struct wf_plan *plan);
+void standing_notify_applications(const struct standing_case *at, const struct standing *before,
+                                  const struct standing_event *event, struct wf_verdict verdict,
+                                  struct wf_plan *plan);
 
 /* ---- standing_log.c: the steps and letters on a person's page (wf_steps.h) ---- */
 void standing_log_plan(const struct standing_case *at, const struct standing *before,
@@ -135,19 +135,19 @@ json_t *standing_log_answer(struct wf_store *store, const struct standing *stand
 /* "letters" {rows: [person], since}: {rows}, with the letters that each has got since then. */
 json_t *standing_view_letters(void *context, const json_t *asked, struct wf_error *error);
 /* When and why the designation's renewal opened again.  The association must have a policy. */
-void standing_say_reopened(const struct standing_case *at, const struct standing_designation *one,
-                           struct wf_buffer *out);
+void standing_format_reopened(const struct standing_case *at,
+                              const struct standing_designation *one, struct wf_buffer *out);
 
 /* ---- standing_words.c: the story, from standing_texts.def ---- */
 const char *standing_locale(const void *policy, const void *state);
-void standing_say_event(const void *event, const char *locale, struct wf_buffer *out);
+void standing_format_event(const void *event, const char *locale, struct wf_buffer *out);
 /* The same, with the association's own names for the categories.  `edition` may be NULL. */
-void standing_say_event_in(const struct wf_edition *edition, const struct standing_event *what,
-                           const char *locale, struct wf_buffer *out);
-void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
-void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out);
+void standing_format_event_in(const struct wf_edition *edition, const struct standing_event *what,
+                              const char *locale, struct wf_buffer *out);
+void standing_format_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer *out);
 /* Appends the versions of the Code of Ethics that count, as many as fit STANDING_SENTENCE_MAX. */
-void standing_say_versions(const struct standing_case *at, struct wf_buffer *out);
+void standing_format_versions(const struct standing_case *at, struct wf_buffer *out);
 
 /* ---- standing_shown.c: new objects, by standing_members.def ---- */
 /* What `audience` is shown of a standing. Only operators and portals may ask without a policy. The

@@ -25,7 +25,7 @@ struct reader {
     struct wf_error error;
 };
 
-static bool opens(struct wf_document_place place, const char *digits)
+static bool opens(struct wf_document_location place, const char *digits)
 {
     uint8_t key[32];
     struct wf_buffer content = {0};
@@ -42,8 +42,8 @@ static bool opens(struct wf_document_place place, const char *digits)
 static void add_row(struct reader *reader, const char *shelf, const struct document *document,
                     bool reads, json_t *rows)
 {
-    struct wf_document_place place = {wf_config_text(reader->config, "state_dir"), shelf,
-                                      document->file};
+    struct wf_document_location place = {wf_config_text(reader->config, "state_dir"), shelf,
+                                         document->file};
     struct wf_buffer key = {0};
     struct wf_about about = {0};
     bool has_failed =

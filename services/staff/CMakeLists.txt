@@ -14,7 +14,7 @@ endforeach()
 file(GLOB own_templates CONFIGURE_DEPENDS templates/*)
 file(GLOB area_templates CONFIGURE_DEPENDS */templates/* ${CMAKE_SOURCE_DIR}/common/domain/check/*.html)
 set(templates ${own_templates} ${area_templates} ${staff_files} ${CMAKE_SOURCE_DIR}/common/web/assets/icon.svg
-  ${CMAKE_SOURCE_DIR}/common/domain/held/held.html ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
+  ${CMAKE_SOURCE_DIR}/common/domain/own_data/held.html ${CMAKE_SOURCE_DIR}/common/domain/readers/reader_terms.html)
 wf_library(
   wf_staff
   SOURCES ${sources}

@@ -21,9 +21,9 @@ void staff_question(struct page *page, const char *question, const char *url)
         page_keep(page, json_pack("{s:s, s:s}", "sentence", question, "url", url));
 }
 
-void staff_place_name(struct page *page, const char *name)
+void staff_scope_name(struct page *page, const char *name)
 {
-    visit_of(page)->run.place_name = page_format(page, "%s", name);
+    visit_of(page)->run.scope_name = page_format(page, "%s", name);
 }
 
 /* The current area is the last whose address begins the page's; any other page is under More. */
@@ -48,7 +48,7 @@ static void add_place(struct page *page, json_t *frame)
             (*area)->frame(page);
     }
     wf_put_text(frame, "place",
-                run->place_name ? run->place_name
+                run->scope_name ? run->scope_name
                                 : staff_association_name(page, page->association));
     wf_put_text(frame, "role", staff_role_name(page->is_stand_in ? STAFF_STAND_IN : page->role));
     wf_put_text(frame, "home", staff_home(page, page->association, page->role));
@@ -83,7 +83,7 @@ void staff_download(struct page *page, const char *file_name, const char *type,
     visit_of(page)->run.is_download = true;
     if (!visit_of(page)->run.logged.what)
         staff_record(page, &(struct staff_record_entry){
-                               .what = page_say(page, TEXT_DOWNLOADED, {"file", plain})});
+                               .what = page_format_text(page, TEXT_DOWNLOADED, {"file", plain})});
     http_field(&page->web.run.response, "Content-Disposition",
                page_format(page, "attachment; filename=\"%s\"", plain));
 }
@@ -140,7 +140,7 @@ void staff_show_failure(struct page *page, enum page_failure failure)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_NEEDS_REPAIR);
     else if (page->web.run.loading)
         staff_show_again(page, 503, TEXT_TITLE_LOADING,
-                         page_say(page, TEXT_RELOAD, {"progress", page->web.run.loading}));
+                         page_format_text(page, TEXT_RELOAD, {"progress", page->web.run.loading}));
     else if (failure == PAGE_UNAVAILABLE)
         staff_show_again(page, 503, TEXT_TITLE_UNAVAILABLE, TEXT_TRY_AGAIN);
     else

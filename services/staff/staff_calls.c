@@ -34,8 +34,8 @@ json_t *staff_own_view(struct page *page, const char *account, const char *view,
                     asked);
 }
 
-bool staff_say_whose(struct page *page, const char *account, Endorse__V1__AccountActKind kind,
-                     const char *person, size_t number)
+bool staff_send_account_act(struct page *page, const char *account,
+                            Endorse__V1__AccountActKind kind, const char *person, size_t number)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
     act.kind = kind;

@@ -25,8 +25,9 @@ const char *staff_typed(const struct staff_form *form, const struct staff_row *r
     if (row->is_optional && !page_field(page, field_of(row))[0])
         return "";
     return page_required(page, field_of(row), max,
-                         row->if_empty ? row->if_empty
-                                       : page_say(page, TEXT_FILL_IN, {"field", row->label}));
+                         row->if_empty
+                             ? row->if_empty
+                             : page_format_text(page, TEXT_FILL_IN, {"field", row->label}));
 }
 
 void staff_read_text(struct staff_form *form, const struct staff_row *row)

@@ -12,9 +12,9 @@ enum { TIMEOUT_MS = 2000 };
 
 static const char *say_wait(struct page *page, size_t count, wf_time wait)
 {
-    return page_say(page, TEXT_PACE_TAKES,
-                    {"emails", wf_counted(count, TEXT_PACE_EMAIL, TEXT_PACE_EMAILS)},
-                    {"time", wf_wait_words(wait)});
+    return page_format_text(page, TEXT_PACE_TAKES,
+                            {"emails", wf_counted(count, TEXT_PACE_EMAIL, TEXT_PACE_EMAILS)},
+                            {"time", wf_wait_words(wait)});
 }
 
 void staff_put_mail_pace(struct page *page, json_t *model, const char *letter, size_t count)

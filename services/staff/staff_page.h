@@ -79,7 +79,7 @@ struct staff_area {
         exam_roles; /* if any, the lines are for the first of these that the person has, and for no one else */
     bool is_for_stand_ins; /* its lines of Today are theirs too */
     bool is_for_everyone;  /* its lines are for every role that has Today */
-    page_f *frame;         /* before each page that is shown: staff_alarm, staff_place_name */
+    page_f *frame;         /* before each page that is shown: staff_alarm, staff_scope_name */
     wf_time (*turn)(struct wf_worker *worker, wf_time monotonic); /* as wf_domain.turn */
 };
 
@@ -103,8 +103,8 @@ json_t *staff_own_view(struct page *page, const char *account, const char *view,
 /* True if the answer refuses the asker's own case, or a record with their name. */
 bool staff_is_own_case(const struct page_answer *answer);
 /* Tells the account whether this record is its holder's.  `number` is as in struct page_call. */
-bool staff_say_whose(struct page *page, const char *account, Endorse__V1__AccountActKind kind,
-                     const char *person, size_t number);
+bool staff_send_account_act(struct page *page, const char *account,
+                            Endorse__V1__AccountActKind kind, const char *person, size_t number);
 
 struct wf_branding;
 bool staff_read_branding(struct page *page,
@@ -210,7 +210,7 @@ void staff_deadline(struct page *page, const struct staff_deadline *deadline, co
 void staff_alarm(struct page *page, const char *headline, const char *more, const char *url);
 /* A question above the page, with a button that leads to its answer. */
 void staff_question(struct page *page, const char *question, const char *url);
-void staff_place_name(struct page *page, const char *name); /* in place of the policy's */
+void staff_scope_name(struct page *page, const char *name); /* in place of the policy's */
 
 /* [{url, label, hint}] in their order, for this role and place. */
 json_t *staff_links(struct page *page, unsigned where);

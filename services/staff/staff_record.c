@@ -31,10 +31,11 @@ static void tell_changes(struct page *page, const char *about)
             continue;
         has_changed = true;
         page_problem(page, NULL,
-                     page_say(page, TEXT_CHANGED,
-                              {"name", staff_actor_name(page, wf_text_in(row, "actor"))},
-                              {"what", wf_text_in(row, "what")}, {"date", staff_day_of(page, time)},
-                              {"time", staff_clock(page, time)}));
+                     page_format_text(page, TEXT_CHANGED,
+                                      {"name", staff_actor_name(page, wf_text_in(row, "actor"))},
+                                      {"what", wf_text_in(row, "what")},
+                                      {"date", staff_day_of(page, time)},
+                                      {"time", staff_clock(page, time)}));
     }
     if (has_changed)
         page_problem(page, NULL, TEXT_CHANGED_NEXT);
@@ -100,7 +101,8 @@ static const struct page_answer *enter_at(struct page *page, const char *associa
         unsigned number = (unsigned)state + (unsigned)next;
         if (next > 0) {
             entry.id = (char *)page_format(page, "%s-%zu", page->web.form_id, next);
-            entry.what = (char *)page_say(page, TEXT_ENTRY_CONTINUED, {"what", logged->what});
+            entry.what =
+                (char *)page_format_text(page, TEXT_ENTRY_CONTINUED, {"what", logged->what});
             entry.result = (char *)TEXT_ENTRY_CONTINUED_WHY;
         }
         for (entry.n_people = 0; entry.n_people < PEOPLE_IN_ENTRY && next < count; next++)
@@ -160,9 +162,10 @@ static void enter_look(struct page *page)
 {
     struct staff_visit *visit = visit_of(page);
     if (!visit->run.logged.what)
-        staff_record(page, &(struct staff_record_entry){
-                               .what = page_say(page, TEXT_LOOKED, {"page", page->web.path}),
-                               .about = page->web.is_post ? NULL : subject_of(page)});
+        staff_record(page,
+                     &(struct staff_record_entry){
+                         .what = page_format_text(page, TEXT_LOOKED, {"page", page->web.path}),
+                         .about = page->web.is_post ? NULL : subject_of(page)});
     const struct page_answer *entered =
         enter(page, RECORD_STATE(NOTED), "", staff_wall(visit->server));
     if (entered->has_come && !entered->is_ok)
@@ -187,8 +190,8 @@ void staff_record_end(struct page *page)
         return;
     const char *result = run->record_result ? run->record_result : "";
     if (!result[0] && acts > 1 && (page->web.acts_failed || !run->logged.about[0]))
-        result = page_say(page, TEXT_WENT_THROUGH, {"done", wf_number(page->web.acts_ok)},
-                          {"all", wf_number(acts)});
+        result = page_format_text(page, TEXT_WENT_THROUGH, {"done", wf_number(page->web.acts_ok)},
+                                  {"all", wf_number(acts)});
     if (!visit->record_ended)
         visit->record_ended = staff_wall(visit->server);
     (void)enter(page,

@@ -37,7 +37,7 @@ static const struct staff_route *find(bool is_post, const char *path, struct htt
 }
 
 const struct staff_route *staff_route_find(bool is_post, const char *path,
-                                           char association[static STAFF_PLACE_MAX + 1],
+                                           char association[static STAFF_SCOPE_MAX + 1],
                                            struct http_params *params)
 {
     association[0] = '\0';
@@ -48,7 +48,7 @@ const struct staff_route *staff_route_find(bool is_post, const char *path,
         return placeless;
     const char *place = path + strlen("/staff/");
     size_t length = strcspn(place, "/");
-    if (!length || length > STAFF_PLACE_MAX)
+    if (!length || length > STAFF_SCOPE_MAX)
         return NULL;
     (void)g_strlcpy(association, place, length + 1);
     g_autofree char *general =

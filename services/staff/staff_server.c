@@ -30,7 +30,7 @@ int staff_open(struct wf_worker *worker, void **service, struct wf_error *error)
     server->ops_sessions = json_object();
     server->sessions = json_object();
     server->today_read = json_object();
-    server->to_tell = json_array();
+    server->to_notify = json_array();
     for (const struct wf_asset *asset = staff_assets; asset->name; asset++) {
         if (g_str_has_suffix(asset->name, ".css"))
             wf_buffer_append(&server->style, asset->bytes.data, asset->bytes.length);
@@ -53,7 +53,7 @@ void staff_close(void **service)
     json_decref(server->ops_sessions);
     json_decref(server->sessions);
     json_decref(server->today_read);
-    json_decref(server->to_tell);
+    json_decref(server->to_notify);
     explicit_bzero(server, sizeof *server);
     g_free(server);
 }
@@ -112,7 +112,7 @@ static void on_request(void *context, const struct wf_http_request *request)
 
 static enum staff_method method_of(const struct wf_http_request *request)
 {
-    char association[STAFF_PLACE_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1];
     struct http_params params;
     const struct staff_route *route =
         request->method == WF_HTTP_POST
@@ -126,7 +126,7 @@ static bool may_take_long(enum staff_method method)
     return method == STAFF_DOCUMENT || method == STAFF_FILES;
 }
 
-static void admit(void *context, const struct wf_http_request *request, struct wf_http_place *place)
+static void admit(void *context, const struct wf_http_request *request, struct wf_http_slot *place)
 {
     enum staff_method method = method_of(request);
     place->is_slow = may_take_long(method) && staff_was_signed_in(context, request);

@@ -19,16 +19,17 @@ struct staff_server {
         *ops_sessions;  /* session -> its roles and when they were read, for when intake is down */
     json_t *sessions;   /* those that were good when last used, whose uploads may take minutes */
     json_t *today_read; /* association and area -> when its lines were last read */
-    json_t *to_tell;    /* members whose email is still to be considered */
-    wf_time told_at, told_before; /* when the last two hourly rounds of the daily email began */
-    wf_time retell_at;            /* when the last is repeated; 0: never */
-    wf_time alerted_at;           /* when the last round of the email to operations began */
+    json_t *to_notify;  /* members whose email is still to be considered */
+    wf_time notified_at,
+        notified_before; /* when the last two hourly rounds of the daily email began */
+    wf_time retell_at;   /* when the last is repeated; 0: never */
+    wf_time alerted_at;  /* when the last round of the email to operations began */
 };
 
 /* What one run makes.  All of it is dropped when the page runs again. */
 struct staff_run {
     json_t *alarms, *wanted_names, *todos, *besides, *question;
-    const char *place_name;
+    const char *scope_name;
     bool is_download;
     struct staff_record_entry logged;
     bool is_entry_begun; /* `logged` is stored, so further acts need not list its people */
@@ -41,7 +42,7 @@ struct staff_visit {
     struct staff_server *server;
     wf_time drawn; /* the machine's clock when the form that was sent was drawn */
     const struct staff_route *route;
-    char association[STAFF_PLACE_MAX + 1], account[STAFF_ACCOUNT_LENGTH + 1];
+    char association[STAFF_SCOPE_MAX + 1], account[STAFF_ACCOUNT_LENGTH + 1];
     uint8_t session[32]; /* SHA-256 of its secret */
     wf_time record_ended;
     json_t *names;
@@ -71,7 +72,7 @@ extern const struct page_style staff_style;
 /* ---- staff_routes.c ---- */
 extern const struct staff_area *const staff_areas[]; /* ends with NULL */
 const struct staff_route *staff_route_find(bool is_post, const char *path,
-                                           char association[static STAFF_PLACE_MAX + 1],
+                                           char association[static STAFF_SCOPE_MAX + 1],
                                            struct http_params *params);
 /* True for the pages of one case, and for those that lead there. */
 bool staff_route_is_for_stand_ins(const struct staff_route *route);

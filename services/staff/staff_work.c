@@ -142,8 +142,8 @@ const char *staff_progress_url(struct page *page, const char *bulk)
 
 const char *staff_how_far(struct page *page, const json_t *bulk)
 {
-    return page_say(page, TEXT_HOW_FAR, {"done", wf_number(wf_number_in(bulk, "done"))},
-                    {"all", wf_number(wf_number_in(bulk, "items"))});
+    return page_format_text(page, TEXT_HOW_FAR, {"done", wf_number(wf_number_in(bulk, "done"))},
+                            {"all", wf_number(wf_number_in(bulk, "items"))});
 }
 
 bool staff_work_settle(struct page *page, struct staff_work *work)
@@ -153,8 +153,8 @@ bool staff_work_settle(struct page *page, struct staff_work *work)
     if (work->problem)
         page_problem(page, NULL, work->problem[0] ? work->problem : TEXT_TRY_LATER);
     if (work->begun && !work->results) {
-        staff_record_result(page,
-                            page_say(page, TEXT_BULK_BEGUN, {"count", wf_number(work->begun)}));
+        staff_record_result(
+            page, page_format_text(page, TEXT_BULK_BEGUN, {"count", wf_number(work->begun)}));
         page_done(page, staff_progress_url(page, work->id), NULL);
         return false;
     }

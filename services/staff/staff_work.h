@@ -8,7 +8,7 @@
 
 struct staff_work {
     /* The page sets these before its thread begins. */
-    char id[PAGE_HEX + 1], association[STAFF_PLACE_MAX + 1];
+    char id[PAGE_HEX + 1], association[STAFF_SCOPE_MAX + 1];
     void (*record)(struct page *page, void *context); /* calls staff_record(); may be NULL */
     void *context;
 

@@ -78,7 +78,7 @@ static wf_time next_deadline(const void *policy, const void *state)
     return WF_NEVER;
 }
 
-static bool holds(const void *state, const char **broken)
+static bool is_valid(const void *state, const char **broken)
 {
     *broken = "counted";
     return ((const struct state *)state)->count > 0;
@@ -201,7 +201,7 @@ static const struct wf_reason reasons[] = {{"none", "never refused"}};
 #define BENCH_MACHINE(name, itself)                                                                \
     {                                                                                              \
         .kind = name, .state_size = sizeof(struct state), .event_size = sizeof(struct event),      \
-        .effects_size = 1, .step = step, .next_deadline = next_deadline, .holds = holds,           \
+        .effects_size = 1, .step = step, .next_deadline = next_deadline, .is_valid = is_valid,     \
         .reasons = reasons, .reason_count = 1, .read = read_state, .write = write_state,           \
         .plan = itself,                                                                            \
     }

@@ -200,9 +200,9 @@ START_TEST(letters_say_what_people_need)
         ck_assert(application_script_event(&script, scenes[i].when, &event));
         application_script_step(&script, &event);
         wf_buffer_format(&out, "==== %s | %s\n", scenes[i].given, scenes[i].when);
-        application_say_event(&event, "en-US", &out);
+        application_format_event(&event, "en-US", &out);
         wf_buffer_text(&out, "\n");
-        application_say_waiting(&script.policy, &script.state, &out);
+        application_format_waiting(&script.policy, &script.state, &out);
         wf_buffer_text(&out, "\n\n");
         for (int32_t e = 0; e < script.effects.count; e++) {
             if (script.effects.list[e].kind != APPLICATION_MAIL)

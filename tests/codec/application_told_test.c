@@ -28,7 +28,7 @@ static const struct wf_machine *quietly(const struct wf_machine *machine)
     ck_assert_uint_lt(place, MACHINES);
     quiet[place] = *machine;
     quiet[place].show = NULL;
-    quiet[place].say_waiting = NULL;
+    quiet[place].format_waiting = NULL;
     return &quiet[place];
 }
 

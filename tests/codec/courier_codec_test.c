@@ -379,9 +379,9 @@ START_TEST(stories_hold_references_only)
     Endorse__V1__MailRequested request = good_request();
     ck_assert_int_eq(decode(&request, &event), 0);
     (void)effect_step(&policy, &(struct effect){0}, &event, 1700000000000, &after, &effects);
-    effect_machine.say_event(&event, "en-US", &text);
+    effect_machine.format_event(&event, "en-US", &text);
     wf_buffer_text(&text, " ");
-    effect_machine.say_waiting(&policy, &after, &text);
+    effect_machine.format_waiting(&policy, &after, &text);
     wf_buffer_append(&text, "", 1);
     ck_assert_str_eq(
         (char *)text.data,
@@ -473,11 +473,11 @@ START_TEST(each_invariant_is_checked_alone)
                                                 {.state = ENDPOINT_WAITING, .latest = 1}};
     const char *broken = "";
     for (size_t i = 0; i < G_N_ELEMENTS(endpoints); i++)
-        ck_assert_msg(!endpoint_holds(&endpoints[i], &broken), "row %zu", i);
-    ck_assert(endpoint_holds(&(struct endpoint){.state = ENDPOINT_IDLE}, &broken));
+        ck_assert_msg(!endpoint_is_valid(&endpoints[i], &broken), "row %zu", i);
+    ck_assert(endpoint_is_valid(&(struct endpoint){.state = ENDPOINT_IDLE}, &broken));
     for (size_t i = 0; i < G_N_ELEMENTS(effects); i++)
-        ck_assert_msg(!effect_holds(&effects[i], &broken), "row %zu", i);
-    ck_assert(effect_holds(&fullest, &broken));
+        ck_assert_msg(!effect_is_valid(&effects[i], &broken), "row %zu", i);
+    ck_assert(effect_is_valid(&fullest, &broken));
 }
 END_TEST
 

@@ -148,7 +148,7 @@ START_TEST(desk_1_a_reader_of_words_is_read)
     add_words(&fields, "s0", SHA256("0a") " 1772452800001");
     add_words(&fields, "s1", SHA256("0b") " 1772452800002");
     ck_assert_msg(reader_read(&fields, &reader, &error) == 0, "%s", error.text);
-    ck_assert_msg(reader_holds(&reader, &broken), "%s", broken);
+    ck_assert_msg(reader_is_valid(&reader, &broken), "%s", broken);
     ck_assert_uint_eq(reader.link_highest, 9);
     ck_assert_uint_eq(reader.links_used, UINT64_MAX);
     ck_assert_int_eq(reader.link_asked_at, 1772452800000);

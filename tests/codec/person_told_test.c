@@ -253,7 +253,7 @@ static void show(const char *input)
     wf_buffer_text(&told, "  ");
     (is_page ? page_machine.show : person_show)(state, &told);
     wf_buffer_text(&told, "\n  ");
-    (is_page ? page_machine.say_waiting : person_say_waiting)(NULL, state, &told);
+    (is_page ? page_machine.format_waiting : person_format_waiting)(NULL, state, &told);
     wf_buffer_text(&told, "\n");
     for (size_t i = 0; i < sizeof hashes / sizeof hashes[0]; i++)
         ck_assert_int_eq(wf_store_hash(world.store, wf_partition(id), hashes[i], tell_row,

@@ -80,7 +80,7 @@ static void put_paper(struct pool_paper *paper, int format)
     put_text(paper->handle, 'H'), PUT(paper->round, 2), PUT(paper->category, 3);
     put_text(paper->form, 'f'), put_text(paper->language, 'e'), PUT(paper->choice, 4);
     PUT(paper->lacking, true), put_token(&paper->token_count, paper->tokens, 3);
-    for (int i = 0; i < EXAM_PLACES; i++) {
+    for (int i = 0; i < EXAM_SLOTS; i++) {
         struct pool_slot *slot = &paper->slots[i];
         PUT(slot->wanted, i < 2), PUT(slot->reader, i), PUT(slot->opened, i == 0);
         PUT(slot->choice, 4), PUT(slot->on, 198);

@@ -250,7 +250,7 @@ static char *list_on(const char *today, bool is_return, const char *language)
     struct standing_items items = is_return ? standing_return_items(&at, language)
                                             : standing_renewal_items(&at, &needs, language);
     struct wf_buffer sentence = {0};
-    standing_items_say(&items, &sentence, NULL);
+    standing_items_format(&items, &sentence, NULL);
     char *text = g_strdup(wf_buffer_string(&sentence));
     wf_buffer_fini(&sentence);
     return text;

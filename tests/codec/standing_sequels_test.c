@@ -232,7 +232,7 @@ static void note_views(wf_time now)
     if (at.association == NULL)
         return;
     note_summary(&at);
-    standing_say_waiting(&policy, &state, &waits);
+    standing_format_waiting(&policy, &state, &waits);
     note(SHOWN, wf_buffer_bytes(&waits));
     wf_buffer_fini(&waits);
     size_t turn = (size_t)draw(24);

@@ -42,7 +42,7 @@ START_LOOP_TEST(spec_2_1_each_state_says_what_it_waits_for, 0, waits.count)
     struct wf_buffer text = {0};
     script_play(row->column[1]);
     ck_assert_str_eq(standing_phase_name(state.phase), row->column[2]);
-    standing_say_waiting(&policy, &state, &text);
+    standing_format_waiting(&policy, &state, &text);
     ck_assert_msg(strcmp(wf_buffer_string(&text), row->column[3]) == 0,
                   "standing_waiting.cases:%d: got %s", row->line, wf_buffer_string(&text));
     wf_buffer_fini(&text);
@@ -418,8 +418,8 @@ START_TEST(spec_2_14_extra_time_waits_behind_an_earlier_renewal)
                      "2026-03-01 release i1");
     script_play("at VAIMH; 2026-03-01 grant FS endorsed 2019-08-01; 2026-10-15 extend 2027-04-30");
     transfer_to("MassAIMH", "2026-11-01");
-    ck_assert_int_eq(standing_held_until(&state, 0), day("2026-11-30"));
-    ck_assert_int_eq(standing_held_until(&state, 1), day("2027-04-30"));
+    ck_assert_int_eq(standing_valid_until(&state, 0), day("2026-11-30"));
+    ck_assert_int_eq(standing_valid_until(&state, 1), day("2027-04-30"));
     ticks_until("2027-04-30");
     ck_assert_int_eq(state.phase, STANDING_OPEN);
     ck_assert_int_eq(state.designations[1].status, STANDING_IS_ACTIVE);
@@ -511,7 +511,7 @@ START_TEST(the_history_has_the_associations_own_names)
     ck_assert_ptr_nonnull(strstr(wf_buffer_string(&said), "Endorsed as an Infant Family Worker."));
     struct standing_designation reopened = *one;
     reopened.reopened.lost = STANDING_LOST_HOURS;
-    standing_say_reopened(&at, &reopened, &said);
+    standing_format_reopened(&at, &reopened, &said);
     ck_assert_ptr_nonnull(strstr(wf_buffer_string(&said), "renewal as an Infant Family Worker"));
     wf_buffer_fini(&said);
 }

@@ -42,7 +42,7 @@ static void check_list(struct import_list *list, const struct import_answers *an
         WF_ASSERT(!question->about || fuzz_is_text(import_question_key(list, question)));
     }
     for (guint i = 0; i < list->remarks->len; i++)
-        WF_ASSERT(fuzz_is_text(import_remark_said(list, list->remarks->pdata[i])));
+        WF_ASSERT(fuzz_is_text(import_format_remark(list, list->remarks->pdata[i])));
 }
 
 /* Picks a choice of each question that has some, as a coordinator would. */

@@ -105,7 +105,7 @@ static void handle(void *context, const struct wf_http_request *request)
         answer();
 }
 
-static void admit(void *context, const struct wf_http_request *request, struct wf_http_place *place)
+static void admit(void *context, const struct wf_http_request *request, struct wf_http_slot *place)
 {
     (void)context;
     place->decodes = true;

@@ -267,7 +267,7 @@ static const struct wf_bus_ops fake_ops = {.receive = fake_receive,
                                            .wait = fake_wait,
                                            .watch = fake_watch,
                                            .open_door = fake_open_door,
-                                           .hold_door = fake_hold_door,
+                                           .pause_door = fake_hold_door,
                                            .destroy = fake_destroy};
 
 struct wf_bus *fake_bus_create(struct fake_network *network, enum wf_service service,

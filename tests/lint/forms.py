@@ -29,7 +29,7 @@ FORBIDDEN = [
     (r"services/gateway/(apply|rate|registry|renew|sandbox)/.*\.c", r"\b(wf_http_answer|gateway_page)\(", "a page of the gateway: page.h"),
     (r"services/desk/.*\.c", r"\b(wf_worker_(ask|submit)|wf_http_(open|answer)|http_cookie)\(", "a page of the desk: page.h"),
     (r"(common|services)/(?!seal/wf_link\.c).*\.c", r"\bwf_keyring_(of|newest)\([^}]*\bwf_link_(make|open)\(", "a link under a derived key: wf_link_kind"),
-    (r"services/intake/(read/read_(?!requirements|held_person|own_copy|import_repeats)\w+|application/(briefs/\w+|decision/application_judged))\.c",
+    (r"services/intake/(read/read_(?!requirements|own_data_person|own_copy|import_repeats)\w+|application/(briefs/\w+|decision/application_judged))\.c",
      r'json_object_del\(|wf_put\w*\(\w+, "\w+",[^;]*\b(state|application|registration|person|entry|rater|brief)->',
      "a record is shown by a row in application_members.def or person_members.def"),
     (r"services/renewal/(?!reports/standing_outcome_json).*\.c",

@@ -150,13 +150,13 @@ def shown_to(audience, *records):
 
 
 def views():
-    labels = {row[0] for row in rows(".*/held_labels.def", r"HELD_\w+")}
+    labels = {row[0] for row in rows(".*/own_data_labels.def", r"HELD_\w+")}
     for record in "application", "person", "standing":
         for place, (view, name, audiences) in enumerate(members(record)):
             if any(earlier[:2] == (view, name) and earlier[2] & audiences for earlier in members(record)[:place]):
                 yield f"{record}_members.def: {view} has two rows {name} for one audience"
             if "TO_APPLICANT" in audiences and view not in PUT_INTO_WORDS and name not in labels:
-                yield f"held_labels.def lacks {name}"
+                yield f"own_data_labels.def lacks {name}"
 
 
 def facts():
@@ -214,7 +214,7 @@ def values():
         if not re.fullmatch(PRODUCT, path) or not (tables := re.findall(r'#include "(\w+_texts\.def)"', text)):
             continue
         texts = {name: re.sub(r'"\s+"', "", said) for name, said in rows(f".*/({'|'.join(tables)})", "WF_(?:TEXT|PHRASE)")}
-        for call in re.finditer(r"\bwf_say\(\w+,\s*TEXT_(\w+),", text):
+        for call in re.finditer(r"\bwf_format_text\(\w+,\s*TEXT_(\w+),", text):
             for name in re.findall(r'{"([\w-]+)",', arguments(text, call.end())):
                 if call[1] in texts and "{{" + name + "}}" not in texts[call[1]]:
                     yield f"{path}: {call[1]} has no place for the value {name}"

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
-"""Every text is used, and every wf_say() gives its text the values that it names.
+"""Every text is used, and every wf_format_text() gives its text the values that it names.
 
-A sentence without its value is left out (wf_say.h), so a misspelled name would lose it in silence."""
+A sentence without its value is left out (wf_format_text.h), so a misspelled name would lose it in silence."""
 import pathlib
 import re
 import sys
@@ -41,7 +41,7 @@ def findings():
         for user, code in program.items():
             if not any(f'#include "{way}"' in code for way in ways):
                 continue
-            for call in re.finditer(r"\b(\w+_say|wf_put_said|ctl_fill|wf_buffer_text)\(", code):
+            for call in re.finditer(r"\b(\w+_(?:format|print)_text|(?:finding|problem|unused)_report|wf_put_formatted|ctl_fill|wf_buffer_text)\(", code):
                 text, _, values = arguments(code, call.end()).partition('{"')
                 given = set(re.findall(r'{"([\w-]+)",', '{"' + values))
                 for name in re.findall(r"\bTEXT_(\w+)", text):

@@ -130,12 +130,12 @@ G_GNUC_PRINTF(1, 2) static bool play(const char *format, ...)
     if (script.verdict.step != WF_APPLIED)
         return false;
     g_string_append_printf(trace, "%s; ", text);
-    bool is_told =
+    bool is_notified =
         mailed(APPLICATION_MAIL_EXAM_CALLED_OFF) || mailed(APPLICATION_MAIL_EXAM_RESCORED);
     HOLDS(!was.attempt || was.retake_on == WF_NO_DATE || exam->retake_on != WF_NO_DATE ||
-              exam->sitting_on == was.retake_on || is_told,
+              exam->sitting_on == was.retake_on || is_notified,
           "a request ended in silence");
-    HOLDS(!exam_is_under_way(&was) || exam->sitting_on >= was.sitting_on || is_told,
+    HOLDS(!exam_is_under_way(&was) || exam->sitting_on >= was.sitting_on || is_notified,
           "a retake ended in silence");
     HOLDS(!was_endorsed || state->state == APPLICATION_ENDORSED ||
               (text[0] == 'S' && mailed(APPLICATION_MAIL_EXAM_CORRECTED)),

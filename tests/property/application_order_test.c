@@ -61,7 +61,7 @@ static void note(struct ending *ending)
 {
     const struct application_effects *effects = &trial.script.effects;
     for (int32_t i = 0; i < effects->count; i++) {
-        if (effects->list[i].kind == APPLICATION_TELL)
+        if (effects->list[i].kind == APPLICATION_SEND_OUTCOME)
             (void)snprintf(ending->last, sizeof ending->last, "%d %d %s",
                            (int)effects->list[i].outcome, (int)effects->list[i].reason,
                            effects->list[i].event);

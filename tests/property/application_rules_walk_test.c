@@ -110,7 +110,7 @@ static void assert_waits(const struct application_state *state)
     char waiting[4000];
     struct wf_buffer said = {0};
     wf_time due = application_next_deadline(&script.policy, state);
-    application_say_waiting(&script.policy, state, &said);
+    application_format_waiting(&script.policy, state, &said);
     (void)snprintf(waiting, sizeof waiting, "%s", wf_buffer_string(&said));
     wf_buffer_fini(&said);
     if (application_state_is_final(state->state) || state->state == APPLICATION_NONE) {
@@ -131,7 +131,7 @@ static void assert_step(const struct application_state *before)
     const struct application_state *after = &script.state;
     const char *broken = "";
     reached[after->state] = true;
-    ck_assert_msg(application_holds(after, &broken), "%s\n%s", broken, trace);
+    ck_assert_msg(application_is_valid(after, &broken), "%s\n%s", broken, trace);
     ck_assert_msg(!script.effects.overflow, "too many effects\n%s", trace);
     ck_assert_msg(script.verdict.step == WF_APPLIED || memcmp(before, after, sizeof *before) == 0,
                   "a change without being applied\n%s", trace);

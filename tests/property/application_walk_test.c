@@ -82,7 +82,7 @@ static int32_t count_mails(const struct application_effects *effects, bool *told
     *told = false;
     for (int32_t i = 0; i < effects->count; i++) {
         mails += effects->list[i].kind == APPLICATION_MAIL;
-        *told |= effects->list[i].kind == APPLICATION_TELL;
+        *told |= effects->list[i].kind == APPLICATION_SEND_OUTCOME;
     }
     return mails;
 }
@@ -91,7 +91,8 @@ static bool has_outcome(const struct application_effects *effects, enum intake_o
 {
     bool has = false;
     for (int32_t i = 0; i < effects->count; i++)
-        has |= effects->list[i].kind == APPLICATION_TELL && effects->list[i].outcome == outcome;
+        has |= effects->list[i].kind == APPLICATION_SEND_OUTCOME &&
+               effects->list[i].outcome == outcome;
     return has;
 }
 
@@ -125,7 +126,7 @@ static int32_t unreached(const struct application_state *state)
 {
     int32_t count = 0;
     for (int32_t i = 0; i < state->rater_count; i++)
-        count += state->raters[i].tell_at != 0;
+        count += state->raters[i].notify_at != 0;
     return count;
 }
 
@@ -148,7 +149,7 @@ static void assert_grants(const struct application_script *script,
                      has_outcome(&script->effects, INTAKE_OUTCOME_EMERGING);
     ck_assert_msg(!grants || requirements_bar(after) == SANCTION_NONE,
                   "a grant under a sanction\n%s", trace);
-    ck_assert_msg(!grants || before->told_bar == SANCTION_NONE, "a grant without a hold\n%s",
+    ck_assert_msg(!grants || before->notified_bar == SANCTION_NONE, "a grant without a hold\n%s",
                   trace);
     ck_assert_msg(!announces || (before->grant.is_awaited && !after->grant.is_awaited),
                   "an endorsement that the standing has not confirmed\n%s", trace);
@@ -185,7 +186,7 @@ static void assert_step(const struct application_script *script,
                       application_next_deadline(&script->policy, after) ==
                           (after->pending.look == LOOK_ASKED ? WF_NEVER : after->pending.until),
                   "a deadline during a hold\n%s", trace);
-    ck_assert_msg(application_holds(after, &broken), "%s\n%s", broken, trace);
+    ck_assert_msg(application_is_valid(after, &broken), "%s\n%s", broken, trace);
     ck_assert_msg(!script->effects.overflow, "too many effects\n%s", trace);
     ck_assert_msg(script->verdict.step == WF_APPLIED || script->effects.count == 0,
                   "effects without a change\n%s", trace);
@@ -208,7 +209,7 @@ static void assert_step(const struct application_script *script,
                                : has_outcome(&script->effects, INTAKE_OUTCOME_RATING_CHANGED);
     ck_assert_msg(
         mails == 0 || corrected || before->owes_welcome != after->owes_welcome ||
-            before->told_bar != after->told_bar ||
+            before->notified_bar != after->notified_bar ||
             before->grant.is_awaited != after->grant.is_awaited ||
             mails <= is_about_someone + lacks_transfer + (before->nudged_at != after->nudged_at) +
                          (before->advice_at != after->advice_at) +
@@ -220,7 +221,7 @@ static void assert_step(const struct application_script *script,
                       before->exam.step >= EXAM_SCHEDULED ||
                       has_outcome(&script->effects, INTAKE_OUTCOME_EXAM_RESULT))),
         "mail without a cause\n%s", trace);
-    ck_assert_msg(due == WF_NEVER || after->form.tell_by != 0 || after->early_count > 0 ||
+    ck_assert_msg(due == WF_NEVER || after->form.notify_by != 0 || after->early_count > 0 ||
                       unreached(after) > 0 || after->state == APPLICATION_HELD ||
                       after->state == APPLICATION_REGISTERED || after->emerging ||
                       after->state == APPLICATION_SUBMITTED ||

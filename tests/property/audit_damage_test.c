@@ -173,7 +173,7 @@ static void take_gap(struct story *story, struct wf_gap gap)
     story->has_gap = story->has_gap || gap.count;
 }
 
-static bool take(void *context, const struct audit_line *line, const struct audit_place *place)
+static bool take(void *context, const struct audit_line *line, const struct audit_location *place)
 {
     struct story *story = context;
     bool is_true = memcmp(entries[line->ms - entries[0].ms].line.data, line->line.data,

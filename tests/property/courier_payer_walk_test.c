@@ -155,7 +155,7 @@ static void check_step(void)
 {
     const char *broken = NULL;
     unsigned payable = 0;
-    HOLDS(payer_holds(payer, &broken), broken);
+    HOLDS(payer_is_valid(payer, &broken), broken);
     if (payer->url[0])
         world.checkouts[number_of(payer->url)].is_shown = true;
     for (const struct checkout *one = world.checkouts; one->order.id[0]; one++)

@@ -67,7 +67,7 @@ static bool effect_walk_step(struct effect *state, wf_time *now, unsigned *repor
         return true;
     }
     const char *broken = NULL;
-    ck_assert_msg(effect_holds(&after, &broken), "%s", broken);
+    ck_assert_msg(effect_is_valid(&after, &broken), "%s", broken);
     ck_assert_int_eq(effects.send, after.attempt == state->attempt + 1);
     /* An end is told; after it only what comes back, is sent again or withdrawn. */
     bool is_later = event.kind == EFFECT_ON_RETURNED || event.kind == EFFECT_ON_WITHDRAWN;
@@ -77,8 +77,8 @@ static bool effect_walk_step(struct effect *state, wf_time *now, unsigned *repor
         ck_assert_int_eq(effects.report, effect_ended(after.state) && !effect_ended(state->state));
     ck_assert_int_eq(effects.ask_anew,
                      after.state == EFFECT_ASKED_ANEW && state->state != EFFECT_ASKED_ANEW);
-    ck_assert(!effects.say_late || (after.late && after.mail.announces &&
-                                    (!state->late || event.kind == EFFECT_ON_SENT_BACK)));
+    ck_assert(!effects.notifies_late || (after.late && after.mail.announces &&
+                                         (!state->late || event.kind == EFFECT_ON_SENT_BACK)));
     if (event.kind == EFFECT_ON_REFUSED_US) /* nothing ends, and nothing is counted */
         ck_assert(!effects.report || state->unwanted);
     *reports = effects.send ? 0 : *reports + effects.report;
@@ -157,7 +157,7 @@ static enum wf_step tell_endpoint(enum endpoint_kind kind, struct endpoint_effec
         ck_assert(is_zero(&after, sizeof after));
         return verdict.step;
     }
-    ck_assert_msg(endpoint_holds(&after, &broken), "%s", broken);
+    ck_assert_msg(endpoint_is_valid(&after, &broken), "%s", broken);
     ck_assert(!effects->send || after.attempt == world.endpoint.attempt + 1);
     ck_assert(!effects->send || after.state == ENDPOINT_SENDING);
     /* Nothing is passed over: the cursor moves behind what the receiver has got, or back. */

@@ -79,7 +79,7 @@ static void check_step(struct history *history, const struct seat_event *event,
                        const struct seat_state *after, const struct seat_effects *effects)
 {
     const char *broken = NULL;
-    ck_assert_msg(seat_holds(after, &broken), "%s", broken);
+    ck_assert_msg(seat_is_valid(after, &broken), "%s", broken);
     bool locks = effects->report && event->kind == SEAT_EVENT_SUBMIT;
     if (locks) {
         ck_assert_msg(!history->locked || after->sheet_version > history->locked_version,

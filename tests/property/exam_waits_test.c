@@ -331,7 +331,7 @@ START_LOOP_TEST(an_unopened_calibration_bars_nobody, 0, 5)
         pass_day(world);
     ck_assert_int_eq(world->pool->readers[who].author_count, opens);
     if (ends[_i] != PAPER_EVENT_VOIDED)
-        ck_assert_int_eq(paper_ever_held(&world->papers[0], world->seats[seat].reader), opens);
+        ck_assert_int_eq(paper_ever_seated(&world->papers[0], world->seats[seat].reader), opens);
     exam_world_close(world);
 }
 END_TEST

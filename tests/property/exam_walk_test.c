@@ -148,7 +148,7 @@ static void pool_and_papers_agree(const struct exam_world *world)
             ck_assert_int_eq(known->calibrates, paper_calibrates(paper));
             if (known->calibrates)
                 continue;
-            for (int32_t place = 0; place < EXAM_PLACES; place++) {
+            for (int32_t place = 0; place < EXAM_SLOTS; place++) {
                 int32_t seat = paper_is_in_recount(paper) ? -1 : paper_seat_at(paper, place + 1);
                 int32_t reader = known->slots[place].reader;
                 ck_assert_msg((seat >= 0) == (reader != POOL_NOBODY),

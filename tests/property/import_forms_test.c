@@ -439,7 +439,7 @@ static unsigned check_list(const struct style *style, const struct line *lines, 
     }
     g_autoptr(GString) remarks = g_string_new(NULL);
     for (guint i = 0; i < list.remarks->len; i++)
-        (void)g_string_append(remarks, import_remark_said(&list, list.remarks->pdata[i]));
+        (void)g_string_append(remarks, import_format_remark(&list, list.remarks->pdata[i]));
     for (size_t i = style->headings.width - 4; i < style->headings.width; i++)
         ck_assert_msg(strstr(remarks->str, style->headings.cells[i]), "%s is not named",
                       style->headings.cells[i]);

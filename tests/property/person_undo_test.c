@@ -42,7 +42,7 @@ static enum wf_step step(void)
         person_step(&rules.policy, &state, &event, rules.now += WF_SECOND, &after, &effects);
     if (verdict.step == WF_APPLIED)
         state = after;
-    ck_assert(person_holds(&state, &broken));
+    ck_assert(person_is_valid(&state, &broken));
     return verdict.step;
 }
 

@@ -100,10 +100,10 @@ static int count_of(const struct life *life)
 }
 
 /* What depends on the days of telling, and on nothing that was done, is left out. */
-static struct standing end_of(const struct life *life, const wf_date *told_on)
+static struct standing end_of(const struct life *life, const wf_date *notified_on)
 {
     int count = count_of(life);
-    bool is_told[FACTS_MAX] = {false};
+    bool is_notified[FACTS_MAX] = {false};
     state = (struct standing){0};
     association = life->association;
     script_play(life->granted);
@@ -111,12 +111,12 @@ static struct standing end_of(const struct life *life, const wf_date *told_on)
         int next = -1;
         char today[WF_DATE_TEXT];
         for (int i = 0; i < count; i++) {
-            if (!is_told[i] && (next < 0 || told_on[i] < told_on[next]))
+            if (!is_notified[i] && (next < 0 || notified_on[i] < notified_on[next]))
                 next = i;
         }
         ck_assert_int_ge(next, 0);
-        is_told[next] = true;
-        wf_date_format(told_on[next], today);
+        is_notified[next] = true;
+        wf_date_format(notified_on[next], today);
         tell(life, next, today);
     }
     ticks_until(life->until);
@@ -139,21 +139,21 @@ static struct standing end_of(const struct life *life, const wf_date *told_on)
 START_LOOP_TEST(order_and_delay_change_nothing, 0, sizeof lives / sizeof lives[0])
 {
     const struct life *life = &lives[_i];
-    wf_date told_on[FACTS_MAX] = {0};
+    wf_date notified_on[FACTS_MAX] = {0};
     int count = count_of(life);
     for (int i = 0; i < count; i++)
-        told_on[i] = day(life->facts[i][0]);
+        notified_on[i] = day(life->facts[i][0]);
     static struct standing expected;
     char told[200];
-    expected = end_of(life, told_on);
+    expected = end_of(life, notified_on);
     script_tell_state(told, sizeof told);
     ck_assert_str_eq(told, life->end);
     for (int n = 0; n < ORDERS; n++) {
         seed = (uint64_t)n * 1000003u + (uint64_t)_i;
         for (int i = 0; i < count; i++)
-            told_on[i] = day(life->facts[i][0]) + (wf_date)draw(LATEST);
+            notified_on[i] = day(life->facts[i][0]) + (wf_date)draw(LATEST);
         static struct standing end;
-        end = end_of(life, told_on);
+        end = end_of(life, notified_on);
         ck_assert_msg(memcmp(&end, &expected, sizeof end) == 0,
                       "life %d, order %d: due %d, not %d; state %s, not %s", _i, n,
                       (int)end.cycle.due, (int)expected.cycle.due, standing_phase_name(end.phase),

@@ -236,13 +236,13 @@ static void ending_goes_back(const struct standing *state, wf_time now)
     if (state->died_on != 0 || has_import_beside_lift(state) ||
         standing_step(&policy, state, &event, now, &ended, &effects).step != WF_APPLIED)
         return;
-    ck_assert_msg(standing_holds(&ended, &broken), "%s", broken);
+    ck_assert_msg(standing_is_valid(&ended, &broken), "%s", broken);
     ck_assert(standing_has_ended(&ended) && ended.cycle.due == 0 && ended.leave_until == 0);
     for (int32_t i = 0; i < ended.designation_count; i++)
         ck_assert(!standing_is_inactive(&ended, i));
     event.kind = STANDING_ON_END_WITHDRAWN;
     ck_assert_int_eq(standing_step(&policy, &ended, &event, now, &back, &effects).step, WF_APPLIED);
-    ck_assert_msg(standing_holds(&back, &broken), "%s", broken);
+    ck_assert_msg(standing_is_valid(&back, &broken), "%s", broken);
     for (int32_t i = 0; i < state->designation_count; i++) {
         const struct standing_designation *was = &state->designations[i],
                                           *is = &back.designations[i];
@@ -266,13 +266,13 @@ static void due_date_goes_back(const struct standing *state, wf_time now)
     event.right.due = wf_date_add_months(one->term.due, now / WF_DAY % 2 ? 12 : -12);
     if (standing_step(&policy, state, &event, now, &moved, &effects).step != WF_APPLIED)
         return;
-    ck_assert_msg(standing_holds(&moved, &broken), "%s", broken);
+    ck_assert_msg(standing_is_valid(&moved, &broken), "%s", broken);
     if (moved.designations[0].term.due != event.right.due)
         return; /* the renewal was complete */
     event.is_undone = true;
     event.right.due = 0;
     ck_assert_int_eq(standing_step(&policy, &moved, &event, now, &back, &effects).step, WF_APPLIED);
-    ck_assert_msg(standing_holds(&back, &broken), "%s", broken);
+    ck_assert_msg(standing_is_valid(&back, &broken), "%s", broken);
     ck_assert(back.designations[0].term.due == one->term.due ||
               back.designations[0].last.due == one->term.due);
 }
@@ -360,7 +360,7 @@ static void mistake_goes_back(const struct wf_association *association,
         ck_assert_msg(verdict.step == WF_APPLIED, "mistake %zu: reason %d", which, verdict.reason);
         wrong = back;
     }
-    ck_assert_msg(standing_holds(&back, &broken), "mistake %zu: %s", which, broken);
+    ck_assert_msg(standing_is_valid(&back, &broken), "mistake %zu: %s", which, broken);
     for (int32_t i = 0; i < state->designation_count; i++) {
         const struct standing_designation *was = &state->designations[i],
                                           *is = &back.designations[i];
@@ -398,7 +398,7 @@ static void payment_comes_back(const struct wf_association *association,
         is_unsettled(state, today))
         return;
     const struct standing_payment *payment = &state->payments[state->payment_count - 1];
-    if (standing_held(payment) != payment->amount_minor || payment->decided_on != 0 ||
+    if (standing_payment_net(payment) != payment->amount_minor || payment->decided_on != 0 ||
         payment->kind == STANDING_FEE_REINSTATEMENT)
         return;
     if (state->member_until < today || state->member_until < state->last.due)
@@ -498,7 +498,7 @@ static void walk_step(struct standing *state, struct history *history, wf_time n
         return;
     }
     const char *broken = NULL;
-    ck_assert_msg(standing_holds(&after, &broken), "event %d in %s: %s", (int)event->kind,
+    ck_assert_msg(standing_is_valid(&after, &broken), "event %d in %s: %s", (int)event->kind,
                   standing_phase_name(state->phase), broken);
     ck_assert_int_le(effects.mail_count, STANDING_MAILS_MAX);
     met.phases[after.phase] = true;

@@ -67,7 +67,7 @@ START_TEST(the_key_that_travels_opens_the_text_alone)
     struct wf_buffer text_key = {0};
     const Endorse__V1__EssaySubmitted *essay = NULL;
     uint8_t key[PAPER_KEY];
-    char answers[PAPER_PLACE];
+    char answers[PAPER_SCOPE_MAX];
     intake_world_give_profile(&world, portal_key);
     ck_assert_int_eq(intake_world_hand_in(&world, portal_key, "e1", "X-1", "An answer.")->status,
                      ACCEPTED);
@@ -86,7 +86,7 @@ START_TEST(the_key_that_travels_opens_the_text_alone)
         &text_key));
     ck_assert_uint_eq(text_key.length, PAPER_KEY);
     ck_assert_int_eq(paper_key(world.store, master, essay->kept->handle, NULL, key, &error), 0);
-    paper_place(answers, essay->kept->handle, "answers");
+    paper_scope(answers, essay->kept->handle, "answers");
     ck_assert(opens(text_key.data, "text/1", paper->sealed_text));
     ck_assert(opens(key, answers, essay->kept->sealed_answers));
     ck_assert(!opens(text_key.data, answers, essay->kept->sealed_answers));

@@ -53,7 +53,7 @@ static void store(const struct account_state *after)
 {
     struct wf_fields fields = {0};
     const char *broken = "";
-    ck_assert_msg(account_holds(after, &broken), "%s", broken);
+    ck_assert_msg(account_is_valid(after, &broken), "%s", broken);
     account_write(after, &fields);
     memset(&state, 0, sizeof state);
     ck_assert(account_read(&fields, &state, NULL) == 0);

@@ -38,7 +38,7 @@ static void hold(const char *file, const struct case_row *row)
     application_script_tell(&script, told, sizeof told);
     ck_assert_msg(strcmp(told, row->column[3]) == 0, "%s:%d\n  then %s\n   got %s", file, row->line,
                   row->column[3], told);
-    ck_assert_msg(application_holds(&script.state, &broken), "line %d: %s", row->line, broken);
+    ck_assert_msg(application_is_valid(&script.state, &broken), "line %d: %s", row->line, broken);
     application_script_close(&script);
 }
 

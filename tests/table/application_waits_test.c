@@ -62,7 +62,7 @@ static void expect(const char *events, const char *rater, const char *wait, cons
                                .now = script.now,
                                .today = application_day(&script.policy, &script.state, script.now)};
     g_autofree struct read_brief *brief = read_brief_new(&script.policy, &script.state, script.now);
-    struct read_place place = read_place_of(&asked, brief);
+    struct read_progress place = read_progress_of(&asked, brief);
     struct application_reminded whom =
         application_whom_to_remind(&script.policy, &script.state, script.now);
     g_autofree char *waits =
@@ -99,7 +99,7 @@ START_LOOP_TEST(a_reviewer_who_left_hides_no_successor, 0, 2)
                                .now = script.now,
                                .today = application_day(&script.policy, &script.state, script.now)};
     g_autofree struct read_brief *brief = read_brief_new(&script.policy, &script.state, script.now);
-    ck_assert_str_eq(read_place_of(&asked, brief).wait, _i ? "reviewer" : "gone");
+    ck_assert_str_eq(read_progress_of(&asked, brief).wait, _i ? "reviewer" : "gone");
     application_script_close(&script);
 }
 END_TEST

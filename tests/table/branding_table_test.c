@@ -66,7 +66,7 @@ static struct wf_verdict play(const struct wf_machine *machine, const char *line
         return verdict;
     machine->write(&after, &fields);
     memset(&state, 0, sizeof state);
-    ck_assert(machine->read(&fields, &state, NULL) == 0 && machine->holds(&state, &broken));
+    ck_assert(machine->read(&fields, &state, NULL) == 0 && machine->is_valid(&state, &broken));
     wf_fields_fini(&fields);
     return verdict;
 }

@@ -35,7 +35,7 @@ static void play(const char *words)
                     sizeof world.told);
     if (verdict.step != WF_APPLIED)
         return;
-    ck_assert(bulk_holds(&after, &broken));
+    ck_assert(bulk_is_valid(&after, &broken));
     ck_assert(bulk_next_deadline(NULL, &after) > world.now);
     world.bulk = after;
     (void)g_snprintf(world.told, sizeof world.told, "%s %d/%d%s%s",

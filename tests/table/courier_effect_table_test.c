@@ -69,10 +69,10 @@ START_LOOP_TEST(a_case_holds, 0, table.count)
     enum wf_step step = effect_step(&open_policy, &before, &event, now, &after, &effects).step;
     if (step != WF_IGNORED) {
         ck_assert_int_eq(step, WF_APPLIED);
-        ck_assert_msg(effect_holds(&after, &broken), "line %d: %s", row->line, broken);
+        ck_assert_msg(effect_is_valid(&after, &broken), "line %d: %s", row->line, broken);
         (void)snprintf(found, sizeof found, "applied %s%s%s%s%s%s", states[after.state],
                        effects.send ? " send" : "", effects.report ? " report" : "",
-                       effects.say_late ? " late" : "", effects.ask_anew ? " anew" : "",
+                       effects.notifies_late ? " late" : "", effects.ask_anew ? " anew" : "",
                        effects.end ? " end" : "");
     }
     ck_assert_msg(strcmp(found, row->column[3]) == 0, "line %d: %s", row->line, found);
@@ -127,12 +127,12 @@ START_TEST(spec_2_11_who_asked_hears_once_that_it_is_late_and_then_by_how_many_d
     step(&state, &event, AT, &effects);
     event = event_of(EFFECT_ON_REFUSED_US, 1);
     step(&state, &event, AT, &effects);
-    ck_assert(effects.say_late);
+    ck_assert(effects.notifies_late);
     event = event_of(EFFECT_ON_RELEASED, 0);
     step(&state, &event, AT + 10 * WF_DAY - WF_MINUTE, &effects);
     event = event_of(EFFECT_ON_REFUSED_US, 2);
     step(&state, &event, AT + 10 * WF_DAY - WF_MINUTE, &effects);
-    ck_assert(!effects.say_late);
+    ck_assert(!effects.notifies_late);
     event = event_of(EFFECT_ON_RELEASED, 0);
     step(&state, &event, AT + 10 * WF_DAY - WF_MINUTE, &effects);
     event = event_of(EFFECT_ON_ACCEPTED, 3);
@@ -334,7 +334,7 @@ START_TEST(spec_5_5_waiting_costs_no_attempt_and_gives_the_days_back)
     struct effect_event event = event_of(EFFECT_ON_REQUESTED, 0);
     event.mail.announces = event.is_paced = event.is_delayed = true;
     step(&state, &event, AT, &effects);
-    ck_assert(state.state == EFFECT_PACED && effects.say_late && !effects.send);
+    ck_assert(state.state == EFFECT_PACED && effects.notifies_late && !effects.send);
     ck_assert_int_eq(state.due, AT + 30 * WF_DAY);
     for (uint32_t i = 1; i <= 2 * EFFECT_ATTEMPTS_MAX; i++) {
         event = event_of(EFFECT_ON_RELEASED, 0);
@@ -388,7 +388,7 @@ START_LOOP_TEST(spec_5_3_a_letter_that_always_comes_back_ends_and_no_day_counts_
         event = event_of(EFFECT_ON_SENT_BACK, 0);
         event.is_our_fault = _i;
         step(&state, &event, now, &effects);
-        ck_assert(_i || !effects.say_late);
+        ck_assert(_i || !effects.notifies_late);
     }
     ck_assert(state.state == EFFECT_GIVEN_UP && state.listed && !state.late);
     ck_assert_uint_eq(state.attempt, EFFECT_ATTEMPTS_MAX);
@@ -409,7 +409,7 @@ START_TEST(spec_2_11_after_a_full_mailbox_only_our_own_delay_gives_days_back)
     step(&state, &event, due, &effects);
     event = event_of(EFFECT_ON_REFUSED_US, state.attempt);
     step(&state, &event, due, &effects);
-    ck_assert(effects.say_late);
+    ck_assert(effects.notifies_late);
     event = event_of(EFFECT_ON_RELEASED, 0);
     step(&state, &event, due + 2 * WF_DAY, &effects);
     ck_assert_int_eq(effect_days_late(&state), 2);

@@ -36,7 +36,7 @@ static enum wf_step step(wf_time now)
     struct wf_verdict verdict = endpoint_step(NULL, &before, &event, now, &after, &effects);
     const char *broken = NULL;
     if (verdict.step == WF_APPLIED)
-        ck_assert_msg(endpoint_holds(&after, &broken), "%s", broken);
+        ck_assert_msg(endpoint_is_valid(&after, &broken), "%s", broken);
     return verdict.step;
 }
 

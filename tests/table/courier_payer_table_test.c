@@ -46,7 +46,7 @@ static enum wf_step step(struct payer_event event, wf_time now)
     enum wf_step verdict = payer_step(NULL, &payer, &event, now, &after, &effects).step;
     if (verdict == WF_APPLIED)
         payer = after;
-    ck_assert_msg(payer_holds(&payer, &broken), "%s", broken);
+    ck_assert_msg(payer_is_valid(&payer, &broken), "%s", broken);
     return verdict;
 }
 

@@ -135,7 +135,7 @@ static void play_seat(const struct cell *cell, struct wf_buffer *then)
     cell_effect(then, effects.sheet == SEAT_DROP, "drop sheet");
     cell_effect(then, effects.forget_below > 0, "forget keys");
     ck_assert(!memcmp(&before, &kept, sizeof kept));
-    ck_assert_msg(verdict.step != WF_APPLIED || seat_holds(&after, &broken), "line %d: %s",
+    ck_assert_msg(verdict.step != WF_APPLIED || seat_is_valid(&after, &broken), "line %d: %s",
                   cell->line, broken);
 }
 
@@ -271,7 +271,7 @@ static struct wf_verdict tell(const struct reader_event *event, wf_time at)
     memset(&wants, 0, sizeof wants);
     struct wf_verdict verdict = reader_step(NULL, &reader, event, at, &next, &wants);
     if (verdict.step == WF_APPLIED) {
-        ck_assert_msg(reader_holds(&next, &broken), "%s", broken);
+        ck_assert_msg(reader_is_valid(&next, &broken), "%s", broken);
         reader = next;
     }
     return verdict;
@@ -394,7 +394,8 @@ static void expect_broken(const struct seat_state *one, const struct reader_stat
                           const char *words)
 {
     const char *broken = "stale";
-    const char *said = seat_holds(one, &broken) && reader_holds(other, &broken) ? "sound" : broken;
+    const char *said =
+        seat_is_valid(one, &broken) && reader_is_valid(other, &broken) ? "sound" : broken;
     ck_assert_msg(strstr(said, words), "%s: %s", words, said);
 }
 

@@ -42,7 +42,7 @@ static void step(enum documents_event_id kind, const char *id, const char *how)
                                             : "ignored");
     if (verdict.step != WF_APPLIED)
         return;
-    ck_assert(documents_holds(&after, &broken) && documents_next_deadline(NULL, &after) > now);
+    ck_assert(documents_is_valid(&after, &broken) && documents_next_deadline(NULL, &after) > now);
     state = after;
     tell_states(did.deletes);
 }

@@ -38,7 +38,7 @@ static void step(void)
     verdict = pool_step(NULL, pool, event, now, after, effects);
     if (verdict.step == WF_APPLIED)
         pool_copy(after, pool);
-    ck_assert_msg(pool_holds(pool, &broken), "%s", broken);
+    ck_assert_msg(pool_is_valid(pool, &broken), "%s", broken);
 }
 
 /* ---- what comes in ---- */
@@ -115,7 +115,7 @@ static bool has_lent(void)
     return effects->lending_count == 1 && effects->lendings[0].why == POOL_WHY_NONE;
 }
 
-static void told(int reader, enum pool_told what)
+static void told(int reader, enum pool_notice what)
 {
     begin(POOL_EVENT_CALIBRATION);
     (void)snprintf(event->reader, sizeof event->reader, "R%d", reader);
@@ -199,7 +199,7 @@ START_TEST(afterwards_the_share_is_the_percent)
         lent += has_lent();
         end_paper(handle);
         if (pool->readers[0].lent.paper && i % 7 == 0)
-            told(0, POOL_TOLD_WITHIN);
+            told(0, POOL_NOTICE_WITHIN);
     }
     ck_assert_int_eq(pool->readers[0].seats, SEATS + lent);
     double share = 100.0 * lent / (SEATS + lent);
@@ -400,7 +400,7 @@ START_TEST(what_leaves_the_shelf_is_taken_away)
     begin(POOL_EVENT_CALIBRATION); /* it was locked in the same moment */
     (void)strcpy(event->reader, "R0");
     (void)strcpy(event->handle, "old");
-    event->told = POOL_TOLD_OUTSIDE;
+    event->told = POOL_NOTICE_OUTSIDE;
     step();
     ck_assert_int_eq(verdict.step, WF_IGNORED);
     ck_assert_int_eq(pool->readers[0].calibrations, 0);
@@ -445,7 +445,7 @@ START_TEST(who_may_not_read_it_any_more_loses_it)
             give_work("work", 0, PERCENT);
             ck_assert(has_lent());
             if (opened)
-                told(0, POOL_TOLD_OPENED);
+                told(0, POOL_NOTICE_OPENED);
             begin_card(0);
             if (conflict)
                 event->card.tokens[0].bytes[0] = 200;
@@ -471,12 +471,12 @@ START_TEST(unopened_gives_its_room_back_and_is_due_again)
     give_work("work", 0, PERCENT);
     ck_assert(has_lent());
     ck_assert_int_eq(pool_load(&pool->readers[0], (wf_date)(now / WF_DAY)), 2);
-    told(0, POOL_TOLD_GONE);
+    told(0, POOL_NOTICE_GONE);
     ck_assert_int_eq(pool_load(&pool->readers[0], (wf_date)(now / WF_DAY)), 1);
     give_work("work-2", 0, PERCENT);
     ck_assert(has_lent());
-    told(0, POOL_TOLD_OPENED);
-    told(0, POOL_TOLD_GONE);
+    told(0, POOL_NOTICE_OPENED);
+    told(0, POOL_NOTICE_GONE);
     ck_assert_int_eq(pool_load(&pool->readers[0], (wf_date)(now / WF_DAY)), 3);
 }
 END_TEST
@@ -484,7 +484,7 @@ END_TEST
 static void judged(int reader, bool within)
 {
     ck_assert_int_ne(pool->readers[reader].lent.paper, 0);
-    told(reader, within ? POOL_TOLD_WITHIN : POOL_TOLD_OUTSIDE);
+    told(reader, within ? POOL_NOTICE_WITHIN : POOL_NOTICE_OUTSIDE);
     ck_assert_int_eq(verdict.step, WF_APPLIED);
 }
 

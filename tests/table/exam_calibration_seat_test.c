@@ -51,7 +51,7 @@ static void step(void)
     verdict = seat_step(&policy, &seat, event, now, &after, &effects);
     if (verdict.step == WF_APPLIED)
         seat = after;
-    ck_assert_msg(seat_holds(&seat, &broken), "%s", broken);
+    ck_assert_msg(seat_is_valid(&seat, &broken), "%s", broken);
 }
 
 static void simple(enum seat_event_kind kind)
@@ -193,8 +193,8 @@ START_LOOP_TEST(gone_is_told_to_the_pool_and_unseen_to_the_paper, 0, sizeof ends
     ck_assert_int_eq(effects.calibration, SEAT_CALIBRATION_GONE);
     ck_assert_int_eq(effects.desk, SEAT_DESK_CLOSED);
     ck_assert_int_eq(effects.told, ends[_i].days && ends[_i].before != SEAT_EVENT_OPENED
-                                       ? SEAT_TOLD_IT_UNSEEN
-                                       : SEAT_TOLD_NOTHING);
+                                       ? SEAT_NOTICE_UNSEEN
+                                       : SEAT_NOTICE_NOTHING);
 }
 END_TEST
 
@@ -293,7 +293,7 @@ static void lend(const char *reader, uint64_t choice)
     (void)snprintf(given.reader, sizeof given.reader, "%s", reader);
     if (paper_step(&policy, &paper, &given, now, &after, &done).step == WF_APPLIED)
         paper = after;
-    ck_assert_msg(paper_holds(&paper, &broken), "%s", broken);
+    ck_assert_msg(paper_is_valid(&paper, &broken), "%s", broken);
 }
 
 START_TEST(lent_once_to_each_and_to_eight)
@@ -313,7 +313,7 @@ START_TEST(lent_once_to_each_and_to_eight)
     lend("X99", 99);
     ck_assert(!done.lends && done.needs);
     ck_assert_int_eq(paper.seat_count, 2);
-    ck_assert(paper_ever_held(&paper, "X3"));
+    ck_assert(paper_ever_seated(&paper, "X3"));
     release_paper();
     paper.paused = true;
     lend("X0", 1);
@@ -398,7 +398,7 @@ START_LOOP_TEST(what_happens_to_the_paper_reaches_its_calibrations, 0,
                               done.orders[i].kind == happenings[_i].order);
     ck_assert_msg(reached, "%s", happenings[_i].name);
     ck_assert_int_eq(done.questioned, happenings[_i].kind == PAPER_EVENT_QUESTIONED);
-    ck_assert(paper_ever_held(&after, "X0"));
+    ck_assert(paper_ever_seated(&after, "X0"));
     free(given);
 }
 END_TEST

@@ -134,7 +134,7 @@ START_TEST(scoring_again_withdraws_the_text)
     release();
     ck_assert(edits(PAPER_FEEDBACK_SAVE, "one") && edits(PAPER_FEEDBACK_SEND, ""));
     ck_assert(sends_after(WF_DAY));
-    paper.seats[0].told_late = true;
+    paper.seats[0].is_late_doubt = true;
     strcpy(event.meta.from.id, "S1");
     ck_assert(applies(PAPER_EVENT_RESCORE) && effects.withdraws && !paper.feedback.text[0]);
     ck_assert(!paper_takes_feedback(&paper));

@@ -94,7 +94,7 @@ static void paper_in(enum paper_state_id state, enum paper_event_kind event, str
     paper->certified = state == PAPER_UNASSIGNABLE;
     take_seats(paper, of_locked && state <= PAPER_UNASSIGNABLE);
     paper->seats[state == PAPER_IN_REVIEW].asking = event == PAPER_EVENT_KEPT;
-    paper->seats[0].told_late = event == PAPER_EVENT_RESCORE;
+    paper->seats[0].is_late_doubt = event == PAPER_EVENT_RESCORE;
     for (int32_t i = 0; state == PAPER_VOID && i < paper->seat_count; i++)
         paper->seats[i].state = PAPER_SEAT_GONE;
     if (state < PAPER_RESOLVED || state == PAPER_VOID)
@@ -173,7 +173,7 @@ static void play(const struct cell *cell, struct wf_buffer *then)
     cell_effect(then, effects.opened_count > 0, "open seat");
     cell_effect(then, effects.put_text, "put text");
     cell_effect(then, effects.waiting, "report status");
-    ck_assert_msg(verdict.step != WF_APPLIED || paper_holds(&after, &broken), "line %d: %s",
+    ck_assert_msg(verdict.step != WF_APPLIED || paper_is_valid(&after, &broken), "line %d: %s",
                   cell->line, broken);
 }
 
@@ -269,8 +269,8 @@ START_TEST(each_guard_decides_alone)
     CASE(IN_REVIEW, ASKED, was.seats[1].asking = true, !applies());
     CASE(IN_REVIEW, EXCLUDED, was.excluded_count = PAPER_EXCLUDED_MAX, !applies());
     CASE(RELEASED, ASKED, was.seats->doubts = true, !applies());
-    CASE(RELEASED, ALLOWED, was.seats->told_late = true, !applies());
-    CASE(RELEASED, RESCORE, was.seats->told_late = false, !applies());
+    CASE(RELEASED, ALLOWED, was.seats->is_late_doubt = true, !applies());
+    CASE(RELEASED, RESCORE, was.seats->is_late_doubt = false, !applies());
     CASE(RELEASED, KNOWN, was.forgotten = true, applies() && !is.seats->doubts);
     CASE(RELEASED, KNOWN, was.seats->known = KNOWN_YES, applies() && !is.seats->doubts);
     CASE(RELEASED, LENT, came.why[0] = 'x', came.reader[1] = '8',

@@ -37,7 +37,7 @@ static void step_watcher(enum watcher_event_id kind, uint32_t number)
     if (!is_applied(watcher_step(NULL, &world.watcher, &event, world.now, &after, &did),
                     watcher_reasons))
         return;
-    ck_assert(watcher_holds(&after, &broken));
+    ck_assert(watcher_is_valid(&after, &broken));
     ck_assert(kind != WATCHER_EVENT_TICK || watcher_next_deadline(NULL, &after) > world.now);
     world.watcher = after;
     (void)g_snprintf(world.told, sizeof world.told, "%s %d%s%s%s%s",

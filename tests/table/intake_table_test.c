@@ -140,11 +140,11 @@ static const char *tell_paper(struct wf_buffer *did, struct wf_buffer *facts)
         [PAPER_LINK] = "link",          [PAPER_UNLINK] = "unlink",
         [PAPER_GATHER] = "gather",      [PAPER_SEAL] = "seal",
         [PAPER_REPLACE_TEXT] = "text",  [PAPER_CHANGE_TOKENS] = "tokens",
-        [PAPER_TELL_RESULT] = "result", [PAPER_SEND_APPEAL] = "appeal",
+        [PAPER_SEND_RESULT] = "result", [PAPER_SEND_APPEAL] = "appeal",
         [PAPER_SEND_HOLD] = "hold",     [PAPER_SEND_VOID] = "void",
         [PAPER_FORGET_KEY] = "forget",  [PAPER_EXCLUDE] = "exclude",
         [PAPER_QUEUE] = "queue",        [PAPER_UNQUEUE] = "unqueue",
-        [PAPER_TELL_DOUBT] = "doubt",   [PAPER_SEND_FEEDBACK] = "feedback"};
+        [PAPER_SEND_DOUBT] = "doubt",   [PAPER_SEND_FEEDBACK] = "feedback"};
     static const char *const operators[] = {"cora", "rob", "audi"};
     const struct paper_state *paper = &state.paper;
     for (int32_t i = 0; i < effects.paper.count; i++) {
@@ -299,7 +299,7 @@ static void step(const struct wf_machine *machine)
     if (verdict.step != WF_APPLIED)
         return;
     memcpy(&state, &after, sizeof state);
-    ck_assert_msg(machine->holds(&state, &broken), "%s", broken);
+    ck_assert_msg(machine->is_valid(&state, &broken), "%s", broken);
     machine->write(&state, &fields);
     ck_assert_msg(machine->read(&fields, &stored, &error) == 0, "%s", error.text);
     ck_assert_mem_eq(&stored, &state, machine->state_size);

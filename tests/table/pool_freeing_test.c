@@ -34,7 +34,7 @@ static void step(void)
     static struct pool empty;
     memset(&effects, 0, sizeof effects);
     ck_assert_int_eq(pool_step(NULL, &pool, &event, now, &after, &effects).step, WF_APPLIED);
-    ck_assert_msg(pool_holds(&after, &broken), "%s", broken);
+    ck_assert_msg(pool_is_valid(&after, &broken), "%s", broken);
     pool_write(&after, &fields);
     pool_copy(&empty, &pool);
     ck_assert_int_eq(pool_read(&fields, &pool, NULL), 0);

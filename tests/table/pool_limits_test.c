@@ -37,7 +37,7 @@ static enum wf_step step(void)
     enum wf_step verdict = pool_step(NULL, pool, event, now, after, effects).step;
     if (verdict == WF_APPLIED)
         pool_copy(after, pool);
-    ck_assert_msg(pool_holds(pool, &broken), "%s", broken);
+    ck_assert_msg(pool_is_valid(pool, &broken), "%s", broken);
     return verdict;
 }
 
@@ -74,8 +74,7 @@ static int read_paper(int number)
     pool_choose(pool, (wf_date)(now / WF_DAY), false, event);
     readers = event->row_count;
     ck_assert_int_eq(step(), WF_APPLIED);
-    for (int place = 0; place < EXAM_PLACES;
-         place++) /* an unopened seat would give its room back */
+    for (int place = 0; place < EXAM_SLOTS; place++) /* an unopened seat would give its room back */
         pool->papers[0].slots[place].opened = pool->papers[0].slots[place].reader != POOL_NOBODY;
     memset(event, 0, sizeof *event);
     event->kind = POOL_EVENT_NEEDS;
@@ -210,7 +209,7 @@ static void write_format_2(struct wf_fields *fields)
     put(&bytes, 5, 8); /* choice */
     put(&bytes, 0, 1); /* lacking */
     put_token(&bytes, 6, "Avery...........");
-    for (int place = 0; place < EXAM_PLACES; place++) {
+    for (int place = 0; place < EXAM_SLOTS; place++) {
         put(&bytes, place == 0, 1);                                 /* wanted */
         put(&bytes, place == 0 ? 0 : UINT32_MAX, 4);                /* reader */
         put(&bytes, 0, 1);                                          /* opened */
@@ -269,9 +268,9 @@ START_TEST(what_was_stored_is_read)
     ck_assert_int_eq(pool->readers[0].given_count, 2);
     ck_assert_int_eq(pool_load(&pool->readers[0], (wf_date)(now / WF_DAY)), 3);
     ck_assert(pool->readers[0].owed);
-    ck_assert(pool_has_held(pool, &pool->papers[0], 0));
+    ck_assert(pool_was_seated(pool, &pool->papers[0], 0));
     pool->papers[0].held_count = 0; /* by its writer too */
-    ck_assert(pool_has_held(pool, &pool->papers[0], 0));
+    ck_assert(pool_was_seated(pool, &pool->papers[0], 0));
     ck_assert_int_eq(pool->papers[0].lent, 2);
     pool_write(pool, &new);
     ck_assert_msg(pool_read(&new, after, &error) == 0, "%s", error.text);

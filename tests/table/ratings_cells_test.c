@@ -130,7 +130,7 @@ START_LOOP_TEST(the_case_holds, 0, cases.count)
     char text[64];
     event = event_of(kind);
     event.is_withdrawn = strstr(row->column[2], "withdrawn") != NULL;
-    ck_assert_msg(ratings_hold(&before, &broken), "%s: %s", state_names[name], broken);
+    ck_assert_msg(ratings_are_valid(&before, &broken), "%s: %s", state_names[name], broken);
     wf_time now = ratings_day((int)strtol(row->column[2], NULL, 10));
     struct wf_verdict verdict =
         ratings_step(ratings_policy_small(), &before, &event, now, &after, &effects);
@@ -138,7 +138,7 @@ START_LOOP_TEST(the_case_holds, 0, cases.count)
     ck_assert_msg(!strcmp(text, row->column[3]), "ratings.cases:%d: got %s", row->line, text);
     ck_assert_msg(!memcmp(&before, &same, sizeof before), "before was changed");
     if (verdict.step == WF_APPLIED)
-        ck_assert_msg(ratings_hold(&after, &broken), "%s", broken);
+        ck_assert_msg(ratings_are_valid(&after, &broken), "%s", broken);
     else
         ck_assert_msg(!after.requests[0].number && !effects.report[0], "not applied, but written");
 }

@@ -24,7 +24,7 @@ START_LOOP_TEST(a_reminder_is_urgent_only_in_the_last_minutes_before_a_deadline,
     ticks_until(evenings[_i].today);
     struct standing_work view = standing_view(&policy, &state, day(evenings[_i].today));
     view.now = wf_policy_midnight(policy.book, view.association, view.today + 1) -
-               STANDING_HOLD_MINUTES * WF_MINUTE;
+               STANDING_UNDO_MINUTES * WF_MINUTE;
     ck_assert_int_eq(standing_is_urgent(&view), evenings[_i].ends_something);
     view.now--;
     ck_assert(!standing_is_urgent(&view));
@@ -112,7 +112,7 @@ START_LOOP_TEST(a_record_beyond_a_limit_is_broken, 0, sizeof limits / sizeof lim
     const char *broken = NULL;
     for (int32_t value = limits[_i].max; value <= limits[_i].max + 1; value++) {
         memcpy((char *)&state + limits[_i].at, &value, sizeof value);
-        ck_assert_int_eq(standing_holds(&state, &broken), value == limits[_i].max);
+        ck_assert_int_eq(standing_is_valid(&state, &broken), value == limits[_i].max);
     }
 }
 END_TEST

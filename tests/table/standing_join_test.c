@@ -141,7 +141,7 @@ START_LOOP_TEST(a_renewal_that_a_join_opens_has_its_letter_and_its_time, 0, 2)
     (void)join(&both[_i], &both[1 - _i], "2026-12-20", false);
     ck_assert(standing_is_reopened(&state.designations[0]));
     ticks_until("2027-01-19");
-    ck_assert(state.designations[0].reopened.is_told && state.phase == STANDING_OPEN);
+    ck_assert(state.designations[0].reopened.is_notified && state.phase == STANDING_OPEN);
 }
 END_TEST
 

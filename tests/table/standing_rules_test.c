@@ -172,7 +172,7 @@ START_LOOP_TEST(an_outage_begins_an_hour_after_the_last_day, 0, 2)
     wf_time now = tick.meta.happened + (is_outage ? WF_HOUR : WF_HOUR - 1);
     ck_assert_int_eq(step(&tick, now).step, WF_APPLIED);
     ck_assert_int_eq(state.phase, is_outage ? STANDING_OPEN : STANDING_LAPSED);
-    ck_assert_int_eq(standing_held_until(&state, 0), day(is_outage ? "2027-01-08" : "2026-12-31"));
+    ck_assert_int_eq(standing_valid_until(&state, 0), day(is_outage ? "2027-01-08" : "2026-12-31"));
 }
 END_TEST
 

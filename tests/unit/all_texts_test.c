@@ -2,7 +2,7 @@
 /* Every text, refusal, and letter, said with long, short, and missing values: none shows a code, a hole, or a
  * cut list.  ALL_TEXTS_PRINT=1 prints them for reading. */
 #include "check_main.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <ftw.h>
 #include <glib.h>
@@ -50,7 +50,7 @@ static const char *fault_of(enum kind kind, const char *text, const struct wf_va
 {
     struct wf_buffer out = {0};
     const char *fault = NULL;
-    wf_say_values(&out, text, values, count);
+    wf_format_values(&out, text, values, count);
     char *said = g_regex_replace_literal(typed, wf_buffer_string(&out), -1, 0, "COMMAND", 0, NULL);
     for (size_t i = 0; i < G_N_ELEMENTS(faults); i++) {
         if ((faults[i].kinds & (int)kind) && g_regex_match(faults[i].compiled, said, 0, NULL))

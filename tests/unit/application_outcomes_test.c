@@ -19,7 +19,7 @@ static const char *told(bool *withheld)
     static char text[400];
     size_t used = 0;
     *withheld = false;
-    json_t *reasons = application_told_reasons(&trial.script.policy, &trial.script.state, withheld);
+    json_t *reasons = application_sent_reasons(&trial.script.policy, &trial.script.state, withheld);
     text[0] = '\0';
     for (size_t i = 0; i < json_array_size(reasons); i++)
         used += (size_t)snprintf(text + used, sizeof text - used, "%s%s", i ? " " : "",
@@ -84,7 +84,7 @@ END_TEST
 
 static json_t *outcome(enum intake_outcome kind)
 {
-    struct application_effect effect = {.kind = APPLICATION_TELL, .outcome = kind};
+    struct application_effect effect = {.kind = APPLICATION_SEND_OUTCOME, .outcome = kind};
     return application_outcome(&trial.script.policy, &trial.script.state, &effect, NULL,
                                trial.script.now);
 }
@@ -269,7 +269,7 @@ static int news_of(const char *event, const char *text)
     int count = 0;
     before = script->state;
     application_script_play(script, event);
-    application_tell_news(&(struct application_news){&outcomes, &script->policy, &before,
+    application_send_news(&(struct application_news){&outcomes, &script->policy, &before,
                                                      &script->state, &script->effects});
     for (size_t i = 0; i < outcomes.plan->send_count; i++) {
         struct wf_bytes sent = outcomes.plan->sends[i].envelope;

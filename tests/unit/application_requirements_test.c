@@ -7,8 +7,8 @@
 #include "check_main.h"
 #include "requirements_words.h"
 #include "wf_fees.h"
+#include "wf_format_text.h"
 #include "wf_hours.h"
-#include "wf_say.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -824,7 +824,7 @@ START_TEST(the_reason_in_a_letter_names_what_would_count)
         again("register FS; education e");
         application_script_play(&script, cases[i].name);
         struct requirement_list list = judge();
-        requirements_say_uncounted(&script.state, &list, &text);
+        requirements_format_uncounted(&script.state, &list, &text);
         const char *said = wf_buffer_string(&text);
         ck_assert_msg(cases[i].value ? strstr(said, cases[i].value) != NULL : !said[0], "%s: %s",
                       cases[i].name, said);

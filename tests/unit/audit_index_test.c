@@ -54,10 +54,10 @@ static void copy_lines(unsigned count)
 struct found {
     uint64_t ids[100];
     size_t count, max;
-    struct audit_place last;
+    struct audit_location last;
 };
 
-static bool take(void *context, const struct audit_line *line, const struct audit_place *place)
+static bool take(void *context, const struct audit_line *line, const struct audit_location *place)
 {
     struct found *found = context;
     if (found->count == found->max)

@@ -29,7 +29,7 @@ static bool is_read(enum audit_kind kind, const char *text)
     if (kind == AUDIT_ACKNOWLEDGED)
         return audit_note_read(&record, &(struct audit_mark){0});
     if (kind == AUDIT_FILE)
-        return audit_point_said(&record, audit_file_id(1, 1), NULL, &(struct audit_point){0});
+        return audit_point_claimed(&record, audit_file_id(1, 1), NULL, &(struct audit_point){0});
     struct audit_state *state = audit_state_create(1);
     state->number = state->records = 1;
     int status = audit_state_take(state, &record, NULL, NULL);

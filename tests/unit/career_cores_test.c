@@ -62,7 +62,7 @@ static void tell_due_date(void)
                                                  .age_line = IMH,
                                                  .status = STANDING_ACTIVE,
                                                  .since = state.designations[0].since,
-                                                 .renewal_due = standing_held_until(&state, 0)};
+                                                 .renewal_due = standing_valid_until(&state, 0)};
     strcpy(event.is.standing.association, association);
     step_person();
 }

@@ -213,7 +213,7 @@ START_LOOP_TEST(a_code_has_the_words_of_its_own_list, 0, G_N_ELEMENTS(sayings))
     (void)publish(book, "competencies-2", HEAD "item '1.1' { area = law text = Towers }", 20);
     strcpy(publish(book, "competencies-3", HEAD ITEM, 0)->association, "MassAIMH");
     struct wf_material_need need = {.association = "VAIMH", .now = sayings[_i].now};
-    wf_competencies_say(book, sayings[_i].has_list ? first : NULL, &need, codes, &text);
+    wf_competencies_format(book, sayings[_i].has_list ? first : NULL, &need, codes, &text);
     ck_assert_str_eq(wf_buffer_string(&text), sayings[_i].words);
     wf_buffer_fini(&text);
     wf_materials_free(book);

@@ -214,12 +214,12 @@ START_LOOP_TEST(the_supervisor_hears_of_start_life_and_stop, 0, 2)
     address.sun_path[0] = _i ? '\0' : '/';
     ck_assert(
         !bind(fd, (struct sockaddr *)&address, (socklen_t)(sizeof(sa_family_t) + (size_t)length)));
-    wf_ready_tell(-1);
+    wf_ready_notify(-1);
     (void)setenv("WATCHDOG_USEC", "1", 1);
-    wf_ready_tell_alive(-1);
+    wf_ready_notify_alive(-1);
     (void)unsetenv("WATCHDOG_USEC");
-    wf_ready_tell_alive(-1);
-    wf_ready_tell_stopping();
+    wf_ready_notify_alive(-1);
+    wf_ready_notify_stopping();
     (void)unsetenv("NOTIFY_SOCKET");
     (void)unlink(address.sun_path);
     while (read(fd, heard + strlen(heard), sizeof heard - 1 - strlen(heard)) > 0)

@@ -37,7 +37,7 @@ static void expect(const char *words, const char *change)
 {
     const char *broken = "stale";
     const char *said =
-        paper_holds(&paper, &broken) && pool_holds(&pool, &broken) ? "sound" : broken;
+        paper_is_valid(&paper, &broken) && pool_is_valid(&pool, &broken) ? "sound" : broken;
     ck_assert_msg(strstr(said, words), "%s: %s", change, said);
 }
 #define AFTER(words, ...) (make_sound(), __VA_ARGS__, expect(words, #__VA_ARGS__))

@@ -44,7 +44,8 @@ static const char *play(wf_date today, struct fees_event event)
         return verdict.reason ? fees_machine.reasons[verdict.reason].code : "ignored";
     fees_machine.write(&after, &fields);
     memset(&state, 0, sizeof state);
-    ck_assert(fees_machine.read(&fields, &state, NULL) == 0 && fees_machine.holds(&state, &broken));
+    ck_assert(fees_machine.read(&fields, &state, NULL) == 0 &&
+              fees_machine.is_valid(&state, &broken));
     wf_fields_fini(&fields);
     fees.count = 0;
     for (int32_t i = 2 * state.count; i-- > 0;) { /* an index has no order, and may repeat itself */

@@ -99,7 +99,7 @@ static void teardown(void)
 
 static unsigned unanswered(void)
 {
-    struct portal_place *place = NULL;
+    struct portal_slot *place = NULL;
     struct wf_error error = {0};
     ck_assert_int_eq(portal_door_ask(&gateway->portals, gateway->intake.store, "Bearer " TOKEN,
                                      gateway->monotonic, &place, &error),

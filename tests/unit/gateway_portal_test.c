@@ -80,7 +80,7 @@ static void teardown(void)
     wf_store_destroy(&intake);
 }
 
-static enum portal_answer ask(const char *authorization, wf_time now, struct portal_place **place)
+static enum portal_answer ask(const char *authorization, wf_time now, struct portal_slot **place)
 {
     struct wf_error error = {0};
     *place = NULL;
@@ -89,7 +89,7 @@ static enum portal_answer ask(const char *authorization, wf_time now, struct por
 
 START_TEST(the_right_token_opens)
 {
-    struct portal_place *place;
+    struct portal_slot *place;
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_KNOWN);
     ck_assert_str_eq(place->id, "portal.one");
     ck_assert_int_eq(ask("bearer " TOKEN, 0, &place), PORTAL_KNOWN);
@@ -116,7 +116,7 @@ static const char *const wrong[] = {
 
 START_LOOP_TEST(any_other_token_is_unknown, 0, sizeof wrong / sizeof wrong[0])
 {
-    struct portal_place *place;
+    struct portal_slot *place;
     ck_assert_int_eq(ask(wrong[_i], 0, &place), PORTAL_UNKNOWN);
     ck_assert_ptr_null(place);
 }
@@ -124,7 +124,7 @@ END_TEST
 
 START_TEST(a_revocation_is_seen_within_two_seconds)
 {
-    struct portal_place *place;
+    struct portal_slot *place;
     ck_assert_int_eq(ask("Bearer " TOKEN, 1000, &place), PORTAL_KNOWN);
     put_card(true, 2);
     ck_assert_int_eq(ask("Bearer " TOKEN, 2999, &place), PORTAL_KNOWN);
@@ -134,11 +134,11 @@ END_TEST
 
 START_TEST(guessed_portals_push_nobody_out)
 {
-    struct portal_place *place, *again;
+    struct portal_slot *place, *again;
     char guess[120];
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_KNOWN);
     ck_assert(portal_take_batch(place, 0, 1));
-    for (int i = 0; i < 3 * PORTAL_PLACES; i++) {
+    for (int i = 0; i < 3 * PORTAL_SLOTS; i++) {
         (void)snprintf(guess, sizeof guess, "Bearer guess%d.%s", i, SECRET);
         ck_assert_int_eq(ask(guess, 1, &again), PORTAL_UNKNOWN);
     }
@@ -150,7 +150,7 @@ END_TEST
 
 START_TEST(a_store_that_is_away_says_nothing_about_tokens)
 {
-    struct portal_place *place;
+    struct portal_slot *place;
     mem_store_fail(intake, 1, false);
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_UNREADABLE);
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_KNOWN);
@@ -159,7 +159,7 @@ END_TEST
 
 START_TEST(credit_and_rate_are_bounded)
 {
-    struct portal_place *place;
+    struct portal_slot *place;
     ck_assert_int_eq(ask("Bearer " TOKEN, 0, &place), PORTAL_KNOWN);
     for (int i = 0; i < PORTAL_CREDIT; i++)
         ck_assert(portal_take_batch(place, 0, 1));

@@ -10,11 +10,11 @@
 #include "wf_advance.h"
 #include "wf_cloudevent.h"
 #include "wf_condition.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_language.h"
 #include "wf_ops_pass.h"
 #include "wf_path.h"
-#include "wf_say.h"
 #include "wf_template.h"
 #include "wf_text.h"
 

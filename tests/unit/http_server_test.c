@@ -55,7 +55,7 @@ static void on_request(void *context, const struct wf_http_request *request)
 
 /* "/portal" has a share of its own; "/closed" is for nobody. */
 static void on_head(void *context, const struct wf_http_request *request,
-                    struct wf_http_place *place)
+                    struct wf_http_slot *place)
 {
     struct wf_http_response response = {.status = 401, .type = "text/plain"};
     (void)context;

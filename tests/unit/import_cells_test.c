@@ -88,7 +88,7 @@ static GString *read_list(const char *association, enum import_kind kind, const 
         }
     }
     for (guint i = 0; i < list.remarks->len; i++)
-        g_string_append_printf(said, " # %s", import_remark_said(&list, list.remarks->pdata[i]));
+        g_string_append_printf(said, " # %s", import_format_remark(&list, list.remarks->pdata[i]));
     import_list_free(&list);
     wf_table_free(&table);
     return said;

@@ -483,7 +483,7 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
         g_string_append(said, " (credit)");
     for (guint i = 0; i < list.remarks->len; i++) {
         const struct import_remark *remark = list.remarks->pdata[i];
-        (void)g_strlcpy(last_remark, import_remark_said(&list, remark), sizeof last_remark);
+        (void)g_strlcpy(last_remark, import_format_remark(&list, remark), sizeof last_remark);
         if (remark->died)
             g_string_append_printf(said, " † %s", remark->died);
     }

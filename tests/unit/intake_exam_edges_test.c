@@ -71,7 +71,7 @@ static bool obeys(enum reader_event_id kind)
 static bool breaks(const char *words)
 {
     const char *broken = "";
-    return !(paper_holds(&paper, &broken) && reader_holds(&reader, &broken)) &&
+    return !(paper_is_valid(&paper, &broken) && reader_is_valid(&reader, &broken)) &&
            strstr(broken, words);
 }
 

@@ -28,7 +28,7 @@ static void expect(bool (*holds)(const void *, const char **), const void *state
 START_TEST(each_invariant_of_a_person_stands_alone)
 {
     static struct person_state s, base;
-    bool (*holds)(const void *, const char **) = person_holds;
+    bool (*holds)(const void *, const char **) = person_is_valid;
     base.state = PERSON_KNOWN;
     AT_MOST(membership_count, PERSON_MEMBERSHIPS);
     AT_MOST(erasure_count, PERSON_ERASURES);
@@ -64,7 +64,7 @@ END_TEST
 START_TEST(each_invariant_of_an_application_stands_alone)
 {
     static struct application_state s, base;
-    bool (*holds)(const void *, const char **) = application_holds;
+    bool (*holds)(const void *, const char **) = application_is_valid;
     BREAKS("table", s.state = APPLICATION_STATE_COUNT);
     BREAKS("owner", s.portal[0] = 'A');
     BREAKS("has entries", s.entry_count = 1);
@@ -93,7 +93,7 @@ END_TEST
 START_TEST(each_invariant_of_a_portal_stands_alone)
 {
     static struct portal_state s, base;
-    bool (*holds)(const void *, const char **) = portal_holds;
+    bool (*holds)(const void *, const char **) = portal_is_valid;
     BREAKS("active", s.key_count = 1);
     BREAKS("active", s.token_count = 1);
     BREAKS("delivered", s.delivered = 1);
@@ -117,7 +117,7 @@ START_TEST(a_full_page_of_links_passes_on_what_it_lacks)
     } rows[] = {{0, false, WF_IGNORED, 0, 0},   {999, true, WF_IGNORED, 0, 0},
                 {999, false, WF_APPLIED, 0, 1}, {0, true, WF_APPLIED, 1, 0},
                 {999, false, WF_APPLIED, 1, 1}, {999, true, WF_APPLIED, 1, 1}};
-    bool (*holds)(const void *, const char **) = page_holds;
+    bool (*holds)(const void *, const char **) = page_state_is_valid;
     BREAKS(NULL, s.link_count = 0);
     BREAKS("of a person", s.link_count = 1);
     base.person[0] = 'p';

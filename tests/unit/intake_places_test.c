@@ -36,7 +36,7 @@ static void end(void)
 
 static void expect(const char *wanted, int line)
 {
-    struct read_place place = read_place_of(&asked, b);
+    struct read_progress place = read_progress_of(&asked, b);
     g_autofree char *told =
         g_strdup_printf("%s %s %d", place.wait, place.side, TODAY - (int)(place.since / WF_DAY));
     ck_assert_msg(strcmp(told, wanted) == 0, "line %d: %s", line, told);

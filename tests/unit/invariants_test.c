@@ -40,7 +40,7 @@ START_TEST(of_an_application)
 {
     static struct application_state state = {
         .state = APPLICATION_UNDER_REVIEW, .round = 1, .registration.association = "A"};
-    holds_f *holds = application_holds;
+    holds_f *holds = application_is_valid;
     AT_MOST(entry_count, APPLICATION_ENTRIES);
     AT_MOST(fee_count, APPLICATION_FEES);
     AT_MOST(transcript_count, APPLICATION_TRANSCRIPTS);
@@ -65,7 +65,7 @@ END_TEST
 START_TEST(of_a_person)
 {
     static struct person_state state = {.state = PERSON_KNOWN};
-    holds_f *holds = person_holds;
+    holds_f *holds = person_is_valid;
     AT_MOST(membership_count, PERSON_MEMBERSHIPS);
     AT_MOST(erasure_count, PERSON_ERASURES);
     AT_MOST(enrolment_count, PERSON_ENROLMENTS);
@@ -100,7 +100,7 @@ END_TEST
 START_TEST(of_a_portal)
 {
     static struct portal_state state = {0};
-    holds_f *holds = portal_holds;
+    holds_f *holds = portal_is_valid;
     BREAKS(key_count, 1);
     BREAKS(token_count, 1);
     state.state = PORTAL_ACTIVE;
@@ -115,7 +115,7 @@ END_TEST
 START_TEST(of_a_paper)
 {
     static struct paper_state state = {0};
-    holds_f *holds = paper_holds;
+    holds_f *holds = paper_is_valid;
     AT_MOST(hit_count, PAPER_HITS);
     AT_MOST(token_count, PAPER_TOKENS);
     AT_MOST(person_count, PAPER_PEOPLE);
@@ -138,7 +138,7 @@ END_TEST
 START_TEST(of_a_reader)
 {
     static struct reader_state state = {0};
-    holds_f *holds = reader_holds;
+    holds_f *holds = reader_is_valid;
     AT_MOST(token_count, PAPER_TOKENS);
     AT_MOST(avoid_count, READER_AVOIDS);
     AT_MOST(enrolment.qualification_count, READER_QUALIFICATIONS);
@@ -152,7 +152,7 @@ END_TEST
 START_TEST(of_a_standing)
 {
     static struct standing state = {0};
-    holds_f *holds = standing_holds;
+    holds_f *holds = standing_is_valid;
     AT_MOST(replaced_count, STANDING_DESIGNATIONS_MAX);
     AT_MOST(returned_count, STANDING_DESIGNATIONS_MAX);
     AT_MOST(designation_count, STANDING_DESIGNATIONS_MAX);
@@ -185,7 +185,7 @@ START_TEST(of_ratings)
                                                        .form = "f",
                                                        .generation = 1,
                                                        .link_until = 1}}};
-    holds_f *holds = ratings_hold;
+    holds_f *holds = ratings_are_valid;
     BREAKS(applicant_id[0], 0);
     BREAKS(request_count, -1);
     BREAKS(request_count, RATINGS_REQUESTS_MAX + 1);

@@ -342,7 +342,7 @@ START_TEST(the_log_says_how_mail_leaves)
     for (size_t i = 0; i < G_N_ELEMENTS(rows); i++) {
         struct wf_config *config = config_with(rows[i][0]);
         g_autofree char *line = g_strdup_printf("MAIL-WAY relay=%s;", rows[i][1]);
-        mail_relay_say(config);
+        mail_relay_log(config);
         assert_logged(line);
         wf_config_destroy(&config);
     }

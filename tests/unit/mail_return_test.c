@@ -108,11 +108,11 @@ START_TEST(spec_5_3_reports_are_judged_as_replies_are)
                        "Action: failed\nStatus: %s\nDiagnostic-Code: %s\n",
                        rows[i][0], rows[i][1]);
         struct wf_mail_return found = read_text(text);
-        wf_mail_return_tell(&found, told);
+        wf_mail_return_encode(&found, told);
         ck_assert_str_eq(told, rows[i][2]);
     }
     /* Older journals hold only codes, and every return in them was a bounce. */
-    ck_assert_int_eq(wf_mail_return_told("550 5.7.26"), WF_MAIL_BLAME_ADDRESS);
+    ck_assert_int_eq(wf_mail_return_decode("550 5.7.26"), WF_MAIL_BLAME_ADDRESS);
 }
 END_TEST
 

@@ -34,7 +34,7 @@ static const char *play(enum wf_message message, const ProtobufCMessage *payload
         return verdict.reason ? material_machine.reasons[verdict.reason].code : "ignored";
     material_write(&after, &fields);
     state = (struct material_state){0};
-    ck_assert(material_read(&fields, &state, NULL) == 0 && material_holds(&state, &broken));
+    ck_assert(material_read(&fields, &state, NULL) == 0 && material_is_valid(&state, &broken));
     wf_fields_fini(&fields);
     return "applied";
 }

@@ -13,7 +13,7 @@
 static uint8_t public_key[WF_OPERATOR_PUBLIC], secret_key[WF_OPERATOR_SECRET];
 static Endorse__V1__UnblindRequested act;
 static Endorse__V1__OperatorSeal seal;
-static struct wf_operator_place place;
+static struct wf_operator_scope place;
 static uint8_t signature[WF_OPERATOR_SIGNATURE];
 
 static void seal_act(void)
@@ -22,7 +22,7 @@ static void seal_act(void)
     endorse__v1__unblind_requested__init(&act);
     endorse__v1__operator_seal__init(&seal);
     act.reason = (char *)(uintptr_t) "integrity question";
-    place = (struct wf_operator_place){
+    place = (struct wf_operator_scope){
         .type = "endorse.ops.unblind.requested.v1", .aggregate = "intake/paper/ABC", .time = NOW};
     wf_operator_sign(secret_key, &place, &act.base, signature);
     seal.operator_ = (char *)(uintptr_t) "ann";

@@ -30,10 +30,10 @@ START_TEST(a_refund_comes_off_the_fee_before_what_was_set_aside)
 {
     struct wf_payment payment = {.paid_on = 1, .amount_minor = 80, .set_aside_minor = 30};
     refund(&payment, 2, 40);
-    ck_assert_int_eq(wf_payment_held(&payment), 10);
+    ck_assert_int_eq(wf_payment_net(&payment), 10);
     refund(&payment, 3, 25);
     lines_are(&payment, "1 paid 80/30, 2 refund -40/0, 3 refund -25/-15");
-    ck_assert_int_eq(wf_payment_held(&payment), 0);
+    ck_assert_int_eq(wf_payment_net(&payment), 0);
 }
 END_TEST
 
@@ -74,7 +74,7 @@ START_TEST(a_returned_check_takes_its_dues_with_it)
     struct wf_payment payment = {
         .paid_on = 1, .returned_on = 9, .amount_minor = 80, .set_aside_minor = 30};
     lines_are(&payment, "1 paid 80/30, 9 returned -80/-30");
-    ck_assert_int_eq(wf_payment_held(&payment), 0);
+    ck_assert_int_eq(wf_payment_net(&payment), 0);
 }
 END_TEST
 

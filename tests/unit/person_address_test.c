@@ -88,10 +88,10 @@ START_TEST(a_late_bounce_of_the_former_address_does_not_silence_the_new_one)
     address(PORTAL, "first");
     bounce(rules.now);
     address(PORTAL, "second");
-    ck_assert(!has_effect(PERSON_TELL_FORMER));
+    ck_assert(!has_effect(PERSON_NOTIFY_FORMER));
     bounce(rules.now - 1);
     address(PORTAL, "third");
-    ck_assert(has_effect(PERSON_TELL_FORMER));
+    ck_assert(has_effect(PERSON_NOTIFY_FORMER));
 }
 END_TEST
 
@@ -120,7 +120,7 @@ START_TEST(the_sign_in_outlasts_several_corrections_and_goes_with_an_erasure)
     address(STAFF, "third");
     begin(PERSON_EVENT_ERASURE, IMPORT);
     ck_assert_str_eq(step(), "");
-    ck_assert(state.sign_in.length == 0 && !has_effect(PERSON_TELL_FORMER));
+    ck_assert(state.sign_in.length == 0 && !has_effect(PERSON_NOTIFY_FORMER));
 }
 END_TEST
 

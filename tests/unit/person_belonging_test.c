@@ -75,7 +75,7 @@ static const char *step(void)
     ck_assert_msg(person_read(&fields, state, &error) == 0, "%s", error.text);
     wf_fields_fini(&fields);
     for (int32_t i = 0; i < effects.count; i++) {
-        if (effects.list[i].kind == PERSON_TELL_REFUSED)
+        if (effects.list[i].kind == PERSON_NOTIFY_REFUSED)
             return person_reasons[effects.list[i].index].code;
     }
     return "none";
@@ -608,9 +608,9 @@ START_TEST(an_invited_reader_belongs_to_the_office_that_invited_them)
     ck_assert_str_eq(invite(STAFF_ONE, true, BOB, BOB), "other-association");
     ck_assert_str_eq(invite(STAFF_TWO, false, BOB, BOB), "other-association");
     ck_assert_str_eq(invite(STAFF_ONE, false, BOB, ALICE), "none");
-    ck_assert(has_effect(PERSON_TOUCH_READER) && !has_effect(PERSON_TELL_FORMER));
+    ck_assert(has_effect(PERSON_TOUCH_READER) && !has_effect(PERSON_NOTIFY_FORMER));
     ck_assert_str_eq(invite("staff/network/kit", false, BOB, CAROL), "none");
-    ck_assert(has_effect(PERSON_TELL_FORMER));
+    ck_assert(has_effect(PERSON_NOTIFY_FORMER));
     ck_assert(state->name.bytes[0] == BOB && state->email.bytes[0] == CAROL);
     event->is.reader.erases = true;
     ck_assert_str_eq(step(), "none");

@@ -64,7 +64,7 @@ static void step(struct person_event *event)
     verdict = person_step(&rules.policy, state, event, rules.now, after, &effects);
     if (verdict.step == WF_APPLIED)
         *state = *after;
-    ck_assert_msg(person_holds(state, &broken), "%s", broken);
+    ck_assert_msg(person_is_valid(state, &broken), "%s", broken);
     ck_assert(person_next_deadline(&rules.policy, state) == WF_NEVER);
     ck_assert(verdict.step == WF_APPLIED || effects.count == 0);
     assert_stored();
@@ -247,7 +247,7 @@ START_TEST(spec_3_4_a_correction_to_an_earlier_date_counts_everywhere)
     tell_membership(&(struct membership_told){"staff/One/robin", false, 100, 0}, &at_standing);
     ck_assert_int_eq(at_standing, 100);
     tell_membership(&mistyped, &at_standing);
-    ck_assert(at_standing == 100 && count_effects(PERSON_TELL_UNCHANGED) == 1);
+    ck_assert(at_standing == 100 && count_effects(PERSON_NOTIFY_UNCHANGED) == 1);
 }
 END_TEST
 
@@ -344,13 +344,13 @@ static bool say_at(enum person_event_id kind, const char *actor, int hours, char
     }
     step(&event);
     ck_assert_int_eq(verdict.step, WF_APPLIED);
-    bool is_told = count_effects(PERSON_TELL_UNCHANGED) == 1 && effects.count == 1;
+    bool is_notified = count_effects(PERSON_NOTIFY_UNCHANGED) == 1 && effects.count == 1;
     int stored = kind == PERSON_EVENT_RESIDENCE ? state->region[0]
                  : kind == PERSON_EVENT_PROFILE ? state->profile.bytes[0]
                  : kind == PERSON_EVENT_NAME    ? state->name.bytes[0]
                                                 : state->email.bytes[0];
-    ck_assert_int_eq(stored == content, !is_told || effects.list[0].index == 0);
-    return !is_told;
+    ck_assert_int_eq(stored == content, !is_notified || effects.list[0].index == 0);
+    return !is_notified;
 }
 
 START_TEST(spec_3_2_a_keepers_changes_count_by_their_times)
@@ -382,11 +382,11 @@ static void say_again(struct person_event *event)
 {
     step(event);
     ck_assert_int_eq(verdict.step, WF_APPLIED);
-    ck_assert_uint_eq(count_effects(PERSON_TELL_UNCHANGED), 0);
+    ck_assert_uint_eq(count_effects(PERSON_NOTIFY_UNCHANGED), 0);
     step(event);
     ck_assert_int_eq(verdict.step, WF_APPLIED);
     ck_assert_int_eq(effects.count, 1);
-    ck_assert_int_eq(effects.list[0].kind, PERSON_TELL_UNCHANGED);
+    ck_assert_int_eq(effects.list[0].kind, PERSON_NOTIFY_UNCHANGED);
 }
 
 START_TEST(spec_3_2_what_is_said_again_changes_nothing)
@@ -468,7 +468,7 @@ static void step_page(int32_t page, const struct page_event *event)
     memset(&page_effects, 0, sizeof page_effects);
     if (page_step(NULL, &pages[page], event, 0, &page_after, &page_effects).step == WF_APPLIED)
         pages[page] = page_after;
-    ck_assert_msg(page_holds(&pages[page], &broken), "%s", broken);
+    ck_assert_msg(page_state_is_valid(&pages[page], &broken), "%s", broken);
 }
 
 static struct page_event page_event_of(int number, int32_t role, bool ended)
@@ -513,7 +513,7 @@ START_TEST(spec_3_3_two_thousand_applications_hear_of_one_person)
         ck_assert_int_eq(linked(i, i % 2 ? LINKED_RATER : LINKED_PROVIDER, false), 1);
     ck_assert_int_eq(state->link_count, PERSON_OWN_LINKS);
     say_address("portal/A", 1);
-    ck_assert_uint_eq(count_effects(PERSON_TELL_PAGES), 1);
+    ck_assert_uint_eq(count_effects(PERSON_NOTIFY_PAGES), 1);
     ck_assert_uint_eq(count_effects(PERSON_ADDRESS_MOVED) + heard(0, true), BUSY / 2);
     say_standing("One", 6, 1);
     ck_assert_uint_eq(count_effects(PERSON_FACTS) +
@@ -586,7 +586,7 @@ END_TEST
 static const char *told_portal(void)
 {
     for (int32_t i = 0; i < effects.count; i++) {
-        if (effects.list[i].kind == PERSON_TELL_STANDING)
+        if (effects.list[i].kind == PERSON_NOTIFY_STANDING)
             return effects.list[i].portal;
     }
     return "";
@@ -598,7 +598,7 @@ START_TEST(a_standing_is_told_to_the_portals_of_its_applications)
     ck_assert_int_eq(effects.count, 0); /* nobody has ever spoken of her */
     say_address("portal/K", 1);
     say_standing("One", 2, 2);
-    ck_assert_uint_eq(count_effects(PERSON_TELL_STANDING), 1);
+    ck_assert_uint_eq(count_effects(PERSON_NOTIFY_STANDING), 1);
     ck_assert_str_eq(told_portal(), "portal/K");
     say_link("MA-0", LINKED_RATER, false); /* whom she rates is not told of her standing */
     say_standing("One", 2, 1);
@@ -606,7 +606,7 @@ START_TEST(a_standing_is_told_to_the_portals_of_its_applications)
     say_link("MA-1", LINKED_APPLICANT, false);
     say_link("MA-1", LINKED_APPLICANT, true);
     say_standing("One", 2, 1);
-    ck_assert_uint_eq(count_effects(PERSON_TELL_STANDING), 1);
+    ck_assert_uint_eq(count_effects(PERSON_NOTIFY_STANDING), 1);
     ck_assert_str_eq(told_portal(), "portal/A");
     say_standing("Two", 2, 1);
     ck_assert_str_eq(told_portal(), "portal/K");
@@ -743,7 +743,7 @@ START_TEST(spec_3_8_the_applications_of_joined_records_keep_one_order)
     said.meta.from = wf_address_make(WF_INTAKE, "person", "p2");
     step(&said);
     link_from("application", "own-later", false);
-    ck_assert(has_effect(PERSON_SAY_OTHERS));
+    ck_assert(has_effect(PERSON_SEND_OTHERS));
     link_from("person", "theirs-later", false);
     ck_assert_int_eq(state->link_count, 2);
     const struct person_link last = state->joint[3];
@@ -751,7 +751,7 @@ START_TEST(spec_3_8_the_applications_of_joined_records_keep_one_order)
     for (size_t i = 0; i < 3; i++) {
         ck_assert_str_eq(person_earlier_application(state, &last), order[i]);
         link_from(i == 1 ? "person" : "application", order[i], true);
-        ck_assert(has_effect(PERSON_SAY_OTHERS));
+        ck_assert(has_effect(PERSON_SEND_OTHERS));
     }
     ck_assert_str_eq(person_earlier_application(state, &last), "");
 
@@ -806,7 +806,7 @@ START_TEST(spec_3_12_staff_change_only_their_own_people)
     say_address("staff/One/robin", 2);
     assert_refused(PERSON_REASON_OTHER_ASSOCIATION);
     say_address("staff/Two/sam", 3);
-    ck_assert_uint_eq(count_effects(PERSON_TELL_STAFF_ACT), 1);
+    ck_assert_uint_eq(count_effects(PERSON_NOTIFY_STAFF_ACT), 1);
     ck_assert_int_eq(state->email.bytes[0], 3);
     ck_assert_str_eq(state->keeper, "portal/B");
 }

@@ -47,7 +47,7 @@ static const char *step(void)
         person_step(&rules.policy, &state, &event, rules.now, &after, &effects);
     if (verdict.step != WF_APPLIED)
         return verdict.step == WF_REFUSED ? person_reasons[verdict.reason].code : "";
-    ck_assert_msg(person_holds(&after, &broken), "%s", broken);
+    ck_assert_msg(person_is_valid(&after, &broken), "%s", broken);
     memset(&stored, 0, sizeof stored);
     person_write(&after, &fields);
     ck_assert_int_eq(person_read(&fields, &stored, NULL), 0);
@@ -145,7 +145,7 @@ START_LOOP_TEST(each_erases_only_its_own_and_the_name_goes_with_the_last, 0, G_N
                            cases[_i].actor, cases[_i].association),
                      cases[_i].refusal);
     if (!is_portal) {
-        pass(PERSON_ERASURE_HOLD - 1);
+        pass(PERSON_ERASURE_UNDO_WINDOW - 1);
         ck_assert(!person_is_erased_at(&state, cases[_i].association) && effects.count == 0);
         pass(1);
     }
@@ -172,7 +172,8 @@ START_TEST(an_undo_leaves_no_trace_and_only_its_own_association_can)
     before = state;
     order(PERSON_EVENT_SCHEDULED, STAFF("One"), "One");
     ck_assert_int_eq(effects.count, 0);
-    ck_assert(person_next_deadline(&rules.policy, &state) == rules.now + PERSON_ERASURE_HOLD);
+    ck_assert(person_next_deadline(&rules.policy, &state) ==
+              rules.now + PERSON_ERASURE_UNDO_WINDOW);
     strcpy(begin(PERSON_EVENT_JOINED, "portal/A")->is.join.person, "p2");
     ck_assert_str_eq(step(), "erasure-waiting");
     const char *const undoers[][2] = {
@@ -193,7 +194,7 @@ START_TEST(the_other_goes_on_and_each_portal_hears_only_of_its_own)
     pass(WF_MINUTE);
     ck_assert_int_eq(count(PERSON_DESTROY_KEY, "One"), 1);
     order(PERSON_EVENT_KEY_DESTROYED, "", "One");
-    ck_assert(effects.count == 1 && count(PERSON_TELL_ERASED, "portal/A") == 1);
+    ck_assert(effects.count == 1 && count(PERSON_NOTIFY_ERASED, "portal/A") == 1);
     ck_assert(person_next_deadline(&rules.policy, &state) == WF_NEVER);
     begin(PERSON_EVENT_RESIDENCE, "portal/A");
     ck_assert_str_eq(step(), "erased");
@@ -202,7 +203,7 @@ START_TEST(the_other_goes_on_and_each_portal_hears_only_of_its_own)
     order(PERSON_EVENT_ERASURE, "portal/B", "");
     ck_assert_int_eq(state.state, PERSON_ERASED);
     order(PERSON_EVENT_KEY_DESTROYED, "", "");
-    ck_assert(effects.count == 1 && count(PERSON_TELL_ERASED, "portal/B") == 1);
+    ck_assert(effects.count == 1 && count(PERSON_NOTIFY_ERASED, "portal/B") == 1);
 }
 END_TEST
 

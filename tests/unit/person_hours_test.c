@@ -55,7 +55,7 @@ static void step(void)
     verdict = person_step(&rules.policy, state, event, rules.now, after, effects);
     if (verdict.step == WF_APPLIED)
         *state = *after;
-    ck_assert_msg(person_holds(state, &broken), "%s", broken);
+    ck_assert_msg(person_is_valid(state, &broken), "%s", broken);
     person_write(state, &fields);
     memset(after, 0, sizeof *after);
     ck_assert_msg(person_read(&fields, after, &error) == 0, "%s", error.text);
@@ -470,7 +470,7 @@ START_TEST(spec_3_6_what_is_imported_as_lapsed_was_held_until_then)
         begin(PERSON_EVENT_STANDING_CHANGED, "");
         event->is.standing = (struct person_standing){
             "One", 6, 1, .status = 2, .since = today - 100, .renewal_due = WF_NO_DATE};
-        event->held_from = from;
+        event->endorsed_from = from;
         step();
         ck_assert_int_eq(state->span_count, 1);
         ck_assert_int_eq(state->spans[0].from, from);
@@ -587,7 +587,7 @@ START_TEST(spec_3_4_a_transfer_names_two_known_associations)
     step();
     ck_assert_int_eq(count(PERSON_PASS_ON), 1);
     say_standing("Two", 1, today);
-    ck_assert_int_eq(count(PERSON_TELL_STANDING), 1);
+    ck_assert_int_eq(count(PERSON_NOTIFY_STANDING), 1);
     ck_assert_str_eq(effects->list[0].portal, "portal/A");
     for (int is_in_force = 1; is_in_force >= 0; is_in_force--) {
         begin(PERSON_EVENT_SANCTION_TOLD, "");
@@ -712,7 +712,7 @@ START_TEST(spec_3_7_the_key_is_tried_until_it_is_gone)
     ck_assert(person_next_deadline(&rules.policy, state) == due + WF_MINUTE); /* later, not again */
     begin(PERSON_EVENT_KEY_DESTROYED, "");
     step();
-    ck_assert_int_eq(count(PERSON_TELL_ERASED), 1);
+    ck_assert_int_eq(count(PERSON_NOTIFY_ERASED), 1);
     ck_assert(person_next_deadline(&rules.policy, state) == WF_NEVER);
     step();
     ck_assert_int_eq(verdict.step, WF_IGNORED);

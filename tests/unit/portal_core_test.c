@@ -53,7 +53,7 @@ static void step(void)
     verdict = portal_step(&rules.policy, &state, event, rules.now, &after, &effects);
     if (verdict.step == WF_APPLIED)
         state = after;
-    ck_assert_msg(portal_holds(&state, &broken), "%s", broken);
+    ck_assert_msg(portal_is_valid(&state, &broken), "%s", broken);
     ck_assert(portal_next_deadline(&rules.policy, &state) == WF_NEVER);
     assert_stored();
 }

@@ -405,7 +405,8 @@ START_TEST(a_request_survives_the_loss_of_its_policy)
 END_TEST
 
 /* Whether the record still holds with this one value. */
-#define HOLDS(member, value) (copy = state, copy.member = (value), ratings_hold(&copy, &broken))
+#define HOLDS(member, value)                                                                       \
+    (copy = state, copy.member = (value), ratings_are_valid(&copy, &broken))
 
 START_TEST(each_invariant_breaks_alone)
 {

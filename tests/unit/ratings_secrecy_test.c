@@ -239,7 +239,7 @@ static char *told(const char *reviewer, wf_time now)
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
     wanted.reviewer_id = (char *)reviewer;
     memset(&world->error, 0, sizeof world->error);
-    if (!ratings_tell(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted, now,
+    if (!ratings_send(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted, now,
                       &reply, &world->error)) {
         Endorse__V1__RatingsText *text =
             endorse__v1__ratings_text__unpack(NULL, reply.length, reply.data);
@@ -308,7 +308,7 @@ static int turn_page(int after, struct wf_buffer *pages)
     Endorse__V1__RatingsWanted wanted = ENDORSE__V1__RATINGS_WANTED__INIT;
     wanted.reviewer_id = (char *)"V-1";
     wanted.after = (uint32_t)after;
-    if (ratings_tell(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted,
+    if (ratings_send(&world->service, &world->state, RATINGS_WORLD_APPLICATION, &wanted,
                      ratings_day(2), &reply, &world->error))
         return -1;
     Endorse__V1__RatingsText *text =

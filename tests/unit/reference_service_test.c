@@ -58,7 +58,7 @@ START_TEST(a_request_under_the_shipped_rules_ends_at_a_local_midnight)
     wf_time_format(ratings_machine.next_deadline(&service.policy, &after), text);
     /* 7 days after 1 March, nine hours after midnight: 10:00 there, for the clocks changed at 2. */
     ck_assert_str_eq(text, "2026-03-08T14:00:00.000Z");
-    ratings_machine.say_waiting(&service.policy, &after, &waiting);
+    ratings_machine.format_waiting(&service.policy, &after, &waiting);
     ck_assert_ptr_nonnull(strstr(wf_buffer_string(&waiting), "of March 1, 2026 waits"));
     ck_assert_ptr_nonnull(
         strstr(wf_buffer_string(&waiting), "by April 30, 2026, the request closes"));

@@ -1,7 +1,7 @@
 /* links: wf_base */
-/* common/base/wf_say.h: nobody reads a hole, and lists read as people write them. */
+/* common/base/wf_format_text.h: nobody reads a hole, and lists read as people write them. */
 #include "check_main.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_wait.h"
 
 #include <stdlib.h>
@@ -21,7 +21,7 @@ START_LOOP_TEST(an_empty_value_takes_its_sentence_with_it, 0,
                 sizeof sentences / sizeof sentences[0])
 {
     struct wf_buffer out = {0};
-    wf_say(&out, sentences[_i].text, {"day", sentences[_i].day});
+    wf_format_text(&out, sentences[_i].text, {"day", sentences[_i].day});
     wf_buffer_append(&out, "", 1);
     ck_assert_str_eq((char *)out.data, sentences[_i].said);
     wf_buffer_fini(&out);
@@ -40,7 +40,7 @@ static const struct {
 START_LOOP_TEST(a_list_reads_as_people_write_it, 0, sizeof lists / sizeof lists[0])
 {
     struct wf_buffer out = {0};
-    wf_say_list(&out, lists[_i].parts, 4);
+    wf_format_list(&out, lists[_i].parts, 4);
     wf_buffer_append(&out, "", 1);
     ck_assert_str_eq((char *)out.data, lists[_i].said);
     wf_buffer_fini(&out);

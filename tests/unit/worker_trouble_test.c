@@ -98,18 +98,18 @@ START_TEST(a_lost_store_is_tried_less_and_less_but_every_two_seconds)
 }
 END_TEST
 
-static bool is_door_held, was_door_held;
+static bool is_door_paused, was_door_held;
 
 static void note_door(struct wf_bus *bus, bool is_held)
 {
     (void)bus;
-    is_door_held = is_held;
+    is_door_paused = is_held;
     was_door_held |= is_held;
 }
 
 START_TEST(the_door_is_held_only_while_receivers_are_behind)
 {
-    bus_ops.hold_door = note_door;
+    bus_ops.pause_door = note_door;
     pass(50);
     ck_assert(!was_door_held);
     fake_network_set_faults(world.network, (struct fake_faults){.longest_delay = 50});
@@ -122,7 +122,7 @@ START_TEST(the_door_is_held_only_while_receivers_are_behind)
     }
     ck_assert(was_door_held);
     ck_assert(toy_world_settle(&world, WF_MINUTE));
-    ck_assert(!is_door_held);
+    ck_assert(!is_door_paused);
 }
 END_TEST
 

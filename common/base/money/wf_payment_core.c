@@ -1,7 +1,7 @@
 #include "wf_payment.h"
 
 #include "wf_card.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "wf_payment_texts.def"
 
@@ -130,7 +130,7 @@ struct wf_refunds wf_refunds_reversed(const struct wf_payment *payment, wf_date 
                                             (int32_t)-wf_refunds_set_aside(&payment->refunds)});
 }
 
-int64_t wf_payment_held(const struct wf_payment *payment)
+int64_t wf_payment_net(const struct wf_payment *payment)
 {
     return payment->returned_on != 0 ? 0 : left_now(payment).fee;
 }

@@ -1,8 +1,8 @@
 /* What a redactor chooses and sees. */
 #include "wf_check.h"
 
+#include "wf_format_text.h"
 #include "wf_list.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <stdlib.h>
@@ -75,7 +75,7 @@ static void add_line(struct check_choice *choice, const char *line)
         }
     }
     if (choice->added == before)
-        wf_say(&choice->mistake, TEXT_CHECK_NOT_FOUND, {"words", line});
+        wf_format_text(&choice->mistake, TEXT_CHECK_NOT_FOUND, {"words", line});
 }
 
 static void add_words(struct check_choice *choice)

@@ -124,7 +124,7 @@ bool wf_document_change(struct wf_document_visit *visit, const char *id,
 /* ---- a file, with what intake says of it ---- */
 
 struct sealed_file {
-    struct wf_document_place place;
+    struct wf_document_location place;
     uint8_t key[32];
 };
 

@@ -32,18 +32,18 @@ void wf_documents_shelf(struct wf_documents_of of, char shelf[static WF_DOCUMENT
     (void)sodium_bin2hex(shelf, WF_DOCUMENT_HEX + 1, digest, WF_DOCUMENT_HEX / 2);
 }
 
-static char *folder_of(struct wf_document_place place)
+static char *folder_of(struct wf_document_location place)
 {
     return g_strdup_printf("%s/documents/%c", place.state_dir, place.shelf[0]);
 }
 
-static char *path_of(struct wf_document_place place)
+static char *path_of(struct wf_document_location place)
 {
     g_autofree char *folder = folder_of(place);
     return g_strdup_printf("%s/%s-%s", folder, place.shelf, place.file);
 }
 
-static bool sync_folder(struct wf_document_place place)
+static bool sync_folder(struct wf_document_location place)
 {
     g_autofree char *path = folder_of(place);
     int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -89,7 +89,7 @@ static bool put_sealed(int file, const uint8_t key[static 32], struct wf_bytes c
            put(file, (const uint8_t *)&head, sizeof head);
 }
 
-int wf_document_write(struct wf_document_place place, const uint8_t key[static 32],
+int wf_document_write(struct wf_document_location place, const uint8_t key[static 32],
                       struct wf_bytes content, struct wf_error *error)
 {
     g_autofree char *path = path_of(place), *part = g_strconcat(path, ".XXXXXX", NULL);
@@ -106,7 +106,7 @@ int wf_document_write(struct wf_document_place place, const uint8_t key[static 3
                       : wf_fail(error, WF_AGAIN, "cannot write %s: %s", path, g_strerror(cause));
 }
 
-int wf_document_read(struct wf_document_place place, const uint8_t key[static 32],
+int wf_document_read(struct wf_document_location place, const uint8_t key[static 32],
                      struct wf_buffer *content, struct wf_error *error)
 {
     g_autofree char *path = path_of(place);
@@ -135,7 +135,7 @@ int wf_document_read(struct wf_document_place place, const uint8_t key[static 32
     return is_good ? 0 : wf_fail(error, WF_BROKEN, "%s is damaged", path);
 }
 
-bool wf_document_is_lost(struct wf_document_place place)
+bool wf_document_is_lost(struct wf_document_location place)
 {
     g_autofree char *path = path_of(place);
     g_autofree char *mark =
@@ -143,7 +143,7 @@ bool wf_document_is_lost(struct wf_document_place place)
     return (access(path, F_OK) != 0 && errno == ENOENT) || access(mark, F_OK) == 0;
 }
 
-void wf_document_ask_for_check(struct wf_document_place place, const char *run_dir)
+void wf_document_ask_for_check(struct wf_document_location place, const char *run_dir)
 {
     g_autofree char *path = g_strdup_printf("%s/check-%s", run_dir, place.shelf);
     int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
@@ -151,7 +151,7 @@ void wf_document_ask_for_check(struct wf_document_place place, const char *run_d
         (void)close(file);
 }
 
-int wf_document_delete(struct wf_document_place place, struct wf_error *error)
+int wf_document_delete(struct wf_document_location place, struct wf_error *error)
 {
     g_autofree char *path = folder_of(place);
     g_autofree char *prefix = g_strconcat(place.shelf, "-", place.file, NULL);

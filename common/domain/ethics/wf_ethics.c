@@ -113,8 +113,8 @@ static void say_versions_of(const struct wf_ethics *code, struct wf_buffer *out)
     wf_buffer_format(out, "%s%s%s", code->version, code->earlier[0] ? " " : "", code->earlier);
 }
 
-void wf_ethics_say_versions(const struct wf_materials *book, const char *association,
-                            struct wf_buffer *out)
+void wf_ethics_format_versions(const struct wf_materials *book, const char *association,
+                               struct wf_buffer *out)
 {
     const struct wf_ethics *newest = wf_ethics_of(book, association, WF_NEVER);
     if (!newest)

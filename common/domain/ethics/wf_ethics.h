@@ -43,8 +43,8 @@ struct wf_ethics {
 int wf_ethics_parse(struct wf_material *material, const struct wf_materials *others,
                     struct wf_error *error) WF_MUST_CHECK;
 /* Appends the versions that count at an association, a space between two, the newest own one first. */
-void wf_ethics_say_versions(const struct wf_materials *book, const char *association,
-                            struct wf_buffer *out);
+void wf_ethics_format_versions(const struct wf_materials *book, const char *association,
+                               struct wf_buffer *out);
 
 /* ---- pure, for the cores ---- */
 

@@ -36,12 +36,12 @@ static const json_t *ask_form(struct exam_reading *reading, struct examinee *exa
     }
     if (!found)
         (void)exam_note(reading, "left_out", where,
-                        exam_say(reading, TEXT_EXAM_NO_FORM, {"name", examinee->name}));
+                        exam_format_text(reading, TEXT_EXAM_NO_FORM, {"name", examinee->name}));
     if (json_object_size(options) < 2)
         return found;
-    const char *group =
-        exam_say(reading, TEXT_EXAM_FROM, {"what", wf_text_in(examinee->row, "categoryName")},
-                 {"where", association});
+    const char *group = exam_format_text(reading, TEXT_EXAM_FROM,
+                                         {"what", wf_text_in(examinee->row, "categoryName")},
+                                         {"where", association});
     struct exam_question question = {group, TEXT_EXAM_WHICH_FORM, json_incref(options),
                                      .about = examinee};
     return exam_form_named(reading, exam_ask(reading, &question));
@@ -127,10 +127,10 @@ static bool may_drop(const struct choice *choice, int number)
 static void drop(struct choice *choice, int number, const char *list)
 {
     choice->chosen &= ~(1U << number);
-    (void)exam_note(choice->reading, list, choice->examinee->label,
-                    exam_say(choice->reading, TEXT_EXAM_NOT_CHOSEN,
-                             {"title", title_of(choice, number)},
-                             {"text", exam_excerpt(choice->reading, text_for(choice, number))}));
+    (void)exam_note(
+        choice->reading, list, choice->examinee->label,
+        exam_format_text(choice->reading, TEXT_EXAM_NOT_CHOSEN, {"title", title_of(choice, number)},
+                         {"text", exam_excerpt(choice->reading, text_for(choice, number))}));
 }
 
 /* The title of a required prompt without an answer, or "". */
@@ -149,10 +149,10 @@ static int ask_number(const struct choice *choice, const char *text, json_t *opt
 {
     const json_t *form = choice->examinee->form;
     const char *question =
-        exam_say(choice->reading, text, {"needed", wf_number(exam_answer_count(form))},
-                 {"prompts", wf_number(exam_prompt_count(form))},
-                 {"found", wf_number(__builtin_popcount(choice->chosen))},
-                 {"blank", blank_required(choice)});
+        exam_format_text(choice->reading, text, {"needed", wf_number(exam_answer_count(form))},
+                         {"prompts", wf_number(exam_prompt_count(form))},
+                         {"found", wf_number(__builtin_popcount(choice->chosen))},
+                         {"blank", blank_required(choice)});
     const char *answer =
         exam_ask(choice->reading,
                  &(struct exam_question){choice->examinee->label, question, .options = options});
@@ -165,10 +165,10 @@ static bool drop_one(struct choice *choice)
     for (int number = 1; number <= exam_prompt_count(choice->examinee->form); number++) {
         const char *text = text_for(choice, number);
         if (may_drop(choice, number))
-            wf_put_said(options, wf_number(number), TEXT_EXAM_DROP,
-                        {"title", title_of(choice, number)},
-                        {"words", wf_number(exam_word_count(text))},
-                        {"text", exam_excerpt(choice->reading, text)});
+            wf_put_formatted(options, wf_number(number), TEXT_EXAM_DROP,
+                             {"title", title_of(choice, number)},
+                             {"words", wf_number(exam_word_count(text))},
+                             {"text", exam_excerpt(choice->reading, text)});
     }
     int number = ask_number(choice, TEXT_EXAM_ANSWERS_MANY, options);
     if (number)
@@ -188,8 +188,8 @@ static bool add_one(struct choice *choice)
     json_t *options = json_object();
     for (int number = 1; number <= exam_prompt_count(choice->examinee->form); number++) {
         if (!(choice->chosen >> number & 1))
-            wf_put_said(options, wf_number(number), TEXT_EXAM_PROMPT, {"number", wf_number(number)},
-                        {"title", title_of(choice, number)});
+            wf_put_formatted(options, wf_number(number), TEXT_EXAM_PROMPT,
+                             {"number", wf_number(number)}, {"title", title_of(choice, number)});
     }
     int number = ask_number(choice, TEXT_EXAM_ANSWERS_FEW, options);
     return number && include(choice, number);

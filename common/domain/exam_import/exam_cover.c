@@ -109,7 +109,7 @@ static bool is_title(struct exam_reading *reading, const struct examinee *examin
 }
 
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
-                        const struct exam_line *line, enum exam_place place)
+                        const struct exam_line *line, enum exam_location place)
 {
     if (line->named || is_page_number(line->value))
         return true;

@@ -210,8 +210,8 @@ static bool begins_answer(const struct parting *parting, const struct heading *h
 static void take_heading(struct parting *parting, const struct heading *heading, const char *line)
 {
     if (heading->form && heading->form != parting->examinee->form)
-        parting->doubt = exam_say(parting->reading, TEXT_EXAM_OTHER_FORM, {"text", line},
-                                  {"name", parting->examinee->name});
+        parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_OTHER_FORM, {"text", line},
+                                          {"name", parting->examinee->name});
     /* Other lines above the first heading may be instructions or a pledge, so they are a question. */
     if (!parting->has_heading) {
         parting->word = heading->form && !heading->word ? UINT_MAX : heading->word;
@@ -251,8 +251,8 @@ static const char *after_own_prompt(struct parting *parting, const char *text)
         return after;
     }
     if (is_altered && !parting->doubt)
-        parting->doubt = exam_say(parting->reading, TEXT_EXAM_PROMPT_ALTERED,
-                                  {"text", exam_excerpt(parting->reading, text)});
+        parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_PROMPT_ALTERED,
+                                          {"text", exam_excerpt(parting->reading, text)});
     return text;
 }
 
@@ -273,7 +273,7 @@ static const char *after_prompt(struct parting *parting, const char *text)
 static void take_line(struct parting *parting, const char *text)
 {
     struct exam_line line = exam_line_of(parting->reading, text, parting->above);
-    enum exam_place place =
+    enum exam_location place =
         parting->text->len ? EXAM_IN_ANSWER
         : parting->essay->has_cover && !parting->has_heading && !parting->prompted
             ? EXAM_ON_COVER
@@ -281,8 +281,8 @@ static void take_line(struct parting *parting, const char *text)
     /* Names on the cover were already weighed when the file was matched to its examinee. */
     if (line.named && place != EXAM_ON_COVER &&
         !json_object_get(line.named, wf_text_in(parting->examinee->row, "id")))
-        parting->doubt = exam_say(parting->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
-                                  {"name", parting->examinee->name});
+        parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
+                                          {"name", parting->examinee->name});
     if (exam_is_cover_line(parting->reading, parting->examinee, &line, place))
         g_string_append_printf(parting->dropped, "%s%s", parting->dropped->len ? " / " : "", text);
     else
@@ -347,8 +347,8 @@ static void offer_starts(struct exam_reading *reading, json_t *options, const ch
         at += strspn(at, "\n");
         g_autofree char *value =
             g_strdup_printf(START, (unsigned)(at - text), first, second, g_str_hash(text));
-        wf_put_said(options, value, first < second ? TEXT_EXAM_BOTH : TEXT_EXAM_BOTH_TURNED,
-                    {"text", exam_excerpt(reading, at)}, {"number", wf_number(second)});
+        wf_put_formatted(options, value, first < second ? TEXT_EXAM_BOTH : TEXT_EXAM_BOTH_TURNED,
+                         {"text", exam_excerpt(reading, at)}, {"number", wf_number(second)});
     }
 }
 
@@ -382,7 +382,7 @@ bool exam_settle_lacking(struct exam_reading *reading, const struct examinee *ex
         if (own > number)
             offer_starts(reading, options, wf_text_in(piece, "text"), number, own);
     }
-    const char *text = exam_say(reading, TEXT_EXAM_TEXT_LACKING, {"title", title});
+    const char *text = exam_format_text(reading, TEXT_EXAM_TEXT_LACKING, {"title", title});
     const char *answer =
         exam_ask(reading, &(struct exam_question){examinee->label, text, .options = options});
     for (size_t i = 0; answer && i < json_array_size(examinee->texts); i++)
@@ -398,13 +398,13 @@ static const char *ask_prompt(struct exam_reading *reading, struct examinee *exa
     const char *text = wf_text_in(piece, "text"), *start = exam_excerpt(reading, text);
     json_t *options = json_object();
     for (size_t i = 0; i < json_array_size(prompts); i++)
-        wf_put_said(options, wf_number(i + 1), TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
-                    {"title", exam_text_at(prompts, i)});
+        wf_put_formatted(options, wf_number(i + 1), TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
+                         {"title", exam_text_at(prompts, i)});
     if (json_array_size(prompts) == 2)
         offer_starts(reading, options, text, 1, 2);
-    const char *question =
-        exam_say(reading, TEXT_EXAM_WHICH_PROMPT, {"name", examinee->name}, {"text", start});
-    const char *left_out = exam_say(reading, TEXT_EXAM_PASSAGE_OUT, {"text", start});
+    const char *question = exam_format_text(reading, TEXT_EXAM_WHICH_PROMPT,
+                                            {"name", examinee->name}, {"text", start});
+    const char *left_out = exam_format_text(reading, TEXT_EXAM_PASSAGE_OUT, {"text", start});
     return exam_ask(reading, &(struct exam_question){wf_text_in(piece, "where"), question, options,
                                                      .about = examinee, .left_out = left_out});
 }
@@ -452,8 +452,8 @@ void exam_read_essay(struct exam_reading *reading, struct examinee *examinee,
     take_outer_heading(&parting);
     if (exam_form_named(reading, essay->form) &&
         exam_form_named(reading, essay->form) != examinee->form)
-        parting.doubt = exam_say(reading, TEXT_EXAM_OTHER_FORM, {"text", essay->form},
-                                 {"name", examinee->name});
+        parting.doubt = exam_format_text(reading, TEXT_EXAM_OTHER_FORM, {"text", essay->form},
+                                         {"name", examinee->name});
     for (const char *at = essay->text; *at;)
         at = take_next(&parting, at);
     end_piece(&parting);
@@ -482,13 +482,13 @@ static const char *with_asides(struct exam_reading *reading, struct examinee *ex
         const char *aside = g_strstrip(halves[0]);
         const char *answer = exam_answer(
             reading, &(struct exam_question){
-                         essay->where, exam_say(reading, TEXT_EXAM_ASIDE, {"text", aside}),
+                         essay->where, exam_format_text(reading, TEXT_EXAM_ASIDE, {"text", aside}),
                          json_pack("{s:s}", "keep", TEXT_EXAM_KEEP_ASIDE), .about = examinee});
         is_open |= !answer;
         if (g_strcmp0(answer, EXAM_OUT) == 0)
-            (void)exam_note(
-                reading, "remarks", essay->where,
-                exam_say(reading, TEXT_EXAM_ASIDE_OUT, {"text", exam_excerpt(reading, aside)}));
+            (void)exam_note(reading, "remarks", essay->where,
+                            exam_format_text(reading, TEXT_EXAM_ASIDE_OUT,
+                                             {"text", exam_excerpt(reading, aside)}));
         else
             g_string_append(text, aside);
         g_string_append(text, halves[1] ? halves[1] : "");
@@ -504,10 +504,11 @@ static void remark_on_parts(struct exam_reading *reading, const char *where, int
                                  left & WF_LEFT_HIDDEN ? TEXT_EXAM_HIDDEN : "",
                                  left & WF_LEFT_STRUCK ? TEXT_EXAM_STRUCK : ""};
     struct wf_buffer list = {0};
-    wf_say_list(&list, parts, G_N_ELEMENTS(parts));
+    wf_format_list(&list, parts, G_N_ELEMENTS(parts));
     if (list.length)
-        (void)exam_note(reading, "remarks", where,
-                        exam_say(reading, TEXT_EXAM_NOT_READ, {"parts", wf_buffer_string(&list)}));
+        (void)exam_note(
+            reading, "remarks", where,
+            exam_format_text(reading, TEXT_EXAM_NOT_READ, {"parts", wf_buffer_string(&list)}));
     wf_buffer_fini(&list);
 }
 

@@ -20,12 +20,13 @@ static json_t *add_file(struct exam_files *files, const char *name, const char *
 {
     json_t *file = json_pack("{s:s s:s s:s}", "name", name, "where", name, "sheet", sheet);
     if (sheet[0])
-        wf_put_said(file, "where", TEXT_EXAM_IN_SHEET, {"file", name}, {"sheet", sheet});
+        wf_put_formatted(file, "where", TEXT_EXAM_IN_SHEET, {"file", name}, {"sheet", sheet});
     for (size_t i = 0; i < json_array_size(files->list); i++) {
         if (strcmp(wf_text_in(json_array_get(files->list, i), "where"),
                    wf_text_in(file, "where")) == 0)
-            wf_put_said(file, "where", TEXT_EXAM_FILE_NUMBER, {"file", wf_text_in(file, "where")},
-                        {"number", wf_number(json_array_size(files->list) + 1)});
+            wf_put_formatted(file, "where", TEXT_EXAM_FILE_NUMBER,
+                             {"file", wf_text_in(file, "where")},
+                             {"number", wf_number(json_array_size(files->list) + 1)});
     }
     wf_append(files->list, file);
     return file;
@@ -78,7 +79,7 @@ static void take_sheets(struct exam_files *files, const char *name, struct wf_ta
         wf_put_flag(file, "hasComments", sheet->has_stray_comments);
         wf_table_choose(table, i);
         if (sheet->fault)
-            wf_put_said(file, "fault", TEXT_EXAM_SHEET_FAULT, {"why", sheet->fault});
+            wf_put_formatted(file, "fault", TEXT_EXAM_SHEET_FAULT, {"why", sheet->fault});
         else
             keep_rows(files, file, table);
     }

@@ -11,11 +11,11 @@ const char *exam_keep(struct exam_reading *reading, char *text)
     return text;
 }
 
-const char *exam_say_values(struct exam_reading *reading, const char *text,
-                            const struct wf_value *values, size_t count)
+const char *exam_format_values(struct exam_reading *reading, const char *text,
+                               const struct wf_value *values, size_t count)
 {
     struct wf_buffer said = {0};
-    wf_say_values(&said, text, values, count);
+    wf_format_values(&said, text, values, count);
     const char *kept = exam_keep(reading, g_strdup(wf_buffer_string(&said)));
     wf_buffer_fini(&said);
     return kept;
@@ -109,8 +109,8 @@ const char *exam_ask(struct exam_reading *reading, const struct exam_question *q
     if (json_object_size(reading->asked) > asked)
         (void)exam_note(reading, "left_out", question->where,
                         question->left_out ? question->left_out
-                                           : exam_say(reading, TEXT_EXAM_YOU_LEFT_OUT,
-                                                      {"question", question->text}));
+                                           : exam_format_text(reading, TEXT_EXAM_YOU_LEFT_OUT,
+                                                              {"question", question->text}));
     return NULL;
 }
 

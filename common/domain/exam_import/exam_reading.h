@@ -35,11 +35,11 @@ struct exam_reading {
 
 /* ---- exam_questions.c ---- */
 const char *exam_keep(struct exam_reading *reading, char *text); /* takes one from g_malloc */
-const char *exam_say_values(struct exam_reading *reading, const char *text,
-                            const struct wf_value *values, size_t count);
-#define exam_say(reading, text, ...)                                                               \
-    exam_say_values(reading, text, (const struct wf_value[]){__VA_ARGS__},                         \
-                    sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+const char *exam_format_values(struct exam_reading *reading, const char *text,
+                               const struct wf_value *values, size_t count);
+#define exam_format_text(reading, text, ...)                                                       \
+    exam_format_values(reading, text, (const struct wf_value[]){__VA_ARGS__},                      \
+                       sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 /* The beginning of a text, on one line. */
 const char *exam_excerpt(struct exam_reading *reading, const char *text);
 /* import_words() of its beginning, without accents. */
@@ -96,7 +96,7 @@ struct exam_score_cells {
 };
 #define EXAM_PASS_WORDS "pass|passed|p|aprobado|aprobada"
 #define EXAM_FAIL_WORDS "fail|failed|f|notpassed|didnotpass|nopass|reprobado|reprobada|noaprobado"
-bool exam_says_absent(const char *words);
+bool exam_is_marked_absent(const char *words);
 /* Reads "52" or "86,7" and the spaces after it, and moves on.  Below zero: there is no number. */
 double exam_take_number(const char **at, int *decimals);
 void exam_read_score(struct exam_reading *reading, struct examinee *examinee, const char *where,
@@ -114,9 +114,9 @@ struct exam_line {
  * `above` is the previous line's label if that had no value. */
 struct exam_line exam_line_of(struct exam_reading *reading, const char *line,
                               enum exam_label above);
-enum exam_place { EXAM_ON_COVER, EXAM_ABOVE_ANSWER, EXAM_IN_ANSWER };
+enum exam_location { EXAM_ON_COVER, EXAM_ABOVE_ANSWER, EXAM_IN_ANSWER };
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
-                        const struct exam_line *line, enum exam_place place);
+                        const struct exam_line *line, enum exam_location place);
 json_t *exam_passages_of(const json_t *form); /* a new list for each prompt */
 /* Skips the prompt's own passages at the start of `text`, and returns the rest.  Appends the letter of each skipped question
  * to `letters`, as a paragraph.  Sets `is_altered` if the text begins like a passage and then differs. */

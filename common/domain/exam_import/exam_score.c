@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-bool exam_says_absent(const char *words)
+bool exam_is_marked_absent(const char *words)
 {
     return import_rank(words, "ns|dns|dna|abs") ||
            import_has_any(words, "no show|noshow|absent|did not attend|did not test|did not "
@@ -86,13 +86,14 @@ static int correct_of(struct exam_reading *reading, struct examinee *examinee, c
         return found;
     json_t *options = json_object();
     for (int correct = items; correct >= 0; correct--)
-        wf_put_said(options, exam_keep(reading, g_strdup_printf("%d", correct)), TEXT_EXAM_SCORE,
-                    {"correct", wf_number(correct)}, {"items", wf_number(items)});
+        wf_put_formatted(options, exam_keep(reading, g_strdup_printf("%d", correct)),
+                         TEXT_EXAM_SCORE, {"correct", wf_number(correct)},
+                         {"items", wf_number(items)});
     g_autofree char *said = g_strconcat(cells->correct, cells->items[0] ? "/" : "", cells->items,
                                         " ", cells->percent, NULL);
-    const char *text =
-        exam_say(reading, TEXT_EXAM_SCORE_UNCLEAR, {"name", examinee->name},
-                 {"text", exam_excerpt(reading, g_strstrip(said))}, {"items", wf_number(items)});
+    const char *text = exam_format_text(reading, TEXT_EXAM_SCORE_UNCLEAR, {"name", examinee->name},
+                                        {"text", exam_excerpt(reading, g_strstrip(said))},
+                                        {"items", wf_number(items)});
     const char *answer =
         exam_ask(reading, &(struct exam_question){where, text, options, .about = examinee});
     return answer ? (int)strtol(answer, NULL, 10) : -1;
@@ -112,8 +113,9 @@ void exam_read_score(struct exam_reading *reading, struct examinee *examinee, co
     if (correct < 0 ||
         (doubt &&
          !exam_confirm(reading, examinee, where,
-                       exam_say(reading, doubt, {"name", examinee->name}, {"text", cells->status},
-                                {"correct", wf_number(correct)}, {"mark", wf_number(mark)}))))
+                       exam_format_text(reading, doubt, {"name", examinee->name},
+                                        {"text", cells->status}, {"correct", wf_number(correct)},
+                                        {"mark", wf_number(mark)}))))
         return;
     wf_append(examinee->scores, json_pack("{s:s s:i}", "where", where, "correct", correct));
 }

@@ -82,7 +82,7 @@ static const char *cell_of(const struct sheet *sheet, size_t row, enum meaning m
 
 static const char *row_where(const struct sheet *sheet, size_t row)
 {
-    return exam_say(
+    return exam_format_text(
         sheet->reading, TEXT_EXAM_IN_ROW, {"file", sheet->where},
         {"row", wf_number((int32_t)wf_number_in(json_array_get(sheet->rows, row), "number"))});
 }
@@ -90,8 +90,8 @@ static const char *row_where(const struct sheet *sheet, size_t row)
 static const char *column_where(const struct sheet *sheet, const char *where, size_t column)
 {
     char letters[] = {(char)('A' + column / 26 - 1), (char)('A' + column % 26), '\0'};
-    return exam_say(sheet->reading, TEXT_EXAM_IN_COLUMN, {"file", where},
-                    {"column", letters + (column < 26)});
+    return exam_format_text(sheet->reading, TEXT_EXAM_IN_COLUMN, {"file", where},
+                            {"column", letters + (column < 26)});
 }
 
 static const char *row_start(const struct sheet *sheet, size_t row)
@@ -233,9 +233,9 @@ static const char *answer_of(struct exam_reading *reading, enum meaning meaning)
 
 static const char *label_of(struct exam_reading *reading, enum meaning meaning)
 {
-    return meaning < FIRST_ESSAY
-               ? meanings[meaning].label
-               : exam_say(reading, TEXT_EXAM_ESSAY_NUMBER, {"number", wf_number(meaning - ESSAY)});
+    return meaning < FIRST_ESSAY ? meanings[meaning].label
+                                 : exam_format_text(reading, TEXT_EXAM_ESSAY_NUMBER,
+                                                    {"number", wf_number(meaning - ESSAY)});
 }
 
 static bool is_doubled(const struct sheet *sheet, enum meaning meaning)
@@ -251,14 +251,16 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
                               ? exam_excerpt(reading, cell(sheet, sheet->header, column))
                               : TEXT_EXAM_NO_HEADING;
     struct exam_question question = {column_where(sheet, sheet->where, column),
-                                     exam_say(reading, TEXT_EXAM_WHAT_COLUMN, {"heading", heading},
-                                              {"cell", exam_excerpt(reading, first)}),
+                                     exam_format_text(reading, TEXT_EXAM_WHAT_COLUMN,
+                                                      {"heading", heading},
+                                                      {"cell", exam_excerpt(reading, first)}),
                                      json_object(),
                                      .assumed = is_doubled(sheet, sheet->columns[column])
                                                     ? NULL
                                                     : answer_of(reading, sheet->columns[column])};
     if (sheet->has_prose && !question.assumed)
-        question.text = exam_say(reading, TEXT_EXAM_MAY_CONTINUE, {"question", question.text});
+        question.text =
+            exam_format_text(reading, TEXT_EXAM_MAY_CONTINUE, {"question", question.text});
     enum meaning meaning = 0;
     for (enum meaning each = 0; each < UNUSED; each++)
         wf_put_text(question.options, answer_of(reading, each), label_of(reading, each));
@@ -269,7 +271,7 @@ static enum meaning ask_column(const struct sheet *sheet, size_t column, const c
         meaning++;
     if (meaning == UNUSED)
         (void)exam_note(reading, "remarks", question.where,
-                        exam_say(reading, TEXT_EXAM_COLUMN_UNUSED, {"heading", heading}));
+                        exam_format_text(reading, TEXT_EXAM_COLUMN_UNUSED, {"heading", heading}));
     return meaning;
 }
 
@@ -296,8 +298,8 @@ static bool settle_columns(struct sheet *sheet)
         return false;
     for (enum meaning meaning = 0; meaning < ESSAY; meaning++) {
         if (is_doubled(sheet, meaning))
-            fault = exam_say(sheet->reading, TEXT_EXAM_COLUMN_TWICE,
-                             {"meaning", label_of(sheet->reading, meaning)});
+            fault = exam_format_text(sheet->reading, TEXT_EXAM_COLUMN_TWICE,
+                                     {"meaning", label_of(sheet->reading, meaning)});
     }
     if (!count_of(sheet, ID, LAST) ||
         count_of(sheet, CORRECT, PERCENT) + count_of(sheet, ESSAY, UNUSED - 1) == 0)
@@ -332,8 +334,9 @@ static bool confirm_note(const struct sheet *sheet, size_t row, struct examinee 
                          const char *note)
 {
     return exam_confirm(sheet->reading, examinee, row_where(sheet, row),
-                        exam_say(sheet->reading, TEXT_EXAM_ROW_NOTED, {"name", examinee->name},
-                                 {"text", exam_excerpt(sheet->reading, note)}));
+                        exam_format_text(sheet->reading, TEXT_EXAM_ROW_NOTED,
+                                         {"name", examinee->name},
+                                         {"text", exam_excerpt(sheet->reading, note)}));
 }
 
 static bool cell_lets_count(const struct sheet *sheet, size_t row, size_t column,
@@ -346,7 +349,7 @@ static bool cell_lets_count(const struct sheet *sheet, size_t row, size_t column
     if (!words[1] || (meaning != STATUS && import_rank(words, nothing)))
         return true;
     if (meaning == NOTE || (meaning == UNUSED && (!heading[0] || import_has_any(words, alarms))) ||
-        (meaning == STATUS && exam_says_absent(words)))
+        (meaning == STATUS && exam_is_marked_absent(words)))
         return confirm_note(sheet, row, examinee, text);
     if (meaning == UNUSED && import_has_any(exam_words(reading, heading), alarms))
         return confirm_note(sheet, row, examinee,
@@ -359,7 +362,7 @@ static bool cell_lets_count(const struct sheet *sheet, size_t row, size_t column
         return true;
     return exam_confirm(
         reading, examinee, column_where(sheet, sheet->where, column),
-        exam_say(reading, TEXT_EXAM_OTHER_STATUS, {"text", exam_excerpt(reading, text)}));
+        exam_format_text(reading, TEXT_EXAM_OTHER_STATUS, {"text", exam_excerpt(reading, text)}));
 }
 
 static bool has_essays(const struct sheet *sheet, size_t row)
@@ -380,7 +383,7 @@ static const char *absence_in(const struct sheet *sheet, size_t row,
         return NULL;
     for (size_t i = 0; i < sheet->width; i++) {
         if (sheet->columns[i] >= CORRECT && sheet->columns[i] <= NOTE &&
-            exam_says_absent(exam_words(sheet->reading, cell(sheet, row, i))))
+            exam_is_marked_absent(exam_words(sheet->reading, cell(sheet, row, i))))
             return exam_excerpt(sheet->reading, cell(sheet, row, i));
     }
     return NULL;
@@ -420,8 +423,9 @@ static void read_content(const struct sheet *sheet, size_t row, struct examinee 
                *note = wf_text_in(json_array_get(sheet->rows, row), "note");
     bool has_score = score.correct[0] || score.percent[0];
     if (absence || (!has_score && !has_essays(sheet, row))) {
-        const char *why = exam_say(reading, absence ? TEXT_EXAM_ABSENT : TEXT_EXAM_ROW_EMPTY,
-                                   {"name", examinee->name}, {"text", absence});
+        const char *why =
+            exam_format_text(reading, absence ? TEXT_EXAM_ABSENT : TEXT_EXAM_ROW_EMPTY,
+                             {"name", examinee->name}, {"text", absence});
         wf_put_text(exam_note(reading, "left_out", row_where(sheet, row), why), "id",
                     wf_text_in(examinee->row, "id"));
         return;
@@ -458,12 +462,13 @@ static void read_row(const struct sheet *sheet, size_t row)
          import_rank(exam_words(reading, start),
                      "total|totals|average|mean|median|count|promedio"))) {
         (void)exam_note(reading, "left_out", row_where(sheet, row),
-                        exam_say(reading, TEXT_EXAM_ROW_OF_NO_ONE, {"text", start}));
+                        exam_format_text(reading, TEXT_EXAM_ROW_OF_NO_ONE, {"text", start}));
         return;
     }
     if (!is_sitting_day(reading, day) &&
-        !exam_confirm(reading, NULL, sheet->where,
-                      exam_say(reading, TEXT_EXAM_OTHER_DAY, {"text", exam_excerpt(reading, day)})))
+        !exam_confirm(
+            reading, NULL, sheet->where,
+            exam_format_text(reading, TEXT_EXAM_OTHER_DAY, {"text", exam_excerpt(reading, day)})))
         return;
     struct examinee *examinee = exam_whose(reading, &clues, row_where(sheet, row));
     if (examinee)
@@ -491,7 +496,7 @@ void exam_read_sheet(struct exam_reading *reading, const json_t *file)
     for (size_t row = 0; row < sheet.header; row++)
         (void)exam_note(
             reading, "remarks", row_where(&sheet, row),
-            exam_say(reading, TEXT_EXAM_ABOVE_HEADINGS, {"text", row_start(&sheet, row)}));
+            exam_format_text(reading, TEXT_EXAM_ABOVE_HEADINGS, {"text", row_start(&sheet, row)}));
     if (!settle_columns(&sheet))
         return;
     for (size_t row = sheet.header + 1; row < count; row++)

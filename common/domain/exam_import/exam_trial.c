@@ -29,16 +29,16 @@ static const char *with_stakes(struct exam_reading *reading, const struct examin
     const char *text = wf_flag_in(examinee->row, "isEndorsed")  ? TEXT_EXAM_IS_ENDORSED
                        : wf_flag_in(examinee->row, "isEarlier") ? TEXT_EXAM_HAS_RETAKE
                                                                 : NULL;
-    return text ? exam_say(reading, text, {"name", examinee->name}, {"question", question})
+    return text ? exam_format_text(reading, text, {"name", examinee->name}, {"question", question})
                 : question;
 }
 
 static void leave_out(struct exam_reading *reading, const struct examinee *examinee,
                       const char *where, const char *why)
 {
-    wf_put_text(
-        exam_note(reading, "left_out", where, exam_say(reading, why, {"name", examinee->name})),
-        "id", wf_text_in(examinee->row, "id"));
+    wf_put_text(exam_note(reading, "left_out", where,
+                          exam_format_text(reading, why, {"name", examinee->name})),
+                "id", wf_text_in(examinee->row, "id"));
 }
 
 /* Whether this part may be imported for the examinee; it asks if they are on record as absent.
@@ -58,8 +58,8 @@ static bool is_wanted(struct exam_reading *reading, const struct examinee *exami
     if (!was_absent(row, is_score))
         return true;
     const char *question =
-        exam_say(reading, absence_question(examinee->row), {"name", examinee->name},
-                 {"part", is_score ? TEXT_EXAM_PART_ONE : TEXT_EXAM_ESSAYS});
+        exam_format_text(reading, absence_question(examinee->row), {"name", examinee->name},
+                         {"part", is_score ? TEXT_EXAM_PART_ONE : TEXT_EXAM_ESSAYS});
     return exam_confirm(reading, NULL, where, with_stakes(reading, examinee, question));
 }
 
@@ -91,7 +91,7 @@ static bool is_new(struct exam_reading *reading, json_t *distinct, const char *k
     if (first)
         (void)exam_note(
             reading, "remarks", wf_text_in(found, "where"),
-            exam_say(reading, TEXT_EXAM_REPEATED, {"where", wf_text_in(first, "where")}));
+            exam_format_text(reading, TEXT_EXAM_REPEATED, {"where", wf_text_in(first, "where")}));
     else
         (void)json_object_set(distinct, key, found);
     return !first;
@@ -115,8 +115,8 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
     FOR_EACH_IN (each, examinee->scores) {
         const char *key = wf_number(wf_number_in(each, "correct"));
         if (is_new(reading, distinct, key, each))
-            wf_put_said(options, key, TEXT_EXAM_FROM, {"what", key},
-                        {"where", wf_text_in(each, "where")});
+            wf_put_formatted(options, key, TEXT_EXAM_FROM, {"what", key},
+                             {"where", wf_text_in(each, "where")});
     }
     json_t *score = choose(reading, examinee, distinct, options, TEXT_EXAM_SCORES_DIFFER);
     int64_t correct = wf_number_in(score, "correct"),
@@ -129,9 +129,9 @@ static bool settle_score(struct exam_reading *reading, const struct examinee *ex
         return true;
     }
     json_t *ready = add_ready(reading, examinee, "scores",
-                              is_there ? exam_say(reading, TEXT_EXAM_SCORE_REPLACE,
-                                                  {"before", wf_number(before)},
-                                                  {"correct", wf_number(correct)})
+                              is_there ? exam_format_text(reading, TEXT_EXAM_SCORE_REPLACE,
+                                                          {"before", wf_number(before)},
+                                                          {"correct", wf_number(correct)})
                                        : NULL);
     if (!ready)
         return false;
@@ -189,8 +189,9 @@ static bool is_plausible(struct exam_reading *reading, const struct examinee *ex
     for (size_t i = 0; i < G_N_ELEMENTS(doubts); i++) {
         if (doubts[i] &&
             !exam_confirm(reading, NULL, wf_text_in(answer, "where"),
-                          exam_say(reading, doubts[i], {"text", exam_excerpt(reading, text)},
-                                   {"owner", owner}, {"name", examinee->name})))
+                          exam_format_text(reading, doubts[i],
+                                           {"text", exam_excerpt(reading, text)}, {"owner", owner},
+                                           {"name", examinee->name})))
             return false;
     }
     return true;
@@ -209,8 +210,8 @@ static json_t *answer_to(struct exam_reading *reading, const struct examinee *ex
         g_autofree char *key = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
         if (!is_new(reading, distinct, key, each))
             continue;
-        wf_put_said(options, key, TEXT_EXAM_FROM, {"what", where},
-                    {"where", exam_excerpt(reading, text)});
+        wf_put_formatted(options, key, TEXT_EXAM_FROM, {"what", where},
+                         {"where", exam_excerpt(reading, text)});
         g_string_append_printf(all, "%s%s", all->len ? "\n\n" : "", text);
         g_string_append_printf(places, "%s%s", places->len ? "; " : "", where);
     }
@@ -221,7 +222,7 @@ static json_t *answer_to(struct exam_reading *reading, const struct examinee *ex
         wf_put_text(options, "all", TEXT_EXAM_JOIN);
     }
     json_t *chosen = choose(reading, examinee, distinct, options,
-                            exam_say(reading, TEXT_EXAM_TEXTS_DIFFER, {"title", title}));
+                            exam_format_text(reading, TEXT_EXAM_TEXTS_DIFFER, {"title", title}));
     return chosen && is_plausible(reading, examinee, chosen) ? json_copy(chosen) : NULL;
 }
 
@@ -241,11 +242,12 @@ static const char *language_of(struct exam_reading *reading, const struct examin
     json_t *options = json_pack("{s:s s:s}", "en", TEXT_EXAM_ENGLISH, "es", TEXT_EXAM_SPANISH);
     if (!given && g_regex_match_simple("^[a-z]{2,3}(-[A-Za-z0-9]{2,8})?$", said, 0, 0))
         wf_put_text(options, said, said);
-    return exam_ask(reading, &(struct exam_question){examinee->label,
-                                                     exam_say(reading, TEXT_EXAM_WHICH_LANGUAGE,
-                                                              {"text", exam_excerpt(reading, text)},
-                                                              {"said", said}),
-                                                     .options = options});
+    return exam_ask(reading,
+                    &(struct exam_question){examinee->label,
+                                            exam_format_text(reading, TEXT_EXAM_WHICH_LANGUAGE,
+                                                             {"text", exam_excerpt(reading, text)},
+                                                             {"said", said}),
+                                            .options = options});
 }
 
 /* Whether the essays on record are these without their letters, as earlier releases imported them. */
@@ -307,8 +309,8 @@ static bool settle_essays(struct exam_reading *reading, const struct examinee *e
         wf_put_optional(answer, "promptId",
                         exam_text_at(json_object_get(examinee->form, "promptIds"), i));
         longest = MAX(longest, strlen(texts[i]));
-        wf_put_said(answer, "prompt", TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
-                    {"title", exam_text_at(prompts, i)});
+        wf_put_formatted(answer, "prompt", TEXT_EXAM_PROMPT, {"number", wf_number(i + 1)},
+                         {"title", exam_text_at(prompts, i)});
         wf_put_number(answer, "words", (int64_t)exam_word_count(texts[i]));
         wf_put_text(answer, "start", exam_excerpt(reading, texts[i]));
         wf_append(answers, answer);
@@ -318,9 +320,9 @@ static bool settle_essays(struct exam_reading *reading, const struct examinee *e
     g_autofree char *all = g_strjoinv(" ", (char **)texts);
     if (longest > ANSWER_MAX || strlen(all) >= WF_EXAM_ANSWER_MAX + json_array_size(prompts)) {
         (void)exam_note(reading, "refused",
-                        exam_say(reading, TEXT_EXAM_FROM,
-                                 {"what", wf_text_in(json_array_get(answers, 0), "where")},
-                                 {"where", examinee->name}),
+                        exam_format_text(reading, TEXT_EXAM_FROM,
+                                         {"what", wf_text_in(json_array_get(answers, 0), "where")},
+                                         {"where", examinee->name}),
                         TEXT_EXAM_TEXT_LONG);
         return false;
     }
@@ -348,7 +350,7 @@ static void settle(struct exam_reading *reading, const struct examinee *examinee
                                      ? TEXT_EXAM_ESSAYS
                                      : ""};
     struct wf_buffer list = {0};
-    wf_say_list(&list, parts, G_N_ELEMENTS(parts));
+    wf_format_list(&list, parts, G_N_ELEMENTS(parts));
     if (list.length)
         (void)exam_note(reading, "missing", examinee->label, wf_buffer_string(&list));
     wf_buffer_fini(&list);

@@ -312,9 +312,9 @@ struct examinee *exam_whose(struct exam_reading *reading, const struct exam_clue
     if (sure)
         return sure;
     json_t *options = likely_ones(reading, clues);
-    const char *text =
-        exam_say(reading, json_object_size(options) ? TEXT_EXAM_WHO_UNSURE : TEXT_EXAM_WHO_UNKNOWN,
-                 {"said", clues->said});
+    const char *text = exam_format_text(
+        reading, json_object_size(options) ? TEXT_EXAM_WHO_UNSURE : TEXT_EXAM_WHO_UNKNOWN,
+        {"said", clues->said});
     return exam_examinee(reading, exam_ask(reading, &(struct exam_question){where, text, options,
                                                                             .takes_anyone = true}));
 }

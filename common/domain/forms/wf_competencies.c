@@ -3,10 +3,10 @@
 #include "form_file.h"
 #include "wf_address.h"
 #include "wf_form.h"
+#include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_list.h"
 #include "wf_member.h"
-#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -144,9 +144,9 @@ static const json_t *find_elsewhere(const struct wf_materials *book,
     return wf_list_find(items_of(chosen ? chosen : latest), "code", code);
 }
 
-void wf_competencies_say(const struct wf_materials *book, const struct wf_material *list,
-                         const struct wf_material_need *need, const json_t *codes,
-                         struct wf_buffer *text)
+void wf_competencies_format(const struct wf_materials *book, const struct wf_material *list,
+                            const struct wf_material_need *need, const json_t *codes,
+                            struct wf_buffer *text)
 {
     for (size_t i = 0; i < json_array_size(codes); i++) {
         const char *code = json_string_value(json_array_get(codes, i));

@@ -37,8 +37,8 @@ json_t *wf_competencies_page(const struct wf_material *list, const char *locale,
                              int age_line);
 /* The English texts of these codes.  Without a `list`, or if that lacks a code, the text is from the one that `need`
  * would get among the association's lists that have it.  Any other code stands as its portal sent it. */
-void wf_competencies_say(const struct wf_materials *book, const struct wf_material *list,
-                         const struct wf_material_need *need, const json_t *codes,
-                         struct wf_buffer *text);
+void wf_competencies_format(const struct wf_materials *book, const struct wf_material *list,
+                            const struct wf_material_need *need, const json_t *codes,
+                            struct wf_buffer *text);
 
 #endif

@@ -1,8 +1,8 @@
 #include "wf_exam_page.h"
 
 #include "wf_exam_scoring.h"
+#include "wf_format_text.h"
 #include "wf_member.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <string.h>
@@ -51,8 +51,8 @@ json_t *wf_exam_prompt_model(const struct wf_exam_form *form, int32_t index)
     /* Where examinees choose, the instructions call vignettes by their numbers. */
     if (form->answer_count < form->prompt_count &&
         !g_regex_match_simple("^Vignette|^(Case|Scenario|Viñeta|Caso) \\w\\b", prompt->title, 0, 0))
-        wf_put_said(model, "title", TEXT_EXAM_NUMBERED, {"number", wf_number(index + 1)},
-                    {"title", prompt->title});
+        wf_put_formatted(model, "title", TEXT_EXAM_NUMBERED, {"number", wf_number(index + 1)},
+                         {"title", prompt->title});
     else
         wf_put_text(model, "title", prompt->title);
     wf_put(model, "vignette", wf_exam_paragraphs(prompt->vignette));
@@ -96,17 +96,17 @@ static void describe_pass(const struct wf_exam_form *form, const struct adjudica
     /* A mark of 8 of 12 is stored as 66%, or 7.92 points, so this names the lowest passing result that a paper can have. */
     int64_t step = pack->combine == ADJUDICATE_COMBINE_MEAN3 ? 1 : 50;
     int64_t points = (pack->pass_percent * max + step - 1) / step * step;
-    wf_say(rules, TEXT_EXAM_PASSES, {"points", wf_hundredths(points, "", "")},
-           {"max", wf_number(max)}, {"percent", wf_number(pack->pass_percent)});
+    wf_format_text(rules, TEXT_EXAM_PASSES, {"points", wf_hundredths(points, "", "")},
+                   {"max", wf_number(max)}, {"percent", wf_number(pack->pass_percent)});
     for (int32_t i = 0; i < pack->criteria_count; i++) {
         const struct adjudicate_criterion *criterion = &pack->criteria[i];
         const char *title = form->criteria[wf_exam_criterion_find(form, criterion->name)].title;
         if (criterion->weight != 1)
-            wf_say(separate(rules, "\n\n"), TEXT_EXAM_WEIGHT, {"title", title},
-                   {"weight", wf_number(criterion->weight)});
+            wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_WEIGHT, {"title", title},
+                           {"weight", wf_number(criterion->weight)});
         if (criterion->floor > criterion->min)
-            wf_say(separate(rules, "\n\n"), TEXT_EXAM_FLOOR, {"title", title},
-                   {"points", POINTS(sheets * criterion->floor)});
+            wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_FLOOR, {"title", title},
+                           {"points", POINTS(sheets * criterion->floor)});
     }
 }
 
@@ -119,10 +119,10 @@ static void describe_differences(const struct adjudicate_pack *pack, int64_t per
     for (int32_t i = 0; i < pack->criteria_count; i++)
         widest = MAX(widest, pack->criteria[i].max - pack->criteria[i].min);
     if (pack->unit_total && total <= pack->total_max - pack->total_min)
-        wf_say(cases, TEXT_EXAM_TOTALS_DIFFER, {"points", POINTS(total)});
+        wf_format_text(cases, TEXT_EXAM_TOTALS_DIFFER, {"points", POINTS(total)});
     if (pack->unit_criterion && criterion <= widest)
-        wf_say(separate(cases, TEXT_EXAM_OR_IF), TEXT_EXAM_CRITERIA_DIFFER,
-               {"points", POINTS(criterion)});
+        wf_format_text(separate(cases, TEXT_EXAM_OR_IF), TEXT_EXAM_CRITERIA_DIFFER,
+                       {"points", POINTS(criterion)});
 }
 
 static void describe_readings(const struct adjudicate_pack *pack, struct wf_buffer *rules)
@@ -140,17 +140,17 @@ static void describe_readings(const struct adjudicate_pack *pack, struct wf_buff
     if (pack->cusp == ADJUDICATE_CUSP_SIDES)
         wf_buffer_text(separate(&third, TEXT_EXAM_OR_IF), TEXT_EXAM_SIDES);
     if (pack->cusp == ADJUDICATE_CUSP_CORE)
-        wf_say(separate(&third, TEXT_EXAM_OR_IF), TEXT_EXAM_CORE,
-               {"points", POINTS(pack->cusp_level)});
+        wf_format_text(separate(&third, TEXT_EXAM_OR_IF), TEXT_EXAM_CORE,
+                       {"points", POINTS(pack->cusp_level)});
     if (pack->committee_span)
         describe_differences(pack, pack->committee_span, &committee);
-    wf_say(separate(rules, "\n\n"), TEXT_EXAM_PAIR, {"result", of_two[pack->within]});
+    wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_PAIR, {"result", of_two[pack->within]});
     if (third.length)
-        wf_say(separate(rules, "\n\n"), TEXT_EXAM_THIRD, {"cases", wf_buffer_string(&third)},
-               {"result", of_three[pack->combine]});
+        wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_THIRD,
+                       {"cases", wf_buffer_string(&third)}, {"result", of_three[pack->combine]});
     if (third.length && committee.length)
-        wf_say(separate(rules, "\n\n"), TEXT_EXAM_COMMITTEE,
-               {"cases", wf_buffer_string(&committee)});
+        wf_format_text(separate(rules, "\n\n"), TEXT_EXAM_COMMITTEE,
+                       {"cases", wf_buffer_string(&committee)});
     wf_buffer_fini(&third);
     wf_buffer_fini(&committee);
 }
@@ -164,7 +164,7 @@ static void add_rules(json_t *model, const struct wf_exam_form *form, const char
         describe_pass(form, &pack, &rules);
         describe_readings(&pack, &rules);
     } else {
-        wf_put_said(model, "problem", TEXT_EXAM_NO_RULES, {"pack", form->rule_pack});
+        wf_put_formatted(model, "problem", TEXT_EXAM_NO_RULES, {"pack", form->rule_pack});
     }
     wf_put(model, "scoring", wf_exam_paragraphs(wf_buffer_string(&rules)));
     wf_buffer_fini(&rules);
@@ -182,11 +182,11 @@ json_t *wf_exam_preview(const struct wf_exam_form *form, const char *rules_dir)
         required[i] = form->prompts[i].is_required ? wf_text_in(prompt, "title") : "";
         wf_append(prompts, prompt);
     }
-    wf_say_list(&titles, required, (size_t)form->prompt_count);
+    wf_format_list(&titles, required, (size_t)form->prompt_count);
     for (int32_t i = 0; i < form->criterion_count; i++)
         wf_append(criteria, wf_exam_criterion_model(form, i, -1));
     if (has_choice)
-        wf_put_said(
+        wf_put_formatted(
             model, "choice", TEXT_EXAM_CHOICE, {"count", wf_number(form->answer_count)},
             {"total", wf_number(form->prompt_count)},
             {"required", titles.length ? wf_buffer_string(&titles) : TEXT_EXAM_NONE_REQUIRED});

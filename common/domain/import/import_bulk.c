@@ -212,7 +212,7 @@ static size_t take_result(struct import_list *list, struct import_row *row,
     else if (!row->note || !strstr(row->note, text))
         import_add_note(list, row, text);
     if (refused && has_changed && !row->is_there)
-        import_say_left_behind(list, row, way_back);
+        import_format_left_behind(list, row, way_back);
     return place;
 }
 

@@ -29,11 +29,11 @@ const char *import_row_answer(const GPtrArray *answers, unsigned row)
     return import_answer(answers, number);
 }
 
-const char *import_say_values(struct import_list *list, const char *text,
-                              const struct wf_value *values, size_t count)
+const char *import_format_values(struct import_list *list, const char *text,
+                                 const struct wf_value *values, size_t count)
 {
     struct wf_buffer said = {0};
-    wf_say_values(&said, text, values, count);
+    wf_format_values(&said, text, values, count);
     const char *kept = g_string_chunk_insert_const(list->texts, wf_buffer_string(&said));
     wf_buffer_fini(&said);
     return kept;
@@ -48,7 +48,7 @@ void import_list_ask(struct import_list *list, struct import_row *row, const cha
                      const char *option, const char *text)
 {
     if (row->whose.has_died)
-        text = import_say(list, TEXT_ABOUT_DEAD, {"question", text});
+        text = import_format_text(list, TEXT_ABOUT_DEAD, {"question", text});
     struct import_question question = {.row = row->number,
                                        .category = row->category,
                                        .age_line = row->age_line,
@@ -136,8 +136,8 @@ bool import_is_left_out(const struct import_reading *reading, unsigned row)
 const char *import_shape(const struct import_reading *reading, const char *heading,
                          const char *shape)
 {
-    return import_say(reading->list, "{{heading}}: {{shape}}", {"heading", heading},
-                      {"shape", shape});
+    return import_format_text(reading->list, "{{heading}}: {{shape}}", {"heading", heading},
+                              {"shape", shape});
 }
 
 /* A cell of one or two characters is a code, so its digits stay. A cell that says "empty" or "date"
@@ -148,7 +148,7 @@ const char *import_form(const struct import_reading *reading, const char *headin
     for (size_t i = 0; i < G_N_ELEMENTS(shapes); i++) {
         if (g_ascii_strcasecmp(cell, shapes[i]) == 0)
             return import_shape(reading, heading,
-                                import_say(reading->list, "'{{cell}}'", {"cell", cell}));
+                                import_format_text(reading->list, "'{{cell}}'", {"cell", cell}));
     }
     g_autoptr(GString) form = g_string_new(heading);
     (void)g_string_append(form, *cell ? ": " : ": empty");
@@ -167,9 +167,9 @@ void import_ask_for_all(const struct import_reading *reading, const char *scope,
     struct import_question *question = import_last_question(reading->list);
     question->scope = scope;
     question->about = about;
-    question->option =
-        import_say(reading->list, "--read \"{{key}}={{answers}}",
-                   {"key", import_question_key(reading->list, question)}, {"answers", answers});
+    question->option = import_format_text(reading->list, "--read \"{{key}}={{answers}}",
+                                          {"key", import_question_key(reading->list, question)},
+                                          {"answers", answers});
 }
 
 const char *import_choose(const struct import_reading *reading, struct import_row *row,
@@ -243,7 +243,7 @@ const char *import_correct_or_skip(const struct import_reading *reading,
 {
     char option[32];
     (void)snprintf(option, sizeof option, "--leave-out %u", row->number);
-    return import_say(reading->list, TEXT_CORRECT_OR, {"option", option});
+    return import_format_text(reading->list, TEXT_CORRECT_OR, {"option", option});
 }
 
 /* ---- the rows ---- */
@@ -309,9 +309,10 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
         return false;
     const char *quoted = import_short(reading->list, text, 80);
     if (!import_assume(reading, row->number, "skipped",
-                       import_say(reading->list, "skip {{text}}", {"text", quoted}),
-                       import_say(reading->list, is_total ? TEXT_IS_TOTAL : TEXT_NO_ONES_ROW,
-                                  {"text", quoted})))
+                       import_format_text(reading->list, "skip {{text}}", {"text", quoted}),
+                       import_format_text(reading->list,
+                                          is_total ? TEXT_IS_TOTAL : TEXT_NO_ONES_ROW,
+                                          {"text", quoted})))
         return false;
     if (is_heading && !is_total && !repeats_title(reading, row->place, text)) {
         import_section_begin(reading, text);
@@ -344,7 +345,7 @@ static void read_row(struct import_reading *reading, size_t at)
     if (take_other_row(reading, &row))
         return;
     import_contact_read(reading, &row);
-    row.says_back =
+    row.mentions_refund =
         reading->answers->kind == IMPORT_PAYMENTS && import_mentions_refund(reading, &row);
     if (import_is_left_out(reading, row.number))
         import_leave_out(&row, TEXT_OUT_ASKED);
@@ -377,8 +378,8 @@ static const char *find_above(const struct import_reading *reading, enum import_
         if (g_ascii_strcasecmp(title, heading) != 0 || !*cell)
             continue;
         import_remark(reading->list, 0,
-                      import_say(reading->list, TEXT_FOR_ALL_ROWS, {"column", title},
-                                 {"text", import_short(reading->list, cell, 200)}));
+                      import_format_text(reading->list, TEXT_FOR_ALL_ROWS, {"column", title},
+                                         {"text", import_short(reading->list, cell, 200)}));
         return cell;
     }
     return NULL;

@@ -4,8 +4,8 @@
 #define IMPORT_LIST_H
 
 #include "wf_address.h"
+#include "wf_format_text.h"
 #include "wf_policy.h"
-#include "wf_say.h"
 #include "wf_table.h"
 #include "wf_time.h"
 
@@ -184,9 +184,9 @@ struct import_row { /* texts live as long as the list and its table */
     char id[WF_ID_MAX + 1];              /* the person's ID, set by import_person_decide */
     /* Earlier rows of this name that may be the same person, and this person's first row if that is another. */
     unsigned namesakes[IMPORT_NAMESAKES_MAX], asked_with;
-    const char *mark; /* if the row has only a name: a digest of its other cells */
-    bool is_apart;    /* a namesake in an earlier row has the name's ID, so use `mark` */
-    bool is_said_new; /* an answer says that the person is not on record */
+    const char *mark;     /* if the row has only a name: a digest of its other cells */
+    bool is_apart;        /* a namesake in an earlier row has the name's ID, so use `mark` */
+    bool is_answered_new; /* an answer says that the person is not on record */
     int32_t category, age_line;
     wf_date endorsed,
         until; /* `until` is 0 if the endorsement is not active, and the list has no date */
@@ -220,7 +220,7 @@ struct import_row { /* texts live as long as the list and its table */
     } fate;
     unsigned paid_back_in; /* the row of this list that pays it back, or may; 0: none */
     bool is_unplaced;      /* a question asks whom the payment is for */
-    bool says_back;        /* a cell or its section may say that money went back */
+    bool mentions_refund;  /* a cell or its section may say that money went back */
     wf_date on;            /* of a payment, or the first day of hours */
     int32_t hundredths;    /* of hours, or of the currency */
     struct
@@ -231,8 +231,8 @@ struct import_row { /* texts live as long as the list and its table */
     const char *provider; /* as the list names them */
     char provider_id[WF_ID_MAX + 1];
     struct import_whose whose;
-    bool says_died;   /* a cell or a heading may say that the person has died */
-    bool says_lapsed; /* the list itself says lapsed, as opposed to an answer */
+    bool mentions_death;   /* a cell or a heading may say that the person has died */
+    bool is_marked_lapsed; /* the list itself says lapsed, as opposed to an answer */
     bool is_renewing; /* an answer keeps it active, although its last day to renew has passed */
     bool is_there;    /* this ID exists already */
     bool is_known;    /* an existing person, whose name and address are kept */
@@ -312,12 +312,12 @@ const char *import_question_key(const struct import_list *list,
 bool import_question_is_of_file(const struct import_question *question);
 /* Leaves the row out. If it is already left out, it keeps its first reason. */
 void import_leave_out(struct import_row *row, const char *why);
-/* A text with its values (wf_say.h), which lives as long as the list. */
-const char *import_say_values(struct import_list *list, const char *text,
-                              const struct wf_value *values, size_t count);
-#define import_say(list, text, ...)                                                                \
-    import_say_values(list, text, (const struct wf_value[]){__VA_ARGS__},                          \
-                      sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+/* A text with its values (wf_format_text.h), which lives as long as the list. */
+const char *import_format_values(struct import_list *list, const char *text,
+                                 const struct wf_value *values, size_t count);
+#define import_format_text(list, text, ...)                                                        \
+    import_format_values(list, text, (const struct wf_value[]){__VA_ARGS__},                       \
+                         sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 void import_list_free(struct import_list *list);
 /* For `about` "18" and the answer "18=p-0100", returns "p-0100".  NULL if there is no answer. */
 const char *import_answer(const GPtrArray *answers, const char *about);
@@ -330,7 +330,7 @@ const char *import_indexed_answer(GHashTable *index, unsigned row);
 /* A new text for ascending row numbers: "3, 7–9". */
 char *import_rows_named(const GArray *numbers);
 /* The remark with its rows. */
-const char *import_remark_said(struct import_list *list, const struct import_remark *remark);
+const char *import_format_remark(struct import_list *list, const struct import_remark *remark);
 
 /* import_layout.c: a new text for `layouts` of a later import. */
 char *import_layout_text(const struct import_list *list);

@@ -52,7 +52,7 @@ struct import_reading {
     GArray *lines;         /* size_t: the places of headings and notes among the rows */
     int32_t section_ages;
     const char *meeting_day, *meeting_title; /* from above the headings of Zoom's report, or NULL */
-    bool is_said_active;                     /* the row's own status column says so */
+    bool is_marked_active;                   /* the row's own status column says so */
     const char *addition; /* what follows the row's name, such as "(deceased)", or NULL */
 };
 struct import_payback {
@@ -206,8 +206,8 @@ bool import_confirm(const struct import_reading *reading, struct import_row *row
                     const char *about, const char *text);
 
 /* "Under "Notes", the list says ..." */
-const char *import_column_says(const struct import_reading *reading, const char *heading,
-                               const char *text);
+const char *import_format_column_quote(const struct import_reading *reading, const char *heading,
+                                       const char *text);
 /* Adds the answers that give a row of endorsed people another standing, or keep its person off the registry. */
 void import_offer_standings(const struct import_reading *reading, struct import_question *question);
 /* Applies the answer to such a question, or NULL from import_choose(). */
@@ -248,7 +248,7 @@ bool import_is_reference(const char *text);
 /* Call it before any cell is read, since an answer can replace a used column with an unused one. */
 void import_unused_survey(struct import_reading *reading);
 /* Whether an unrecognized heading, such as "Bday", rules out guessing the column from its cells. */
-bool import_heading_says_other(const char *heading, enum import_kind kind);
+bool import_heading_rules_out_guess(const char *heading, enum import_kind kind);
 /* Judges a date, an email address, a mark, or a percentage.  False: the cell is left to import_note_columns.c. */
 bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place);
 
@@ -273,7 +273,7 @@ bool import_is_outgoing(const struct import_reading *reading, const struct impor
 /* The row's amount without its sign, or 0. */
 int32_t import_size_of(const struct import_reading *reading, const struct import_row *row);
 /* Whether the row is a negative one that names its payment's ID, or is a payment that such a row names. */
-bool import_is_placed(const struct import_reading *reading, const struct import_row *row);
+bool import_is_matched_refund(const struct import_reading *reading, const struct import_row *row);
 /* Whether the references are a processor's IDs, which unlike the numbers of checks never repeat. */
 bool import_has_transactions(const struct wf_table *table, const struct import_list *list);
 /* the key of the question whether amounts are cents */

@@ -84,12 +84,12 @@ const char *outline_words(struct outline *job, const struct line *line);
 
 void outline_report(json_t *findings, const struct line *line, const char *text,
                     const struct wf_value *values, size_t count);
-#define finding_say(findings, line, text, ...)                                                     \
+#define finding_report(findings, line, text, ...)                                                  \
     outline_report(findings, line, text, (const struct wf_value[]){{"", ""}, __VA_ARGS__},         \
                    sizeof(const struct wf_value[]){{"", ""}, __VA_ARGS__} /                        \
                        sizeof(struct wf_value))
-#define problem_say(job, ...) finding_say((job)->problems, __VA_ARGS__)
-#define unused_say(job, ...) finding_say((job)->unused, __VA_ARGS__)
+#define problem_report(job, ...) finding_report((job)->problems, __VA_ARGS__)
+#define unused_report(job, ...) finding_report((job)->unused, __VA_ARGS__)
 void outline_count(struct outline *job, size_t count, const char *one, const char *many);
 /* False, with a problem, if what was typed is too much to be read at all. */
 bool outline_check_size(struct outline *job);

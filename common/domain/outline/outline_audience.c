@@ -136,7 +136,7 @@ unsigned audience_chosen(struct outline *job, const char *field)
     const char *text = outline_field(job, field);
     unsigned audience = audience_named(text);
     if (text[0] && !audience)
-        problem_say(job, FIELD(field), TEXT_OUTLINE_UNKNOWN_CATEGORY, {"words", text});
+        problem_report(job, FIELD(field), TEXT_OUTLINE_UNKNOWN_CATEGORY, {"words", text});
     return audience ? audience : EVERYONE;
 }
 

@@ -48,7 +48,7 @@ int outline_stated_answers(struct outline *job, const struct line *line)
 static bool skips(struct outline *job, const struct line *line)
 {
     if (outline_is_rubric_header(job, line))
-        problem_say(job, line, TEXT_OUTLINE_SECOND_RUBRIC);
+        problem_report(job, line, TEXT_OUTLINE_SECOND_RUBRIC);
     return outline_skips(job, line);
 }
 
@@ -107,12 +107,12 @@ static void read_vignette(struct outline *job, struct vignette *vignette, const 
         vignette->question_count += line == first || (is_question(line) && !line->level);
     for (; end < next; end++) {
         if (!skips(job, end))
-            unused_say(job, end, TEXT_OUTLINE_AFTER_QUESTIONS);
+            unused_report(job, end, TEXT_OUTLINE_AFTER_QUESTIONS);
     }
     if (!vignette->questions[0])
-        problem_say(job, heading, TEXT_OUTLINE_NO_QUESTIONS);
+        problem_report(job, heading, TEXT_OUTLINE_NO_QUESTIONS);
     else if (!vignette->story[0])
-        problem_say(job, heading, TEXT_OUTLINE_NO_STORY);
+        problem_report(job, heading, TEXT_OUTLINE_NO_STORY);
 }
 
 /* Pages number the vignettes and mark the required ones by themselves. */
@@ -128,11 +128,11 @@ static const char *title_of(struct outline *job, const struct line *heading, int
 static void write_vignette(struct outline *job, const struct vignette *vignette, int number)
 {
     if (!vignette->is_required && outline_matches(REQUIRED_NOTE, vignette->heading->text))
-        problem_say(job, vignette->heading, TEXT_OUTLINE_SAYS_REQUIRED,
-                    {"number", wf_number(number)});
+        problem_report(job, vignette->heading, TEXT_OUTLINE_SAYS_REQUIRED,
+                       {"number", wf_number(number)});
     if (json_array_size(vignette->names) > WF_EXAM_NAMES_MAX)
-        problem_say(job, FIELD("names"), TEXT_OUTLINE_MANY_NAMES, {"number", wf_number(number)},
-                    {"max", wf_number(WF_EXAM_NAMES_MAX)});
+        problem_report(job, FIELD("names"), TEXT_OUTLINE_MANY_NAMES, {"number", wf_number(number)},
+                       {"max", wf_number(WF_EXAM_NAMES_MAX)});
     g_string_append_printf(job->text, "prompt \"vignette-%d\" {\nrequired = %s\n", number,
                            vignette->is_required ? "true" : "false");
     outline_write(job->text, "title", title_of(job, vignette->heading, number));
@@ -169,7 +169,7 @@ static void assign_name(struct outline *job, const struct line *name,
             wf_append(one->names, json_string(name->whole));
     }
     if (!is_used)
-        unused_say(job, name, TEXT_OUTLINE_UNKNOWN_NAME);
+        unused_report(job, name, TEXT_OUTLINE_UNKNOWN_NAME);
 }
 
 static void read_names(struct outline *job, const struct vignette *vignettes)
@@ -195,8 +195,8 @@ static int read_required(struct outline *job, struct vignette *vignettes, int co
             required += !vignettes[number - 1].is_required;
             vignettes[number - 1].is_required = true;
         } else if (**word) {
-            problem_say(job, FIELD("required"), TEXT_OUTLINE_BAD_REQUIRED, {"words", *word},
-                        {"max", wf_number(count)});
+            problem_report(job, FIELD("required"), TEXT_OUTLINE_BAD_REQUIRED, {"words", *word},
+                           {"max", wf_number(count)});
         }
     }
     return required;
@@ -210,24 +210,24 @@ static void write_choice(struct outline *job, const struct line *lines, struct v
     int answer = outline_matches("^(?:all)?$", typed) ? count : count_named(typed);
     /* An introduction can say this in endless ways, and a default must not contradict it. */
     if (!typed[0] && count > 1 && lines < vignettes->heading) {
-        problem_say(job, FIELD("answer"), TEXT_OUTLINE_NO_ANSWER, {"max", wf_number(count)});
+        problem_report(job, FIELD("answer"), TEXT_OUTLINE_NO_ANSWER, {"max", wf_number(count)});
         return;
     }
     if (answer < MAX(required, 1) || answer > count) {
-        problem_say(job, FIELD("answer"), TEXT_OUTLINE_BAD_ANSWER,
-                    {"min", wf_number(MAX(required, 1))}, {"max", wf_number(count)});
+        problem_report(job, FIELD("answer"), TEXT_OUTLINE_BAD_ANSWER,
+                       {"min", wf_number(MAX(required, 1))}, {"max", wf_number(count)});
         return;
     }
     /* With only one to answer, a required vignette would leave no choice. */
     if (answer > 1 && answer < count && !outline_field(job, "required")[0])
-        problem_say(job, FIELD("required"), TEXT_OUTLINE_NO_REQUIRED);
+        problem_report(job, FIELD("required"), TEXT_OUTLINE_NO_REQUIRED);
     if (answer == required && answer < count)
-        problem_say(job, FIELD("answer"), TEXT_OUTLINE_NO_CHOICE);
+        problem_report(job, FIELD("answer"), TEXT_OUTLINE_NO_CHOICE);
     for (const struct line *line = lines; line < vignettes->heading; line++) {
         int stated = outline_stated_answers(job, line);
         if (stated && stated != answer)
-            problem_say(job, line, TEXT_OUTLINE_OTHER_ANSWER, {"stated", wf_number(stated)},
-                        {"typed", wf_number(answer)});
+            problem_report(job, line, TEXT_OUTLINE_OTHER_ANSWER, {"stated", wf_number(stated)},
+                           {"typed", wf_number(answer)});
     }
     g_string_append_printf(job->text, "answer = %d\n", answer);
     wf_append(job->counts, json_sprintf("%d to answer", answer));
@@ -241,12 +241,12 @@ static void write_head(struct outline *job)
     g_string_append(job->text, "name = \"draft\"\nrule_pack = \"endorsement\"\n");
     outline_write(job->text, "title", outline_title(job, "title", WF_EXAM_TITLE_MAX));
     if (!outline_field(job, "categories")[0])
-        problem_say(job, FIELD("categories"), TEXT_OUTLINE_NO_CATEGORY);
+        problem_report(job, FIELD("categories"), TEXT_OUTLINE_NO_CATEGORY);
     g_string_append_printf(
         job->text, "categories = {%s}\n",
         outline_replace(job, " ", audience_category_codes(job, categories), ","));
     if (!outline_matches("(?-i)^(?:[a-z]{2}(?:-[A-Z]{2})?)?$", language))
-        problem_say(job, FIELD("language"), TEXT_OUTLINE_BAD_LANGUAGE);
+        problem_report(job, FIELD("language"), TEXT_OUTLINE_BAD_LANGUAGE);
     outline_write(job->text, "language", language[0] ? language : "en");
 }
 
@@ -268,9 +268,9 @@ void outline_exam(struct outline *job)
     }
     outline_count(job, all->len, "vignette", "vignettes");
     if (count > WF_EXAM_PROMPTS_MAX)
-        problem_say(job, vignettes[WF_EXAM_PROMPTS_MAX].heading, TEXT_OUTLINE_TOO_MANY,
-                    {"count", wf_counted(count, "vignette", "vignettes")},
-                    {"max", wf_number(WF_EXAM_PROMPTS_MAX)});
+        problem_report(job, vignettes[WF_EXAM_PROMPTS_MAX].heading, TEXT_OUTLINE_TOO_MANY,
+                       {"count", wf_counted(count, "vignette", "vignettes")},
+                       {"max", wf_number(WF_EXAM_PROMPTS_MAX)});
     if (count) {
         outline_write(job->text, "introduction",
                       outline_check_length(job, lines, TEXT_OUTLINE_THE_INTRODUCTION,
@@ -279,7 +279,7 @@ void outline_exam(struct outline *job)
         write_choice(job, lines, vignettes, count);
         read_names(job, vignettes);
     } else {
-        problem_say(job, FIELD("outline"), TEXT_OUTLINE_NO_VIGNETTE);
+        problem_report(job, FIELD("outline"), TEXT_OUTLINE_NO_VIGNETTE);
     }
     for (int i = 0; i < count; i++) {
         write_vignette(job, &vignettes[i], i + 1);

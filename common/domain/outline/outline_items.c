@@ -56,8 +56,8 @@ static bool merge_item(struct reader *reader, const struct item *item)
             strcmp(earlier->code, item->code) != 0)
             continue;
         if (!(item->audience & ~earlier->audience))
-            unused_say(reader->job, item->line, TEXT_OUTLINE_REPEATED,
-                       {"line", wf_number(earlier->line->number)});
+            unused_report(reader->job, item->line, TEXT_OUTLINE_REPEATED,
+                          {"line", wf_number(earlier->line->number)});
         earlier->audience |= item->audience;
         return true;
     }
@@ -88,7 +88,7 @@ static bool leaves_unscored(struct outline *job, struct item *item)
         item->text = kept;
     if (kept || !why || outline_matches(":[ |]+(?:" BOX "|1[ |]+2)", item->line->whole))
         return false;
-    unused_say(job, item->line, why);
+    unused_report(job, item->line, why);
     return true;
 }
 
@@ -113,7 +113,7 @@ static void add_item(struct reader *reader, struct item item)
         return;
     item.code = is_rating ? "" : outline_replace(job, "[.)]$", item.code, "");
     if (!reader->group && !reader->sheet)
-        problem_say(job, item.line, TEXT_OUTLINE_NO_HEADING);
+        problem_report(job, item.line, TEXT_OUTLINE_NO_HEADING);
     if (!reader->group)
         begin_group(reader, item.line, reader->sheet ? reader->sheet->text : "");
     item.group = reader->group;
@@ -235,7 +235,7 @@ static void read_category_columns(struct reader *reader)
         reader->columns[i].audience = audience;
     }
     if (has_repeat)
-        problem_say(reader->job, header, TEXT_OUTLINE_SAME_COLUMN);
+        problem_report(reader->job, header, TEXT_OUTLINE_SAME_COLUMN);
 }
 
 /* The field may have been corrected, or another table may have filled it. */
@@ -245,7 +245,7 @@ static void check_header_scale(struct outline *job, const struct line *header)
                *typed = outline_field(job, strcmp(header->field, "outline") == 0 ? "scale"
                                                                                  : "spanishScale");
     if (job->kind == WF_MATERIAL_RATING && scale[0] && strcmp(scale, typed) != 0)
-        unused_say(job, header, TEXT_OUTLINE_HEADER_SCALE);
+        unused_report(job, header, TEXT_OUTLINE_HEADER_SCALE);
 }
 
 static void read_header(struct reader *reader, const struct line *header)
@@ -254,7 +254,7 @@ static void read_header(struct reader *reader, const struct line *header)
     struct column *columns = outline_keep(reader->job, g_new0(struct column, header->cell_count));
     size_t longest = 0, longest_length = 0;
     if (reader->header == header - 1)
-        unused_say(reader->job, reader->header, TEXT_OUTLINE_UPPER_HEADER);
+        unused_report(reader->job, reader->header, TEXT_OUTLINE_UPPER_HEADER);
     reader->header = header;
     reader->columns = columns;
     while (example->type && example->type != LINE_ROW)
@@ -284,8 +284,8 @@ static void read_header(struct reader *reader, const struct line *header)
     if (has_column(reader, COLUMN_ANSWER) && longest == 0 && (!reader->group || reader->has_item))
         begin_group(reader, header, header->cells[0]);
     else
-        unused_say(reader->job, header, TEXT_OUTLINE_TEXT_COLUMN,
-                   {"column", header->cells[longest]});
+        unused_report(reader->job, header, TEXT_OUTLINE_TEXT_COLUMN,
+                      {"column", header->cells[longest]});
 }
 
 static void report_column(struct reader *reader, size_t index, const char *cell)
@@ -298,11 +298,11 @@ static void report_column(struct reader *reader, size_t index, const char *cell)
     reader->columns[index].is_reported = true;
     bool is_mark = outline_matches(YES, cell) && !g_ascii_isdigit(cell[0]);
     if ((is_mark || audience_named(cell)) && !outline_matches("^notes?$", name))
-        problem_say(job, reader->header, TEXT_OUTLINE_UNKNOWN_COLUMN, {"column", name},
-                    {"infant", audience_words(job, audience_named("IMH"))},
-                    {"early-childhood", audience_words(job, audience_named("ECMH"))});
+        problem_report(job, reader->header, TEXT_OUTLINE_UNKNOWN_COLUMN, {"column", name},
+                       {"infant", audience_words(job, audience_named("IMH"))},
+                       {"early-childhood", audience_words(job, audience_named("ECMH"))});
     else
-        unused_say(job, reader->header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
+        unused_report(job, reader->header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
 }
 
 static unsigned audience_of_row(struct reader *reader, const struct line *row)
@@ -315,7 +315,7 @@ static unsigned audience_of_row(struct reader *reader, const struct line *row)
         if (column->role == COLUMN_NAMES && audience_named(cell))
             audience &= audience_named(cell);
         else if (column->role == COLUMN_NAMES && cell[0])
-            problem_say(reader->job, row, TEXT_OUTLINE_UNKNOWN_CATEGORY, {"words", cell});
+            problem_report(reader->job, row, TEXT_OUTLINE_UNKNOWN_CATEGORY, {"words", cell});
         if (column->role != COLUMN_MARKS)
             continue;
         bool is_age_line = column->audience != EVERYONE &&
@@ -325,13 +325,13 @@ static unsigned audience_of_row(struct reader *reader, const struct line *row)
             continue;
         *(is_age_line ? &age_lines : &categories) |= column->audience;
         if (!outline_matches(YES, cell))
-            problem_say(reader->job, row, TEXT_OUTLINE_UNKNOWN_MARK, {"words", cell},
-                        {"column", reader->header->cells[i]});
+            problem_report(reader->job, row, TEXT_OUTLINE_UNKNOWN_MARK, {"words", cell},
+                           {"column", reader->header->cells[i]});
     }
     audience &= (needs_mark ? categories : EVERYONE) & (age_lines ? age_lines : EVERYONE);
     /* The English outline says who gets each item. */
     if (!audience && strcmp(row->field, "outline") == 0)
-        problem_say(reader->job, row, TEXT_OUTLINE_FOR_NO_ONE);
+        problem_report(reader->job, row, TEXT_OUTLINE_FOR_NO_ONE);
     return audience ? audience : EVERYONE;
 }
 
@@ -353,7 +353,7 @@ static void read_row(struct reader *reader, const struct line *row)
         if (outline_matches("^" BOX "?$", cell))
             continue;
         if (i >= reader->header->cell_count) {
-            problem_say(reader->job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
+            problem_report(reader->job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
             break;
         }
         enum role role = reader->columns[i].role;
@@ -371,7 +371,7 @@ static void read_row(struct reader *reader, const struct line *row)
         item.audience = audience_of_row(reader, row);
         add_item(reader, item);
     } else if (!is_only_group) {
-        unused_say(reader->job, row, TEXT_OUTLINE_NO_ITEM_TEXT);
+        unused_report(reader->job, row, TEXT_OUTLINE_NO_ITEM_TEXT);
     }
 }
 
@@ -387,7 +387,7 @@ static void read_bare_row(struct reader *reader, const struct line *row)
         add_item(reader, (struct item){row, NULL, text ? row->cells[0] : "", row->cells[text],
                                        .audience = reader->audience});
     else if (!reader->lacks_header || row[-1].type != LINE_ROW)
-        problem_say(reader->job, row, TEXT_OUTLINE_NO_HEADER);
+        problem_report(reader->job, row, TEXT_OUTLINE_NO_HEADER);
     reader->lacks_header |= !is_plain;
 }
 
@@ -424,15 +424,15 @@ static void read_text(struct reader *reader, const struct line *line)
     struct outline *job = reader->job;
     bool is_rating = job->kind == WF_MATERIAL_RATING;
     if (is_rating && outline_matches("^(?:overall, )?(?:do|would) you recommend", line->text))
-        unused_say(job, line, TEXT_OUTLINE_RECOMMENDATION);
+        unused_report(job, line, TEXT_OUTLINE_RECOMMENDATION);
     else if (!reader->has_lists && is_in_plain_list(line) &&
              role_named(job, line->text) != COLUMN_TEXT)
         add_item(reader, (struct item){line, NULL, "", line->text, .audience = reader->audience});
     else if (!is_rating || !introduces_items(reader, line))
-        unused_say(job, line, TEXT_OUTLINE_NO_ITEM);
+        unused_report(job, line, TEXT_OUTLINE_NO_ITEM);
     else if (outline_matches("confiden[tc]ial\\b|an[oó]n[yi]m|\\bwaive|not be (?:shared|shown)",
                              line->text))
-        unused_say(job, line, TEXT_OUTLINE_PRIVACY);
+        unused_report(job, line, TEXT_OUTLINE_PRIVACY);
     else if (!reader->group)
         outline_extend(job, &reader->list.introduction, "\n\n", line->text);
     else if (!strstr(reader->group->guidance, line->text))
@@ -458,7 +458,7 @@ static void read_line(struct reader *reader, const struct line *line)
         begin_group(reader, line, outline_replace(job, "(?<=.):$", line->text, ""));
     } else if (job->kind == WF_MATERIAL_RATING &&
                outline_matches("^(?:- )?1 ?=|^(?:score|value|points) \\|", line->whole)) {
-        problem_say(job, line, TEXT_OUTLINE_SECOND_SCALE);
+        problem_report(job, line, TEXT_OUTLINE_SECOND_SCALE);
     } else if (line->type == LINE_ITEM) {
         add_item(reader, (struct item){line, NULL, "", outline_words(job, line),
                                        .audience = reader->audience});
@@ -493,9 +493,9 @@ struct item_list outline_items(struct outline *job, const char *field)
     }
     for (size_t i = 0; i < reader.list.group_count; i++) {
         if (!reader.list.groups[i].item_count)
-            unused_say(job, reader.list.groups[i].line, TEXT_OUTLINE_EMPTY_GROUP);
+            unused_report(job, reader.list.groups[i].line, TEXT_OUTLINE_EMPTY_GROUP);
     }
     if (!reader.list.item_count && !reader.lacks_header && (count || strcmp(field, "outline") == 0))
-        problem_say(job, FIELD(field), TEXT_OUTLINE_NO_ITEMS);
+        problem_report(job, FIELD(field), TEXT_OUTLINE_NO_ITEMS);
     return reader.list;
 }

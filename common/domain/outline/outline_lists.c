@@ -67,7 +67,7 @@ static void pair_items(struct outline *job, const struct item_list *list,
         while (spanish->group != group->spanish)
             spanish++;
         if (item->code[0] && spanish->code[0] && strcmp(item->code, spanish->code) != 0)
-            problem_say(job, spanish->line, TEXT_OUTLINE_OTHER_CODE, {"code", item->code});
+            problem_report(job, spanish->line, TEXT_OUTLINE_OTHER_CODE, {"code", item->code});
         item->spanish = spanish++;
     }
 }
@@ -115,9 +115,9 @@ static void write_groups(struct outline *job, const struct list_kind *kind,
         if (!group->item_count)
             continue;
         if (count++ == kind->groups_max)
-            problem_say(job, group->line, TEXT_OUTLINE_TOO_MANY,
-                        {"count", wf_counted(count_groups(list), kind->group, kind->groups)},
-                        {"max", wf_number(kind->groups_max)});
+            problem_report(job, group->line, TEXT_OUTLINE_TOO_MANY,
+                           {"count", wf_counted(count_groups(list), kind->group, kind->groups)},
+                           {"max", wf_number(kind->groups_max)});
         for (const struct item_group *words = group; words; words = words->spanish) {
             GString *out = words == group ? job->text : job->spanish;
             g_string_append_printf(out, "%s \"%s\" {\n", kind->group_key,
@@ -136,11 +136,11 @@ static void write_item(struct outline *job, const struct list_kind *kind, const 
 {
     if (strlen(item->code) > WF_COMPETENCY_CODE_MAX ||
         !outline_matches("(?-i)^[A-Za-z0-9_][A-Za-z0-9._-]*$", item->code))
-        problem_say(job, item->line, TEXT_OUTLINE_BAD_CODE, {"code", item->code},
-                    {"max", wf_number(WF_COMPETENCY_CODE_MAX)});
+        problem_report(job, item->line, TEXT_OUTLINE_BAD_CODE, {"code", item->code},
+                       {"max", wf_number(WF_COMPETENCY_CODE_MAX)});
     else if (json_object_get(taken, item->code))
-        problem_say(job, item->line, TEXT_OUTLINE_SAME_CODE, {"code", item->code},
-                    {"line", wf_number(wf_number_in(taken, item->code))});
+        problem_report(job, item->line, TEXT_OUTLINE_SAME_CODE, {"code", item->code},
+                       {"line", wf_number(wf_number_in(taken, item->code))});
     wf_put_number(taken, item->code, item->line->number);
     for (const struct item *words = item; words; words = words->spanish) {
         GString *out = words == item ? job->text : job->spanish;
@@ -202,9 +202,9 @@ static void count_by_category(struct outline *job, const struct item_list *list)
                                    ? json_sprintf("for %s", words)
                                    : json_sprintf("%zu for %s", count, words));
         if (job->kind == WF_MATERIAL_COMPETENCIES && count > WF_COMPETENCIES_MAX)
-            problem_say(job, FIELD("outline"), TEXT_OUTLINE_TOO_MANY,
-                        {"count", outline_format(job, "%zu items for %s", count, words)},
-                        {"max", wf_number(WF_COMPETENCIES_MAX)});
+            problem_report(job, FIELD("outline"), TEXT_OUTLINE_TOO_MANY,
+                           {"count", outline_format(job, "%zu items for %s", count, words)},
+                           {"max", wf_number(WF_COMPETENCIES_MAX)});
     }
     if (audiences[0] && audiences[0] != EVERYONE)
         wf_append(job->counts, json_string(TEXT_OUTLINE_NONE_FOR_OTHERS));
@@ -249,7 +249,7 @@ static const char *check_direction(struct outline *job, const char *field,
     if (lowest >= highest)
         return NULL;
     if (outline_is_reversed(labels[lowest], labels[highest]))
-        problem_say(job, FIELD(field), TEXT_OUTLINE_REVERSED, {"words", labels[highest]});
+        problem_report(job, FIELD(field), TEXT_OUTLINE_REVERSED, {"words", labels[highest]});
     return outline_format(job, "“%s” (%d) counts as the best answer",
                           outline_replace(job, ": .*", labels[highest], ""), highest);
 }
@@ -272,23 +272,23 @@ static struct scale write_scale(struct outline *job, const char *field, GString 
                                 ? outline_capture(job, SCALE_LINE, outline_words(job, line), 2)
                                 : line->text;
         if (!label) {
-            unused_say(job, line, TEXT_OUTLINE_NO_SCORE);
+            unused_report(job, line, TEXT_OUTLINE_NO_SCORE);
             continue;
         }
         count++;
         int score =
             has_numbers ? outline_number(outline_capture(job, SCALE_LINE, line->whole, 1)) : count;
         if (score < 1 || score > SCORE_MAX || labels[score])
-            problem_say(job, line, score ? TEXT_OUTLINE_BAD_SCORE : TEXT_OUTLINE_ZERO_SCORE);
+            problem_report(job, line, score ? TEXT_OUTLINE_BAD_SCORE : TEXT_OUTLINE_ZERO_SCORE);
         else if (strchr(label, '='))
-            problem_say(job, line, TEXT_OUTLINE_SEVERAL_ANSWERS);
+            problem_report(job, line, TEXT_OUTLINE_SEVERAL_ANSWERS);
         else
             labels[score] = outline_check_length(job, line, TEXT_OUTLINE_THE_ANSWER, label,
                                                  ROOM(wf_form_choice, label));
     }
     if (count < 2 || count > WF_FORM_SCALE_MAX)
-        problem_say(job, FIELD(field), TEXT_OUTLINE_SCALE_SIZE,
-                    {"max", wf_number(WF_FORM_SCALE_MAX)});
+        problem_report(job, FIELD(field), TEXT_OUTLINE_SCALE_SIZE,
+                       {"max", wf_number(WF_FORM_SCALE_MAX)});
     for (int score = 1; score <= SCORE_MAX; score++) {
         if (!labels[score])
             continue;
@@ -334,15 +334,15 @@ static unsigned choose_items(struct outline *job, const struct item_list *list)
         item->audience &= chosen;
         served |= item->audience;
         if (!item->audience) {
-            unused_say(job, item->line, TEXT_OUTLINE_NOT_CHOSEN);
+            unused_report(job, item->line, TEXT_OUTLINE_NOT_CHOSEN);
             item->group->item_count--;
         }
     }
     unsigned missing = audience_categories(chosen) & ~audience_categories(served);
     if (list->item_count &&
         (!served || (missing && audience_categories(chosen) != audience_categories(EVERYONE))))
-        problem_say(job, FIELD("categories"), TEXT_OUTLINE_NOTHING_FOR,
-                    {"categories", audience_words(job, chosen & audience_of(missing, 0))});
+        problem_report(job, FIELD("categories"), TEXT_OUTLINE_NOTHING_FOR,
+                       {"categories", audience_words(job, chosen & audience_of(missing, 0))});
     return served;
 }
 
@@ -359,16 +359,16 @@ void outline_rating(struct outline *job)
                         spanish.introduction);
         const char *spanish_numbers = write_scale(job, "spanishScale", job->spanish).numbers;
         if (scale.numbers[0] && spanish_numbers[0] && strcmp(scale.numbers, spanish_numbers) != 0)
-            problem_say(job, FIELD("spanishScale"), TEXT_OUTLINE_OTHER_SCALE,
-                        {"numbers", scale.numbers});
+            problem_report(job, FIELD("spanishScale"), TEXT_OUTLINE_OTHER_SCALE,
+                           {"numbers", scale.numbers});
         pair_lists(job, &rating, &list, &spanish);
     }
     unsigned served = choose_items(job, &list);
     audience_write(job, job->text, served, EVERYONE);
     size_t count = write_items(job, &rating, &list, served);
     if (count > WF_FORM_ITEMS_MAX)
-        problem_say(job, FIELD("outline"), TEXT_OUTLINE_LONG_FORM, {"count", wf_number(count)},
-                    {"max", wf_number(WF_FORM_ITEMS_MAX)});
+        problem_report(job, FIELD("outline"), TEXT_OUTLINE_LONG_FORM, {"count", wf_number(count)},
+                       {"max", wf_number(WF_FORM_ITEMS_MAX)});
     count_by_category(job, &list);
     if (scale.best)
         wf_append(job->counts, json_string(scale.best));

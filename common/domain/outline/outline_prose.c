@@ -40,7 +40,7 @@ static struct shape write_prose(struct outline *job, const char *box, const char
         before = line->type;
     }
     if (!shape.items && !shape.paragraphs)
-        problem_say(job, FIELD(box), TEXT_OUTLINE_NO_TEXT);
+        problem_report(job, FIELD(box), TEXT_OUTLINE_NO_TEXT);
     (void)outline_check_length(job, FIELD(box), TEXT_OUTLINE_THE_TEXT, out->str + start,
                                WF_ETHICS_TEXT);
     return shape;

@@ -63,8 +63,8 @@ static void check_direction(struct outline *job, const struct rubric *rubric)
     while (min < max && !rubric->scores[min])
         min++;
     if (outline_is_reversed(label_of(job, rubric, min), label_of(job, rubric, max)))
-        problem_say(job, rubric->header, TEXT_OUTLINE_REVERSED,
-                    {"words", label_of(job, rubric, max)});
+        problem_report(job, rubric->header, TEXT_OUTLINE_REVERSED,
+                       {"words", label_of(job, rubric, max)});
 }
 
 static void read_header(struct outline *job, struct rubric *rubric, const struct line *header)
@@ -76,18 +76,18 @@ static void read_header(struct outline *job, struct rubric *rubric, const struct
         const char *name = header->cells[i];
         int score = score_of(job, name);
         if (score >= 0 && previous >= 0 && (rubric->scores[score] || abs(score - previous) != 1))
-            problem_say(job, header, TEXT_OUTLINE_BAD_SCORES, {"column", name});
+            problem_report(job, header, TEXT_OUTLINE_BAD_SCORES, {"column", name});
         if (score >= 0)
             rubric->scores[previous = score] = i;
         else if (outline_matches("weight|\\bpeso", name))
-            problem_say(job, header, TEXT_OUTLINE_WEIGHTS, {"column", name});
+            problem_report(job, header, TEXT_OUTLINE_WEIGHTS, {"column", name});
         else if (outline_matches(COMMENT, name) || !name[0])
             continue;
         else if (!rubric->guidance && !outline_matches("\\d|score|points", name) &&
                  (previous < 0 || outline_matches("look for|guidance|description", name)))
             rubric->guidance = i;
         else
-            unused_say(job, header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
+            unused_report(job, header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
     }
     check_direction(job, rubric);
 }
@@ -106,7 +106,7 @@ static void write_levels(struct outline *job, struct rubric *rubric, const struc
     while (min < max && !has_score(rubric, row, min))
         min++;
     if (min == max || max - min >= WF_EXAM_LEVELS_MAX)
-        problem_say(job, row, TEXT_OUTLINE_LEVELS, {"max", wf_number(WF_EXAM_LEVELS_MAX)});
+        problem_report(job, row, TEXT_OUTLINE_LEVELS, {"max", wf_number(WF_EXAM_LEVELS_MAX)});
     g_string_append_printf(job->text, "least = %d\nmost = %d\n", min, max);
     rubric->total_min += min;
     rubric->total_max += max;
@@ -117,7 +117,7 @@ static void write_levels(struct outline *job, struct rubric *rubric, const struc
         const char *level =
             outline_join(job, label_of(job, rubric, score), ": ", outline_cell(row, column));
         if (!outline_cell(row, column)[0])
-            problem_say(job, row, TEXT_OUTLINE_NO_LEVEL, {"score", wf_number(score)});
+            problem_report(job, row, TEXT_OUTLINE_NO_LEVEL, {"score", wf_number(score)});
         outline_write_more(
             job->text, "levels",
             outline_check_length(job, row,
@@ -130,7 +130,7 @@ static void write_criterion(struct outline *job, struct rubric *rubric, const st
 {
     const char *title = outline_cell(row, rubric->title);
     if (!title[0])
-        problem_say(job, row, TEXT_OUTLINE_NO_CRITERION);
+        problem_report(job, row, TEXT_OUTLINE_NO_CRITERION);
     g_string_append_printf(job->text, "criterion \"trait%d\" {\n", ++rubric->criteria);
     outline_write(job->text, "title",
                   outline_check_length(job, row, TEXT_OUTLINE_THE_NAME, title, WF_EXAM_TITLE_MAX));
@@ -144,7 +144,7 @@ static void write_criterion(struct outline *job, struct rubric *rubric, const st
     for (size_t i = rubric->title + 1; i < row->cell_count; i++) {
         const char *cell = row->cells[i], *name = outline_cell(rubric->header, i);
         if (cell[0] && !name[0])
-            problem_say(job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
+            problem_report(job, row, TEXT_OUTLINE_EXTRA_CELL, {"words", cell});
         if (!cell[0] || !outline_matches(COMMENT, name))
             continue;
         g_string_append_printf(job->text, "comment \"comment-%d\" {\ncriterion = \"trait%d\"\n",
@@ -194,7 +194,7 @@ static void check_conditions(struct outline *job, const struct line *line, const
         /* Readers see an introduction's other sentences, but the rubric's are dropped with their line. */
         if ((has_mark || strcmp(line->field, "rubric") == 0) &&
             !says_only_the_mark(job, *sentence)) {
-            problem_say(job, line, TEXT_OUTLINE_PASS_CONDITION);
+            problem_report(job, line, TEXT_OUTLINE_PASS_CONDITION);
             return;
         }
     }
@@ -210,11 +210,11 @@ static void check_stated_pass(struct outline *job, const char *field, int percen
         const char *points =
             stated ? outline_capture(job, "% ?\\(?(" POINTS ")", line->text, 1) : NULL;
         if (points && !percent_of(job, points, total))
-            problem_say(job, line, TEXT_OUTLINE_OTHER_TOTAL, {"stated", points},
-                        {"total", wf_number(total)});
+            problem_report(job, line, TEXT_OUTLINE_OTHER_TOTAL, {"stated", points},
+                           {"total", wf_number(total)});
         if (stated && percent_of(job, stated, total) != percent)
-            problem_say(job, line, TEXT_OUTLINE_OTHER_PASS, {"stated", stated},
-                        {"typed", outline_field(job, "pass")});
+            problem_report(job, line, TEXT_OUTLINE_OTHER_PASS, {"stated", stated},
+                           {"typed", outline_field(job, "pass")});
         if (stated)
             check_conditions(job, line, stated);
     }
@@ -225,18 +225,18 @@ static void write_pass(struct outline *job, const struct rubric *rubric)
     const char *pass = outline_field(job, "pass");
     int total = rubric->total_max;
     if (!pass[0])
-        problem_say(job, FIELD("pass"), TEXT_OUTLINE_NO_PASS);
+        problem_report(job, FIELD("pass"), TEXT_OUTLINE_NO_PASS);
     if (!pass[0] || !total)
         return;
     int percent = percent_of(job, pass, total);
     if (!percent) {
-        problem_say(job, FIELD("pass"), TEXT_OUTLINE_BAD_PASS, {"words", pass},
-                    {"points", wf_number(total * 3 / 4)}, {"total", wf_number(total)});
+        problem_report(job, FIELD("pass"), TEXT_OUTLINE_BAD_PASS, {"words", pass},
+                       {"points", wf_number(total * 3 / 4)}, {"total", wf_number(total)});
         return;
     }
     if (percent * total <= 100 * rubric->total_min)
-        problem_say(job, FIELD("pass"), TEXT_OUTLINE_ALL_PASS,
-                    {"points", wf_number(rubric->total_min)});
+        problem_report(job, FIELD("pass"), TEXT_OUTLINE_ALL_PASS,
+                       {"points", wf_number(rubric->total_min)});
     check_stated_pass(job, "outline", percent, total);
     check_stated_pass(job, "rubric", percent, total);
     g_string_append_printf(job->text, "pass_percent = %d\n", percent);
@@ -253,23 +253,23 @@ void outline_rubric(struct outline *job)
             read_header(job, &rubric, line);
         else if (!rubric.header || line->type != LINE_ROW ||
                  outline_matches("^[| ]*total\\b", line->text))
-            unused_say(job, line, TEXT_OUTLINE_NO_RUBRIC_ROW);
+            unused_report(job, line, TEXT_OUTLINE_NO_RUBRIC_ROW);
         else if (strcmp(line->cells[0], rubric.header->cells[0]) == 0 &&
                  outline_is_rubric_header(job, line))
-            problem_say(job, line, TEXT_OUTLINE_SECOND_HEADER);
+            problem_report(job, line, TEXT_OUTLINE_SECOND_HEADER);
         else
             write_criterion(job, &rubric, line);
     }
     if (!rubric.criteria)
-        problem_say(job, FIELD("rubric"), TEXT_OUTLINE_NO_RUBRIC);
+        problem_report(job, FIELD("rubric"), TEXT_OUTLINE_NO_RUBRIC);
     if (rubric.criteria > WF_EXAM_CRITERIA_MAX)
-        problem_say(job, FIELD("rubric"), TEXT_OUTLINE_TOO_MANY,
-                    {"count", wf_counted(rubric.criteria, "criterion", "criteria")},
-                    {"max", wf_number(WF_EXAM_CRITERIA_MAX)});
+        problem_report(job, FIELD("rubric"), TEXT_OUTLINE_TOO_MANY,
+                       {"count", wf_counted(rubric.criteria, "criterion", "criteria")},
+                       {"max", wf_number(WF_EXAM_CRITERIA_MAX)});
     if (rubric.comments > WF_EXAM_COMMENTS_MAX)
-        problem_say(job, FIELD("rubric"), TEXT_OUTLINE_TOO_MANY,
-                    {"count", wf_counted(rubric.comments, "comment", "comments")},
-                    {"max", wf_number(WF_EXAM_COMMENTS_MAX)});
+        problem_report(job, FIELD("rubric"), TEXT_OUTLINE_TOO_MANY,
+                       {"count", wf_counted(rubric.comments, "comment", "comments")},
+                       {"max", wf_number(WF_EXAM_COMMENTS_MAX)});
     outline_count(job, (size_t)rubric.criteria, "criterion", "criteria");
     outline_count(job, (size_t)rubric.comments, "comment for results letters",
                   "comments for results letters");

@@ -15,7 +15,7 @@ struct upload {
 static void leave_out(struct upload *upload, const char *words, const char *why)
 {
     struct line line = {.field = upload->field, .whole = outline_one_line(&upload->job, words)};
-    unused_say(&upload->job, &line, why);
+    unused_report(&upload->job, &line, why);
 }
 
 static const char *row_text(struct outline *job, const struct wf_table *table, size_t row,
@@ -79,7 +79,7 @@ static void take_table(struct upload *upload, struct wf_table *table)
         if (sheet->is_hidden) {
             leave_out(upload, sheet->name, TEXT_OUTLINE_LEFT_SHEET);
         } else if (sheet->fault) {
-            problem_say(job, FIELD(upload->field), TEXT_UNPACK_TABLE, {"why", sheet->fault});
+            problem_report(job, FIELD(upload->field), TEXT_UNPACK_TABLE, {"why", sheet->fault});
         } else if (sheet->rows) {
             if (shown > 1 || audience_named(sheet->name))
                 g_string_append_printf(job->text, "\nSheet: %s\n",
@@ -119,8 +119,8 @@ static void take_file(void *context, const struct wf_unpacked *file)
     else if (strcmp(file->fault, TEXT_UNPACK_LONG) == 0) /* That text speaks of examinees. */
         upload->bytes = WF_UNPACK_TEXT_MAX;
     else
-        problem_say(&upload->job, FIELD(upload->field),
-                    strcmp(file->fault, TEXT_UNPACK_PDF) == 0 ? TEXT_OUTLINE_PDF : file->fault);
+        problem_report(&upload->job, FIELD(upload->field),
+                       strcmp(file->fault, TEXT_UNPACK_PDF) == 0 ? TEXT_OUTLINE_PDF : file->fault);
 }
 
 json_t *wf_outline_upload(json_t *typed, const char *field, const char *name, struct wf_bytes file)
@@ -130,11 +130,11 @@ json_t *wf_outline_upload(json_t *typed, const char *field, const char *name, st
     wf_unpack_file(&(struct wf_unpacking){take_file, &upload, .as_outline = true}, name, file);
     const char *text = outline_clean(job, job->text->str);
     if (upload.files > 1)
-        problem_say(job, FIELD(field), TEXT_OUTLINE_SEVERAL_FILES);
+        problem_report(job, FIELD(field), TEXT_OUTLINE_SEVERAL_FILES);
     else if (upload.bytes > WF_MATERIAL_BYTES_MAX)
-        problem_say(job, FIELD(field), TEXT_OUTLINE_LONG_FILE);
+        problem_report(job, FIELD(field), TEXT_OUTLINE_LONG_FILE);
     else if (!json_array_size(job->problems) && !outline_matches("\\S", text))
-        problem_say(job, FIELD(field), TEXT_OUTLINE_EMPTY_FILE);
+        problem_report(job, FIELD(field), TEXT_OUTLINE_EMPTY_FILE);
     if (!json_array_size(job->problems))
         wf_put_text(typed, field, text);
     json_t *result = json_pack("{s:O s:O}", "problems", job->problems, "unused", job->unused);

@@ -25,7 +25,7 @@ void outline_report(json_t *findings, const struct line *line, const char *text,
     g_autofree char *start = g_utf8_substring(line->whole, 0, MIN(length, QUOTE_MAX));
     json_t *finding = json_pack("{s:s s:i s:s+}", "field", line->field, "line", line->number,
                                 "quote", start, length > QUOTE_MAX ? "…" : "");
-    wf_put_said_values(finding, "message", text, values, count);
+    wf_put_formatted_values(finding, "message", text, values, count);
     (void)json_array_insert_new(findings, index_for(findings, line), finding);
 }
 
@@ -44,14 +44,14 @@ static bool check_field_size(struct outline *job, const char *field)
         line.number += *at == '\n' && at[1];
         signs = *at == '\n' ? 0 : signs + (strchr("|\t,;=\"", *at) != NULL);
         if (signs > SIGNS_MAX) {
-            problem_say(job, &line, TEXT_OUTLINE_LONG_LINE);
+            problem_report(job, &line, TEXT_OUTLINE_LONG_LINE);
             return false;
         }
     }
     if (line.number > LINES_MAX)
-        problem_say(job, FIELD(field), TEXT_OUTLINE_TOO_MANY,
-                    {"count", wf_counted(line.number, "line", "lines")},
-                    {"max", wf_number(LINES_MAX)});
+        problem_report(job, FIELD(field), TEXT_OUTLINE_TOO_MANY,
+                       {"count", wf_counted(line.number, "line", "lines")},
+                       {"max", wf_number(LINES_MAX)});
     return line.number <= LINES_MAX;
 }
 
@@ -62,8 +62,8 @@ bool outline_check_size(struct outline *job)
     const char *field;
     json_t *value;
     if (bytes > WF_MATERIAL_BYTES_MAX) {
-        problem_say(job, FIELD("outline"), TEXT_OUTLINE_TOO_LARGE,
-                    {"percent", wf_number(100 - 100 * (size_t)WF_MATERIAL_BYTES_MAX / bytes)});
+        problem_report(job, FIELD("outline"), TEXT_OUTLINE_TOO_LARGE,
+                       {"percent", wf_number(100 - 100 * (size_t)WF_MATERIAL_BYTES_MAX / bytes)});
         return false;
     }
     json_object_foreach((json_t *)job->typed, field, value)
@@ -78,8 +78,8 @@ const char *outline_check_length(struct outline *job, const struct line *line, c
                                  const char *text, size_t max)
 {
     if (strlen(text) > max)
-        problem_say(job, line, TEXT_OUTLINE_TOO_LONG, {"what", what},
-                    {"excess", wf_counted(strlen(text) - max, "character", "characters")});
+        problem_report(job, line, TEXT_OUTLINE_TOO_LONG, {"what", what},
+                       {"excess", wf_counted(strlen(text) - max, "character", "characters")});
     return text;
 }
 
@@ -102,11 +102,11 @@ bool outline_is_page_number(const struct line *line)
 bool outline_skips(struct outline *job, const struct line *line)
 {
     if (line->type == LINE_TITLE)
-        unused_say(job, line, TEXT_OUTLINE_OTHER_TITLE);
+        unused_report(job, line, TEXT_OUTLINE_OTHER_TITLE);
     else if (outline_is_paper_blank(line))
-        unused_say(job, line, TEXT_OUTLINE_PAPER_ONLY);
+        unused_report(job, line, TEXT_OUTLINE_PAPER_ONLY);
     else if (outline_is_page_number(line))
-        unused_say(job, line, TEXT_OUTLINE_PAGE_NUMBER);
+        unused_report(job, line, TEXT_OUTLINE_PAGE_NUMBER);
     else
         return false;
     return true;
@@ -116,7 +116,7 @@ const char *outline_title(struct outline *job, const char *field, size_t max)
 {
     const char *title = outline_field(job, field);
     if (!title[0])
-        problem_say(job, FIELD(field), TEXT_OUTLINE_NO_TITLE);
+        problem_report(job, FIELD(field), TEXT_OUTLINE_NO_TITLE);
     return outline_check_length(job, FIELD(field), TEXT_OUTLINE_THE_TITLE, title, max);
 }
 
@@ -125,7 +125,7 @@ bool outline_has_spanish(struct outline *job)
     bool has_text = outline_field(job, "spanish")[0];
     if (!has_text &&
         (outline_field(job, "spanishTitle")[0] || outline_field(job, "spanishScale")[0]))
-        unused_say(job, FIELD("spanish"), TEXT_OUTLINE_NO_SPANISH);
+        unused_report(job, FIELD("spanish"), TEXT_OUTLINE_NO_SPANISH);
     return has_text;
 }
 
@@ -133,8 +133,8 @@ bool outline_check_same(struct outline *job, const struct line *line, const char
                         size_t english, size_t spanish)
 {
     if (english != spanish)
-        problem_say(job, line, TEXT_OUTLINE_OTHER_STRUCTURE, {"what", what},
-                    {"english", wf_number(english)}, {"spanish", wf_number(spanish)});
+        problem_report(job, line, TEXT_OUTLINE_OTHER_STRUCTURE, {"what", what},
+                       {"english", wf_number(english)}, {"spanish", wf_number(spanish)});
     return english == spanish;
 }
 

@@ -56,9 +56,9 @@ int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[sta
     return result;
 }
 
-int wf_personal_open_place(struct wf_store *intake, const uint8_t master_key[static 32],
-                           const char *person, const char *stored, struct wf_buffer *place,
-                           struct wf_error *error)
+int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
+                              const char *person, const char *stored, struct wf_buffer *place,
+                              struct wf_error *error)
 {
     gsize length = 0;
     if (!stored[0] || wf_sealed_head(stored))

@@ -2,7 +2,7 @@
 #include "policy_layers.h"
 #include "policy_plain.h"
 #include "wf_fees.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <string.h>
 

@@ -79,8 +79,8 @@ const char *wf_category_abbreviation(const struct wf_edition *edition, int categ
     return is_own ? "" : wf_category_short(category, age_line);
 }
 
-void wf_category_say_any(const struct wf_edition *edition, unsigned bits, const char *word_or,
-                         struct wf_buffer *out)
+void wf_category_format_any(const struct wf_edition *edition, unsigned bits, const char *word_or,
+                            struct wf_buffer *out)
 {
     for (int i = 1; i < WF_CATEGORIES; i++) {
         const char *label = edition->categories[i].label;

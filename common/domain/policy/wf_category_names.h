@@ -25,7 +25,7 @@ const char *wf_category_title(const struct wf_edition *edition, int category, in
 const char *wf_category_abbreviation(const struct wf_edition *edition, int category, int age_line);
 /* Appends the categories of these bits, in any age line: "Family Specialist or Mental Health Specialist". */
 struct wf_buffer;
-void wf_category_say_any(const struct wf_edition *edition, unsigned bits, const char *word_or,
-                         struct wf_buffer *out);
+void wf_category_format_any(const struct wf_edition *edition, unsigned bits, const char *word_or,
+                            struct wf_buffer *out);
 
 #endif

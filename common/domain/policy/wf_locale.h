@@ -22,7 +22,7 @@ const char *wf_locale_time(const char *locale, int minute, char text[static WF_L
 const char *wf_locale_money(const char *locale, const char *currency, int64_t minor,
                             char text[static WF_LOCALE_MONEY]);
 
-/* The same as values of a text (wf_say.h); each lives until the end of the enclosing block. */
+/* The same as values of a text (wf_format_text.h); each lives until the end of the enclosing block. */
 #define wf_day(locale, date) wf_locale_date(locale, date, (char[WF_LOCALE_DATE]){0})
 #define wf_month(locale, date) wf_locale_month(locale, date, (char[WF_LOCALE_DATE]){0})
 #define wf_clock_time(locale, minute) wf_locale_time(locale, minute, (char[WF_LOCALE_DATE]){0})

@@ -254,7 +254,7 @@ struct wf_fees {
 };
 
 enum wf_language { WF_LANGUAGE_OF_BROWSER, WF_LANGUAGE_ENGLISH, WF_LANGUAGE_SPANISH };
-enum wf_namesakes { WF_NAMESAKES_BY_DATE, WF_NAMESAKES_BY_PLACE, WF_NAMESAKES_BY_NUMBER };
+enum wf_namesakes { WF_NAMESAKES_BY_DATE, WF_NAMESAKES_BY_LOCATION, WF_NAMESAKES_BY_NUMBER };
 
 struct wf_association {
     char id[32]; /* "MassAIMH" */

@@ -1,6 +1,6 @@
 #include "wf_sector.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/events.pb-c.h"
 

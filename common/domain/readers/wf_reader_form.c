@@ -75,9 +75,9 @@ static json_t *read_number(struct page *page, const char *field, int min, int ma
 {
     gint64 number = min;
     if (!g_ascii_string_to_signed(trimmed(page, field), 10, min, max, &number, NULL))
-        page_problem(
-            page, field,
-            page_say(page, TEXT_BAD_NUMBER, {"least", wf_number(min)}, {"most", wf_number(max)}));
+        page_problem(page, field,
+                     page_format_text(page, TEXT_BAD_NUMBER, {"least", wf_number(min)},
+                                      {"most", wf_number(max)}));
     return json_integer(number);
 }
 

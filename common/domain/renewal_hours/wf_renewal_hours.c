@@ -1,7 +1,7 @@
 #include "wf_renewal_hours.h"
 
+#include "wf_format_text.h"
 #include "wf_language.h"
-#include "wf_say.h"
 
 #include "renewal_hours_texts.def"
 
@@ -15,10 +15,10 @@ static void list_kind(int32_t hundredths, const char *subject, const char *langu
                       struct wf_buffer *lines)
 {
     if (hundredths > 0)
-        wf_say(next_line(lines), wf_in(language, TEXT_ALL_HOURS),
-               {"hours",
-                wf_hundredths(hundredths, wf_in(language, TEXT_HOUR), wf_in(language, TEXT_HOURS))},
-               {"subject", wf_in(language, subject)});
+        wf_format_text(next_line(lines), wf_in(language, TEXT_ALL_HOURS),
+                       {"hours", wf_hundredths(hundredths, wf_in(language, TEXT_HOUR),
+                                               wf_in(language, TEXT_HOURS))},
+                       {"subject", wf_in(language, subject)});
 }
 
 void wf_renewal_hours_list(const struct wf_renewal_hours *hours, int32_t rsc_months,
@@ -29,7 +29,7 @@ void wf_renewal_hours_list(const struct wf_renewal_hours *hours, int32_t rsc_mon
     list_kind(hours->rsc_training, TEXT_RSC_TRAINING, language, lines);
     list_kind(hours->rsc, TEXT_RSC, language, lines);
     if (hours->rsc > 0 && rsc_months > 0)
-        wf_say(next_line(lines), wf_in(language, TEXT_RSC_MONTHS),
-               {"months",
-                wf_counted(rsc_months, wf_in(language, TEXT_MONTH), wf_in(language, TEXT_MONTHS))});
+        wf_format_text(next_line(lines), wf_in(language, TEXT_RSC_MONTHS),
+                       {"months", wf_counted(rsc_months, wf_in(language, TEXT_MONTH),
+                                             wf_in(language, TEXT_MONTHS))});
 }

@@ -46,7 +46,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, struct wf_erro
                       worker->business, worker->after, worker->effects);
     if (verdict.step == WF_LATER)
         return wf_fail(error, WF_AGAIN, "there is no room now");
-    if (verdict.step == WF_APPLIED && !machine->holds(worker->after, &broken))
+    if (verdict.step == WF_APPLIED && !machine->is_valid(worker->after, &broken))
         return wf_fail(error, WF_BROKEN, "invariant does not hold: %s", broken);
     if (verdict.step != WF_IGNORED)
         return plan(worker, work, verdict, error);

@@ -1,7 +1,7 @@
 #include "wf_outcomes.h"
 
 #include "wf_archive.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -178,7 +178,7 @@ static bool handle_copy_gap(struct reading *reading, uint64_t next)
     reading->rows.after_lost = next ? MIN(next, kept) : kept;
     g_autofree char *after = g_strdup_printf("%" G_GUINT64_FORMAT, reached(reading));
     g_autofree char *last = g_strdup_printf("%" G_GUINT64_FORMAT, reading->rows.after_lost - 1);
-    wf_say(&text, TEXT_OUTCOMES_LOST, {"after", after}, {"last", last});
+    wf_format_text(&text, TEXT_OUTCOMES_LOST, {"after", after}, {"last", last});
     (void)wf_fail(&error, WF_AGAIN, "%s", wf_buffer_string(&text));
     wf_buffer_fini(&text);
     reading->rows.is_copy_away = reading->rows.is_lost = true;

@@ -76,7 +76,7 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
         return wf_fail(error, WF_INVALID, "the payload cannot be read");
     if (set->accepts) {
         wf_log(WF_LOG_OPERATOR, "actor=%s type=%s", ask->actor, wf_message_row(ask->message)->type);
-        return wf_hold_accept(worker, error);
+        return wf_clock_guard_accept(worker, error);
     }
     if (!worker->is_sandbox)
         return wf_fail(error, WF_DENIED, "the clock can be advanced in a sandbox only");

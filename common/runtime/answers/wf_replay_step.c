@@ -86,7 +86,7 @@ static int decide(struct wf_worker *worker, struct wf_work *work, wf_time now,
         result->reason = machine->reasons[verdict.reason].code;
     if (verdict.step != WF_APPLIED && verdict.step != WF_REFUSED)
         return 0;
-    if (verdict.step == WF_APPLIED && !machine->holds(worker->after, &broken))
+    if (verdict.step == WF_APPLIED && !machine->is_valid(worker->after, &broken))
         return wf_fail(error, WF_BROKEN, "invariant does not hold: %s", broken);
     if (make_plan(worker, work, verdict, now, state, result, error))
         return -1;

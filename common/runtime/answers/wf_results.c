@@ -1,6 +1,6 @@
 #include "wf_results.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_validate.h"
 #include "wf_work.h"
 

@@ -1,8 +1,8 @@
 /* The story of an aggregate: its lines of the journal, what it is now, what it waits for. */
 #include "wf_answers.h"
 #include "wf_archive.h"
+#include "wf_format_text.h"
 #include "wf_journal.h"
-#include "wf_say.h"
 #include "wf_trail.h"
 
 #include <stdio.h>
@@ -92,7 +92,7 @@ static const char *describe(struct story *story, const Endorse__V1__JournalLine 
         return type;
     work.is_kept = true;
     wf_work_route(worker, &work);
-    if (!work.machine || !work.machine->say_event ||
+    if (!work.machine || !work.machine->format_event ||
         wf_shown_payload(worker, &work.self, type, &payload, &story->failure))
         return type;
     /* An event whose content was erased still says what happened. */
@@ -100,7 +100,7 @@ static const char *describe(struct story *story, const Endorse__V1__JournalLine 
         undecoded.code != WF_NOT_FOUND)
         return type;
     wf_buffer_clear(&worker->kept);
-    work.machine->say_event(worker->event, story->locale, &worker->kept);
+    work.machine->format_event(worker->event, story->locale, &worker->kept);
     return worker->kept.length ? take_text(worker) : type;
 }
 
@@ -150,7 +150,8 @@ static void tell_gap(struct story *story, struct wf_gap gap, wf_time next)
     told->version = gap.first;
     told->result = (char *)"missing";
     wf_buffer_clear(&worker->kept);
-    wf_say(&worker->kept, TEXT_LINES_LOST, {"lines", wf_counted(gap.count, "line", "lines")});
+    wf_format_text(&worker->kept, TEXT_LINES_LOST,
+                   {"lines", wf_counted(gap.count, "line", "lines")});
     told->text = story->archived->is_away ? (char *)TEXT_LINES_AWAY : take_text(worker);
     g_ptr_array_add(story->lines, told);
 }
@@ -212,8 +213,8 @@ static int tell_whole(struct story *story, const struct wf_machine *machine,
     if (machine->show)
         machine->show(worker->before, &worker->kept);
     reply->state_json = take_text(worker);
-    if (machine->say_waiting)
-        machine->say_waiting(policy, worker->before, &worker->kept);
+    if (machine->format_waiting)
+        machine->format_waiting(policy, worker->before, &worker->kept);
     reply->waiting = take_text(worker);
     if (machine->judged)
         machine->judged(policy, worker->before, wf_worker_now(worker), &worker->kept);
@@ -240,7 +241,7 @@ static int tell_state(struct story *story, Endorse__V1__Story *reply, struct wf_
             if (wf_owns(worker, entity->partition))
                 wf_step_expose_damage(worker, entity);
             wf_buffer_clear(&worker->kept);
-            wf_say(&worker->kept, TEXT_DAMAGED, {"cause", error->text});
+            wf_format_text(&worker->kept, TEXT_DAMAGED, {"cause", error->text});
             reply->waiting = take_text(worker);
             break;
         }

@@ -75,7 +75,7 @@ static void lose(struct wf_worker *worker)
         if (work->end != WF_END_OPEN)
             continue;
         wf_work_busy(worker, work, WF_BUSY_MS);
-        wf_settle_tell(worker, work);
+        wf_settle_notify(worker, work);
     }
     worker->work_count = 0;
 }
@@ -90,7 +90,7 @@ static void step_open(struct wf_worker *worker)
             continue;
         wf_step_one(worker, work);
         if (work->end != WF_END_OPEN)
-            wf_settle_tell(worker, work);
+            wf_settle_notify(worker, work);
     }
 }
 
@@ -137,7 +137,7 @@ static void settle(struct wf_worker *worker)
     for (size_t i = 0; i < worker->commit_count; i++) {
         struct wf_work *work = worker->committed[i];
         if (work->end != WF_END_OPEN)
-            wf_settle_tell(worker, work);
+            wf_settle_notify(worker, work);
     }
     worker->commit_count = 0;
 }
@@ -157,7 +157,7 @@ static void finish(struct wf_worker *worker)
         struct wf_work *work = &worker->works[i];
         if (work->end == WF_END_OPEN) {
             wf_work_busy(worker, work, WF_BUSY_MS);
-            wf_settle_tell(worker, work);
+            wf_settle_notify(worker, work);
         }
         wf_cache_account(&worker->cache, work->entity);
     }

@@ -74,7 +74,7 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work);
 void wf_settle_repeated(struct wf_worker *worker, struct wf_work *work, struct wf_bytes prior);
 struct wf_outcome wf_settle_outcome(const struct wf_work *work);
 /* Tells the work's sender how it ended. */
-void wf_settle_tell(struct wf_worker *worker, struct wf_work *work);
+void wf_settle_notify(struct wf_worker *worker, struct wf_work *work);
 void wf_settle_acks(struct wf_worker *worker);
 void wf_settle_reply(struct wf_worker *worker, const struct wf_peer *peer, uint64_t request,
                      const struct wf_outcome *outcome);

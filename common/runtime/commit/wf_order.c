@@ -11,7 +11,7 @@ static bool is_next(const struct wf_work *work)
         return true;
     /* An event that is decided a second time was admitted already, and last_key has moved on. It
      * stays admitted unless an admitted event has been answered BUSY since. */
-    if (work->has_place)
+    if (work->has_slot)
         return work->breaks == work->entity->breaks;
     return strcmp(work->after_key, work->entity->last_key) == 0;
 }
@@ -34,8 +34,8 @@ bool wf_order_admits(struct wf_worker *worker, struct wf_work *work)
             work->entity->last_key[0] = '\0';
         return false;
     }
-    if (!work->has_place) {
-        work->has_place = true;
+    if (!work->has_slot) {
+        work->has_slot = true;
         work->breaks = work->entity->breaks;
         (void)g_strlcpy(work->entity->last_key, work->key, sizeof work->entity->last_key);
     }
@@ -44,7 +44,7 @@ bool wf_order_admits(struct wf_worker *worker, struct wf_work *work)
 
 void wf_order_note_end(const struct wf_work *work)
 {
-    if (!work->has_place || work->end != WF_END_BUSY)
+    if (!work->has_slot || work->end != WF_END_BUSY)
         return;
     work->entity->breaks++;
     work->entity->last_key[0] = '\0';

@@ -286,26 +286,26 @@ struct wf_outcome wf_settle_outcome(const struct wf_work *work)
                                .receipt = work->receipt ? work->receipt : ""};
 }
 
-void wf_settle_tell(struct wf_worker *worker, struct wf_work *work)
+void wf_settle_notify(struct wf_worker *worker, struct wf_work *work)
 {
     struct wf_outcome outcome = wf_settle_outcome(work);
     wf_order_note_end(work);
     if (work->source != WF_WORK_TICK && !work->is_upgrade)
         count_end(worker, work);
     switch (work->tell) {
-    case WF_TELL_PEER_ACK:
+    case WF_REPLY_TO_PEER_ACK:
         tell_ack(worker, work);
         break;
-    case WF_TELL_LOCAL_LANE:
+    case WF_REPLY_TO_LOCAL_LANE:
         tell_local(worker, work);
         break;
-    case WF_TELL_PEER_REPLY:
+    case WF_REPLY_TO_PEER_REPLY:
         wf_settle_reply(worker, &work->peer, work->tag, &outcome);
         break;
-    case WF_TELL_CALLER:
+    case WF_REPLY_TO_CALLER:
         work->done(work->context, &outcome);
         break;
-    case WF_TELL_NOBODY:
+    case WF_REPLY_TO_NOBODY:
         if (work->slot && work->end == WF_END_BUSY)
             again_later(worker, work);
         break;

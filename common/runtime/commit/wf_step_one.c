@@ -2,8 +2,8 @@
  * succeeded; wf_settle.c drops the entity if it has not. */
 #include "wf_commit_path.h"
 #include "wf_config.h"
+#include "wf_format_text.h"
 #include "wf_loading.h"
-#include "wf_say.h"
 
 #include "endorse/v1/door.pb-c.h"
 
@@ -26,7 +26,7 @@ int wf_step_read_sound(struct wf_worker *worker, const struct wf_machine *machin
     const char *broken = "";
     if (wf_step_read(worker, machine, entity, error))
         return -1;
-    if (entity->fields.count && !machine->holds(worker->before, &broken))
+    if (entity->fields.count && !machine->is_valid(worker->before, &broken))
         return wf_fail(error, WF_BROKEN, "invariant does not hold: %s", broken);
     return 0;
 }
@@ -178,7 +178,7 @@ static int applied(struct wf_worker *worker, struct wf_work *work, struct wf_byt
 {
     const struct wf_machine *machine = work->machine;
     const char *broken = "";
-    if (!machine->holds(worker->after, &broken))
+    if (!machine->is_valid(worker->after, &broken))
         return wf_fail(error, WF_BROKEN, "invariant does not hold: %s", broken);
     if (make_plan(worker, work, wf_applied(), error))
         return -1;

@@ -17,7 +17,7 @@ void wf_quiet_add(struct wf_quiet *quiet, const json_t *row)
         quiet->offset = json_integer_value(offset);
 }
 
-bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall)
+bool wf_is_all_quiet(const struct wf_quiet *quiet, wf_time offset, wf_time wall)
 {
     return quiet->is_quiet && quiet->offset == offset && quiet->next_due > wall + offset;
 }

@@ -22,7 +22,7 @@ enum { WF_QUIET_ROUNDS = 2 };
 
 void wf_quiet_add(struct wf_quiet *quiet, const json_t *row);
 /* True if all programs use `offset` and are idle. */
-bool wf_quiet_holds(const struct wf_quiet *quiet, wf_time offset, wf_time wall);
+bool wf_is_all_quiet(const struct wf_quiet *quiet, wf_time offset, wf_time wall);
 /* How long to pause before the next poll, when `waited` has passed since the clock was set. */
 wf_time wf_quiet_pause(wf_time waited);
 /* The distance from `now` to the next stop on the way to `target`. */

@@ -8,8 +8,8 @@
 #include "wf_address.h"
 #include "wf_condition.h"
 #include "wf_config.h"
+#include "wf_format_text.h"
 #include "wf_queue.h"
-#include "wf_say.h"
 #include "wf_store.h"
 #include "wf_time.h"
 

@@ -93,9 +93,9 @@ static void take_act(struct wf_worker *worker, struct wf_act_slot *slot)
     work->message_id = slot->act.message_id;
     work->happened = slot->act.happened;
     work->payload = slot->act.payload;
-    work->tell = slot->is_request ? WF_TELL_PEER_REPLY
-                 : slot->act.done ? WF_TELL_CALLER
-                                  : WF_TELL_NOBODY;
+    work->tell = slot->is_request ? WF_REPLY_TO_PEER_REPLY
+                 : slot->act.done ? WF_REPLY_TO_CALLER
+                                  : WF_REPLY_TO_NOBODY;
     work->peer = slot->peer;
     work->tag = slot->tag;
     work->traceparent = slot->traceparent;
@@ -169,7 +169,7 @@ static void take_locals(struct wf_worker *worker, size_t max)
         struct wf_work *work = wf_work_new(worker);
         bool is_read = envelope && read_envelope(worker, envelope, work);
         WF_ASSERT(is_read); /* we packed it */
-        work->tell = WF_TELL_LOCAL_LANE;
+        work->tell = WF_REPLY_TO_LOCAL_LANE;
         work->tag = delivery;
     }
 }
@@ -213,14 +213,14 @@ static bool takes_work(const struct wf_worker *worker)
 static void add_ack(struct wf_worker *worker, const struct wf_peer *peer, uint64_t delivery,
                     Endorse__V1__AckStatus status, uint32_t retry_after_ms)
 {
-    struct wf_work told = {.tell = WF_TELL_PEER_ACK,
+    struct wf_work told = {.tell = WF_REPLY_TO_PEER_ACK,
                            .peer = *peer,
                            .tag = delivery,
                            .reason = "",
                            .text = "",
                            .retry_after_ms = retry_after_ms};
     told.end = status == ENDORSE__V1__ACK_STATUS__ACK_STATUS_BUSY ? WF_END_BUSY : WF_END_OPEN;
-    wf_settle_tell(worker, &told);
+    wf_settle_notify(worker, &told);
 }
 
 static bool waits_for_resume(struct wf_worker *worker, const struct wf_work *work)
@@ -256,7 +256,7 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
                 WF_BUSY_MS);
         return;
     }
-    work->tell = WF_TELL_PEER_ACK;
+    work->tell = WF_REPLY_TO_PEER_ACK;
     work->peer = frame->peer;
 }
 

@@ -219,7 +219,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
         reply_busy(worker, frame, request->request, "");
         return;
     }
-    if (wf_share_holds_back(worker, request->actor)) {
+    if (wf_share_refuses(worker, request->actor)) {
         reply(worker, frame, request->request, WF_REPLY_BUSY, WF_SHARE_REASON, WF_SHARE_TEXT);
         return;
     }
@@ -235,7 +235,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
     work->happened = request->time_ms;
     work->payload =
         (struct wf_bytes){.data = request->payload.data, .length = request->payload.len};
-    work->tell = WF_TELL_PEER_REPLY;
+    work->tell = WF_REPLY_TO_PEER_REPLY;
     work->peer = frame->peer;
     work->tag = request->request;
     wf_work_route(worker, work);

@@ -67,7 +67,7 @@ int wf_worker_create_bare(struct wf_worker **worker, const struct wf_domain *dom
     made->outbox.service = domain->service;
     made->incarnation = random | 1;
     made->started_wall = made->rules_since = clock->wall(clock);
-    wf_hold_read(made);
+    wf_clock_guard_read(made);
     made->progress_at = made->monotonic;
     *worker = made;
     if (take_settings(made, error) || wf_dispatch_open(made, error) ||
@@ -123,7 +123,7 @@ int wf_worker_create(struct wf_worker **worker, const struct wf_domain *domain,
 
 int wf_worker_resume(struct wf_worker *worker, struct wf_error *error)
 {
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     if (wf_resume_all(worker, error))
         return -1;
     wf_resume_watch(worker);
@@ -236,7 +236,7 @@ static int read_offset(struct wf_worker *worker, struct wf_error *error)
     worker->offset_read_at = worker->monotonic;
     if (wf_store_clock_offset(worker->store, &worker->offset, error))
         return -1;
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     return 0;
 }
 
@@ -265,7 +265,7 @@ static int work_with_store(struct wf_worker *worker, struct wf_error *error)
     wf_settle_acks(worker);
     wf_outbox_relay(&worker->outbox, worker->monotonic);
     wf_questions_run(worker);
-    if (wf_resume_sweep(worker, error) || wf_hold_turn(worker, error) ||
+    if (wf_resume_sweep(worker, error) || wf_clock_guard_turn(worker, error) ||
         wf_watch_turn(worker, error) || wf_flow_turn(worker, error) ||
         wf_repair_turn(worker, error) || wf_upgrade_turn(worker, error))
         return -1;
@@ -278,20 +278,20 @@ static void pulse(struct wf_worker *worker)
     if (!worker->config || worker->monotonic < worker->next_pulse)
         return;
     worker->next_pulse = worker->monotonic + pulse_every;
-    wf_ready_tell_alive((int)wf_config_number(worker->config, "pulse_fd"));
+    wf_ready_notify_alive((int)wf_config_number(worker->config, "pulse_fd"));
 }
 
 int wf_worker_turn(struct wf_worker *worker, wf_time timeout, struct wf_error *error)
 {
     struct wf_error lost = {0};
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     pulse(worker);
     bool is_behind = wf_outbox_is_behind(&worker->outbox, worker->monotonic);
-    wf_bus_hold_door(worker->bus, is_behind);
+    wf_bus_pause_door(worker->bus, is_behind);
     wf_time longest = is_behind ? sooner(timeout, door_held_ms) : timeout;
     if (wf_bus_wait(worker->bus, wait_time(worker, longest), error))
         return -1;
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     if (wf_resume_try(worker, error))
         return -1;
     if (land(worker, &lost) || read_offset(worker, &lost))
@@ -337,7 +337,7 @@ static int drain(struct wf_worker *worker, struct wf_error *error)
     static const wf_time usual = 5 * WF_SECOND;
     worker->is_draining = true;
     worker->next_beat = 0;
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     wf_time until =
         worker->monotonic +
         (worker->config ? (wf_time)wf_config_number(worker->config, "drain_ms") : usual);

@@ -1,7 +1,7 @@
 #include "wf_mirror.h"
 
+#include "wf_format_text.h"
 #include "wf_loading.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <inttypes.h>

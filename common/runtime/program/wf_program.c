@@ -115,9 +115,9 @@ static int run(struct program *program, struct wf_error *error)
     if (open_all(program, error))
         return -1;
     wf_log(WF_LOG_READY, "version=%s", WF_VERSION);
-    wf_ready_tell((int)wf_config_number(program->config, "ready_fd"));
+    wf_ready_notify((int)wf_config_number(program->config, "ready_fd"));
     int result = wf_worker_run(program->worker, error);
-    wf_ready_tell_stopping();
+    wf_ready_notify_stopping();
     return result;
 }
 

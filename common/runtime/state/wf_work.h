@@ -14,12 +14,12 @@ enum wf_work_source {
 };
 
 /* Who is told how it ended. */
-enum wf_tell {
-    WF_TELL_NOBODY,
-    WF_TELL_PEER_ACK,   /* AckBatch to `peer`, naming `tag` */
-    WF_TELL_LOCAL_LANE, /* our own outbox, slot `tag` */
-    WF_TELL_PEER_REPLY, /* Reply to `peer`, naming `tag` */
-    WF_TELL_CALLER      /* done(context, ...) of wf_worker_submit */
+enum wf_reply_to {
+    WF_REPLY_TO_NOBODY,
+    WF_REPLY_TO_PEER_ACK,   /* AckBatch to `peer`, naming `tag` */
+    WF_REPLY_TO_LOCAL_LANE, /* our own outbox, slot `tag` */
+    WF_REPLY_TO_PEER_REPLY, /* Reply to `peer`, naming `tag` */
+    WF_REPLY_TO_CALLER      /* done(context, ...) of wf_worker_submit */
 };
 
 /* How a work ended. It is WF_END_OPEN until it is settled. */
@@ -81,12 +81,12 @@ struct wf_work {
     const char *dead_act; /* DISCARDS: wf_work_act_key() of the act that is given up, or NULL */
     wf_time dead_since;   /* of the dead letter that is retried; 0: it has none yet */
 
-    enum wf_tell tell;
+    enum wf_reply_to tell;
     struct wf_peer peer;
     uint64_t tag;
     wf_act_done_f *done;
     void *context;
-    struct wf_act_slot *slot; /* WF_TELL_CALLER and our own acts */
+    struct wf_act_slot *slot; /* WF_REPLY_TO_CALLER and our own acts */
 
     /* the rest is filled in as the work is decided */
     struct wf_entity *entity;
@@ -103,8 +103,8 @@ struct wf_work {
     struct wf_bytes result; /* packed EventResult, or empty */
     const char *park_cause; /* the store said that its commit never fits */
     uint32_t retry_after_ms;
-    bool has_place, has_waited; /* in the order of a portal's events: wf_order.c */
-    unsigned breaks;            /* entity->breaks at the time when it was admitted */
+    bool has_slot, has_waited; /* in the order of a portal's events: wf_order.c */
+    unsigned breaks;           /* entity->breaks at the time when it was admitted */
 };
 
 /* All of its texts are empty. */

@@ -177,7 +177,7 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
     worker->upgrade.place = 0;
     worker->upgrade.next = owns_aggregates(worker) ? 0 : WF_NEVER;
     if (wf_store_clock_offset(worker->store, &worker->offset, error) ||
-        wf_beat_recall(worker, error) || wf_hold_load(worker, error) ||
+        wf_beat_recall(worker, error) || wf_clock_guard_load(worker, error) ||
         wf_flow_load(worker, error) || wf_rules_amend(worker, worker->rules, error))
         return -1;
     wf_store_begin_walk(worker->store);

@@ -22,7 +22,7 @@ int wf_share_read_store(struct wf_worker *worker, json_t **store, struct wf_erro
 }
 
 /* worker->over_share caches the names, each ending in a NUL. */
-bool wf_share_holds_back(struct wf_worker *worker, const char *actor)
+bool wf_share_refuses(struct wf_worker *worker, const char *actor)
 {
     struct wf_error error = {0};
     if (strncmp(actor, portal, sizeof portal - 1) != 0)

@@ -17,6 +17,6 @@
 int wf_share_read_store(struct wf_worker *worker, json_t **store, struct wf_error *error);
 
 /* Whether this actor is answered "busy".  Only "portal/<id>" can be. */
-bool wf_share_holds_back(struct wf_worker *worker, const char *actor);
+bool wf_share_refuses(struct wf_worker *worker, const char *actor);
 
 #endif

@@ -4,16 +4,16 @@
 
 #include "wf_commit_path.h"
 
-/* ---- wf_hold.c ---- */
+/* ---- wf_clock_guard.c ---- */
 /* Reads all clocks: worker->monotonic, ->business, ->is_held. */
-void wf_hold_read(struct wf_worker *worker);
+void wf_clock_guard_read(struct wf_worker *worker);
 /* At startup, reads the anchor: the last moment at which the clock was trusted. */
-int wf_hold_load(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+int wf_clock_guard_load(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 /* Stores the anchor from time to time. While deadlines are held, it checks instead whether an
  * operator has accepted the clock. */
-int wf_hold_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+int wf_clock_guard_turn(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 /* Accepts the machine's clock after a jump, for `endorsectl clock accept`. */
-int wf_hold_accept(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
+int wf_clock_guard_accept(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- wf_rules.c ---- */
 int wf_rules_open(struct wf_worker *worker, struct wf_error *error) WF_MUST_CHECK;

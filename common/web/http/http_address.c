@@ -77,7 +77,7 @@ static bool is_within(const struct http_address *address, const struct http_addr
            (!rest || (address->bytes[whole] ^ network->bytes[whole]) >> (8 - rest) == 0);
 }
 
-bool http_networks_hold(const struct http_networks *networks, const struct http_address *address)
+bool http_networks_contain(const struct http_networks *networks, const struct http_address *address)
 {
     for (unsigned i = 0; i < networks->count; i++) {
         if (is_within(address, &networks->rows[i].address, networks->rows[i].bits))
@@ -125,7 +125,7 @@ struct http_address http_address_behind(const struct http_networks *trusted,
 {
     struct http_address client = *peer;
     size_t left = forwarded ? strlen(forwarded) : 0;
-    while (left && http_networks_hold(trusted, &client)) {
+    while (left && http_networks_contain(trusted, &client)) {
         size_t begin = left;
         while (begin && forwarded[begin - 1] != ',')
             begin--;

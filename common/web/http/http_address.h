@@ -26,7 +26,8 @@ struct http_networks {
  * item. */
 int http_networks_read(const char *text, struct http_networks *networks,
                        struct wf_error *error) WF_MUST_CHECK;
-bool http_networks_hold(const struct http_networks *networks, const struct http_address *address);
+bool http_networks_contain(const struct http_networks *networks,
+                           const struct http_address *address);
 
 struct http_address http_address_of(const struct sockaddr_storage *peer);
 bool http_address_is_loopback(const struct http_address *address);

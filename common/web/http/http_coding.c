@@ -2,7 +2,7 @@
 
 #include "http_guard.h"
 #include "http_text.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <strings.h>
 #define ZLIB_CONST

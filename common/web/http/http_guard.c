@@ -1,6 +1,6 @@
 #include "http_guard.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <string.h>

@@ -5,9 +5,9 @@
 #include "http_coding.h"
 #include "http_head.h"
 #include "http_listen.h"
-#include "http_places.h"
+#include "http_slots.h"
 #include "http_text.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <errno.h>
 #include <malloc.h>
@@ -73,13 +73,13 @@ struct wf_http {
     wf_time now, sweep_at;
     uint64_t requests;
     struct wf_http_counts counts;
-    struct http_places places;
-    struct connection connections[HTTP_PLACES_MAX];
-    uint16_t free[HTTP_PLACES_MAX], queued[HTTP_PLACES_MAX];
+    struct http_slots places;
+    struct connection connections[HTTP_SLOTS_MAX];
+    uint16_t free[HTTP_SLOTS_MAX], queued[HTTP_SLOTS_MAX];
     unsigned free_count, queued_count;
 };
 
-enum { LISTENER = HTTP_PLACES_MAX };
+enum { LISTENER = HTTP_SLOTS_MAX };
 
 _Static_assert((int)LOBBY < (int)HTTP_SHARES, "each share has its places");
 
@@ -104,7 +104,7 @@ static void drop(struct wf_http *http, struct connection *connection)
     wf_buffer_fini(&connection->body);
     wf_buffer_fini(&connection->out);
     free(connection->path);
-    http_places_leave(&http->places, number_of(http, connection));
+    http_slots_leave(&http->places, number_of(http, connection));
     *connection = (struct connection){
         .fd = -1, .life = connection->life + 1, .is_queued = connection->is_queued};
     http->free[http->free_count++] = (uint16_t)number_of(http, connection);
@@ -115,7 +115,7 @@ static bool take_place(struct wf_http *http, struct connection *connection, unsi
                        uint64_t client)
 {
     int number = number_of(http, connection);
-    int yielding = http_places_take(&http->places, number, share, client);
+    int yielding = http_slots_take(&http->places, number, share, client);
     if (yielding >= 0 && yielding != number)
         drop(http, &http->connections[yielding]);
     return yielding != number;
@@ -209,7 +209,7 @@ static void send_out(struct wf_http *http, struct connection *connection)
 
 static struct connection *find_ticket(struct wf_http *http, uint64_t ticket)
 {
-    struct connection *connection = &http->connections[ticket % HTTP_PLACES_MAX];
+    struct connection *connection = &http->connections[ticket % HTTP_SLOTS_MAX];
     return ticket && connection->ticket == ticket ? connection : NULL;
 }
 
@@ -364,7 +364,7 @@ static void read_body(struct wf_http *http, struct connection *connection)
 }
 
 /* False: the request has been answered. */
-static bool admit(struct wf_http *http, struct connection *connection, struct wf_http_place *place)
+static bool admit(struct wf_http *http, struct connection *connection, struct wf_http_slot *place)
 {
     if (!http->front.admit)
         return true;
@@ -419,8 +419,8 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     struct http_address client =
         http_address_behind(&http->trusted, &connection->peer,
                             http_head_last(&connection->head, block, "X-Forwarded-For"));
-    struct wf_http_place place = {.client = http_address_client(&client),
-                                  .longest_body = connection->frame.max};
+    struct wf_http_slot place = {.client = http_address_client(&client),
+                                 .longest_body = connection->frame.max};
     connection->client = place.client;
     connection->is_cut = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
@@ -454,7 +454,7 @@ static void read_head(struct wf_http *http, struct connection *connection)
     if (verdict.step == HTTP_GUARD_MORE)
         return;
     connection->frame = verdict.frame;
-    connection->ticket = ++http->requests * HTTP_PLACES_MAX + (uint64_t)number_of(http, connection);
+    connection->ticket = ++http->requests * HTTP_SLOTS_MAX + (uint64_t)number_of(http, connection);
     set_pace(http, connection, verdict.status == 413 && verdict.frame.max == HTTP_UPLOAD_MAX);
     if (verdict.step == HTTP_GUARD_PASS) {
         begin_request(http, connection);
@@ -538,7 +538,7 @@ static void accept_all(struct wf_http *http)
             continue;
         }
         int yielding =
-            errno == EMFILE || errno == ENFILE ? http_places_yield(&http->places, LOBBY) : -1;
+            errno == EMFILE || errno == ENFILE ? http_slots_yield(&http->places, LOBBY) : -1;
         if (yielding >= 0)
             drop(http, &http->connections[yielding]);
         return;
@@ -561,7 +561,7 @@ static void serve_queued(struct wf_http *http)
 static void sweep(struct wf_http *http)
 {
     http->sweep_at = WF_NEVER;
-    for (unsigned i = 0; i < HTTP_PLACES_MAX; i++) {
+    for (unsigned i = 0; i < HTTP_SLOTS_MAX; i++) {
         struct connection *connection = &http->connections[i];
         if (connection->fd < 0)
             continue;
@@ -599,7 +599,7 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     unsigned places = LOBBY_PLACES;
     for (unsigned i = 0; i < WF_HTTP_SHARES_MAX; i++)
         places += front->places[i];
-    WF_ASSERT(front->places[0] && places < HTTP_PLACES_MAX);
+    WF_ASSERT(front->places[0] && places < HTTP_SLOTS_MAX);
     if (http_networks_read(front->trusted_proxies ? front->trusted_proxies : "", &trusted, error))
         return -1;
     int listener = http_listen(front->address, front->port, error);
@@ -621,9 +621,9 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     http->epoll = epoll_create1(EPOLL_CLOEXEC);
     struct epoll_event event = {.events = EPOLLIN, .data.u64 = LISTENER};
     WF_ASSERT(http->epoll >= 0 && epoll_ctl(http->epoll, EPOLL_CTL_ADD, listener, &event) == 0);
-    for (unsigned i = 0; i < HTTP_PLACES_MAX; i++) {
+    for (unsigned i = 0; i < HTTP_SLOTS_MAX; i++) {
         http->connections[i].fd = -1;
-        http->free[http->free_count++] = (uint16_t)(HTTP_PLACES_MAX - 1 - i);
+        http->free[http->free_count++] = (uint16_t)(HTTP_SLOTS_MAX - 1 - i);
     }
     *out = http;
     return 0;
@@ -660,7 +660,7 @@ void wf_http_close(struct wf_http **out)
     if (!http)
         return;
     wf_http_quiesce(http);
-    for (unsigned i = 0; i < HTTP_PLACES_MAX; i++) {
+    for (unsigned i = 0; i < HTTP_SLOTS_MAX; i++) {
         struct connection *connection = &http->connections[i];
         if (connection->ticket)
             refuse(http, connection, 503, TEXT_STOPPING);

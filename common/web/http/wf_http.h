@@ -52,7 +52,7 @@ typedef void wf_http_handler_f(void *context, const struct wf_http_request *requ
 
 /* The share and client that a request counts against.  In a full share, the client with the most
  * connections loses one that the server is waiting on. */
-struct wf_http_place {
+struct wf_http_slot {
     unsigned share;      /* 0 unless said otherwise */
     uint64_t client;     /* by address unless said otherwise */
     size_t longest_body; /* as the guard has it unless less is said */
@@ -63,7 +63,7 @@ struct wf_http_place {
 /* Called after the headers and before the body.  It either assigns the share or answers at once, in
  * which case the body is not read. */
 typedef void wf_http_admit_f(void *context, const struct wf_http_request *request,
-                             struct wf_http_place *place);
+                             struct wf_http_slot *place);
 
 /* Called before the server sends a refusal of its own, a JSON problem that lies in `body`.  It may put a page in its
  * place.  The request's path may be as it came, and it has no headers unless they are well formed. */

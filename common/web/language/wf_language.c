@@ -1,8 +1,8 @@
 #include "wf_language.h"
 
 #include "language_assets.h"
+#include "wf_format_text.h"
 #include "wf_policy.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <string.h>
@@ -58,11 +58,11 @@ const char *wf_in(const char *locale, const char *english)
     return english;
 }
 
-void wf_say_list_in(const char *locale, struct wf_buffer *out, const char *const *parts,
-                    size_t count)
+void wf_format_list_in(const char *locale, struct wf_buffer *out, const char *const *parts,
+                       size_t count)
 {
     if (!is_spanish(locale)) {
-        wf_say_list(out, parts, count);
+        wf_format_list(out, parts, count);
         return;
     }
     for (size_t i = 0, begin = out->length; i < count; i++) {

@@ -4,7 +4,7 @@
  * are the gettext files in es/, keyed by the English text.  Each names the files that it covers, and
  * tests/lint/languages.py fails if one of their texts has no translation.
  *
- *     wf_say(out, wf_in(locale, TEXT_DUE), {"due-date", wf_day(locale, due)});      in code
+ *     wf_format_text(out, wf_in(locale, TEXT_DUE), {"due-date", wf_day(locale, due)});      in code
  *     <p>[[Please answer by {{due}}.]]</p>                                          in a template
  *
  * Returned strings are static, or the caller's own text. */
@@ -17,9 +17,9 @@ struct wf_association;
 
 /* The translation, or `english` itself if there is none.  A NULL locale is English. */
 const char *wf_in(const char *locale, const char *english);
-/* As wf_say_list(), which is English: "a, b y c".  No part may be NULL. */
-void wf_say_list_in(const char *locale, struct wf_buffer *out, const char *const *parts,
-                    size_t count);
+/* As wf_format_list(), which is English: "a, b y c".  No part may be NULL. */
+void wf_format_list_in(const char *locale, struct wf_buffer *out, const char *const *parts,
+                       size_t count);
 /* Appends a template with each [[text]] translated and its brackets removed. */
 void wf_language_template(const char *locale, struct wf_bytes text, struct wf_buffer *out);
 

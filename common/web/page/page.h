@@ -250,11 +250,11 @@ const char *page_format(struct page *page, const char *format, ...) PAGE_PRINTF(
 /* Both texts, with the separator between them if neither is empty. */
 const char *page_join(struct page *page, const char *first, const char *separator,
                       const char *second);
-const char *page_say_values(struct page *page, const char *text, const struct wf_value *values,
-                            size_t count);
-#define page_say(page, text, ...)                                                                  \
-    page_say_values(page, text, (const struct wf_value[]){__VA_ARGS__},                            \
-                    sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+const char *page_format_values(struct page *page, const char *text, const struct wf_value *values,
+                               size_t count);
+#define page_format_text(page, text, ...)                                                          \
+    page_format_values(page, text, (const struct wf_value[]){__VA_ARGS__},                         \
+                       sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 /* These take a value, a text from g_malloc, or a buffer's content, and release it when the run ends. */
 json_t *page_keep(struct page *page, json_t *value);
 const char *page_own(struct page *page, char *text);

@@ -296,9 +296,10 @@ const char *page_required(struct page *page, const char *name, size_t max, const
     else if (strlen(value) > max)
         page_problem(
             page, name,
-            page_say(page, TEXT_TOO_LONG,
-                     {"characters", wf_counted(g_utf8_strlen(g_utf8_prev_char(value + max + 1), -1),
-                                               TEXT_CHARACTER, TEXT_CHARACTERS)}));
+            page_format_text(
+                page, TEXT_TOO_LONG,
+                {"characters", wf_counted(g_utf8_strlen(g_utf8_prev_char(value + max + 1), -1),
+                                          TEXT_CHARACTER, TEXT_CHARACTERS)}));
     return value;
 }
 

@@ -77,9 +77,10 @@ static void tell(struct page *page, const char *name, const json_t *stored)
         json_is_object(stored) ? wf_text_in(stored, "words") : json_string_value(stored);
     bool is_readable = words && words[0] && !wf_date_parse(words, &(wf_date){0});
     page_problem(page, name,
-                 is_readable ? page_say(page, wf_in(page_base(page)->locale, TEXT_CHANGED_TO),
+                 is_readable
+                     ? page_format_text(page, wf_in(page_base(page)->locale, TEXT_CHANGED_TO),
                                         {"words", words})
-                             : TEXT_CHANGED_ELSEWHERE);
+                     : TEXT_CHANGED_ELSEWHERE);
 }
 
 static void take(json_t *fields, const char *name, json_t *stored)

@@ -190,11 +190,11 @@ const char *page_join(struct page *page, const char *first, const char *separato
     return page_format(page, "%s%s%s", first, first[0] && second[0] ? separator : "", second);
 }
 
-const char *page_say_values(struct page *page, const char *text, const struct wf_value *values,
-                            size_t count)
+const char *page_format_values(struct page *page, const char *text, const struct wf_value *values,
+                               size_t count)
 {
     struct wf_buffer said = {0};
-    wf_say_values(&said, text, values, count);
+    wf_format_values(&said, text, values, count);
     GString *sentence = g_string_new(wf_buffer_string(&said));
     wf_buffer_fini(&said);
     (void)g_string_replace(sentence, ".m..", ".m.", 0); /* a time at the end of a sentence */

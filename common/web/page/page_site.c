@@ -2,7 +2,7 @@
 #include "page_site.h"
 
 #include "wf_config.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "page_kit_texts.def"
 

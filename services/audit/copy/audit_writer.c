@@ -226,13 +226,13 @@ static struct stat newest_file(const struct audit_writer *writer)
 enum audit_turn audit_writer_begin_turn(struct audit_writer *writer)
 {
     if (flock(writer->folder, LOCK_EX | LOCK_NB) != 0)
-        return AUDIT_TURN_TAKEN;
+        return AUDIT_LOCK_TAKEN;
     struct stat is = newest_file(writer);
     struct audit_mark found = audit_reached_read(writer->folder);
     bool is_same = is.st_ino == writer->left.st_ino && is.st_size == writer->left.st_size &&
                    is.st_mtim.tv_sec == writer->left.st_mtim.tv_sec &&
                    is.st_mtim.tv_nsec == writer->left.st_mtim.tv_nsec;
-    return is_same && !is_further(&found, &writer->reached) ? AUDIT_TURN_OURS : AUDIT_TURN_CHANGED;
+    return is_same && !is_further(&found, &writer->reached) ? AUDIT_LOCK_OURS : AUDIT_LOCK_CHANGED;
 }
 
 void audit_writer_end_turn(struct audit_writer *writer)

@@ -26,9 +26,9 @@ int audit_writer_create_for_repair(struct audit_writer **writer, const char *fol
                                    struct wf_error *error) WF_MUST_CHECK;
 
 enum audit_turn {
-    AUDIT_TURN_OURS,
-    AUDIT_TURN_TAKEN,  /* a repair holds the folder's flock */
-    AUDIT_TURN_CHANGED /* someone has changed the end of the copy: a new writer must read it */
+    AUDIT_LOCK_OURS,
+    AUDIT_LOCK_TAKEN,  /* a repair holds the folder's flock */
+    AUDIT_LOCK_CHANGED /* someone has changed the end of the copy: a new writer must read it */
 };
 /* These take and release the flock on the folder. The program writes only while it holds it. */
 enum audit_turn audit_writer_begin_turn(struct audit_writer *writer);

@@ -120,7 +120,7 @@ static void see_made(void *context, enum audit_walked walked, const struct audit
     struct repair *repair = context;
     struct audit_point point;
     if ((walked != AUDIT_WALK_PROVED && walked != AUDIT_WALK_UNPROVED) ||
-        !audit_point_said(record, repair->id, repair->public_key, &point))
+        !audit_point_claimed(record, repair->id, repair->public_key, &point))
         return;
     g_autofree char *digest = g_base64_encode(record->digest, AUDIT_HASH);
     g_hash_table_remove(repair->checkpoints, digest);

@@ -19,7 +19,7 @@ static bool take_proved(const struct audit_stitching *stitching, struct wf_bytes
     struct audit_point said;
     while (audit_record_read(behind(first, made->length - begin), record) == AUDIT_READ_WHOLE ||
            audit_record_read(behind(second, made->length - begin), record) == AUDIT_READ_WHOLE) {
-        bool says = audit_point_said(record, stitching->file, stitching->public_key, &said);
+        bool says = audit_point_claimed(record, stitching->file, stitching->public_key, &said);
         if (!made->length && (!says || record->kind != AUDIT_FILE))
             break;
         if (!made->length)
@@ -43,7 +43,7 @@ static size_t find_checkpoint(const struct audit_stitching *stitching, struct wf
     for (size_t at = 0; at + AUDIT_HEAD < bytes.length; at++)
         if (bytes.data[at + 3] == AUDIT_CHECKPOINT &&
             audit_record_read(behind(bytes, at), record) == AUDIT_READ_WHOLE &&
-            audit_point_said(record, stitching->file, stitching->public_key, &said))
+            audit_point_claimed(record, stitching->file, stitching->public_key, &said))
             return at + record->size;
     return 0;
 }
@@ -89,7 +89,7 @@ void audit_stitch(struct audit_stitching stitching, struct wf_buffer *made)
             !take_proved(&stitching, stitching.theirs, stitching.ours, point, &checkpoint, made) &&
             !take_damaged(&stitching, &checkpoint, made))
             break;
-        (void)audit_point_said(&checkpoint, stitching.file, stitching.public_key, &point);
+        (void)audit_point_claimed(&checkpoint, stitching.file, stitching.public_key, &point);
         audit_point_advance(&point, &checkpoint);
         stitching.ours = pass(stitching.ours, made->length - begin, &checkpoint);
         stitching.theirs = pass(stitching.theirs, made->length - begin, &checkpoint);

@@ -35,8 +35,8 @@ static bool read_point(struct wf_bytes body, struct audit_point *point)
            audit_text_value(body, "chain", chain, sizeof chain) && audit_unhex(chain, point->chain);
 }
 
-bool audit_point_said(const struct audit_record *record, uint64_t file, const uint8_t *public_key,
-                      struct audit_point *before)
+bool audit_point_claimed(const struct audit_record *record, uint64_t file,
+                         const uint8_t *public_key, struct audit_point *before)
 {
     struct audit_checkpoint checkpoint;
     uint64_t generation = 0, number = 0;
@@ -242,7 +242,7 @@ enum audit_walked audit_walk_next(struct audit_walk *walk, struct audit_record *
         const uint8_t *next = memchr(rest.data + 1, 'E', rest.length - 1);
         return skip(walk, next ? (size_t)(next - rest.data) : rest.length);
     }
-    bool says = audit_point_said(record, is->id, walk->public_key, &said);
+    bool says = audit_point_claimed(record, is->id, walk->public_key, &said);
     walk->offset += record->size;
     if (says && record->kind == AUDIT_CHECKPOINT)
         return end_stretch(walk, record, &said);

@@ -15,8 +15,8 @@ struct audit_point {
 bool audit_point_equals(const struct audit_point *one, const struct audit_point *other);
 /* Reads the position that a block claims for itself. Only this file's first block and a checkpoint
  * of this generation and key claim one; for all other blocks it returns false. */
-bool audit_point_said(const struct audit_record *record, uint64_t file, const uint8_t *public_key,
-                      struct audit_point *before);
+bool audit_point_claimed(const struct audit_record *record, uint64_t file,
+                         const uint8_t *public_key, struct audit_point *before);
 void audit_point_advance(struct audit_point *point, const struct audit_record *record);
 
 /* A file's ID holds its generation and number, and sorts as they do. */

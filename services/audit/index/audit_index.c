@@ -276,7 +276,7 @@ bool audit_table_doubt(struct audit_index *index, int64_t place)
 
 void audit_index_doubt_file(struct audit_index *index, uint64_t id)
 {
-    if (!audit_table_doubt(index, audit_table_place(id, 0)))
+    if (!audit_table_doubt(index, audit_table_location(id, 0)))
         (void)audit_table_fails(index, "write", NULL);
 }
 
@@ -362,11 +362,11 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
                                          : INT64_MIN;
     int64_t line = which == ONE_BACKWARD && !query->after.line ? INT64_MAX : query->after.line;
     sqlite3_stmt *row = AUDIT_BIND(index, which, query->stream, number, line);
-    struct audit_place last = {0};
+    struct audit_location last = {0};
     size_t count = 0;
     *is_all = true;
     while (*is_all && sqlite3_step(row) == SQLITE_ROW) {
-        struct audit_place place = {sqlite3_column_int64(row, 0), sqlite3_column_int64(row, 1)};
+        struct audit_location place = {sqlite3_column_int64(row, 0), sqlite3_column_int64(row, 1)};
         struct audit_line found;
         char name[WF_ADDRESS_MAX + 1];
         /* Several generations may have a line.  The first that can be read is given. */

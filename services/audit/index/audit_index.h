@@ -47,19 +47,19 @@ typedef void audit_portal_f(void *context, const char *portal, uint64_t bytes);
 int audit_index_portals(struct audit_index *index, wf_date since, audit_portal_f *each,
                         void *context, struct wf_error *error) WF_MUST_CHECK;
 
-struct audit_place {
+struct audit_location {
     int64_t aggregate, line;
 };
 struct audit_query {
     unsigned stream;
-    const char *aggregate;    /* "application/A-1"; "": all of the stream, one after the other */
-    bool is_newest_first;     /* only with a single aggregate */
-    struct audit_place after; /* the last one returned; zeros: none */
+    const char *aggregate;       /* "application/A-1"; "": all of the stream, one after the other */
+    bool is_newest_first;        /* only with a single aggregate */
+    struct audit_location after; /* the last one returned; zeros: none */
     size_t max;
 };
 /* `line` is the packed JournalLine, borrowed for the call.  Return false to stop without taking it. */
 typedef bool audit_found_f(void *context, const struct audit_line *line,
-                           const struct audit_place *place);
+                           const struct audit_location *place);
 /* Sets *is_all if no lines remain. */
 int audit_index_lines(struct audit_index *index, const struct audit_query *query,
                       audit_found_f *each, void *context, bool *is_all,

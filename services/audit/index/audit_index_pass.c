@@ -75,7 +75,7 @@ static void note_line(struct audit_index *index, const struct audit_record *reco
     struct waiting row = {.stream = audit_stream_index(line.stream),
                           .ms = line.ms,
                           .n = line.n,
-                          .place = audit_table_place(walk->file->is.id, walk->begin),
+                          .place = audit_table_location(walk->file->is.id, walk->begin),
                           .digest = audit_table_short_hash(record->digest)};
     if (row.stream == AUDIT_NO_STREAM)
         return;

@@ -13,7 +13,7 @@
 /* A place packs a file's generation, its number, and an offset into one integer. An entry packs the
  * two parts of a Redis entry ID likewise. */
 enum { AUDIT_FILE_BITS = 17, AUDIT_OFFSET_BITS = 35, AUDIT_ENTRY_BITS = 20 };
-static inline int64_t audit_table_place(uint64_t id, uint64_t offset)
+static inline int64_t audit_table_location(uint64_t id, uint64_t offset)
 {
     uint64_t file = audit_generation_of(id) << AUDIT_FILE_BITS | audit_number_of(id);
     return (int64_t)(file << AUDIT_OFFSET_BITS | offset);

@@ -57,7 +57,7 @@ struct page {
     struct wf_buffer *reply;
     size_t begin;
     uint64_t until_ms, until_n;
-    struct audit_place last;
+    struct audit_location last;
     bool is_full;
     uint32_t count, unproved[LINES_MAX];
     size_t unproved_count;
@@ -77,7 +77,8 @@ static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_byte
     wf_buffer_append(bytes, item.data, item.length);
 }
 
-static bool take_line(void *context, const struct audit_line *line, const struct audit_place *place)
+static bool take_line(void *context, const struct audit_line *line,
+                      const struct audit_location *place)
 {
     struct page *page = context;
     size_t used = page->reply->length - page->begin;
@@ -148,7 +149,7 @@ int audit_answer_lines(void *service, struct wf_worker *worker, const ProtobufCM
     if (!is_index_ready(audit) || index_has_gap(audit, query.stream))
         return wf_fail(error, WF_AGAIN, "the index of the audit copy is being built");
     if (wanted->after)
-        query.after = (struct audit_place){wanted->after->aggregate, wanted->after->line};
+        query.after = (struct audit_location){wanted->after->aggregate, wanted->after->line};
     if (after_reading(audit,
                       audit_index_lines(audit->index, &query, take_line, &page, &is_all, error)))
         return -1;

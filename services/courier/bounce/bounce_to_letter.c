@@ -51,7 +51,7 @@ static void tell(struct source *source, const struct wf_mail_return *found)
     Endorse__V1__MailReturned payload = ENDORSE__V1__MAIL_RETURNED__INIT;
     struct wf_buffer packed = {0};
     char told[WF_MAIL_DETAIL];
-    wf_mail_return_tell(found, told);
+    wf_mail_return_encode(found, told);
     payload.detail = told;
     wf_pack(&payload.base, &packed);
     struct wf_act act = {.message = WF_MESSAGE_MAIL_RETURNED,

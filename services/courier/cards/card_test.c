@@ -35,12 +35,12 @@ static void fail(json_t *report, const struct stripe_answer *answer)
 {
     size_t step = add_step(report, "failed", answer->detail) - 1;
     wf_put_text(report, "result", "failed");
-    wf_put_said(report, "summary",
-                answer->result == STRIPE_SILENT ? TEXT_FIX_SILENT
-                : answer->status == 401         ? TEXT_FIX_UNKNOWN_KEY
-                : answer->status == 403         ? TEXT_FIX_PERMISSION
-                                                : TEXT_FIX_REFUSED,
-                {"permission", steps[step].permission});
+    wf_put_formatted(report, "summary",
+                     answer->result == STRIPE_SILENT ? TEXT_FIX_SILENT
+                     : answer->status == 401         ? TEXT_FIX_UNKNOWN_KEY
+                     : answer->status == 403         ? TEXT_FIX_PERMISSION
+                                                     : TEXT_FIX_REFUSED,
+                     {"permission", steps[step].permission});
 }
 
 static void stepped(struct stripe_account *account, void *context,
@@ -56,8 +56,8 @@ static void stepped(struct stripe_account *account, void *context,
         wf_number_in(answer->json, "amount_total") != TEST_MINOR) {
         (void)add_step(report, "failed", "");
         wf_put_text(report, "result", "failed");
-        wf_put_said(report, "summary", TEXT_FIX_TOTAL, {"asked", wf_number(TEST_MINOR)},
-                    {"total", wf_number(wf_number_in(answer->json, "amount_total"))});
+        wf_put_formatted(report, "summary", TEXT_FIX_TOTAL, {"asked", wf_number(TEST_MINOR)},
+                         {"total", wf_number(wf_number_in(answer->json, "amount_total"))});
         return;
     }
     size_t next = add_step(report, "ok", "");
@@ -84,7 +84,7 @@ static void begin(struct courier *courier, const struct wf_association *associat
     (void)add_step(report, account && !account->unfit ? "ok" : "failed", "");
     if (!account) {
         wf_put_text(report, "result", "failed");
-        wf_put_said(report, "summary", TEXT_FIX_NO_KEY, {"code", code});
+        wf_put_formatted(report, "summary", TEXT_FIX_NO_KEY, {"code", code});
     } else if (account->unfit) {
         conclude(report, "failed", account->unfit);
     } else if (account->is_pretend) {

@@ -33,7 +33,7 @@ cards_answer_f card_answer_order, card_answer_offered, card_answer_list;
 /* An association that has a key.  It lives as long as the program. */
 struct stripe_account {
     struct courier *courier;
-    char association[STAFF_PLACE_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1];
     const char *key;
     const char *unfit; /* why the key must not be used here, or NULL */
     bool is_pretend;
@@ -60,7 +60,7 @@ void stripe_report(struct courier *courier);
 /* ---- card_orders.c, card_sweep.c, card_test.c ---- */
 
 struct card_job {
-    char association[STAFF_PLACE_MAX + 1], application[WF_ID_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1], application[WF_ID_MAX + 1];
     struct order order;
 };
 /* Makes the order's next call, to Stripe or to intake, and reports the result to the payer's machine. */

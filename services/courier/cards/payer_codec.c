@@ -156,7 +156,7 @@ static int plan_payer(void *service, const void *before, const void *event,
     return 0;
 }
 
-static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[] = {
 #define WF_CELLS(event, ...) TEXT_CARD_ON_##event,
@@ -167,7 +167,7 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
     wf_buffer_text(out, texts[((const struct payer_event *)event)->kind]);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     wf_buffer_text(out, payer_next_deadline(policy, state) == WF_NEVER ? TEXT_CARD_AT_REST
                                                                        : TEXT_CARD_UNDER_WAY);
@@ -193,13 +193,13 @@ const struct wf_machine payer_machine = {
     .effects_size = sizeof(struct payer_effects),
     .step = payer_step,
     .next_deadline = payer_next_deadline,
-    .holds = payer_holds,
+    .is_valid = payer_is_valid,
     .reasons = reasons,
     .reason_count = G_N_ELEMENTS(reasons),
     .read = read_payer,
     .write = write_payer,
     .plan = plan_payer,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = show,
 };

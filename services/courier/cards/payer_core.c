@@ -375,7 +375,7 @@ wf_time payer_next_deadline(const void *policy, const void *state)
     return next ? next : WF_NEVER;
 }
 
-bool payer_holds(const void *state, const char **broken)
+bool payer_is_valid(const void *state, const char **broken)
 {
     const struct payer *payer = state;
     *broken = NULL;

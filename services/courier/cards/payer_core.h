@@ -58,7 +58,7 @@ struct card_task {
 };
 
 struct payer {
-    char association[STAFF_PLACE_MAX + 1], application[WF_ID_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1], application[WF_ID_MAX + 1];
     char current[CARD_ORDER_LENGTH + 1]; /* the order that "Pay by card" leads to */
     char url[CARD_URL + 1];              /* of the open checkout */
     struct order orders[PAYER_ORDERS];
@@ -79,7 +79,7 @@ enum payer_kind {
 struct payer_event {
     struct wf_event_meta meta;
     enum payer_kind kind;
-    char association[STAFF_PLACE_MAX + 1], application[WF_ID_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1], application[WF_ID_MAX + 1];
     struct order order; /* only its ID, unless it is ordered or paid */
     char id[CARD_REF + 1], url[CARD_URL + 1];
     int32_t place;
@@ -97,7 +97,7 @@ enum { PAYER_REASON_FOREIGN = 1, PAYER_REASON_FULL };
 struct wf_verdict payer_step(const void *policy, const void *before, const void *event, wf_time now,
                              void *after, void *effects);
 wf_time payer_next_deadline(const void *policy, const void *state);
-bool payer_holds(const void *state, const char **broken);
+bool payer_is_valid(const void *state, const char **broken);
 int64_t order_total(const struct order *order);
 /* What Stripe has given back of the order, in refunds and disputes. */
 int64_t payer_went_back(const struct payer *payer, const char *order);

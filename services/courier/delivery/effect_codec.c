@@ -5,9 +5,9 @@
 #include "courier_format1.h"
 #include "mail_template.h"
 #include "record_collection.h"
+#include "wf_format_text.h"
 #include "wf_mail_return.h"
 #include "wf_member.h"
-#include "wf_say.h"
 #include "wf_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -140,7 +140,7 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
 
 static void take_return(const char *detail, struct effect_event *event)
 {
-    enum wf_mail_blame blame = wf_mail_return_told(detail);
+    enum wf_mail_blame blame = wf_mail_return_decode(detail);
     event->kind = blame == WF_MAIL_BLAME_ADDRESS ? EFFECT_ON_RETURNED : EFFECT_ON_SENT_BACK;
     event->is_unfit = blame == WF_MAIL_BLAME_LETTER;
     event->is_our_fault = blame == WF_MAIL_BLAME_US || event->is_unfit;
@@ -333,7 +333,7 @@ static json_t *mail_json(const struct effect_mail *sent)
 
 /* ---- stories ---- */
 
-static void say_event(const void *event_at, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[] = {
 #define WF_CELLS(event, ...) TEXT_MAIL_ON_##event,
@@ -342,12 +342,12 @@ static void say_event(const void *event_at, const char *locale, struct wf_buffer
     };
     const struct effect_event *event = event_at;
     (void)locale;
-    wf_say(out, event->is_unwanted ? TEXT_MAIL_ON_WITHDRAWN : texts[event->kind],
-           {"template", event->mail.template_name}, {"person", event->mail.to_person},
-           {"attempt", wf_number(event->attempt)}, {"result", event->detail});
+    wf_format_text(out, event->is_unwanted ? TEXT_MAIL_ON_WITHDRAWN : texts[event->kind],
+                   {"template", event->mail.template_name}, {"person", event->mail.to_person},
+                   {"attempt", wf_number(event->attempt)}, {"result", event->detail});
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     static const char *const texts[] = {
 #define EFFECT_STATE(symbol, name) TEXT_MAIL_IN_##symbol,
@@ -357,9 +357,9 @@ static void say_waiting(const void *policy, const void *state, struct wf_buffer 
     const struct effect *effect = state;
     struct wf_buffer time = {0};
     (void)policy;
-    wf_say(out, texts[effect->state], {"time", courier_moment(effect->due, &time)},
-           {"attempt", wf_number(effect->attempt - effect->uncounted)},
-           {"attempts", wf_number(EFFECT_ATTEMPTS_MAX)});
+    wf_format_text(out, texts[effect->state], {"time", courier_moment(effect->due, &time)},
+                   {"attempt", wf_number(effect->attempt - effect->uncounted)},
+                   {"attempts", wf_number(EFFECT_ATTEMPTS_MAX)});
     wf_buffer_fini(&time);
 }
 
@@ -384,11 +384,11 @@ const struct wf_machine effect_machine = {
     .one_shot = true,
     .step = effect_step,
     .next_deadline = effect_next_deadline,
-    .holds = effect_holds,
+    .is_valid = effect_is_valid,
     .read = read_effect,
     .write = write_effect,
     .plan = effect_plan,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = show,
 };

@@ -93,7 +93,7 @@ static void report_late_once(const struct work *work, bool is_late)
     if (!after->mail.announces || after->late || !is_late)
         return;
     after->late = true;
-    work->effects->say_late = true;
+    work->effects->notifies_late = true;
 }
 
 /* After a temporary failure, retry on the schedule; give up after the last attempt. */
@@ -432,7 +432,7 @@ wf_time effect_next_deadline(const void *policy, const void *state)
     return effect->state == EFFECT_NONE ? WF_NEVER : effect->due;
 }
 
-bool effect_holds(const void *state, const char **broken)
+bool effect_is_valid(const void *state, const char **broken)
 {
     const struct effect *effect = state;
     bool may_be_unsent = effect->state == EFFECT_HELD || effect->state == EFFECT_PACED ||

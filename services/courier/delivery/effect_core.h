@@ -97,11 +97,11 @@ struct effect_event {
 };
 
 struct effect_effects {
-    bool send;     /* start the attempt numbered `after->attempt` */
-    bool report;   /* tell the asker how the letter ended */
-    bool say_late; /* tell the asker to pause its deadline */
-    bool ask_anew; /* ask the asker for a new letter */
-    bool end;      /* the aggregate's life is over */
+    bool send;          /* start the attempt numbered `after->attempt` */
+    bool report;        /* tell the asker how the letter ended */
+    bool notifies_late; /* tell the asker to pause its deadline */
+    bool ask_anew;      /* ask the asker for a new letter */
+    bool end;           /* the aggregate's life is over */
 };
 
 /* The step's only input from the shell: whether the mail sender is full. */
@@ -112,7 +112,7 @@ struct effect_policy {
 struct wf_verdict effect_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);
 wf_time effect_next_deadline(const void *policy, const void *state);
-bool effect_holds(const void *state, const char **broken);
+bool effect_is_valid(const void *state, const char **broken);
 /* The value of an argument, or NULL.  As with strchr(), the result is not const. */
 char *effect_value(const struct effect_mail *mail, const char *name);
 /* The argument that names the template's n-th deadline in effect_deadlines.def; NULL past the last. */

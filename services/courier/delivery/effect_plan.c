@@ -31,7 +31,7 @@ static Endorse__V1__MailState reported_state(const struct effect *after,
         [EFFECT_NO_ADDRESS] = ENDORSE__V1__MAIL_STATE__MAIL_NO_ADDRESS,
         [EFFECT_UNCERTAIN] = ENDORSE__V1__MAIL_STATE__MAIL_UNKNOWN,
         [EFFECT_WITHDRAWN] = ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN};
-    if (effects->say_late)
+    if (effects->notifies_late)
         return ENDORSE__V1__MAIL_STATE__MAIL_LATE;
     if (effects->ask_anew)
         return ENDORSE__V1__MAIL_STATE__MAIL_WANTED_AGAIN;
@@ -119,7 +119,7 @@ static void report_delay(const struct effect *before, const struct effect *after
     Endorse__V1__NoticeDelayed message = ENDORSE__V1__NOTICE_DELAYED__INIT;
     bool ends = effects->report && !effect_ended(before->state);
     bool was_late = after->late || effect_days_late(after) > 0;
-    if (!effects->say_late && !(ends && was_late))
+    if (!effects->notifies_late && !(ends && was_late))
         return;
     if (effect_value(mail, "due_on"))
         message.due_on = effect_value(mail, "due_on");
@@ -179,8 +179,8 @@ static wf_time failed_since(const struct effect *effect, bool is_over)
 
 static wf_time returned_since(const struct effect *effect)
 {
-    bool waits =
-        effect->state == EFFECT_WAITING && wf_mail_return_told(effect->detail) == WF_MAIL_BLAME_US;
+    bool waits = effect->state == EFFECT_WAITING &&
+                 wf_mail_return_decode(effect->detail) == WF_MAIL_BLAME_US;
     return waits ? effect->begun : WF_NEVER;
 }
 
@@ -304,7 +304,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
     report_bounce(before, after, plan);
     if (strcmp(after->mail.asker.kind, "reader") == 0)
         report_delay(before, after, effects, plan);
-    else if (effects->report || effects->say_late || effects->ask_anew)
+    else if (effects->report || effects->notifies_late || effects->ask_anew)
         report(event, before, after, effects, plan);
     tell_replaced(after, effects, plan);
     list(event->meta.self.id, before, after, effects->end, plan);

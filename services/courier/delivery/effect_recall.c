@@ -3,7 +3,7 @@
  * after a day.  See SPEC-mail.md, "Held and withdrawn". */
 #include "effect_codec.h"
 #include "record_collection.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -41,7 +41,7 @@ static wf_time next_deadline(const void *policy, const void *state)
     return recall->due ? recall->due : WF_NEVER;
 }
 
-static bool holds(const void *state, const char **broken)
+static bool is_valid(const void *state, const char **broken)
 {
     (void)state;
     *broken = NULL;
@@ -81,14 +81,14 @@ static int plan_recall(void *service, const void *before, const void *event_at,
     return 0;
 }
 
-static void say_event(const void *event_at, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
     const struct recall_event *event = event_at;
     (void)locale;
     wf_buffer_text(out, event->is_withdrawn ? TEXT_MAIL_ON_WITHDRAWN : TEXT_MAIL_ON_TICK);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy;
     (void)state;
@@ -119,11 +119,11 @@ const struct wf_machine recall_machine = {
     .one_shot = true,
     .step = step,
     .next_deadline = next_deadline,
-    .holds = holds,
+    .is_valid = is_valid,
     .read = read_recall,
     .write = write_recall,
     .plan = plan_recall,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = show,
 };

@@ -67,7 +67,7 @@ struct mail_sender *mail_sender_create(struct courier *courier)
     WF_ASSERT(sender);
     sender->courier = courier;
     sender->release = courier->release;
-    mail_relay_say(courier->config);
+    mail_relay_log(courier->config);
     sender->at_once = mail_relay_connections(courier->config);
     return sender;
 }

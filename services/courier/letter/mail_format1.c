@@ -1,8 +1,8 @@
 #include "mail_format1.h"
 
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -127,8 +127,8 @@ static void say_label(const char *label, int age_line, struct wf_buffer *out)
         const char *name = wf_category_name(category, age_line);
         if (g_str_has_suffix(name, spelled->str) ||
             strcmp(label, wf_category_code(category)) == 0) {
-            wf_say(out, TEXT_CATEGORY, {"name", name},
-                   {"abbreviation", wf_category_short(category, age_line)});
+            wf_format_text(out, TEXT_CATEGORY, {"name", name},
+                           {"abbreviation", wf_category_short(category, age_line)});
             return;
         }
     }
@@ -148,7 +148,7 @@ static bool reword_labels(struct older *older, const char *name, const char *pat
         g_ptr_array_add(titles, g_strdup(wf_buffer_string(&older->text)));
         wf_buffer_clear(&older->text);
     }
-    wf_say_list(&older->text, (const char *const *)titles->pdata, titles->len);
+    wf_format_list(&older->text, (const char *const *)titles->pdata, titles->len);
     put_text(older, name);
     return titles->len > 0;
 }
@@ -165,8 +165,8 @@ static void reword_application(struct older *older)
         return;
     say_label(wf_category_title(older->edition, category->value, age_line), age_line, &title);
     const char *words = wf_buffer_string(&title);
-    wf_say(&older->text, strchr("AEIOU", words[0]) ? TEXT_WITH_AN : TEXT_WITH_A,
-           {"category", words});
+    wf_format_text(&older->text, strchr("AEIOU", words[0]) ? TEXT_WITH_AN : TEXT_WITH_A,
+                   {"category", words});
     wf_buffer_fini(&title);
     put_text(older, "category");
     say_items(older, ", ", value_of(older, "reasons"));
@@ -184,7 +184,7 @@ static void reword_rating(struct older *older)
     if (!reword_labels(older, "category", "^(.+), (Infant|Early Childhood) Mental Health$") ||
         value_of(older, "privacy")[0] || !value_of(older, "waiver")[0])
         return;
-    wf_say(&older->text, TEXT_WAIVER, {"waiver", value_of(older, "waiver")});
+    wf_format_text(&older->text, TEXT_WAIVER, {"waiver", value_of(older, "waiver")});
     put_text(older, "privacy");
 }
 

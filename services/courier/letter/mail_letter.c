@@ -75,10 +75,10 @@ static void write_secure_link(const struct courier *courier, const struct effect
     if (!mail->link_application[0])
         return;
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_STAFF && !link.request) {
-        bool has_place = leads_to_association(mail);
+        bool has_slot = leads_to_association(mail);
         /* This link signs no one in.  It names the association, as some staff have several. */
-        wf_buffer_format(out, "%s/staff%s%s", door.url, has_place ? "/" : "",
-                         has_place ? mail->association : "");
+        wf_buffer_format(out, "%s/staff%s%s", door.url, has_slot ? "/" : "",
+                         has_slot ? mail->association : "");
         return;
     }
     memcpy(link.id, mail->link_application, sizeof link.id);
@@ -118,7 +118,7 @@ static void write_portal_link(const char *url, const struct effect_mail *mail,
         strcmp(mail->asker.kind, "application") == 0 || strcmp(mail->asker.kind, "ratings") == 0;
     char *application = g_uri_escape_string(of_application ? mail->asker.id : "", NULL, FALSE);
     char *person = g_uri_escape_string(mail->to_person, NULL, FALSE);
-    wf_say(out, url, {"application", application}, {"person", person});
+    wf_format_text(out, url, {"application", application}, {"person", person});
     g_free(application);
     g_free(person);
 }
@@ -211,8 +211,8 @@ static void write_contact(const struct mail_look *look, struct wf_buffer *out)
     const char *way =
         text_or(contact->phone, text_or(contact->email, contact->name[0] ? association : ""));
     if (way[0])
-        wf_say(out, wf_in(look->locale, TEXT_CONTACT),
-               {"name", text_or(contact->name, association)}, {"phone-or-email", way});
+        wf_format_text(out, wf_in(look->locale, TEXT_CONTACT),
+                       {"name", text_or(contact->name, association)}, {"phone-or-email", way});
     else
         wf_buffer_text(out, association);
 }
@@ -236,8 +236,8 @@ static void write_way_to_apply(const struct mail_letter *letter,
         return; /* the category takes no applications any more */
     wf_buffer_text(&out[VALUE_RENEWAL_LINK], wf_buffer_string(&out[VALUE_NEW_APPLICATION_LINK]));
     if (out[VALUE_RENEWAL_LINK].length == 0)
-        wf_say(&out[VALUE_HOW_TO_APPLY], wf_in(look->locale, TEXT_HOW_TO_APPLY),
-               {"contact", wf_buffer_string(&out[VALUE_CONTACT])});
+        wf_format_text(&out[VALUE_HOW_TO_APPLY], wf_in(look->locale, TEXT_HOW_TO_APPLY),
+                       {"contact", wf_buffer_string(&out[VALUE_CONTACT])});
 }
 
 static wf_time date_of(const struct mail_letter *letter)
@@ -356,7 +356,7 @@ static void write_argument(const char *value, const char *locale, struct wf_buff
 static void write_categories_in_spanish(const char *value, struct wf_buffer *out)
 {
     g_auto(GStrv) names = g_regex_split_simple("^an? |(?<=\\))(?:,? and |, )", value, 0, 0);
-    wf_say_list_in("es", out, (const char *const *)names, g_strv_length(names));
+    wf_format_list_in("es", out, (const char *const *)names, g_strv_length(names));
 }
 
 static bool names_categories(const char *argument)
@@ -483,14 +483,16 @@ static void write_notes(const struct courier *courier, const struct mail_letter 
     if (letter->news.is_old || letter->news.is_changed) {
         wf_time written = effect->asked ? MIN(effect->asked, effect->requested) : effect->requested;
         wf_date day = local_day(courier, look, written);
-        wf_say(body, wf_in(look->locale, TEXT_WRITTEN_ON), {"date", wf_day(look->locale, day)});
+        wf_format_text(body, wf_in(look->locale, TEXT_WRITTEN_ON),
+                       {"date", wf_day(look->locale, day)});
         wf_buffer_text(body, "\n");
     }
     if (letter->news.has_passed) {
         wf_buffer_format(body, "%s\n", wf_in(look->locale, TEXT_DAY_PASSED));
     } else if (letter->news.missed_on) {
-        wf_say(body, wf_in(look->locale, TEXT_DAY_MISSED),
-               {"date", wf_day(look->locale, letter->news.missed_on)}, {"contact", contact});
+        wf_format_text(body, wf_in(look->locale, TEXT_DAY_MISSED),
+                       {"date", wf_day(look->locale, letter->news.missed_on)},
+                       {"contact", contact});
         wf_buffer_text(body, "\n");
     }
 }

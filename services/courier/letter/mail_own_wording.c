@@ -47,7 +47,7 @@ static void check_braces(const char *from, size_t length, struct wf_buffer *prob
         return;
     (void)g_utf8_strncpy(place, from + at, QUOTED_CHARACTERS);
     place[strcspn(place, "\n")] = '\0';
-    wf_say(problem, TEXT_WORDING_BRACES, {"place", place});
+    wf_format_text(problem, TEXT_WORDING_BRACES, {"place", place});
 }
 
 static void check_placeholders(const struct mail_template *standard, const char *text,
@@ -59,7 +59,7 @@ static void check_placeholders(const struct mail_template *standard, const char 
         g_autofree char *written = g_strndup(begin, (size_t)(end - begin));
         const char *fault = fault_of(standard, name, begin < strchr(text, '\n'), begin[-1]);
         if (fault)
-            wf_say(problem, fault, {"placeholder", written});
+            wf_format_text(problem, fault, {"placeholder", written});
         else
             check_braces(at, (size_t)(begin - at), problem);
     }
@@ -73,7 +73,7 @@ static void check_needed(const struct mail_template *standard, const char *text,
     const char *const *needed = mail_template_needed;
     for (size_t i = 0; needed[i] && !problem->length; i++) {
         if (strstr(standard->body, needed[i]) && !strstr(text, needed[i]))
-            wf_say(problem, TEXT_WORDING_NEEDED, {"placeholder", needed[i]});
+            wf_format_text(problem, TEXT_WORDING_NEEDED, {"placeholder", needed[i]});
     }
 }
 

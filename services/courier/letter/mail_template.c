@@ -275,7 +275,7 @@ static void add_needed(const struct mail_template *which, const struct wf_value 
     for (const char *const *needed = mail_template_needed; *needed; needed++) {
         struct wf_buffer value = {0};
         if (strstr(which->body, *needed))
-            wf_say_values(&value, *needed, values, count);
+            wf_format_values(&value, *needed, values, count);
         while (value.length && g_ascii_isspace(value.data[value.length - 1]))
             value.length--;
         if (value.length && !strstr(wf_buffer_string(body), wf_buffer_string(&value)))
@@ -289,12 +289,12 @@ void mail_template_render(const struct mail_template *which, const struct wf_val
 {
     struct wf_buffer said = {0};
     char **paragraphs = g_strsplit(which->body, "\n\n", -1);
-    wf_say_values(subject, which->subject, values, count);
+    wf_format_values(subject, which->subject, values, count);
     replace(subject, '\n', ' ');
     for (char **paragraph = paragraphs; *paragraph; paragraph++) {
         wf_buffer_clear(&said);
         join_headings(*paragraph);
-        wf_say_values(&said, *paragraph, values, count);
+        wf_format_values(&said, *paragraph, values, count);
         while (said.length && said.data[said.length - 1] == '\n')
             said.length--;
         if (said.length)

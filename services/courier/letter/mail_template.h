@@ -5,7 +5,7 @@
 
 #include "wf_bytes.h"
 #include "wf_error.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <stdbool.h>
 
@@ -43,7 +43,7 @@ void mail_template_split(struct mail_template *which);
 /* Walks the argument names of a template: *at begins as template->arguments.  False at the end. */
 bool mail_template_next_argument(const char **at, char *name, size_t size, bool *optional);
 
-/* Fills the empty buffers as wf_say does; the lines of the body end in LF. */
+/* Fills the empty buffers as wf_format_text does; the lines of the body end in LF. */
 void mail_template_render(const struct mail_template *which, const struct wf_value *values,
                           size_t count, struct wf_buffer *subject, struct wf_buffer *body);
 

@@ -2,7 +2,7 @@
 #ifndef MAIL_TITLES_H
 #define MAIL_TITLES_H
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <string.h>
 

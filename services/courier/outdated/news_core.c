@@ -76,7 +76,7 @@ struct news news_of(const struct effect_mail *mail)
         if (strcmp(argument->name, "case") == 0)
             memcpy(news.matter, argument->value, WF_ID_MAX);
         if (strcmp(argument->name, "opened-on") == 0 && argument->value[0])
-            news.tells_of_opening = true;
+            news.announces_opening = true;
         /* An extension is undone by an ordinary letter that names the last day. */
         if (strcmp(argument->name, "until") == 0 && argument->value[0])
             news.row.ends |= MORE_TIME;
@@ -176,7 +176,7 @@ struct news_verdict news_judge(const struct news *letter, const struct news *oth
                 (letter->categories[0] && strcmp(letter->categories, other->categories) != 0);
         }
     }
-    is_needed |= letter->tells_of_opening && !knows_of_renewal;
+    is_needed |= letter->announces_opening && !knows_of_renewal;
     verdict.lacks_original &= !was_told;
     verdict.is_dropped |= verdict.lacks_original && !is_needed;
     return verdict;

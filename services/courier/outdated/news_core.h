@@ -16,7 +16,7 @@ struct news {
     struct news_row row;
     wf_time written; /* by its asker's clock */
     bool may_have_left;
-    bool tells_of_opening;      /* a correction that also says that the renewal is open */
+    bool announces_opening;     /* a correction that also says that the renewal is open */
     const char *categories;     /* the endorsements that it is about; "" for all */
     char matter[WF_ID_MAX + 1]; /* the one rater, review, or payment that it is about, or "" */
 };

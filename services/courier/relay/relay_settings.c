@@ -114,7 +114,7 @@ struct curl_mailer_settings mail_relay_of(const struct wf_config *config, const 
     };
 }
 
-void mail_relay_say(const struct wf_config *config)
+void mail_relay_log(const struct wf_config *config)
 {
     const char *url = wf_config_text(config, "smtp_url"), *tls = wf_config_text(config, "smtp_tls");
     bool is_here = mail_relay_is_here(url);

@@ -27,6 +27,6 @@ unsigned mail_relay_connections(const struct wf_config *config);
 struct curl_mailer_settings mail_relay_of(const struct wf_config *config, const char *domain,
                                           struct wf_buffer *url);
 /* Tells the log how mail will leave. */
-void mail_relay_say(const struct wf_config *config);
+void mail_relay_log(const struct wf_config *config);
 
 #endif

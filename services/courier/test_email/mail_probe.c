@@ -49,7 +49,7 @@ static int send_test(struct courier *courier, struct mail_probe *probe, struct w
 {
     struct wf_buffer body = {0}, message = {0};
     g_autofree char *own_path = g_strconcat(probe->id, "@", courier->bounce_domain, NULL);
-    wf_say(&body, TEXT_TEST_BODY, {"url", courier->public_url});
+    wf_format_text(&body, TEXT_TEST_BODY, {"url", courier->public_url});
     mail_message_write(&(struct mail_parts){.from = courier->mail_from,
                                             .to = probe->address,
                                             .id = probe->id,

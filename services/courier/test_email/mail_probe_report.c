@@ -73,7 +73,7 @@ static void advise(json_t *report, const char *sentence)
 static void advise_with(json_t *report, const char *text, struct wf_value value)
 {
     struct wf_buffer said = {0};
-    wf_say_values(&said, text, &value, 1);
+    wf_format_values(&said, text, &value, 1);
     advise(report, wf_buffer_string(&said));
     wf_buffer_fini(&said);
 }
@@ -123,8 +123,8 @@ static const char *tell_failure(json_t *report, const struct wf_mail_answer *ans
 {
     bool is_uncertain = answer->result == WF_MAIL_UNCERTAIN;
     wf_put_text(report, "failedStep", steps[answer->step].name);
-    wf_put_said(report, "summary", is_uncertain ? TEXT_TEST_UNCERTAIN : TEXT_TEST_FAILED,
-                {"step", steps[answer->step].label}, {"code", answer->detail});
+    wf_put_formatted(report, "summary", is_uncertain ? TEXT_TEST_UNCERTAIN : TEXT_TEST_FAILED,
+                     {"step", steps[answer->step].label}, {"code", answer->detail});
     if (answer->fault) {
         const struct wf_condition_row *row = wf_condition_row(wf_mail_conditions[answer->fault]);
         wf_put_text(report, "meaning", row->sentence);
@@ -160,7 +160,7 @@ static const char *tell_answer(json_t *report, const struct mail_probe_facts *fa
     if (facts->has_login && is_skipped(answer, WF_MAIL_STEP_LOGIN))
         advise(report, TEXT_TEST_LOGIN_UNUSED);
     if (facts->has_returned) {
-        wf_put_said(report, "summary", TEXT_TEST_RETURNED, {"code", facts->returned});
+        wf_put_formatted(report, "summary", TEXT_TEST_RETURNED, {"code", facts->returned});
         explain_code(report, facts->returned);
         advise(report, fix_of_returned(facts->returned));
         return "returned";

@@ -28,12 +28,12 @@ static void put_waiting(json_t *row, const struct updates *updates)
     bool is_off = endpoint->state == ENDPOINT_OFF;
     wf_put_text(row, "state", TEXT_UPDATE_WAITING);
     wf_put_text(row, "tone", "watch");
-    wf_put_said(row, "cause",
-                is_off               ? TEXT_UPDATE_OFF
-                : updates->is_paused ? TEXT_WHY_PAUSED
-                : endpoint->failures ? TEXT_UPDATE_FAILING
-                                     : TEXT_UPDATE_IN_LINE,
-                {"result", endpoint->detail});
+    wf_put_formatted(row, "cause",
+                     is_off               ? TEXT_UPDATE_OFF
+                     : updates->is_paused ? TEXT_WHY_PAUSED
+                     : endpoint->failures ? TEXT_UPDATE_FAILING
+                                          : TEXT_UPDATE_IN_LINE,
+                     {"result", endpoint->detail});
     if (endpoint->state == ENDPOINT_WAITING && !updates->is_paused)
         wf_put_number(row, "nextTry", endpoint->due);
     if (is_off || endpoint->failures)

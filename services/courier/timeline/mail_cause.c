@@ -66,7 +66,7 @@ void mail_cause_put(json_t *row, const struct effect *letter, const char *holdup
     wf_put_flag(row, "isInOutbox", false);
     wf_put_text(row, "state", states[state].name);
     wf_put_text(row, "tone", states[state].tone);
-    wf_put_said(row, "cause", cause, {"result", letter->detail});
+    wf_put_formatted(row, "cause", cause, {"result", letter->detail});
     wf_put_flag(row, "canRetry",
                 (awaits_retry || effect_failed(state)) && !effect_is_to_former(&letter->mail));
     if (has_timer && !more)

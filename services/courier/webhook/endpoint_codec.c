@@ -5,8 +5,8 @@
 #include "courier_pending.h"
 #include "record_collection.h"
 #include "webhook_deliveries.h"
+#include "wf_format_text.h"
 #include "wf_member.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -184,7 +184,7 @@ static int plan_endpoint(void *service, const void *before, const void *event_at
 
 /* ---- stories ---- */
 
-static void say_event(const void *event_at, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event_at, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[] = {
 #define WF_CELLS(event, ...) TEXT_HOOK_ON_##event,
@@ -193,11 +193,11 @@ static void say_event(const void *event_at, const char *locale, struct wf_buffer
     };
     const struct endpoint_event *event = event_at;
     (void)locale;
-    wf_say(out, texts[event->kind], {"number", wf_number(event->sequence)},
-           {"attempt", wf_number(event->attempt)}, {"result", event->detail});
+    wf_format_text(out, texts[event->kind], {"number", wf_number(event->sequence)},
+                   {"attempt", wf_number(event->attempt)}, {"result", event->detail});
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     static const char *const texts[] = {
 #define ENDPOINT_STATE(symbol, name) TEXT_HOOK_IN_##symbol,
@@ -207,8 +207,9 @@ static void say_waiting(const void *policy, const void *state, struct wf_buffer 
     const struct endpoint *endpoint = state;
     struct wf_buffer time = {0};
     (void)policy;
-    wf_say(out, texts[endpoint->state], {"time", courier_moment(endpoint->due, &time)},
-           {"delivered", wf_number(endpoint->delivered)}, {"latest", wf_number(endpoint->latest)});
+    wf_format_text(out, texts[endpoint->state], {"time", courier_moment(endpoint->due, &time)},
+                   {"delivered", wf_number(endpoint->delivered)},
+                   {"latest", wf_number(endpoint->latest)});
     wf_buffer_fini(&time);
 }
 
@@ -229,11 +230,11 @@ const struct wf_machine endpoint_machine = {
     .effects_size = sizeof(struct endpoint_effects),
     .step = endpoint_step,
     .next_deadline = endpoint_next_deadline,
-    .holds = endpoint_holds,
+    .is_valid = endpoint_is_valid,
     .read = read_endpoint,
     .write = write_endpoint,
     .plan = plan_endpoint,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = show,
 };

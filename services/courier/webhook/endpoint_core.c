@@ -85,7 +85,7 @@ static void count_failure(const struct work *work)
     if (!after->failing_since)
         after->failing_since = work->now;
     after->failures++;
-    if (after->failures == ENDPOINT_TOLD_AFTER) {
+    if (after->failures == ENDPOINT_NOTIFY_AFTER) {
         report(work);
         work->effects->failing = true;
     }
@@ -153,7 +153,7 @@ static struct wf_verdict rule_delivered(const struct work *work)
     if (event->sequence <= after->delivered ||
         (event->attempt != after->attempt && !is_next_outcome(work)))
         return wf_ignored();
-    bool was_told = after->failures >= ENDPOINT_TOLD_AFTER;
+    bool was_told = after->failures >= ENDPOINT_NOTIFY_AFTER;
     take_detail(work);
     after->delivered = event->sequence;
     if (after->latest < event->sequence)
@@ -246,7 +246,7 @@ wf_time endpoint_next_deadline(const void *policy, const void *state)
     return waits ? endpoint->due : WF_NEVER;
 }
 
-bool endpoint_holds(const void *state, const char **broken)
+bool endpoint_is_valid(const void *state, const char **broken)
 {
     const struct endpoint *endpoint = state;
     bool busy = endpoint->state == ENDPOINT_SENDING || endpoint->state == ENDPOINT_WAITING;

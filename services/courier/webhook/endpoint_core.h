@@ -10,7 +10,7 @@ enum {
     ENDPOINT_DETAIL_MAX = 39,
     ENDPOINT_TYPE_MAX = 128,
     ENDPOINT_REPORT_EVERY = 8,
-    ENDPOINT_TOLD_AFTER = 3
+    ENDPOINT_NOTIFY_AFTER = 3
 };
 #define ENDPOINT_OVERDUE (60 * WF_SECOND)
 #define ENDPOINT_TIMEOUT (3 * WF_DAY)
@@ -75,6 +75,6 @@ struct endpoint_effects {
 struct wf_verdict endpoint_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
 wf_time endpoint_next_deadline(const void *policy, const void *state);
-bool endpoint_holds(const void *state, const char **broken);
+bool endpoint_is_valid(const void *state, const char **broken);
 
 #endif

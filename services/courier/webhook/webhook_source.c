@@ -3,8 +3,8 @@
 #include "courier_codec.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
+#include "wf_format_text.h"
 #include "wf_outcome.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

@@ -60,7 +60,7 @@ static void print_check(const struct ctl *ctl, const json_t *row, const char *ru
     bool has_other_files = *digest && strcmp(digest, rules) != 0;
     bool is_tampered = *wf_text_in(row, "problem");
     if (has_other_files)
-        ctl_say(TEXT_OTHER_FILES, {"digest", digest});
+        ctl_print_text(TEXT_OTHER_FILES, {"digest", digest});
     if (wf_flag_in(row, "behindGap"))
         (void)puts(TEXT_BEHIND_GAP);
     else if (is_erased(row) && !is_tampered)
@@ -70,9 +70,9 @@ static void print_check(const struct ctl *ctl, const json_t *row, const char *ru
     else if (wf_flag_in(row, "agrees"))
         (void)puts(TEXT_AGREES);
     else
-        ctl_say(has_other_files && !is_tampered ? TEXT_DIFFERS_BY_FILES : TEXT_DISAGREES,
-                {"result", ctl_name("result", wf_text_in(row, "now"))},
-                {"edition", ctl_locale_day(ctl, wf_text_in(row, "editionNow"))});
+        ctl_print_text(has_other_files && !is_tampered ? TEXT_DIFFERS_BY_FILES : TEXT_DISAGREES,
+                       {"result", ctl_name("result", wf_text_in(row, "now"))},
+                       {"edition", ctl_locale_day(ctl, wf_text_in(row, "editionNow"))});
     if (is_tampered)
         (void)puts(TEXT_TAMPERED);
 }
@@ -86,14 +86,15 @@ static void print_line(const struct ctl *ctl, const json_t *row, const char *rul
                  ctl_fill(TEXT_VERSION, {"version", wf_number(wf_number_in(row, "version"))},
                           {"time", ctl_locale_moment(ctl, wf_number_in(row, "time_ms"))},
                           {"release", wf_text_in(row, "release")}));
-    ctl_say(TEXT_DECIDED,
-            {"decision", *decision ? ctl_name("judgement", decision)
-                                   : ctl_fill(TEXT_EVENT, {"type", wf_text_in(row, "type")})},
-            {"result", ctl_name("result", wf_text_in(row, "was"))},
-            {"association", wf_text_in(judgement, "association")},
-            {"date", ctl_locale_day(ctl, wf_text_in(judgement, "judgedOn"))},
-            {"edition", ctl_locale_day(ctl, *decision ? wf_text_in(judgement, "edition")
-                                                      : wf_text_in(row, "editionWas"))});
+    ctl_print_text(TEXT_DECIDED,
+                   {"decision", *decision
+                                    ? ctl_name("judgement", decision)
+                                    : ctl_fill(TEXT_EVENT, {"type", wf_text_in(row, "type")})},
+                   {"result", ctl_name("result", wf_text_in(row, "was"))},
+                   {"association", wf_text_in(judgement, "association")},
+                   {"date", ctl_locale_day(ctl, wf_text_in(judgement, "judgedOn"))},
+                   {"edition", ctl_locale_day(ctl, *decision ? wf_text_in(judgement, "edition")
+                                                             : wf_text_in(row, "editionWas"))});
     for (size_t i = 0; i < json_array_size(reasons); i++)
         ctl_line(2, reason_words(json_string_value(json_array_get(reasons, i))));
     print_check(ctl, row, rules);
@@ -157,18 +158,20 @@ static void print_all(struct ctl *ctl, const char *id, const struct explanation 
     }
     json_array_foreach(all->rows, index, row)
         ctl_locale_use(ctl, wf_text_in(json_object_get(row, "judgementWas"), "association"));
-    ctl_say(TEXT_CHECKED, {"entries", wf_counted(json_array_size(all->rows), "entry", "entries")},
-            {"id", id});
+    ctl_print_text(TEXT_CHECKED,
+                   {"entries", wf_counted(json_array_size(all->rows), "entry", "entries")},
+                   {"id", id});
     json_array_foreach(all->shown, index, row) print_line(ctl, row, rules);
     (void)puts("");
     if (all->disagreeing)
-        ctl_say(TEXT_SOME_DIFFER, {"count", wf_number(all->disagreeing)});
+        ctl_print_text(TEXT_SOME_DIFFER, {"count", wf_number(all->disagreeing)});
     else if (all->recorded_only && !all->missing)
-        ctl_say(TEXT_SOME_RECORDED, {"count", wf_number(all->recorded_only)});
+        ctl_print_text(TEXT_SOME_RECORDED, {"count", wf_number(all->recorded_only)});
     else if (!all->missing)
         (void)puts(TEXT_ALL_AGREE);
     if (all->missing)
-        ctl_say(TEXT_ENTRIES_MISSING, {"version", wf_number(json_integer_value(all->missing))});
+        ctl_print_text(TEXT_ENTRIES_MISSING,
+                       {"version", wf_number(json_integer_value(all->missing))});
 }
 
 /* Parses "application/A-1" or a bare ID. A bare ID with a tilde is a standing's. */

@@ -16,7 +16,7 @@ json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *er
 /* Says on standard error what the person's erasure means for the exam desk, if anything. */
 int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person,
                              struct wf_error *error) WF_MUST_CHECK;
-/* Adds their work at the desk, if any, to a person's copy (wf_held.h). */
+/* Adds their work at the desk, if any, to a person's copy (wf_own_data.h). */
 int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held,
                          struct wf_error *error) WF_MUST_CHECK;
 

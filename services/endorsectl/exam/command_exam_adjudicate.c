@@ -89,19 +89,19 @@ static json_t *result_json(const struct adjudicate_pack *pack, const struct scor
 
 static void print_counts(const struct adjudicate_pack *pack, const struct rules_counts *counts)
 {
-    ctl_say(TEXT_RESOLVED, {"name", pack->name}, {"version", wf_number(pack->version)},
-            {"count", wf_number(counts->resolved)},
-            {"exams", wf_counted(counts->rows, "exam", "exams")});
+    ctl_print_text(TEXT_RESOLVED, {"name", pack->name}, {"version", wf_number(pack->version)},
+                   {"count", wf_number(counts->resolved)},
+                   {"exams", wf_counted(counts->rows, "exam", "exams")});
     for (size_t i = 0; i < PATHS; i++)
         if (counts->paths[i])
             (void)printf("%7zu  %s\n", counts->paths[i], path_texts[i]);
-    ctl_say(TEXT_THIRD_READINGS, {"needed", wf_number(counts->third_wanted)},
-            {"recorded", wf_number(counts->third_read)},
-            {"both", wf_number(counts->third_wanted_and_read)},
-            {"unasked", wf_number(counts->third_unasked)});
+    ctl_print_text(TEXT_THIRD_READINGS, {"needed", wf_number(counts->third_wanted)},
+                   {"recorded", wf_number(counts->third_read)},
+                   {"both", wf_number(counts->third_wanted_and_read)},
+                   {"unasked", wf_number(counts->third_unasked)});
     if (counts->compared)
-        ctl_say(TEXT_MATCHED, {"count", wf_number(counts->matched)},
-                {"total", wf_number(counts->compared)});
+        ctl_print_text(TEXT_MATCHED, {"count", wf_number(counts->matched)},
+                       {"total", wf_number(counts->compared)});
 }
 
 static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,

@@ -169,13 +169,14 @@ static void print_readers(const struct ctl *ctl, const struct assignment_plan *p
 
 static void print_quality(const struct assignment_quality *quality, const json_t *certificates)
 {
-    ctl_say(TEXT_ASSIGNED, {"count", wf_number(quality->readings - quality->unfilled)},
-            {"readings", wf_counted(quality->readings, "reading", "readings")},
-            {"violations", wf_counted(quality->violations, "violation", "violations")});
-    ctl_say(TEXT_LOAD, {"percent", ctl_format("%.4g", 100 * quality->max_utilisation)},
-            {"least", ctl_format("%.4g", 100 * quality->optimum)});
-    ctl_say(TEXT_FAIRNESS, {"index", ctl_format("%.4f", quality->jain)},
-            {"exams", quality->max_pair ? wf_counted(quality->max_pair, "exam", "exams") : ""});
+    ctl_print_text(TEXT_ASSIGNED, {"count", wf_number(quality->readings - quality->unfilled)},
+                   {"readings", wf_counted(quality->readings, "reading", "readings")},
+                   {"violations", wf_counted(quality->violations, "violation", "violations")});
+    ctl_print_text(TEXT_LOAD, {"percent", ctl_format("%.4g", 100 * quality->max_utilisation)},
+                   {"least", ctl_format("%.4g", 100 * quality->optimum)});
+    ctl_print_text(
+        TEXT_FAIRNESS, {"index", ctl_format("%.4f", quality->jain)},
+        {"exams", quality->max_pair ? wf_counted(quality->max_pair, "exam", "exams") : ""});
     for (size_t i = 0; i < json_array_size(certificates); i++)
         (void)puts(wf_text_in(json_array_get(certificates, i), "text"));
 }
@@ -207,8 +208,8 @@ static int answer(const struct ctl *ctl, const struct assignment_problem *proble
         print_readers(ctl, plan, problem);
         print_quality(&quality, certificates);
         if (problem->severity_given)
-            ctl_say(TEXT_BALANCED, {"after", ctl_format("%.2f", lottery.after)},
-                    {"before", ctl_format("%.2f", lottery.before)});
+            ctl_print_text(TEXT_BALANCED, {"after", ctl_format("%.2f", lottery.after)},
+                           {"before", ctl_format("%.2f", lottery.before)});
         json_decref(certificates);
     }
     assignment_free(plan);

@@ -3,7 +3,7 @@
 #include "command_exam.h"
 #include "ctl_operator.h"
 #include "ctl_portals.h"
-#include "wf_held.h"
+#include "wf_own_data.h"
 
 #include "endorse/v1/exam.pb-c.h"
 
@@ -57,7 +57,7 @@ int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held, stru
         else
             (void)json_object_update(work, json_object_get(row, "enrollment"));
     }
-    wf_held_add_exam_work(held, work);
+    wf_own_data_add_exam_work(held, work);
     ctl_prose(stderr, 0, TEXT_COPY_IS_SECRET);
     return 0;
 }

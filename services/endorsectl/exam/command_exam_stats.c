@@ -232,7 +232,7 @@ static void print_pairs(const struct ctl *ctl, json_t *lines)
         columns[2 * COUNT_COLUMNS] = NULL;
     ctl_table(ctl, lines, TEXT_NO_PAIRS, columns);
     if (few)
-        ctl_say(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
+        ctl_print_text(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
 }
 
 static const char *percent(const json_t *lottery, const char *name)
@@ -257,20 +257,22 @@ static void print_crossed(const struct ctl *ctl, json_t *value, double cut)
                                            "95% from", "most",   "to",       NULL};
     const json_t *any = json_object_get(value, "lottery");
     const json_t *balanced = json_object_get(value, "lottery_severe_with_lenient");
-    ctl_say(TEXT_CROSSED, {"exams", wf_counted(wf_number_in(value, "exams"), "exam", "exams")},
-            {"readers", wf_counted(wf_number_in(value, "readers"), "reader", "readers")});
+    ctl_print_text(TEXT_CROSSED,
+                   {"exams", wf_counted(wf_number_in(value, "exams"), "exam", "exams")},
+                   {"readers", wf_counted(wf_number_in(value, "readers"), "reader", "readers")});
     if (wf_flag_in(value, "few")) {
-        ctl_say(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
+        ctl_print_text(TEXT_WHY_FEW, {"count", wf_number(STATS_FEW)});
         return;
     }
     json_auto_t *lines = json_pack("[O]", json_object_get(value, "icc"));
     print_figures(ctl, lines, icc);
     print_figures(ctl, json_object_get(value, "severity"), severity);
     (void)printf("%s\n\n", TEXT_SEVERITY);
-    ctl_say(TEXT_LOTTERY, {"points", ctl_format("%g", cut)},
-            {"least", percent(any, "pass_rate_least")}, {"most", percent(any, "pass_rate_most")});
-    ctl_say(TEXT_LOTTERY_BALANCED, {"least", percent(balanced, "pass_rate_least")},
-            {"most", percent(balanced, "pass_rate_most")});
+    ctl_print_text(TEXT_LOTTERY, {"points", ctl_format("%g", cut)},
+                   {"least", percent(any, "pass_rate_least")},
+                   {"most", percent(any, "pass_rate_most")});
+    ctl_print_text(TEXT_LOTTERY_BALANCED, {"least", percent(balanced, "pass_rate_least")},
+                   {"most", percent(balanced, "pass_rate_most")});
 }
 
 static json_t *pairs(const struct scores_file *file)

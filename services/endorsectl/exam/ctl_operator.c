@@ -66,7 +66,7 @@ static int seal_act(struct ctl *ctl, const struct ctl_operator *who, enum wf_mes
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(act->descriptor, "seal");
     WF_ASSERT(field);
-    struct wf_operator_place place = {.type = wf_message_row(message)->type, .aggregate = to};
+    struct wf_operator_scope place = {.type = wf_message_row(message)->type, .aggregate = to};
     if (ctl_installation_read(ctl, error) < 0 || read_key(who, secret, error) < 0 ||
         ctl_business_time(ctl, &place.time, error) < 0)
         return -1;

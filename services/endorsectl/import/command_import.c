@@ -167,7 +167,7 @@ static json_t *unused_of(struct import_list *list)
 {
     json_t *all = json_array();
     for (guint i = 0; i < list->remarks->len; i++)
-        wf_append(all, json_string(import_remark_said(list, list->remarks->pdata[i])));
+        wf_append(all, json_string(import_format_remark(list, list->remarks->pdata[i])));
     return all;
 }
 
@@ -205,7 +205,7 @@ static void print_unused(const json_t *whole)
 {
     const json_t *unused = json_object_get(whole, "unused");
     if (wf_text_in(whole, "sheet")[0])
-        ctl_say(TEXT_SHEET_READ, {"sheet", wf_text_in(whole, "sheet")});
+        ctl_print_text(TEXT_SHEET_READ, {"sheet", wf_text_in(whole, "sheet")});
     for (size_t i = 0; i < json_array_size(unused); i++)
         (void)puts(json_string_value(json_array_get(unused, i)));
 }
@@ -247,8 +247,9 @@ static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t
     FOR_EACH_IN (row, ready) {
         const char *record = wf_text_in(row, "record"), *note = wf_text_in(row, "note");
         if (record[0] || note[0])
-            ctl_say(TEXT_ROW_NOTE, {"row", wf_number(wf_number_in(row, "row"))},
-                    {"note", ctl_format("%s%s%s", record, record[0] && note[0] ? " " : "", note)});
+            ctl_print_text(
+                TEXT_ROW_NOTE, {"row", wf_number(wf_number_in(row, "row"))},
+                {"note", ctl_format("%s%s%s", record, record[0] && note[0] ? " " : "", note)});
     }
     if (counts->unclear) {
         json_auto_t *once = questions_once(json_object_get(whole, "questions"));
@@ -367,16 +368,16 @@ static int tell_job(struct job *job)
     } else {
         print_all(ctl, job->answers.kind, whole, &counts);
         (void)puts("");
-        ctl_say(job->is_sent ? TEXT_ROWS_IMPORTED : TEXT_ROWS_READY,
-                {"count", wf_number(counts.ready)}, {"unclear", wf_number(counts.unclear)},
-                {"out", wf_number(counts.out)});
+        ctl_print_text(job->is_sent ? TEXT_ROWS_IMPORTED : TEXT_ROWS_READY,
+                       {"count", wf_number(counts.ready)}, {"unclear", wf_number(counts.unclear)},
+                       {"out", wf_number(counts.out)});
         if (job->is_sent) {
             bool is_endorsed = job->answers.kind == IMPORT_ENDORSEMENTS;
-            if (is_endorsed && import_is_held(&job->run))
-                ctl_say(TEXT_NEXT_RELEASE, {"id", job->run.id});
+            if (is_endorsed && import_is_on_registry(&job->run))
+                ctl_print_text(TEXT_NEXT_RELEASE, {"id", job->run.id});
             else if (is_endorsed)
                 (void)puts(TEXT_NEXT_LIST);
-            ctl_say(TEXT_NEXT_UNDO, {"id", job->run.id}, {"date", job->undo_until});
+            ctl_print_text(TEXT_NEXT_UNDO, {"id", job->run.id}, {"date", job->undo_until});
         } else if (counts.unclear || counts.ready) {
             (void)puts(counts.unclear ? TEXT_NEXT_ANSWER : TEXT_NEXT_IMPORT);
         }

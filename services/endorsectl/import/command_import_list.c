@@ -72,7 +72,7 @@ bool import_is_undone(struct import_run *run)
     return is_undone(ask_import(run, false));
 }
 
-bool import_is_held(struct import_run *run)
+bool import_is_on_registry(struct import_run *run)
 {
     return wf_number_in(ask_import(run, false), "endorsements") > 0;
 }

@@ -40,7 +40,7 @@ int import_people_find(struct import_run *run, const struct import_answers *answ
 /* Whether all of the run's import was taken back. */
 bool import_is_undone(struct import_run *run);
 /* Whether anything of it is on the registry. */
-bool import_is_held(struct import_run *run);
+bool import_is_on_registry(struct import_run *run);
 /* The time from which the period for undoing the import counts, if rows are imported `now`. */
 wf_time import_begun_at(struct import_run *run, wf_time now);
 

@@ -80,9 +80,9 @@ static void decide(const struct import_answers *answers, struct import_list *lis
     if (wf_flag_in(has_own_id ? own : answer, "isErased"))
         import_leave_out(row, TEXT_OUT_ERASED);
     if (match.is_answer_there && whose_is(answer))
-        import_add_note(
-            list, row,
-            import_say(list, TEXT_TAKES_STRANGER, {"id", row->id}, {"whose", whose_is(answer)}));
+        import_add_note(list, row,
+                        import_format_text(list, TEXT_TAKES_STRANGER, {"id", row->id},
+                                           {"whose", whose_is(answer)}));
     /* A list corrects the name and address of its own people, but only the portal that entered a rater changes theirs. */
     row->is_known |= row->is_there &&
                      (!has_own_id || (wf_flag_in(own, "isOwn") && !wf_flag_in(own, "isListed")));

@@ -46,7 +46,7 @@ static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struc
         (void)poll(NULL, 0, (int)wf_quiet_pause(waited));
         if (look(ctl, quiet, error) < 0)
             return -1;
-        calm = wf_quiet_holds(quiet, offset, ctl_wall_clock()) ? calm + 1 : 0;
+        calm = wf_is_all_quiet(quiet, offset, ctl_wall_clock()) ? calm + 1 : 0;
         if (calm == WF_QUIET_ROUNDS)
             return 0;
     }

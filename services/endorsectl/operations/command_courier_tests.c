@@ -89,7 +89,7 @@ int ctl_mails_test(struct ctl *ctl, struct wf_error *error)
     if (!report)
         return -1;
     if (is_last && !ctl->json)
-        ctl_say(TEXT_TEST_OF, {"time", ctl_moment(wf_number_in(report, "askedAtMs"))});
+        ctl_print_text(TEXT_TEST_OF, {"time", ctl_moment(wf_number_in(report, "askedAtMs"))});
     return conclude(ctl, report);
 }
 

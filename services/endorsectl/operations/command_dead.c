@@ -26,10 +26,10 @@ struct listing {
     const char *record, *cause; /* texts that they must contain */
     bool is_discarded;
     json_t *rows;
-    struct ctl_place place; /* that is being asked */
+    struct ctl_instance place; /* that is being asked */
 };
 
-static json_t *letter_json(struct ctl_place place, const Endorse__V1__DeadLetter *letter)
+static json_t *letter_json(struct ctl_instance place, const Endorse__V1__DeadLetter *letter)
 {
     return json_pack("{s:s,s:s,s:i,s:s,s:I,s:s,s:s,s:s,s:s,s:i}", "id", letter->id, "program",
                      wf_service_name(place.service), "instance", (int)place.instance, "time",
@@ -50,7 +50,7 @@ static const char *take_slice(void *context, const void *answer)
     return page->cursor;
 }
 
-static int add_letters(struct ctl *ctl, struct ctl_place place, struct listing *listing,
+static int add_letters(struct ctl *ctl, struct ctl_instance place, struct listing *listing,
                        struct wf_error *error)
 {
     Endorse__V1__DeadList question = ENDORSE__V1__DEAD_LIST__INIT;
@@ -61,7 +61,7 @@ static int add_letters(struct ctl *ctl, struct ctl_place place, struct listing *
     return ctl_query_slices(ctl, &list, wf_service_name(place.service), place.instance, error);
 }
 
-static int add_discarded(struct ctl *ctl, struct ctl_place place, struct listing *listing,
+static int add_discarded(struct ctl *ctl, struct ctl_instance place, struct listing *listing,
                          struct wf_error *error)
 {
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
@@ -90,7 +90,7 @@ static int collect(struct ctl *ctl, struct listing *listing, struct wf_error *er
         return -1;
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
         for (unsigned instance = 0; instance < ctl_instances(ctl, owners[i]); instance++) {
-            struct ctl_place place = {owners[i], instance};
+            struct ctl_instance place = {owners[i], instance};
             if (listing->is_discarded ? add_discarded(ctl, place, listing, error)
                                       : add_letters(ctl, place, listing, error))
                 return -1;
@@ -143,9 +143,9 @@ static void print_result(const struct verb *verb, const json_t *result)
         (void)ctl_refuse(CTL_NO, ctl_format("%s: %s %s %s", id, wf_text_in(result, "text"), help,
                                             wf_text_in(result, "detail")));
     else if (verb->logged)
-        ctl_say(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
+        ctl_print_text(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
     else
-        ctl_say(is_repaired ? TEXT_WOULD_PASS_REPAIRED : TEXT_WOULD_PASS, {"id", id});
+        ctl_print_text(is_repaired ? TEXT_WOULD_PASS_REPAIRED : TEXT_WOULD_PASS, {"id", id});
     if (wf_flag_in(result, "done") && wf_flag_in(result, "stuck"))
         (void)ctl_refuse(CTL_NO, TEXT_NEXT_STUCK);
 }
@@ -197,8 +197,8 @@ static int repair_all(struct ctl *ctl, const struct verb *verb, const json_t *le
         ctl_json_new(json_pack("{s:I,s:I,s:O}", "total", (json_int_t)total, "done",
                                (json_int_t)tally.done, "letters", results));
     else if (total != 1)
-        ctl_say(verb->logged ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
-                {"total", wf_number(total)});
+        ctl_print_text(verb->logged ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
+                       {"total", wf_number(total)});
     if (verb->logged && json_array_size(results)) {
         const char *counted =
             ctl_fill(TEXT_RECORD_COUNT, {"act", verb->logged}, {"done", wf_number(tally.open_done)},

@@ -412,7 +412,7 @@ static int repeat_sent(struct ctl *ctl, const char *header, struct wf_error *err
         bool is_answered = error->code == WF_OK || error->code == WF_INVALID;
         return is_answered ? ctl_refuse(CTL_NO, TEXT_NONE_SENT) : -1;
     }
-    wf_mail_return_tell(&(struct wf_mail_return){.blame = WF_MAIL_BLAME_LATER}, told);
+    wf_mail_return_encode(&(struct wf_mail_return){.blame = WF_MAIL_BLAME_LATER}, told);
     payload.detail = told;
     if (ctl_ask(ctl, WF_MESSAGE_MAIL_RETURNED, ctl_format("courier/effect/%s", id), 0,
                 ctl_random_key(), &payload.base, &answer, error) < 0)

@@ -26,7 +26,7 @@ static int tell(struct ctl *ctl, struct wf_mail_return *found, struct wf_error *
     Endorse__V1__MailReturned payload = ENDORSE__V1__MAIL_RETURNED__INIT;
     char told[WF_MAIL_DETAIL];
     struct ctl_answer answer;
-    wf_mail_return_tell(found, told);
+    wf_mail_return_encode(found, told);
     payload.detail = told;
     const char *to = ctl_format("courier/effect/%s", found->id);
     if (ctl_ask(ctl, WF_MESSAGE_MAIL_RETURNED, to, 0, found->key, &payload.base, &answer, error) <

@@ -5,7 +5,7 @@
 #include "ctl_locale.h"
 #include "ctl_record.h"
 
-#include "wf_held.h"
+#include "wf_own_data.h"
 #include "wf_staff.h"
 
 #include "endorse/v1/events.pb-c.h"
@@ -138,9 +138,9 @@ static json_t *gather(struct request *request, bool is_copy)
         return NULL;
     if (json_object_get(one, "joinedTo"))
         request->person = wf_text_in(one, "joinedTo");
-    return wf_held_gather(&(struct wf_held_source){ask, request, request->ctl->policies,
-                                                   request->ctl->association, request->person,
-                                                   is_copy ? read_rating : NULL});
+    return wf_own_data_gather(&(struct wf_own_data_source){
+        ask, request, request->ctl->policies, request->ctl->association, request->person,
+        is_copy ? read_rating : NULL});
 }
 
 static void print_lines(const char *heading, const json_t *lines, int margin)
@@ -152,7 +152,7 @@ static void print_lines(const char *heading, const json_t *lines, int margin)
 
 static void print_copy(const json_t *held)
 {
-    json_auto_t *sections = wf_held_sections(held);
+    json_auto_t *sections = wf_own_data_sections(held);
     for (size_t i = 0; i < json_array_size(sections); i++) {
         const json_t *section = json_array_get(sections, i),
                      *rows = json_object_get(section, "rows");
@@ -282,7 +282,7 @@ static int print_check(struct request *request)
         request, view(request, json_pack("{s:s s:s}", "view", "ids", "besides", request->person)));
     if (!others)
         return -1;
-    json_auto_t *check = wf_held_erasure(held);
+    json_auto_t *check = wf_own_data_erasure(held);
     if (request->ctl->json) {
         (void)json_object_set(check, "otherRecords", others);
         ctl_json(check);

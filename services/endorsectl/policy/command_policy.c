@@ -171,9 +171,10 @@ static void print_check(const char *folder, const json_t *files, const json_t *u
                      wf_text_in(row, "file"), (long long)wf_number_in(row, "line"),
                      wf_text_in(row, "key"));
     }
-    ctl_say(TEXT_POLICY_CHECKED, {"files", wf_counted(json_array_size(files), "file", "files")},
-            {"folder", folder}, {"wrong", wf_number(wrong)},
-            {"unsourced", wrong ? "" : wf_number(json_array_size(unsourced))});
+    ctl_print_text(TEXT_POLICY_CHECKED,
+                   {"files", wf_counted(json_array_size(files), "file", "files")},
+                   {"folder", folder}, {"wrong", wf_number(wrong)},
+                   {"unsourced", wrong ? "" : wf_number(json_array_size(unsourced))});
 }
 
 /* A file is checked beside the network.conf of its folder. */

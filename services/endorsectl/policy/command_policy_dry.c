@@ -219,12 +219,12 @@ static void print_cases(const json_t *cases, const json_t *total)
 {
     size_t index = 0;
     const json_t *row = NULL;
-    ctl_say(TEXT_POLICY_DRY_RUN, {"changed", wf_number(json_array_size(cases))},
-            {"cases", wf_number(wf_number_in(total, "aggregates"))},
-            {"lines", wf_number(wf_number_in(total, "lines"))});
+    ctl_print_text(TEXT_POLICY_DRY_RUN, {"changed", wf_number(json_array_size(cases))},
+                   {"cases", wf_number(wf_number_in(total, "aggregates"))},
+                   {"lines", wf_number(wf_number_in(total, "lines"))});
     json_t *incomplete = json_object_get(total, "incomplete");
     for (void *at = json_object_iter(incomplete); at; at = json_object_iter_next(incomplete, at))
-        ctl_say(TEXT_POLICY_CASE_INCOMPLETE, {"case", json_object_iter_key(at)});
+        ctl_print_text(TEXT_POLICY_CASE_INCOMPLETE, {"case", json_object_iter_key(at)});
     const json_t *strayed = json_object_get(total, "notReproduced");
     if (json_array_size(strayed))
         (void)puts(TEXT_POLICY_NOT_REPRODUCED);

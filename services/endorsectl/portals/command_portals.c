@@ -403,7 +403,7 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
             "Portal %s is updated. Its token, keys, and other settings have not changed.\n",
             portal);
         if (changes->prefix && wf_text_in(row, "id_prefix")[0])
-            ctl_say(TEXT_PREFIX_SET, {"prefix", wf_text_in(row, "id_prefix")});
+            ctl_print_text(TEXT_PREFIX_SET, {"prefix", wf_text_in(row, "id_prefix")});
         if (changes->vendor && wf_flag_in(row, "vendor"))
             (void)puts(TEXT_IS_VENDOR);
         if (changes->readers && !wf_flag_in(row, "enrolls_readers"))
@@ -465,7 +465,8 @@ static int follow_pushes(struct ctl *ctl, const json_t *wanted, json_int_t total
     if (ctl->json)
         ctl_json_new(json_pack("{s:I,s:I}", "sentAgain", total, "arrived", total - missing));
     else
-        ctl_say(TEXT_PUSHED, {"done", wf_number(total - missing)}, {"total", wf_number(total)});
+        ctl_print_text(TEXT_PUSHED, {"done", wf_number(total - missing)},
+                       {"total", wf_number(total)});
     return missing ? CTL_NO : CTL_OK;
 }
 
@@ -510,7 +511,7 @@ static int advise_on_prefix(struct ctl *ctl, const char *portal, const char *pre
     json_auto_t *rows = json_array();
     bool has_other = false;
     if (prefix[0] && !ctl->json)
-        ctl_say(TEXT_PREFIX_SET, {"prefix", prefix});
+        ctl_print_text(TEXT_PREFIX_SET, {"prefix", prefix});
     if (!prefix[0] && portals_collect(ctl, rows, error))
         return -1;
     FOR_EACH_IN (row, rows) {

@@ -53,7 +53,7 @@ static bool can_visit(const struct assignment_plan *plan, uint32_t exam, uint32_
 {
     return plan->search.reviewer[reviewer].stamp != plan->search.stamp &&
            !assignment_barred(plan, &plan->exams[exam], signature, reviewer) &&
-           !assignment_holds(plan, exam, reviewer);
+           !assignment_has_reviewer(plan, exam, reviewer);
 }
 
 /* Returns the reviewer with room that the exam leads to, or NONE. */
@@ -181,7 +181,7 @@ bool assignment_fill(struct assignment_plan *plan, uint32_t exam)
 
 static bool lacks(const struct assignment_plan *plan, uint32_t exam)
 {
-    return assignment_holds(plan, exam, NONE);
+    return assignment_has_reviewer(plan, exam, NONE);
 }
 
 /* Whether the exam could be read by a reviewer whom the search has reached. */

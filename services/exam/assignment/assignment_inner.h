@@ -29,7 +29,7 @@ struct assignment_pool {
 };
 
 /* A reading, linked into its reader's list. */
-struct assignment_place {
+struct assignment_slot {
     uint32_t next, prior;
     uint32_t exam;
     bool opened;
@@ -70,7 +70,7 @@ struct assignment_plan {
     struct assignment_exam *exams;
     uint32_t *first;  /* by exam: its first place; its other places follow */
     uint32_t *reader; /* by place */
-    struct assignment_place *places;
+    struct assignment_slot *places;
     struct assignment_burden *burdens;
     uint32_t *head; /* by reviewer: the first place in their list */
     uint32_t draws;
@@ -86,7 +86,7 @@ struct assignment_plan {
 /* assignment_plan.c */
 void assignment_give(struct assignment_plan *plan, uint32_t place, uint32_t reviewer);
 void assignment_take(struct assignment_plan *plan, uint32_t place);
-bool assignment_holds(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
+bool assignment_has_reviewer(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
 bool assignment_may_read(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
 bool assignment_list_has(const struct assignment_list *list, uint32_t item);
 /* A bit filter: lists whose signatures share no bit share no token. */
@@ -135,7 +135,7 @@ bool assignment_reach(struct assignment_plan *plan, uint32_t exam);
 /* assignment_workload.c: lowers the highest utilization to its proved minimum. */
 void assignment_level(struct assignment_plan *plan);
 
-/* assignment_place.c */
+/* assignment_slot.c */
 enum {
     ASSIGNMENT_PAIR_ROUNDS = 64
 }; /* round 0 places an exam, 1 to 64 swap pairs, later ones balance severity */
@@ -144,6 +144,6 @@ enum {
 }; /* four ChaCha blocks: with vector instructions they cost less than two single ones */
 void assignment_keyed_words(const struct assignment_plan *plan, uint64_t handle, uint32_t round,
                             uint32_t part, uint32_t words[ASSIGNMENT_WORDS]);
-void assignment_place_exam(struct assignment_plan *plan, uint32_t exam);
+void assignment_slot_exam(struct assignment_plan *plan, uint32_t exam);
 
 #endif

@@ -95,7 +95,8 @@ bool assignment_can_swap(const struct assignment_plan *plan, uint32_t a, uint32_
     uint32_t reader_a = plan->reader[a], reader_b = plan->reader[b];
     return exam_a != exam_b && reader_a != NONE && reader_b != NONE && reader_a != reader_b &&
            !plan->places[a].opened && !plan->places[b].opened &&
-           !assignment_holds(plan, exam_a, reader_b) && !assignment_holds(plan, exam_b, reader_a) &&
+           !assignment_has_reviewer(plan, exam_a, reader_b) &&
+           !assignment_has_reviewer(plan, exam_b, reader_a) &&
            assignment_may_read(plan, exam_a, reader_b) &&
            assignment_may_read(plan, exam_b, reader_a);
 }
@@ -119,7 +120,7 @@ bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t place
         uint32_t reader = plan->reader[i];
         if (i == place || reader == NONE)
             continue;
-        uint32_t parted = assignment_holds(plan, plan->places[other].exam, reader);
+        uint32_t parted = assignment_has_reviewer(plan, plan->places[other].exam, reader);
         if (assignment_pair_times(plan, newcomer, reader) + 1 - parted >= before)
             return false;
         for (uint32_t j = first; j < i; j++)

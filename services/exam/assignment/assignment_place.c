@@ -27,8 +27,8 @@ struct candidate {
     uint32_t load, capacity;
 };
 
-static bool has_place(const struct assignment_plan *plan, const struct assignment_exam *exam,
-                      uint32_t signature, uint32_t reviewer)
+static bool has_slot(const struct assignment_plan *plan, const struct assignment_exam *exam,
+                     uint32_t signature, uint32_t reviewer)
 {
     const struct assignment_burden *burden = &plan->burdens[reviewer];
     return burden->load < burden->capacity && !assignment_barred(plan, exam, signature, reviewer);
@@ -50,8 +50,8 @@ static size_t take_all(const struct assignment_plan *plan, uint32_t exam,
     size_t count = 0;
     assignment_keyed_words(plan, wanted->handle, 0, 0, words);
     for (uint32_t i = 0; i < from.count; i++)
-        if (has_place(plan, wanted, signature, from.items[i]) &&
-            !assignment_holds(plan, exam, from.items[i]))
+        if (has_slot(plan, wanted, signature, from.items[i]) &&
+            !assignment_has_reviewer(plan, exam, from.items[i]))
             candidates[count++] = candidate_of(plan, from.items[i], words[i]);
     return count;
 }
@@ -87,7 +87,7 @@ static size_t draw(struct assignment_plan *plan, uint32_t exam, struct assignmen
         if (plan->burdens[reviewer].drawn == drawn)
             continue;
         plan->burdens[reviewer].drawn = drawn;
-        if (has_place(plan, wanted, signature, reviewer))
+        if (has_slot(plan, wanted, signature, reviewer))
             candidates[count++] = candidate_of(plan, reviewer, word[1]);
     }
     return count;
@@ -182,8 +182,8 @@ static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_
         for (uint32_t i = 0; i < from.count; i++) {
             uint32_t reviewer = from.items[i];
             if ((best == NONE || is_less(&burdens[reviewer], &burdens[best])) &&
-                has_place(plan, wanted, signature, reviewer) &&
-                !assignment_holds(plan, exam, reviewer))
+                has_slot(plan, wanted, signature, reviewer) &&
+                !assignment_has_reviewer(plan, exam, reviewer))
                 best = reviewer;
         }
         if (best == NONE)
@@ -192,7 +192,7 @@ static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_
     }
 }
 
-void assignment_place_exam(struct assignment_plan *plan, uint32_t exam)
+void assignment_slot_exam(struct assignment_plan *plan, uint32_t exam)
 {
     const struct assignment_exam *wanted = &plan->exams[exam];
     const struct assignment_pool *pool = &plan->pools[wanted->category];

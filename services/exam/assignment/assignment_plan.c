@@ -164,7 +164,7 @@ bool assignment_may_read(const struct assignment_plan *plan, uint32_t exam, uint
     return assignment_eligible(plan, &plan->exams[exam], reviewer);
 }
 
-bool assignment_holds(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer)
+bool assignment_has_reviewer(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer)
 {
     const uint32_t *reader = &plan->reader[plan->first[exam]];
     for (uint32_t i = 0; i < plan->exams[exam].demand; i++)
@@ -238,7 +238,7 @@ static uint32_t enter(struct assignment_plan *plan, const struct assignment_exam
 uint32_t assignment_complete(struct assignment_plan *plan, uint32_t exam)
 {
     uint32_t lacking = 0;
-    assignment_place_exam(plan, exam);
+    assignment_slot_exam(plan, exam);
     for (uint32_t i = 0; i < plan->exams[exam].demand; i++)
         if (plan->reader[plan->first[exam] + i] == NONE)
             lacking += !assignment_fill(plan, exam);
@@ -262,7 +262,7 @@ void assignment_keep(struct assignment_plan *plan, const struct assignment_exam 
 static void release_if_incomplete(struct assignment_plan *plan, uint32_t exam)
 {
     uint32_t first = plan->first[exam];
-    if (!assignment_holds(plan, exam, NONE))
+    if (!assignment_has_reviewer(plan, exam, NONE))
         return;
     for (uint32_t place = first; place < first + plan->exams[exam].demand; place++)
         if (plan->reader[place] != NONE && !plan->places[place].opened)
@@ -274,7 +274,7 @@ void assignment_gather(struct assignment_plan *plan)
     for (uint32_t exam = 0; exam < plan->exam_count; exam++)
         release_if_incomplete(plan, exam);
     for (uint32_t exam = 0; exam < plan->exam_count; exam++)
-        if (assignment_holds(plan, exam, NONE) && assignment_complete(plan, exam))
+        if (assignment_has_reviewer(plan, exam, NONE) && assignment_complete(plan, exam))
             release_if_incomplete(plan, exam);
 }
 

@@ -178,7 +178,7 @@ static int take_reviewer(struct assignment_problem *problem, const struct where 
     static const char *const known[] = {"id",     "capacity", "qualifications",
                                         "tokens", "severity", NULL};
     struct assignment_reviewer *reviewer = &problem->reviewers[where->index];
-    if (check_keys(where, object, known) || take_id(where, object, problem->reviewer_places))
+    if (check_keys(where, object, known) || take_id(where, object, problem->reviewer_indexes))
         return -1;
     if (take_number(where, object, "capacity", -1, 0, ASSIGNMENT_CAPACITY_MAX,
                     &reviewer->capacity) ||
@@ -193,7 +193,7 @@ static int take_exam(struct assignment_problem *problem, const struct where *whe
     static const char *const known[] = {"id",       "demand", "category", "eligible",
                                         "excluded", "tokens", NULL};
     struct assignment_exam *exam = &problem->exams[where->index];
-    if (check_keys(where, object, known) || take_id(where, object, problem->exam_places))
+    if (check_keys(where, object, known) || take_id(where, object, problem->exam_indexes))
         return -1;
     const json_t *category = json_object_get(object, "category");
     const char *id = json_string_value(json_object_get(object, "id"));
@@ -210,9 +210,9 @@ static int take_exam(struct assignment_problem *problem, const struct where *whe
                         ? (json_int_t)json_number_value(json_object_get(problem->root, "demand"))
                         : DEMAND_DEFAULT,
                     1, ASSIGNMENT_DEMAND_MAX, &exam->demand) ||
-        take_list(problem, where, object, "eligible", problem->reviewer_places, true,
+        take_list(problem, where, object, "eligible", problem->reviewer_indexes, true,
                   &exam->eligible) ||
-        take_list(problem, where, object, "excluded", problem->reviewer_places, true,
+        take_list(problem, where, object, "excluded", problem->reviewer_indexes, true,
                   &exam->excluded))
         return -1;
     return take_list(problem, where, object, "tokens", problem->tokens, false, &exam->tokens);
@@ -296,8 +296,8 @@ int assignment_problem_read(const char *path, struct assignment_problem *problem
     if (!problem->root)
         return wf_fail(error, WF_INVALID, "%.80s:%d: %.100s", path, json_error.line,
                        json_error.text);
-    problem->exam_places = json_object();
-    problem->reviewer_places = json_object();
+    problem->exam_indexes = json_object();
+    problem->reviewer_indexes = json_object();
     problem->categories = json_object();
     problem->tokens = json_object();
     return take_all(problem, error);
@@ -306,8 +306,8 @@ int assignment_problem_read(const char *path, struct assignment_problem *problem
 void assignment_problem_free(struct assignment_problem *problem)
 {
     json_decref(problem->root);
-    json_decref(problem->exam_places);
-    json_decref(problem->reviewer_places);
+    json_decref(problem->exam_indexes);
+    json_decref(problem->reviewer_indexes);
     json_decref(problem->categories);
     json_decref(problem->tokens);
     free(problem->exams);

@@ -17,7 +17,7 @@ struct assignment_problem {
     char commitment[65]; /* SHA-256 of the seed, which can be published in advance */
     uint32_t *lists;     /* storage for every assignment_list */
     size_t listed;
-    json_t *exam_places, *reviewer_places, *categories, *tokens;
+    json_t *exam_indexes, *reviewer_indexes, *categories, *tokens;
 };
 
 /* Zeroes and fills `problem`; free it with assignment_problem_free even after a failure.

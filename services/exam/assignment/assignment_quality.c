@@ -118,7 +118,8 @@ bool assignment_certificate(struct assignment_plan *plan, uint8_t *seen,
 {
     *certificate = (struct assignment_certificate){0};
     for (uint32_t exam = 0; exam < plan->exam_count; exam++)
-        if (!seen[exam] && assignment_holds(plan, exam, NONE) && assignment_reach(plan, exam)) {
+        if (!seen[exam] && assignment_has_reviewer(plan, exam, NONE) &&
+            assignment_reach(plan, exam)) {
             take_reached(plan, seen, certificate);
             return true;
         }

@@ -281,7 +281,7 @@ static int add_sheets(const struct viewing *viewing, json_t *answer, const struc
                       struct wf_error *error)
 {
     wf_put(answer, "sheets", json_array());
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS; place++) {
         int32_t at = paper_seat_at(paper, place);
         if (at >= 0 && paper->seats[at].known != EXAM_KNOWN_YES &&
             add_sheet(viewing, &paper->seats[at], true,

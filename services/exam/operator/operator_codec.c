@@ -61,7 +61,7 @@ static bool is_signed(const struct exam_service *service, const struct operator_
     if (!card->known || card->revoked || seal->signature.len != WF_OPERATOR_SIGNATURE)
         return false;
     wf_address_format(&meta->self, address);
-    struct wf_operator_place place = {.type = wf_message_row((enum wf_message)meta->message)->type,
+    struct wf_operator_scope place = {.type = wf_message_row((enum wf_message)meta->message)->type,
                                       .aggregate = address,
                                       .time = seal->time_ms};
     if (wf_is_staff(meta->actor))

@@ -25,7 +25,7 @@ wf_time operator_next_deadline(const void *policy, const void *state)
     return WF_NEVER;
 }
 
-bool operator_holds(const void *state, const char **broken)
+bool operator_is_valid(const void *state, const char **broken)
 {
     const struct operator_card *card = state;
     *broken = card->known && !card->roles && !card->revoked ? "an operator has a role" : NULL;

@@ -24,6 +24,6 @@ struct operator_effects {
 struct wf_verdict operator_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
 wf_time operator_next_deadline(const void *policy, const void *state);
-bool operator_holds(const void *state, const char **broken);
+bool operator_is_valid(const void *state, const char **broken);
 
 #endif

@@ -71,12 +71,12 @@ static void decode_chosen(struct wf_payload_reader *reader, const Endorse__V1__R
     event->kind = PAPER_EVENT_CHOSEN;
     event->choice = from->choice;
     event->round = from->round;
-    if (from->n_slots > EXAM_PLACES)
+    if (from->n_slots > EXAM_SLOTS)
         exam_complain(reader, "there are more slots than places");
     for (size_t i = 0; i < from->n_slots && !reader->bad; i++) {
         struct paper_slot *slot = &event->slots[event->slot_count++];
         slot->place = (int32_t)from->slots[i]->place;
-        if (slot->place < 1 || slot->place > EXAM_PLACES)
+        if (slot->place < 1 || slot->place > EXAM_SLOTS)
             exam_complain(reader, "a slot has an invalid place");
         PAYLOAD_TEXT(reader, slot->reader, from->slots[i], reader);
         PAYLOAD_TEXT(reader, slot->why, from->slots[i], why);

@@ -116,7 +116,7 @@ int32_t paper_seat_at(const struct paper *paper, int32_t place)
     return -1;
 }
 
-bool paper_ever_held(const struct paper *paper, const char *reader)
+bool paper_ever_seated(const struct paper *paper, const char *reader)
 {
     for (int32_t i = 0; i < paper->seat_count; i++)
         if (strcmp(paper->seats[i].reader, reader) == 0)
@@ -205,7 +205,7 @@ static void close_third(const struct paper_turn *turn)
 static void accept_result(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS; place++) {
         int32_t seat = paper_seat_at(paper, place);
         if (seat >= 0 && paper->seats[seat].counted)
             paper_order(turn, paper->seats[seat].code, PAPER_ORDER_COUNT, "");
@@ -270,7 +270,7 @@ static void set_aside(const struct paper_turn *turn, struct paper_seat *seat, co
  * the paper takes effect here, when the paper goes back to readers. */
 static void set_knowing_aside(const struct paper_turn *turn)
 {
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS; place++) {
         int32_t at = paper_seat_at(turn->after, place);
         if (at >= 0 && turn->after->seats[at].known == EXAM_KNOWN_YES)
             set_aside(turn, &turn->after->seats[at], "knows-the-writer");
@@ -333,7 +333,7 @@ static bool take_slot(const struct paper_turn *turn, const struct paper_slot *sl
     if (slot->place == 3)
         wanted &= paper_is_reading(paper); /* the result may have come first */
     if (held >= 0 || !wanted || paper->paused || paper->seat_count == PAPER_SEATS_MAX ||
-        paper_ever_held(paper, slot->reader))
+        paper_ever_seated(paper, slot->reader))
         return false;
     open_place(turn, slot);
     return true;
@@ -424,7 +424,7 @@ static struct wf_verdict rule_lend(const struct paper_turn *turn)
         return wf_applied();
     }
     if (!paper_calibrates(paper) || paper->paused || paper->lent_count == EXAM_LENT_MAX ||
-        paper_ever_held(paper, event->reader)) {
+        paper_ever_seated(paper, event->reader)) {
         turn->effects->needs = true;
         return wf_applied();
     }
@@ -534,7 +534,7 @@ static struct wf_verdict rule_note(const struct paper_turn *turn)
     if (paper->state == PAPER_COMMITTEE) {
         paper->vote_count = 0;
     } else {
-        seat->told_late = seat->doubts = true;
+        seat->is_late_doubt = seat->doubts = true;
         paper_order(turn, seat->code, PAPER_ORDER_LATE, "knows-the-writer");
     }
     return wf_applied();
@@ -598,9 +598,9 @@ static struct wf_verdict rule_ask(const struct paper_turn *turn)
     struct paper_seat *seat = sender_of(turn);
     if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->asking || seat->doubts)
         return wf_ignored();
-    seat->told_late = order_if_late(turn, seat);
-    seat->asking = !seat->told_late;
-    seat->doubts = seat->told_late;
+    seat->is_late_doubt = order_if_late(turn, seat);
+    seat->asking = !seat->is_late_doubt;
+    seat->doubts = seat->is_late_doubt;
     return wf_applied();
 }
 
@@ -610,10 +610,10 @@ static struct wf_verdict rule_reopen(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     struct paper_seat *seat = sender_of(turn);
-    if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->told_late)
+    if (!seat || seat->state != PAPER_SEAT_LOCKED || seat->is_late_doubt)
         return wf_ignored();
-    seat->told_late = order_if_late(turn, seat);
-    if (seat->told_late)
+    seat->is_late_doubt = order_if_late(turn, seat);
+    if (seat->is_late_doubt)
         return wf_applied();
     seat->asking = false;
     seat->state = PAPER_SEAT_OPENED;
@@ -626,7 +626,7 @@ static struct wf_verdict rule_reopen(const struct paper_turn *turn)
             advance(turn);
         return wf_applied();
     }
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS; place++) {
         int32_t at = paper_seat_at(paper, place);
         if (at >= 0)
             paper->seats[at].counted = false;
@@ -1003,7 +1003,7 @@ static struct wf_verdict rule_appeal(const struct paper_turn *turn)
 static struct wf_verdict rule_rescore(const struct paper_turn *turn)
 {
     const struct paper_seat *seat = sender_of(turn);
-    if (!seat || !seat->told_late || seat->round != turn->after->round)
+    if (!seat || !seat->is_late_doubt || seat->round != turn->after->round)
         return wf_ignored();
     turn->after->rereading = true;
     turn->after->result = (struct paper_result){0};
@@ -1117,7 +1117,7 @@ static const char *broken_seat(const struct paper *paper, int32_t at)
     const struct paper_seat *seat = &paper->seats[at];
     if (seat->state == PAPER_SEAT_LOCKED && !seat->sheet.version)
         return "what is locked has a sheet";
-    if (seat->place < 1 || seat->place > EXAM_PLACES || seat->round > paper->round)
+    if (seat->place < 1 || seat->place > EXAM_SLOTS || seat->round > paper->round)
         return "a seat is of a place and a round";
     for (int32_t i = 0; i < at; i++) {
         const struct paper_seat *other = &paper->seats[i];
@@ -1150,7 +1150,7 @@ static const char *broken_lent(const struct paper *paper)
     return NULL;
 }
 
-bool paper_holds(const void *state, const char **broken)
+bool paper_is_valid(const void *state, const char **broken)
 {
     const struct paper *paper = state;
     bool over = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||

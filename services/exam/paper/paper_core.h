@@ -52,14 +52,14 @@ struct paper_seat {
     int32_t place;
     uint32_t round;
     enum paper_seat_state state;
-    bool counted;      /* it takes part in the result of its round */
-    bool asking;       /* its reader waits for a decision on a correction */
-    bool told_late;    /* its reader asked, or knew the writer, after the release */
-    bool doubts;       /* the chief reader has not answered that yet */
-    bool avoids;       /* its reader has listed the writer among the people they know */
-    bool has_feedback; /* its reader wrote some; the seat has the words */
-    bool is_source;    /* its sheet counted in the result that the paper's feedback is about */
-    int32_t known;     /* proto enum WriterKnown; 0: not said yet */
+    bool counted;       /* it takes part in the result of its round */
+    bool asking;        /* its reader waits for a decision on a correction */
+    bool is_late_doubt; /* its reader asked, or knew the writer, after the release */
+    bool doubts;        /* the chief reader has not answered that yet */
+    bool avoids;        /* its reader has listed the writer among the people they know */
+    bool has_feedback;  /* its reader wrote some; the seat has the words */
+    bool is_source;     /* its sheet counted in the result that the paper's feedback is about */
+    int32_t known;      /* proto enum WriterKnown; 0: not said yet */
     struct exam_sheet sheet;
 };
 
@@ -185,7 +185,7 @@ struct paper_event {
     uint64_t choice;
     uint32_t round;
     int32_t slot_count;
-    struct paper_slot slots[EXAM_PLACES];
+    struct paper_slot slots[EXAM_SLOTS];
     char lacking[EXAM_CERTIFICATE_MAX + 1];
     /* For a report from the seat meta.from: */
     char why[EXAM_WHY_MAX + 1];
@@ -234,9 +234,9 @@ struct paper_order {
     char why[EXAM_WHY_MAX + 1];
 };
 struct paper_effects {
-    bool needs;                                /* send PaperNeeds to the pool */
-    int32_t opened_count, opened[EXAM_PLACES]; /* seats to open */
-    bool lends;                                /* open a seat for the last of lent[] */
+    bool needs;                               /* send PaperNeeds to the pool */
+    int32_t opened_count, opened[EXAM_SLOTS]; /* seats to open */
+    bool lends;                               /* open a seat for the last of lent[] */
     int32_t order_count;
     struct paper_order orders[PAPER_ORDERS_MAX];
     bool waiting;    /* the status for intake changed */
@@ -252,7 +252,7 @@ struct paper_effects {
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,
                              void *after, void *effects);
 wf_time paper_next_deadline(const void *policy, const void *state);
-bool paper_holds(const void *state, const char **broken);
+bool paper_is_valid(const void *state, const char **broken);
 /* The status reported to intake, from the state and `suspended`. */
 const char *paper_word(const struct paper *paper);
 /* Whether the seat's sheet is silently left out, because its reader has listed the writer as
@@ -261,7 +261,7 @@ bool paper_leaves_out(const struct paper_seat *seat);
 /* This round's seat at a place, unless it is gone, set aside, or left out; -1: none. */
 int32_t paper_seat_at(const struct paper *paper, int32_t place);
 /* Whether the reader ever held a seat of it, including a calibration. */
-bool paper_ever_held(const struct paper *paper, const char *reader);
+bool paper_ever_seated(const struct paper *paper, const char *reader);
 /* Whether the paper's result can be used to calibrate other readers.
  * See pool/SPEC.md, "Calibration". */
 bool paper_calibrates(const struct paper *paper);

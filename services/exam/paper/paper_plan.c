@@ -165,7 +165,7 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
                          Endorse__V1__PaperSlot **rows)
 {
     size_t count = 0;
-    for (int32_t place = 1; place <= EXAM_PLACES && !paper_is_in_recount(paper); place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS && !paper_is_in_recount(paper); place++) {
         int32_t seat = paper_seat_at(paper, place);
         bool wanted = paper_is_reading(paper) && !paper->paused &&
                       paper->seat_count < PAPER_SEATS_MAX &&
@@ -186,7 +186,7 @@ static size_t fill_slots(const struct paper *paper, Endorse__V1__PaperSlot *slot
 
 /* Storage for the lists in a PaperNeeds. */
 struct needs_rows {
-    Endorse__V1__PaperSlot slots[EXAM_PLACES], *slot_rows[EXAM_PLACES];
+    Endorse__V1__PaperSlot slots[EXAM_SLOTS], *slot_rows[EXAM_SLOTS];
     Endorse__V1__ConflictToken tokens[EXAM_TOKENS_MAX], *token_rows[EXAM_TOKENS_MAX];
     char *held[PAPER_SEATS_MAX + EXAM_LENT_MAX], *pinned[PAPER_PINS_MAX];
 };
@@ -275,7 +275,7 @@ static void resolve(const struct outgoing *out)
     const struct adjudicate_pack *pack = &paper->pack;
     Endorse__V1__ExamResolved message = ENDORSE__V1__EXAM_RESOLVED__INIT;
     Endorse__V1__CriterionResult criteria[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
-    char *comments[EXAM_PLACES * EXAM_COMMENTS_MAX];
+    char *comments[EXAM_SLOTS * EXAM_COMMENTS_MAX];
     uint8_t proof[32];
     int32_t scale = paper_max(pack) / pack->total_max;
     for (int32_t i = 0; i < pack->criteria_count; i++) {

@@ -262,7 +262,7 @@ static const char *path_of(const struct paper *paper)
 static json_t *own_result(const struct paper *paper)
 {
     json_t *counted = json_array(), *criteria = json_array();
-    for (int32_t place = 1; place <= EXAM_PLACES && !paper->result.by_committee; place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS && !paper->result.by_committee; place++) {
         int32_t seat = paper_seat_at(paper, place);
         if (seat >= 0 && paper->seats[seat].counted)
             wf_append(counted, json_string(paper->seats[seat].code));
@@ -282,13 +282,13 @@ bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_
     bool same = wf_flag_in(theirs, "sound");
     if (!same) {
         const char *said = json_string_value(json_object_get(theirs, "why"));
-        wf_say(why, TEXT_GATE_UNSOUND, {"reason", said});
+        wf_format_text(why, TEXT_GATE_UNSOUND, {"reason", said});
     }
     json_object_foreach(ours, member, value)
     {
         if (!same || json_equal(value, json_object_get(theirs, member)))
             continue;
-        wf_say(why, TEXT_GATE_DIFFERS, {"member", member});
+        wf_format_text(why, TEXT_GATE_DIFFERS, {"member", member});
         same = false;
     }
     return same;
@@ -303,7 +303,7 @@ bool exam_gate_agrees(struct exam_service *service, const char *handle, const st
     if (!service->recheck)
         wf_buffer_text(&said, TEXT_GATE_MISSING);
     else if (exam_gate_input(service, handle, paper, &json, &error))
-        wf_say(&said, TEXT_GATE_UNREADABLE, {"reason", error.text});
+        wf_format_text(&said, TEXT_GATE_UNREADABLE, {"reason", error.text});
     else {
         char *answer = service->recheck((const char *)json.data);
         agrees = answer && exam_gate_compare(paper, answer, &said);

@@ -25,7 +25,7 @@ void paper_compare(struct paper *paper, struct adjudicate_result *result)
     paper->result = (struct paper_result){
         .decided = true, .path = result->path, .score = result->score, .passed = result->passed};
     memcpy(paper->result.criteria, result->criteria, sizeof paper->result.criteria);
-    for (int32_t place = 1; place <= EXAM_PLACES; place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS; place++) {
         int32_t seat = paper_seat_at(paper, place);
         if (seat >= 0)
             paper->seats[seat].counted = place < 3 || result->path == ADJUDICATE_PATH_THIRD;

@@ -21,7 +21,7 @@ struct problem {
     int32_t *live;     /* reader -> places held now */
     int32_t *recalled; /* paper -> how many of its passed[] readers may be asked again */
     /* Exam -> the readers that it got among those who answer.  While it is NULL, silent readers are left out. */
-    uint32_t (*answering)[EXAM_PLACES];
+    uint32_t (*answering)[EXAM_SLOTS];
     bool whole;      /* include all papers, not only those that lack a reader */
     int32_t *papers; /* exam -> index in pool->papers; finished readings come after exam_count */
     uint32_t exam_count, closed_count;
@@ -42,7 +42,7 @@ static void count_live(const struct problem *problem)
 {
     const struct pool *pool = problem->pool;
     for (int32_t i = 0; i < pool->paper_count; i++)
-        for (int32_t place = 0; pool->papers[i].handle[0] && place < EXAM_PLACES; place++)
+        for (int32_t place = 0; pool->papers[i].handle[0] && place < EXAM_SLOTS; place++)
             if (pool->papers[i].slots[place].reader != POOL_NOBODY)
                 problem->live[pool->papers[i].slots[place].reader]++;
 }
@@ -50,7 +50,7 @@ static void count_live(const struct problem *problem)
 static uint32_t places_of(const struct pool_paper *paper)
 {
     uint32_t places = 0;
-    for (int32_t i = 0; i < EXAM_PLACES; i++)
+    for (int32_t i = 0; i < EXAM_SLOTS; i++)
         places += paper->slots[i].wanted || paper->slots[i].reader != POOL_NOBODY;
     return places;
 }
@@ -61,10 +61,10 @@ static void add_paper(struct problem *problem, int32_t at)
     const struct pool_paper *paper = &pool->papers[at];
     uint32_t exam = problem->exam_count++, count = 0, place = 0;
     uint32_t *list = problem->lists + problem->listed;
-    uint32_t readers[EXAM_PLACES];
+    uint32_t readers[EXAM_SLOTS];
     bool is_looked_at = problem->whole || pool_is_open(paper);
     for (int32_t i = 0; i < pool->reader_count; i++)
-        if (pool_holds_place(paper, i) ||
+        if (pool_has_slot(paper, i) ||
             (is_looked_at && pool_passed_at(paper, i) < problem->recalled[at] &&
              (problem->answering || !pool_is_silent(pool, &pool->readers[i], problem->today)) &&
              pool_may_read(pool, paper, i, problem->today)))
@@ -76,14 +76,14 @@ static void add_paper(struct problem *problem, int32_t at)
                                   .listed = true,
                                   .eligible = {list, count}};
     problem->papers[exam] = at;
-    for (int32_t i = 0; i < EXAM_PLACES; i++)
+    for (int32_t i = 0; i < EXAM_SLOTS; i++)
         if (paper->slots[i].wanted || paper->slots[i].reader != POOL_NOBODY)
             readers[place++] = paper->slots[i].reader == POOL_NOBODY
                                    ? ASSIGNMENT_NOBODY
                                    : (uint32_t)paper->slots[i].reader;
     assignment_keep(problem->plan, &row, problem->answering ? problem->answering[exam] : readers);
     place = 0;
-    for (int32_t i = 0; i < EXAM_PLACES; i++) {
+    for (int32_t i = 0; i < EXAM_SLOTS; i++) {
         if (!paper->slots[i].wanted && paper->slots[i].reader == POOL_NOBODY)
             continue;
         if (!pool_may_move(pool, &paper->slots[i]))
@@ -122,7 +122,7 @@ static void pose(struct problem *problem)
         looked_at += problem->whole || pool_is_open(&pool->papers[i]);
     problem->reviewers = g_malloc0_n(readers + 1, sizeof *problem->reviewers);
     problem->lists =
-        g_malloc0_n(readers * looked_at + papers * EXAM_PLACES + 1, sizeof *problem->lists);
+        g_malloc0_n(readers * looked_at + papers * EXAM_SLOTS + 1, sizeof *problem->lists);
     problem->papers = g_malloc0_n(papers + 1, sizeof *problem->papers);
     problem->live = g_malloc0_n(readers + 1, sizeof *problem->live);
     count_live(problem);
@@ -228,7 +228,7 @@ static void take_rows(const struct problem *problem, struct pool_event *planned)
         const struct pool_paper *paper = &problem->pool->papers[problem->papers[exam]];
         const uint32_t *readers = assignment_readers(problem->plan, exam);
         uint32_t place = 0;
-        for (int32_t i = 0; i < EXAM_PLACES; i++) {
+        for (int32_t i = 0; i < EXAM_SLOTS; i++) {
             if (!paper->slots[i].wanted && paper->slots[i].reader == POOL_NOBODY)
                 continue;
             uint32_t reader = readers[place++];
@@ -270,11 +270,11 @@ static struct barred count_barred(const struct problem *problem, const struct po
             continue;
         barred.qualified++;
         if (pool_has_conflict(pool, paper, i) ||
-            (pool_avoids(pool, paper, i) && !pool_holds_place(paper, i))) {
+            (pool_avoids(pool, paper, i) && !pool_has_slot(paper, i))) {
             barred.conflict++;
             count_kinds(&pool->readers[i], paper, &barred);
-        } else if (!pool_may_read(pool, paper, i, problem->today) && !pool_holds_place(paper, i)) {
-            bool held = pool_has_held(pool, paper, i);
+        } else if (!pool_may_read(pool, paper, i, problem->today) && !pool_has_slot(paper, i)) {
+            bool held = pool_was_seated(pool, paper, i);
             barred.held += held;
             barred.recalibrating += !held && pool->readers[i].recalibrating;
             barred.away += !held && !pool->readers[i].recalibrating;
@@ -299,10 +299,10 @@ static void say_conflicts(const struct barred *barred, struct wf_buffer *out)
             continue;
         if (kinds.length)
             wf_buffer_text(&kinds, ", ");
-        wf_say(&kinds, texts[kind], {"count", wf_number(barred->kinds[kind])});
+        wf_format_text(&kinds, texts[kind], {"count", wf_number(barred->kinds[kind])});
     }
-    wf_say(out, kinds.length ? TEXT_CONFLICTS_BY_KIND : TEXT_CONFLICTS,
-           {"count", wf_number(barred->conflict)}, {"kinds", wf_buffer_string(&kinds)});
+    wf_format_text(out, kinds.length ? TEXT_CONFLICTS_BY_KIND : TEXT_CONFLICTS,
+                   {"count", wf_number(barred->conflict)}, {"kinds", wf_buffer_string(&kinds)});
     wf_buffer_fini(&kinds);
 }
 
@@ -312,22 +312,24 @@ static void write_certificate(const struct problem *problem,
 {
     struct barred barred = count_barred(problem, paper);
     struct wf_buffer out = {0};
-    wf_say(&out, TEXT_NEEDED, {"papers", wf_counted(found->exam_count, TEXT_PAPER, TEXT_PAPERS)},
-           {"readings", wf_number(found->wanted)},
-           {"readers", wf_counted(found->reviewer_count, TEXT_READER, TEXT_READERS)},
-           {"capacity", wf_number(found->room)});
+    wf_format_text(&out, TEXT_NEEDED,
+                   {"papers", wf_counted(found->exam_count, TEXT_PAPER, TEXT_PAPERS)},
+                   {"readings", wf_number(found->wanted)},
+                   {"readers", wf_counted(found->reviewer_count, TEXT_READER, TEXT_READERS)},
+                   {"capacity", wf_number(found->room)});
     if (found->elsewhere)
         wf_buffer_format(&out, " %s", TEXT_ELSEWHERE);
     wf_buffer_text(&out, " ");
-    wf_say(&out, TEXT_SHORT, {"short", wf_number(found->shortage)},
-           {"qualified", wf_number(barred.qualified)});
+    wf_format_text(&out, TEXT_SHORT, {"short", wf_number(found->shortage)},
+                   {"qualified", wf_number(barred.qualified)});
     wf_buffer_text(&out, " ");
     say_conflicts(&barred, &out);
     wf_buffer_text(&out, " ");
-    wf_say(&out, TEXT_BARRED, {"held", wf_number(barred.held)}, {"away", wf_number(barred.away)},
-           {"recalibrating", wf_number(barred.recalibrating)});
+    wf_format_text(&out, TEXT_BARRED, {"held", wf_number(barred.held)},
+                   {"away", wf_number(barred.away)},
+                   {"recalibrating", wf_number(barred.recalibrating)});
     wf_buffer_text(&out, " ");
-    wf_say(&out, TEXT_REMEDY, {"short", wf_number(found->shortage)});
+    wf_format_text(&out, TEXT_REMEDY, {"short", wf_number(found->shortage)});
     (void)snprintf(text, size, "%s", wf_buffer_string(&out));
     wf_buffer_fini(&out);
 }
@@ -344,8 +346,8 @@ static void take_lacks(const struct problem *problem, struct pool_event *planned
             const struct pool_paper *paper = &problem->pool->papers[problem->papers[exam]];
             /* A plan holds only POOL_LACKS_MAX shortages, so papers that know of theirs are
              * skipped. */
-            bool is_told = paper->lacking && problem->pool->rules.version >= POOL_RULES_FREEING;
-            if (is_told || empty_places(problem, exam) == 0)
+            bool is_notified = paper->lacking && problem->pool->rules.version >= POOL_RULES_FREEING;
+            if (is_notified || empty_places(problem, exam) == 0)
                 continue;
             struct pool_lack *lack = &planned->lacks[planned->lack_count++];
             memcpy(lack->handle, paper->handle, sizeof lack->handle);

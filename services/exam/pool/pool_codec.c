@@ -85,7 +85,7 @@ static void decode_needs(struct wf_payload_reader *reader, const Endorse__V1__Pa
     event->resting = from->resting;
     event->lent = from->lent > EXAM_LENT_MAX ? EXAM_LENT_MAX : (int32_t)from->lent;
     event->category = (int32_t)from->category;
-    if (strlen(event->meta.from.id) > EXAM_ID_MAX || from->n_slots > EXAM_PLACES)
+    if (strlen(event->meta.from.id) > EXAM_ID_MAX || from->n_slots > EXAM_SLOTS)
         exam_complain(reader, "the handle is too long, or there are too many slots");
     PAYLOAD_TEXT(reader, event->form, from, form);
     PAYLOAD_TEXT(reader, event->language, from, language);
@@ -96,7 +96,7 @@ static void decode_needs(struct wf_payload_reader *reader, const Endorse__V1__Pa
         wish->opened = from->slots[i]->opened;
         PAYLOAD_TEXT(reader, wish->reader, from->slots[i], reader);
     }
-    take_names(reader, from->held, from->n_held, event->held, &event->held_count, POOL_HELD_MAX);
+    take_names(reader, from->held, from->n_held, event->held, &event->held_count, POOL_SEATS_MAX);
     take_names(reader, from->pinned, from->n_pinned, event->pinned, &event->pinned_count,
                POOL_PINNED_MAX);
 }
@@ -123,13 +123,13 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Rea
     EXAM_NEED(reader, event->reader, from, reader);
     switch (from->kind) {
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OPENED:
-        event->told = POOL_TOLD_OPENED;
+        event->told = POOL_NOTICE_OPENED;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_GONE:
-        event->told = POOL_TOLD_GONE;
+        event->told = POOL_NOTICE_GONE;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION:
-        event->told = from->within ? POOL_TOLD_WITHIN : POOL_TOLD_OUTSIDE;
+        event->told = from->within ? POOL_NOTICE_WITHIN : POOL_NOTICE_OUTSIDE;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE:
         event->kind = POOL_EVENT_OVERDUE;

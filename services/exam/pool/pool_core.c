@@ -189,7 +189,7 @@ static void pool_note_held(struct pool_paper *paper, int32_t reader)
     for (int32_t i = 0; i < paper->held_count; i++)
         if (paper->held[i].reader == reader)
             return;
-    if (paper->held_count < POOL_HELD_MAX)
+    if (paper->held_count < POOL_SEATS_MAX)
         paper->held[paper->held_count++].reader = reader;
 }
 
@@ -525,16 +525,16 @@ static struct wf_verdict rule_take_told(const struct pool_turn *turn)
     int32_t at = pool_paper_of(turn->pool, event->handle);
     struct pool_reader *reader = who == POOL_NOBODY ? NULL : &turn->pool->readers[who];
     if (!reader || at < 0 || reader->lent.paper != at + 1 ||
-        (event->told == POOL_TOLD_OPENED && reader->lent.opened))
+        (event->told == POOL_NOTICE_OPENED && reader->lent.opened))
         return wf_ignored();
-    if (event->told == POOL_TOLD_OPENED) {
+    if (event->told == POOL_NOTICE_OPENED) {
         reader->lent.opened = true;
         reader->missed = 0;
         return wf_applied();
     }
-    if (event->told != POOL_TOLD_GONE) {
+    if (event->told != POOL_NOTICE_GONE) {
         reader->lent.opened = true; /* a judged seat keeps using capacity */
-        judge(turn, reader, event->told == POOL_TOLD_WITHIN);
+        judge(turn, reader, event->told == POOL_NOTICE_WITHIN);
     }
     forget_lent(reader);
     pool_changed(turn);
@@ -549,7 +549,7 @@ static struct wf_verdict rule_take_told(const struct pool_turn *turn)
 static struct pool_slot *slot_of(struct pool *pool, const struct pool_row *row, int32_t *at)
 {
     *at = pool_paper_of(pool, row->handle);
-    if (*at < 0 || row->place < 1 || row->place > EXAM_PLACES)
+    if (*at < 0 || row->place < 1 || row->place > EXAM_SLOTS)
         return NULL;
     struct pool_slot *slot = &pool->papers[*at].slots[row->place - 1];
     return slot->wanted && pool_may_move(pool, slot) ? slot : NULL;
@@ -648,7 +648,7 @@ static struct wf_verdict rule_take_plan(const struct pool_turn *turn)
 static void vacate(const struct pool_turn *turn, int32_t at)
 {
     struct pool_paper *paper = &turn->pool->papers[at];
-    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+    for (int32_t place = 0; place < EXAM_SLOTS; place++) {
         struct pool_slot *slot = &paper->slots[place];
         if (slot->reader == POOL_NOBODY)
             continue;
@@ -671,7 +671,7 @@ static void vacate(const struct pool_turn *turn, int32_t at)
  * because only the paper knows whether their sheet is locked. */
 static void tell_left(const struct pool_turn *turn, int32_t at, int32_t reader)
 {
-    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+    for (int32_t place = 0; place < EXAM_SLOTS; place++) {
         if (turn->pool->papers[at].slots[place].reader != reader)
             continue;
         turn->effects->chosen[at] = turn->effects->changed[at][place] = true;
@@ -679,7 +679,7 @@ static void tell_left(const struct pool_turn *turn, int32_t at, int32_t reader)
     }
 }
 
-static bool has(const struct pool_held *rows, int32_t count, int32_t reader)
+static bool has(const struct pool_seating *rows, int32_t count, int32_t reader)
 {
     for (int32_t i = 0; i < count; i++)
         if (rows[i].reader == reader)
@@ -691,7 +691,7 @@ static bool is_named(const struct pool *pool, int32_t reader)
 {
     for (int32_t i = 0; i < pool->paper_count; i++) {
         const struct pool_paper *paper = &pool->papers[i];
-        for (int32_t place = 0; paper->handle[0] && place < EXAM_PLACES; place++)
+        for (int32_t place = 0; paper->handle[0] && place < EXAM_SLOTS; place++)
             if (paper->slots[place].reader == reader)
                 return true;
         if (has(paper->held, paper->held_count, reader) || pool_passed_at(paper, reader) >= 0 ||
@@ -767,7 +767,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
 /* ---- what a paper needs ---- */
 
 static void take_names(const struct pool *pool, const struct pool_name *names, int32_t count,
-                       struct pool_held *rows, int32_t *row_count, int32_t max)
+                       struct pool_seating *rows, int32_t *row_count, int32_t max)
 {
     *row_count = 0;
     for (int32_t i = 0; i < count && *row_count < max; i++) {
@@ -813,7 +813,7 @@ static void take_reported_place(const struct pool_turn *turn, int32_t at, int32_
 /* The paper needs no more readers. */
 static void empty_places(const struct pool_turn *turn, struct pool_paper *paper)
 {
-    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+    for (int32_t place = 0; place < EXAM_SLOTS; place++) {
         if (paper->handle[0] && paper->slots[place].reader != POOL_NOBODY)
             pool_take(turn->pool, &paper->slots[place]);
         paper->slots[place] = (struct pool_slot){.reader = POOL_NOBODY};
@@ -828,7 +828,7 @@ static void free_offered(struct pool *pool, int32_t at)
         int32_t who = paper->held[i].reader;
         bool is_offered =
             pool->readers[who].lent.paper == at + 1 && !pool->readers[who].lent.opened;
-        for (int32_t place = 0; place < EXAM_PLACES; place++)
+        for (int32_t place = 0; place < EXAM_SLOTS; place++)
             is_offered |= paper->slots[place].reader == who && !paper->slots[place].opened;
         if (is_offered)
             each_author(pool, paper, who, drop_author);
@@ -848,7 +848,7 @@ static void describe_paper(const struct pool_turn *turn, struct pool_paper *pape
     const struct pool_event *event = turn->event;
     memcpy(paper->handle, event->meta.from.id, sizeof paper->handle - 1);
     if (paper->round != event->round)
-        for (int32_t place = 0; place < EXAM_PLACES; place++)
+        for (int32_t place = 0; place < EXAM_SLOTS; place++)
             paper->slots[place] = (struct pool_slot){.reader = POOL_NOBODY};
     paper->round = event->round;
     paper->category = event->category;
@@ -878,7 +878,7 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
         int32_t who = paper->held[i].reader;
         if (is_among_held(turn->event, pool->readers[who].id)) {
             each_author(pool, paper, who, add_author);
-        } else if (!pool_holds_place(paper, who) &&
+        } else if (!pool_has_slot(paper, who) &&
                    pool->readers[who].lent.paper != paper - pool->papers + 1) {
             if (paper->calibrates) /* do not offer them this calibration again */
                 pass_over(paper, who, turn->today);
@@ -893,7 +893,7 @@ static void want_readers(const struct pool_turn *turn, int32_t at)
 {
     pool_unshelve(turn->pool, at);
     describe_paper(turn, &turn->pool->papers[at]);
-    for (int32_t place = 0; place < EXAM_PLACES; place++)
+    for (int32_t place = 0; place < EXAM_SLOTS; place++)
         take_reported_place(turn, at, place);
     free_unopened(turn, &turn->pool->papers[at]);
     vacate(turn, at);
@@ -955,7 +955,7 @@ static struct wf_verdict tell_delay(const struct pool_turn *turn, int32_t reader
     turn->effects->delay = *delay;
     for (int32_t i = 0; i < pool->paper_count; i++) {
         bool reads = pool->readers[reader].lent.paper == i + 1;
-        for (int32_t place = 0; place < EXAM_PLACES; place++)
+        for (int32_t place = 0; place < EXAM_SLOTS; place++)
             reads = reads || pool->papers[i].slots[place].reader == reader;
         turn->effects->delayed[i] = reads && pool->papers[i].handle[0];
     }
@@ -1010,7 +1010,7 @@ static struct wf_verdict rule_notice(const struct pool_turn *turn)
 static struct pool_slot *reported_slot(const struct pool_turn *turn, int32_t at)
 {
     int32_t reader = pool_reader_of(turn->pool, turn->event->reader);
-    for (int32_t place = 0; at >= 0 && reader != POOL_NOBODY && place < EXAM_PLACES; place++)
+    for (int32_t place = 0; at >= 0 && reader != POOL_NOBODY && place < EXAM_SLOTS; place++)
         if (turn->pool->papers[at].slots[place].reader == reader)
             return &turn->pool->papers[at].slots[place];
     return NULL;
@@ -1163,7 +1163,7 @@ struct wf_verdict pool_step(const void *policy, const void *before, const void *
 
 static const char *broken_paper(const struct pool *pool, const struct pool_paper *paper)
 {
-    for (int32_t i = 0; i < EXAM_PLACES; i++) {
+    for (int32_t i = 0; i < EXAM_SLOTS; i++) {
         int32_t reader = paper->slots[i].reader;
         if (paper->calibrates && (reader != POOL_NOBODY || paper->slots[i].wanted))
             return "what calibrates wants nobody";
@@ -1191,7 +1191,7 @@ static const char *broken_lent(const struct pool *pool, int32_t who)
                : NULL;
 }
 
-bool pool_holds(const void *state, const char **broken)
+bool pool_is_valid(const void *state, const char **broken)
 {
     const struct pool *pool = state;
     int32_t authors = 0;

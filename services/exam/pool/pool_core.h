@@ -15,7 +15,7 @@ enum {
     POOL_AUTHORS_MAX = 256 * 1024, /* readings of all readers: centuries of work */
     POOL_AUTHORS_SPARE = 4096,     /* no new readings when only this many are left */
     POOL_DAYS_MAX = 32,            /* rows per window; longer windows merge days */
-    POOL_HELD_MAX = 32,            /* every seat of a paper, its calibrations too */
+    POOL_SEATS_MAX = 32,           /* every seat of a paper, its calibrations too */
     POOL_PINNED_MAX = 8,
     POOL_AVOIDS_MAX = 64,
     POOL_PASSED_MAX = 32,
@@ -136,7 +136,7 @@ struct pool_slot {
     bool is_declined;    /* its reader answered the offer, so they did not miss it */
     wf_date replaced_on; /* when its late reader was told to make way */
 };
-struct pool_held {
+struct pool_seating {
     int32_t reader;
 };
 
@@ -156,11 +156,11 @@ struct pool_paper {
     bool lacking;    /* no reader can be found; the paper was told */
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
-    struct pool_slot slots[EXAM_PLACES];
+    struct pool_slot slots[EXAM_SLOTS];
     int32_t held_count;
-    struct pool_held held[POOL_HELD_MAX];
+    struct pool_seating held[POOL_SEATS_MAX];
     int32_t pinned_count;
-    struct pool_held pinned[POOL_PINNED_MAX];
+    struct pool_seating pinned[POOL_PINNED_MAX];
     int32_t passed_count; /* the earliest first */
     struct pool_passed passed[POOL_PASSED_MAX];
     bool calibrates; /* released and on the shelf */
@@ -212,7 +212,12 @@ struct pool_name {
     char id[EXAM_ID_MAX + 1];
 };
 
-enum pool_told { POOL_TOLD_OPENED = 1, POOL_TOLD_GONE, POOL_TOLD_WITHIN, POOL_TOLD_OUTSIDE };
+enum pool_notice {
+    POOL_NOTICE_OPENED = 1,
+    POOL_NOTICE_GONE,
+    POOL_NOTICE_WITHIN,
+    POOL_NOTICE_OUTSIDE
+};
 
 struct pool_event {
     struct wf_event_meta meta;
@@ -231,9 +236,9 @@ struct pool_event {
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
     int32_t wish_count;
-    struct pool_wish wishes[EXAM_PLACES];
+    struct pool_wish wishes[EXAM_SLOTS];
     int32_t held_count, pinned_count;
-    struct pool_name held[POOL_HELD_MAX], pinned[POOL_PINNED_MAX];
+    struct pool_name held[POOL_SEATS_MAX], pinned[POOL_PINNED_MAX];
     bool calibrates, resting;
     int32_t lent;
     /* For a notice to a reader: */
@@ -241,7 +246,7 @@ struct pool_event {
     wf_date due, scores_due;
     /* For a seat's report: */
     char handle[EXAM_ID_MAX + 1];
-    enum pool_told told;
+    enum pool_notice told;
     /* For a plan: */
     uint64_t plan;
     wf_date made_on; /* WF_NO_DATE: the day it was committed */
@@ -275,8 +280,8 @@ struct pool_effects {
     bool plan, repair;            /* start the job */
     bool notice;                  /* to the event's reader */
     bool chosen[POOL_PAPERS_MAX]; /* by paper: it is told of a new choice */
-    bool changed[POOL_PAPERS_MAX][EXAM_PLACES];
-    uint8_t why[POOL_PAPERS_MAX][EXAM_PLACES];
+    bool changed[POOL_PAPERS_MAX][EXAM_SLOTS];
+    uint8_t why[POOL_PAPERS_MAX][EXAM_SLOTS];
     int16_t lack[POOL_PAPERS_MAX]; /* 1 + place in the event's lacks[]; 0: none */
     bool seeded;                   /* a new seed: its hash is published */
     int32_t lending_count;
@@ -289,7 +294,7 @@ struct pool_effects {
 struct wf_verdict pool_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects);
 wf_time pool_next_deadline(const void *policy, const void *state);
-bool pool_holds(const void *state, const char **broken);
+bool pool_is_valid(const void *state, const char **broken);
 /* Copies only the rows in use.  `to` must be zeroed or hold another pool. */
 void pool_copy(const struct pool *from, struct pool *to);
 /* Whether the plan was made for another state or another day; eligibility changes at midnight. */
@@ -315,11 +320,11 @@ enum pool_why pool_why_not(const struct pool *pool, const struct pool_paper *pap
                            wf_date given_on, wf_date today);
 /* Whether the reader has held a seat of this paper, or of another by the same writer (invariant
  * E2). */
-bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
+bool pool_was_seated(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 int32_t pool_room(const struct pool_reader *reader, wf_date today);
 int32_t pool_load(const struct pool_reader *reader, wf_date today); /* seats within the window */
 bool pool_is_open(const struct pool_paper *paper);                  /* a place needs a reader */
-bool pool_holds_place(const struct pool_paper *paper, int32_t reader);
+bool pool_has_slot(const struct pool_paper *paper, int32_t reader);
 bool pool_has_conflict(const struct pool *pool, const struct pool_paper *paper, int32_t reader);
 /* Whether the reader lists the writer as someone they know, or did since the paper arrived. */
 bool pool_avoids(const struct pool *pool, const struct pool_paper *paper, int32_t reader);

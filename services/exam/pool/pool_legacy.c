@@ -149,7 +149,7 @@ static void take_reader(struct cursor *cursor, struct pool *pool, struct pool_re
     reader->lent.opened = take_bool(cursor);
 }
 
-static int32_t take_held(struct cursor *cursor, struct pool_held *held, int32_t max)
+static int32_t take_held(struct cursor *cursor, struct pool_seating *held, int32_t max)
 {
     int32_t count = take_count(cursor, max);
     for (int32_t i = 0; i < count; i++)
@@ -167,14 +167,14 @@ static void take_paper(struct cursor *cursor, struct pool_paper *paper)
     paper->choice = (uint64_t)take_long(cursor);
     paper->lacking = take_bool(cursor);
     paper->token_count = take_tokens(cursor, paper->tokens, EXAM_TOKENS_MAX);
-    for (int32_t i = 0; i < EXAM_PLACES; i++) {
+    for (int32_t i = 0; i < EXAM_SLOTS; i++) {
         paper->slots[i].wanted = take_bool(cursor);
         paper->slots[i].reader = take_int(cursor);
         paper->slots[i].opened = take_bool(cursor);
         paper->slots[i].choice = (uint64_t)take_long(cursor);
         paper->slots[i].on = take_int(cursor);
     }
-    paper->held_count = take_held(cursor, paper->held, POOL_HELD_MAX);
+    paper->held_count = take_held(cursor, paper->held, POOL_SEATS_MAX);
     paper->pinned_count = take_held(cursor, paper->pinned, POOL_PINNED_MAX);
     if (cursor->format < 2)
         return;

@@ -16,7 +16,7 @@ static json_t *load_json(const struct pool *pool, int32_t who, wf_date today)
     const struct pool_reader *reader = &pool->readers[who];
     int holds = reader->lent.paper != 0;
     for (int32_t i = 0; i < pool->paper_count; i++)
-        holds += pool->papers[i].handle[0] && pool_holds_place(&pool->papers[i], who);
+        holds += pool->papers[i].handle[0] && pool_has_slot(&pool->papers[i], who);
     return json_pack("{s:i s:i s:b s:b}", "given", pool_load(reader, today), "holds", holds,
                      "isRecalibrating", reader->recalibrating, "isSilent",
                      pool_is_silent(pool, reader, today));

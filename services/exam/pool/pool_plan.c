@@ -15,8 +15,8 @@ static void choose(const struct pool_event *event, const struct pool *pool,
 {
     const struct pool_paper *paper = &pool->papers[at];
     Endorse__V1__ReadersChosen message = ENDORSE__V1__READERS_CHOSEN__INIT;
-    Endorse__V1__PaperSlot slots[EXAM_PLACES], *rows[EXAM_PLACES];
-    for (int32_t place = 0; place < EXAM_PLACES; place++) {
+    Endorse__V1__PaperSlot slots[EXAM_SLOTS], *rows[EXAM_SLOTS];
+    for (int32_t place = 0; place < EXAM_SLOTS; place++) {
         if (!effects->changed[at][place])
             continue;
         Endorse__V1__PaperSlot *slot = &slots[message.n_slots];

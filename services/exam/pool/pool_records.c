@@ -175,7 +175,7 @@ enum { PAPER_TOKENS = 40 };
 static const struct record_member passed_rows[] = {SIXTEEN(PASSED, 0), SIXTEEN(PASSED, 16)};
 static const struct record_member held_rows[] = {SIXTEEN(HELD, 0), SIXTEEN(HELD, 16)};
 static const struct record_member pinned_rows[] = {FOUR(PINNED, 0), FOUR(PINNED, 4)};
-_Static_assert(COUNT(held_rows) == POOL_HELD_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
+_Static_assert(COUNT(held_rows) == POOL_SEATS_MAX && COUNT(pinned_rows) == POOL_PINNED_MAX &&
                    COUNT(passed_rows) == 2 * POOL_PASSED_MAX,
                "every item of a list has its row");
 
@@ -192,7 +192,7 @@ static struct record_table lists_of_paper(const struct pool_paper *paper, struct
 static bool paper_is_bounded(const struct pool_paper *paper)
 {
     return is_within(paper->token_count, EXAM_TOKENS_MAX) &&
-           is_within(paper->held_count, POOL_HELD_MAX) &&
+           is_within(paper->held_count, POOL_SEATS_MAX) &&
            is_within(paper->passed_count, POOL_PASSED_MAX) &&
            is_within(paper->pinned_count, POOL_PINNED_MAX);
 }

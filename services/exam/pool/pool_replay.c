@@ -249,7 +249,7 @@ static void note_gifts(struct pool_replay *replay)
     char text[GIFT_TEXT];
     const struct pool *pool = replay->pool;
     for (int32_t at = 0; at < pool->paper_count; at++)
-        for (int32_t place = 0; place < EXAM_PLACES; place++) {
+        for (int32_t place = 0; place < EXAM_SLOTS; place++) {
             int32_t reader = pool->papers[at].slots[place].reader;
             if (replay->effects->changed[at][place] && reader != POOL_NOBODY)
                 (void)g_hash_table_add(

@@ -85,7 +85,7 @@ static bool is_available(const struct pool_rules *rules, const struct pool_reade
            is_there(reader, today + rules->due_days) && 2 * away <= rules->due_days;
 }
 
-static bool has(const struct pool_held *rows, int32_t count, int32_t reader)
+static bool has(const struct pool_seating *rows, int32_t count, int32_t reader)
 {
     for (int32_t i = 0; i < count; i++)
         if (rows[i].reader == reader)
@@ -136,7 +136,7 @@ bool pool_may_calibrate(const struct pool *pool, const struct pool_paper *paper,
     const struct pool_reader *who = &pool->readers[reader];
     return pool_is_qualified(pool, who, paper, today) && is_available(&pool->rules, who, today) &&
            pool->author_count < POOL_AUTHORS_MAX - POOL_AUTHORS_SPARE &&
-           !pool_has_held(pool, paper, reader) && !pool_has_conflict(pool, paper, reader) &&
+           !pool_was_seated(pool, paper, reader) && !pool_has_conflict(pool, paper, reader) &&
            !pool_avoids(pool, paper, reader) && !was_just_asked(paper, reader, today);
 }
 
@@ -153,7 +153,7 @@ static bool has_read(const struct pool *pool, const struct pool_reader *who,
     return false;
 }
 
-bool pool_has_held(const struct pool *pool, const struct pool_paper *paper, int32_t reader)
+bool pool_was_seated(const struct pool *pool, const struct pool_paper *paper, int32_t reader)
 {
     const struct pool_reader *who = &pool->readers[reader];
     return has(paper->held, paper->held_count, reader) || has_read(pool, who, paper);
@@ -168,7 +168,7 @@ bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, w
 bool pool_has_spare_reader(const struct pool *pool, const struct pool_paper *paper, wf_date today)
 {
     int32_t spare = 0;
-    for (const struct pool_slot *slot = paper->slots; slot < paper->slots + EXAM_PLACES; slot++)
+    for (const struct pool_slot *slot = paper->slots; slot < paper->slots + EXAM_SLOTS; slot++)
         spare -= slot->wanted && (slot->reader == POOL_NOBODY || slot->replaced_on == today);
     for (int32_t i = 0; i < pool->reader_count && spare <= 0; i++)
         spare += pool_may_read(pool, paper, i, today) && pool_room(&pool->readers[i], today) > 0 &&
@@ -214,15 +214,15 @@ int32_t pool_room(const struct pool_reader *reader, wf_date today)
 
 bool pool_is_open(const struct pool_paper *paper)
 {
-    for (int32_t i = 0; i < EXAM_PLACES; i++)
+    for (int32_t i = 0; i < EXAM_SLOTS; i++)
         if (paper->slots[i].wanted && paper->slots[i].reader == POOL_NOBODY)
             return true;
     return false;
 }
 
-bool pool_holds_place(const struct pool_paper *paper, int32_t reader)
+bool pool_has_slot(const struct pool_paper *paper, int32_t reader)
 {
-    for (int32_t i = 0; i < EXAM_PLACES; i++)
+    for (int32_t i = 0; i < EXAM_SLOTS; i++)
         if (paper->slots[i].reader == reader)
             return true;
     return false;

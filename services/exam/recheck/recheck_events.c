@@ -146,7 +146,7 @@ static bool take_wanted(const json_t *event, struct recheck_exam *exam, struct r
     const json_t *place = json_object_get(event, "place"), *round = json_object_get(event, "round");
     seat->place = json_integer_value(place);
     seat->round = json_integer_value(round);
-    if (seat->place < 1 || seat->place > RECHECK_PLACES)
+    if (seat->place < 1 || seat->place > RECHECK_SLOTS)
         return recheck_unsound(exam, "seat %s has an impossible place", seat->code);
     if (seat->round < 1 || (size_t)seat->round > exam->round_count)
         return recheck_unsound(exam, "seat %s is of a round that has not begun", seat->code);

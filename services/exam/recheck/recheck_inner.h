@@ -10,7 +10,7 @@
 
 enum {
     RECHECK_CRITERIA = 6,
-    RECHECK_PLACES = 3,
+    RECHECK_SLOTS = 3,
     RECHECK_ROUNDS = 16,
     RECHECK_SEATS = 256, /* far more than rounds times places: takeovers, declines */
     RECHECK_VOTERS = 16,
@@ -51,7 +51,7 @@ struct recheck_round {
     struct recheck_points split, proposed;
     const char *voters[RECHECK_VOTERS]; /* of the current proposal; borrowed from the input */
     size_t voter_count;
-    const struct recheck_seat *in[RECHECK_PLACES]; /* NULL: no sheet counts there */
+    const struct recheck_seat *in[RECHECK_SLOTS]; /* NULL: no sheet counts there */
 };
 
 struct recheck_exam {
@@ -70,7 +70,7 @@ struct recheck_result {
     bool exists, passed, kept;
     int64_t score, max;
     int64_t criteria[RECHECK_CRITERIA];
-    const struct recheck_seat *counted[RECHECK_PLACES];
+    const struct recheck_seat *counted[RECHECK_SLOTS];
     size_t counted_count;
 };
 

@@ -71,26 +71,26 @@ static bool is_triggered(const struct recheck_pack *pack, const struct recheck_p
 
 /* ---- step 5: too far apart for three ---- */
 
-static int64_t min_of(const int64_t amounts[static RECHECK_PLACES])
+static int64_t min_of(const int64_t amounts[static RECHECK_SLOTS])
 {
     int64_t min = amounts[A] < amounts[B] ? amounts[A] : amounts[B];
     return min < amounts[C] ? min : amounts[C];
 }
 
-static int64_t max_of(const int64_t amounts[static RECHECK_PLACES])
+static int64_t max_of(const int64_t amounts[static RECHECK_SLOTS])
 {
     int64_t max = amounts[A] > amounts[B] ? amounts[A] : amounts[B];
     return max > amounts[C] ? max : amounts[C];
 }
 
-static bool is_wide(const struct recheck_pack *pack, const int64_t amounts[static RECHECK_PLACES],
+static bool is_wide(const struct recheck_pack *pack, const int64_t amounts[static RECHECK_SLOTS],
                     int64_t tolerance)
 {
     return 10000 * (max_of(amounts) - min_of(amounts)) > pack->committee_span * tolerance;
 }
 
 static bool wants_committee(const struct recheck_pack *pack,
-                            const struct recheck_points *const sheets[static RECHECK_PLACES])
+                            const struct recheck_points *const sheets[static RECHECK_SLOTS])
 {
     if (pack->committee_span == 0)
         return false;
@@ -132,7 +132,7 @@ static int64_t combine_two(const struct recheck_pack *pack, int64_t a, int64_t b
 }
 
 static int64_t combine_three(const struct recheck_pack *pack,
-                             const int64_t amounts[static RECHECK_PLACES])
+                             const int64_t amounts[static RECHECK_SLOTS])
 {
     int64_t a = amounts[A], b = amounts[B], c = amounts[C], k = scale(pack);
     if (is(pack->combine, "replace"))
@@ -148,7 +148,7 @@ static int64_t combine_three(const struct recheck_pack *pack,
 }
 
 static int64_t combined(const struct recheck_pack *pack,
-                        const int64_t amounts[static RECHECK_PLACES], bool with_third)
+                        const int64_t amounts[static RECHECK_SLOTS], bool with_third)
 {
     return with_third ? combine_three(pack, amounts) : combine_two(pack, amounts[A], amounts[B]);
 }
@@ -174,7 +174,7 @@ static struct recheck_result conclude(const struct recheck_pack *pack,
                                       const struct recheck_round *round, bool with_third)
 {
     struct recheck_result result = {.path = with_third ? "third" : "pair", .exists = true};
-    int64_t amounts[RECHECK_PLACES] = {0};
+    int64_t amounts[RECHECK_SLOTS] = {0};
     result.counted_count = with_third ? 3 : 2;
     for (size_t p = 0; p < result.counted_count; p++) {
         result.counted[p] = round->in[p];

@@ -126,9 +126,9 @@ wf_time seat_next_deadline(const void *policy, const void *state)
 /* ---- actions ---- */
 
 /* Reports to the paper.  A calibration reports only a text that identifies someone, or one that was never seen. */
-static void tell(const struct turn *turn, enum seat_told told, const char *why)
+static void tell(const struct turn *turn, enum seat_notice_kind told, const char *why)
 {
-    if (turn->after->calibration && told != SEAT_TOLD_IT_QUESTIONED && told != SEAT_TOLD_IT_UNSEEN)
+    if (turn->after->calibration && told != SEAT_NOTICE_QUESTIONED && told != SEAT_NOTICE_UNSEEN)
         return;
     turn->effects->told = told;
     memcpy(turn->effects->why, why, strlen(why) + 1);
@@ -165,7 +165,7 @@ static struct wf_verdict leave(const struct turn *turn, enum seat_state_id state
 {
     bool refuses =
         state == SEAT_RECUSED || (state == SEAT_DECLINED && strcmp(turn->event->why, "time") != 0);
-    tell(turn, is_unseen(turn->after) && !refuses ? SEAT_TOLD_IT_UNSEEN : SEAT_TOLD_IT_GONE, why);
+    tell(turn, is_unseen(turn->after) && !refuses ? SEAT_NOTICE_UNSEEN : SEAT_NOTICE_GONE, why);
     if (is_unseen(turn->after) && (state == SEAT_DECLINED || state == SEAT_RECUSED))
         turn->effects->pool = SEAT_POOL_DECLINED;
     if (state == SEAT_TAKEN_OVER)
@@ -242,7 +242,7 @@ static struct wf_verdict enter(const struct turn *turn, enum seat_state_id state
 /* Accepted even while paused: the desk enforces pauses, and may not have heard of this one yet. */
 static struct wf_verdict rule_open(const struct turn *turn)
 {
-    tell(turn, SEAT_TOLD_IT_OPENED, "");
+    tell(turn, SEAT_NOTICE_OPENED, "");
     tell_pool(turn, SEAT_CALIBRATION_OPENED);
     return enter(turn, SEAT_OPENED);
 }
@@ -252,7 +252,7 @@ static struct wf_verdict rule_open(const struct turn *turn)
 static struct wf_verdict end(const struct turn *turn, enum seat_state_id state)
 {
     if (is_unseen(turn->after))
-        tell(turn, SEAT_TOLD_IT_UNSEEN, "closed");
+        tell(turn, SEAT_NOTICE_UNSEEN, "closed");
     notify_of_end(turn);
     turn->after->asked_at = 0;
     turn->effects->desk = SEAT_DESK_CLOSED;
@@ -308,7 +308,7 @@ static struct wf_verdict rule_submit(const struct turn *turn)
     seat->correction_wanted = false;
     seat->locked_at = turn->now;
     seat->judge_at = seat->calibration ? turn->now + turn->policy->attestation_hours * WF_HOUR : 0;
-    tell(turn, SEAT_TOLD_IT_SUBMITTED, "");
+    tell(turn, SEAT_NOTICE_SUBMITTED, "");
     if (seat->state != SEAT_OPENED)
         tell_pool(turn, SEAT_CALIBRATION_OPENED);
     return enter(turn, seat->is_left_out ? SEAT_COUNTED : SEAT_SUBMITTED);
@@ -316,7 +316,7 @@ static struct wf_verdict rule_submit(const struct turn *turn)
 
 static struct wf_verdict rule_question(const struct turn *turn)
 {
-    tell(turn, SEAT_TOLD_IT_QUESTIONED, "");
+    tell(turn, SEAT_NOTICE_QUESTIONED, "");
     return wf_applied();
 }
 
@@ -328,7 +328,7 @@ static struct wf_verdict rule_know(const struct turn *turn)
     if (seat->known == turn->event->known)
         return wf_ignored();
     seat->known = turn->event->known;
-    tell(turn, SEAT_TOLD_IT_KNOWN, "");
+    tell(turn, SEAT_NOTICE_KNOWN, "");
     if (!seat->calibration || seat->state != SEAT_SUBMITTED)
         return wf_applied();
     if (seat->known != EXAM_KNOWN_YES)
@@ -438,7 +438,7 @@ static struct wf_verdict rule_ask(const struct turn *turn)
         return wf_ignored();
     seat->correction_wanted = true;
     seat->asked_at = turn->now;
-    tell(turn, SEAT_TOLD_IT_ASKED, "");
+    tell(turn, SEAT_NOTICE_ASKED, "");
     return wf_applied();
 }
 
@@ -487,13 +487,14 @@ static struct wf_verdict rule_allow(const struct turn *turn)
         return wf_refused(reason ? reason : SEAT_BECAUSE_TOO_LATE);
     if (turn->after->calibration)
         return rule_correct(turn);
-    tell(turn, SEAT_TOLD_IT_ALLOWED, "");
+    tell(turn, SEAT_NOTICE_ALLOWED, "");
     return enter(turn, SEAT_CORRECTING);
 }
 
 /* Answers a request without unlocking the sheet.  The reader is told only if they asked for a
  * correction; one who only said that they know the writer must not learn the outcome. */
-static struct wf_verdict answer(const struct turn *turn, enum seat_told told, const char *word)
+static struct wf_verdict answer(const struct turn *turn, enum seat_notice_kind told,
+                                const char *word)
 {
     tell(turn, told, word);
     memcpy(turn->effects->why, word, strlen(word) + 1);
@@ -511,7 +512,7 @@ static struct wf_verdict rule_keep(const struct turn *turn)
     uint16_t reason = why_no_answer(turn);
     return reason
                ? wf_refused(reason)
-               : answer(turn, SEAT_TOLD_IT_KEPT, seat_is_final(turn->after) ? "late" : "declined");
+               : answer(turn, SEAT_NOTICE_KEPT, seat_is_final(turn->after) ? "late" : "declined");
 }
 
 static struct wf_verdict rule_rescore(const struct turn *turn)
@@ -519,7 +520,7 @@ static struct wf_verdict rule_rescore(const struct turn *turn)
     uint16_t reason = why_no_answer(turn);
     if (reason || !turn->after->released)
         return wf_refused(reason ? reason : SEAT_BECAUSE_NO_RESULT);
-    return answer(turn, SEAT_TOLD_IT_RESCORE, "rescored");
+    return answer(turn, SEAT_NOTICE_RESCORE, "rescored");
 }
 
 static struct wf_verdict rule_late(const struct turn *turn)
@@ -528,7 +529,7 @@ static struct wf_verdict rule_late(const struct turn *turn)
         /* The seat may have been answered or closed meanwhile, so the paper gets its current
          * state. */
         turn->after->asked_at = turn->after->forgotten ? 0 : turn->now;
-        tell(turn, turn->after->forgotten ? SEAT_TOLD_IT_KEPT : SEAT_TOLD_IT_ASKED, "");
+        tell(turn, turn->after->forgotten ? SEAT_NOTICE_KEPT : SEAT_NOTICE_ASKED, "");
     }
     turn->after->released = true;
     return enter(turn, SEAT_COUNTED);
@@ -539,7 +540,7 @@ static struct wf_verdict rule_rescored(const struct turn *turn)
     if (!turn->after->correction_wanted && !turn->after->asked_at)
         return wf_ignored();
     (void)rule_late(turn);
-    return answer(turn, SEAT_TOLD_NOTHING, "rescored");
+    return answer(turn, SEAT_NOTICE_NOTHING, "rescored");
 }
 
 /* ---- a late reader.  See office/SPEC.md, "The chief reader's papers" ---- */
@@ -684,7 +685,7 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
     return verdict;
 }
 
-bool seat_holds(const void *state, const char **broken)
+bool seat_is_valid(const void *state, const char **broken)
 {
     const struct seat *seat = state;
     bool locked = seat->state == SEAT_SUBMITTED || seat->state == SEAT_CORRECTING ||

@@ -91,18 +91,18 @@ struct seat_event {
 };
 
 /* What is told to the paper; in the order of the wire's SeatToldKind. */
-enum seat_told {
-    SEAT_TOLD_NOTHING = 0,
-    SEAT_TOLD_IT_OPENED,
-    SEAT_TOLD_IT_SUBMITTED,
-    SEAT_TOLD_IT_GONE,
-    SEAT_TOLD_IT_KNOWN,
-    SEAT_TOLD_IT_QUESTIONED,
-    SEAT_TOLD_IT_ASKED = 7, /* no seat sends 6 */
-    SEAT_TOLD_IT_ALLOWED,
-    SEAT_TOLD_IT_KEPT,
-    SEAT_TOLD_IT_RESCORE,
-    SEAT_TOLD_IT_UNSEEN
+enum seat_notice_kind {
+    SEAT_NOTICE_NOTHING = 0,
+    SEAT_NOTICE_OPENED,
+    SEAT_NOTICE_SUBMITTED,
+    SEAT_NOTICE_GONE,
+    SEAT_NOTICE_KNOWN,
+    SEAT_NOTICE_QUESTIONED,
+    SEAT_NOTICE_ASKED = 7, /* no seat sends 6 */
+    SEAT_NOTICE_ALLOWED,
+    SEAT_NOTICE_KEPT,
+    SEAT_NOTICE_RESCORE,
+    SEAT_NOTICE_UNSEEN
 };
 enum seat_desk {
     SEAT_DESK_NOTHING = 0,
@@ -125,7 +125,7 @@ enum seat_calibration {
 };
 struct seat_effects {
     enum seat_desk desk;
-    enum seat_told told;
+    enum seat_notice_kind told;
     int32_t notice; /* proto enum ReaderNoticeKind; 0: none */
     enum seat_calibration calibration;
     enum seat_pool pool;
@@ -135,7 +135,7 @@ struct seat_effects {
 struct wf_verdict seat_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects);
 wf_time seat_next_deadline(const void *policy, const void *state);
-bool seat_holds(const void *state, const char **broken);
+bool seat_is_valid(const void *state, const char **broken);
 /* Offered, accepted, or opened. */
 bool seat_is_live(const struct seat *seat);
 /* Its reader has asked for a correction, or knows the writer of a released paper, and no one has

@@ -3,7 +3,7 @@
 #define APPLY_H
 
 #include "gateway.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_sign_in.h"
 #include "wf_validate.h"
 
@@ -40,7 +40,7 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
                  const struct http_params *params, page_f *serve);
 /* Only someone who is signed in gets the room and the time for a document. */
 void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
-                          const struct http_params *params, struct wf_http_place *place);
+                          const struct http_params *params, struct wf_http_slot *place);
 /* These open a page.  Unless they return true, they have answered the request or the page waits.
  * Only apply_open_site() works without a sign-in. */
 bool apply_open_site(struct page *page, struct visit *visit);

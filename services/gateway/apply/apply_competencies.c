@@ -194,9 +194,9 @@ static void serve_one(struct visit *visit, const json_t *entries, json_t *items,
     wf_put(model, "groups", groups_of(visit, entries));
     wf_put_flag(model, "has_boxes", ANY_IN(entry, entries, can_change(entry)));
     apply_show(visit, "apply_competency.html",
-               page_say(page, apply_in(visit, TEXT_COMPETENCY_PLACE),
-                        {"place", wf_number((int64_t)place + 1)},
-                        {"total", wf_number(wf_number_in(model, "total"))}));
+               page_format_text(page, apply_in(visit, TEXT_COMPETENCY_PLACE),
+                                {"place", wf_number((int64_t)place + 1)},
+                                {"total", wf_number(wf_number_in(model, "total"))}));
 }
 
 static bool covers_any(const json_t *entry, const json_t *items)

@@ -1,7 +1,7 @@
 /* A person fetches their own copy of what the association holds.  See SPEC-applicants.md, "Endorsements, and one's own data". */
 #include "apply.h"
 
-#include "wf_held_page.h"
+#include "wf_own_data_page.h"
 
 #include "apply_trainings_texts.def"
 
@@ -22,13 +22,13 @@ static json_t *ask(void *page, enum wf_message message, const char *to, json_t *
 static void download(const struct visit *visit)
 {
     struct page *page = visit->page;
-    json_auto_t *held = wf_held_gather(
-        &(struct wf_held_source){ask, page, page->gateway->policies, visit->association,
-                                 wf_text_in(visit->person, "id"), wf_held_read_rating});
+    json_auto_t *held = wf_own_data_gather(
+        &(struct wf_own_data_source){ask, page, page->gateway->policies, visit->association,
+                                     wf_text_in(visit->person, "id"), wf_own_data_read_rating});
     if (!held)
         return;
-    struct wf_held_file file = wf_held_file(page, page_keep(page, wf_held_without_notes(held)),
-                                            wf_text_in(visit->person, "name"));
+    struct wf_own_data_file file = wf_own_data_file(
+        page, page_keep(page, wf_own_data_without_notes(held)), wf_text_in(visit->person, "name"));
     if (page_send(page, 200, file.type, wf_bytes_of(file.text)))
         http_field(&page->web.run.response, "Content-Disposition",
                    page_format(page, "attachment; filename=\"%s\"", file.name));

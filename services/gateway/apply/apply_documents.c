@@ -143,7 +143,7 @@ static void say_failure(struct visit *visit, const struct wf_document_visit *she
     if (!wf_document_turn(page))
         gateway_give_back(page);
     if (shelf->file_name && !is_kind)
-        sentence = page_say(
+        sentence = page_format_text(
             page,
             apply_in(visit, wf_document_turn(page) ? TEXT_SOME_FILES_SAVED : TEXT_NO_FILE_SAVED),
             {"name", shelf->file_name}, {"sentence", sentence});

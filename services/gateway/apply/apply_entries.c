@@ -174,9 +174,10 @@ static void divide(struct visit *visit, const json_t *latest, json_t *data, json
                        page_format(page, "%.*s-2", ENTRY_DIGITS, page->web.form_id), earlier))
         page_problem(
             page, "hours_within",
-            page_say(page, apply_in(visit, TEXT_DIVIDE), {"months", wf_number(months)},
-                     {"from", from}, {"until", until},
-                     {"hours", apply_hours_words(visit, wf_number_in(data, "hoursHundredths"))}));
+            page_format_text(
+                page, apply_in(visit, TEXT_DIVIDE), {"months", wf_number(months)}, {"from", from},
+                {"until", until},
+                {"hours", apply_hours_words(visit, wf_number_in(data, "hoursHundredths"))}));
 }
 
 /* Notes an overlap with another entry of the same supervisor.  Overlaps can be right, so the form

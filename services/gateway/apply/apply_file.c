@@ -212,9 +212,9 @@ static void add_coverage(struct visit *visit, json_t *row)
     const json_t *model = visit->model, *gap = json_array_get(json_object_get(model, "gaps"), 0);
     if (wf_flag_in(model, "is_unsure") || !wf_number_in(model, "total"))
         return;
-    wf_put_said(row, "status", apply_in(visit, TEXT_COVERED),
-                {"covered", wf_number(wf_number_in(model, "covered"))},
-                {"total", wf_number(wf_number_in(model, "total"))});
+    wf_put_formatted(row, "status", apply_in(visit, TEXT_COVERED),
+                     {"covered", wf_number(wf_number_in(model, "covered"))},
+                     {"total", wf_number(wf_number_in(model, "total"))});
     wf_put_text(row, "tone", gap ? "todo" : "met");
     wf_put_flag(row, "explains", gap);
     if (gap && !json_is_object(json_object_get(row, "comment")))

@@ -137,8 +137,8 @@ static bool read_parameters(struct page *page, const struct wf_edition *edition,
         return api_refuse(page, 400, TEXT_FIT_BAD_EDUCATION, "education", "invalid");
     for (const struct figure *one = figures; one < figures + FIGURES; one++) {
         int64_t number = -1;
-        const char *rule =
-            page_say(page, TEXT_FIT_BAD_NUMBER, {"most", page_format(page, "%d", one->max)});
+        const char *rule = page_format_text(page, TEXT_FIT_BAD_NUMBER,
+                                            {"most", page_format(page, "%d", one->max)});
         if (!api_number(page, one->name, 0, one->max, rule, &number))
             return false;
         if (number >= 0)
@@ -214,11 +214,12 @@ static void read_figure(struct page *page, const struct figure *one, json_t *sai
         (one->unit != WHOLE || hundredths % 100 == 0))
         wf_put_number(said, one->name, number);
     else
-        page_problem(page, one->field,
-                     page_say(page,
-                              wf_in(page->web.locale, one->unit == WHOLE ? TEXT_FIND_ENTER_WHOLE
-                                                                         : TEXT_FIND_ENTER_NUMBER),
-                              {"most", page_format(page, "%d", one->max / (int)one->unit)}));
+        page_problem(
+            page, one->field,
+            page_format_text(page,
+                             wf_in(page->web.locale, one->unit == WHOLE ? TEXT_FIND_ENTER_WHOLE
+                                                                        : TEXT_FIND_ENTER_NUMBER),
+                             {"most", page_format(page, "%d", one->max / (int)one->unit)}));
 }
 
 static json_t *read_form(struct page *page, const struct wf_edition *edition)

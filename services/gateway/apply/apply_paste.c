@@ -55,8 +55,8 @@ static void complain(struct paste *paste, const char *cell, const char *sentence
 {
     struct visit *visit = paste->visit;
     page_problem(visit->page, name_of(paste, cell),
-                 page_say(visit->page, apply_in(visit, TEXT_ROW_SAYS), {"row", paste->number},
-                          {"sentence", apply_in(visit, sentence)}));
+                 page_format_text(visit->page, apply_in(visit, TEXT_ROW_SAYS),
+                                  {"row", paste->number}, {"sentence", apply_in(visit, sentence)}));
     wf_put_flag(paste->row, "is_open", true);
 }
 
@@ -350,7 +350,7 @@ static const char *judge_for_renewal(struct paste *paste)
     wf_date since = renew_hours_from(paste->renewal);
     if (paste->days.first < since)
         complain(paste, cell_of(paste, "began")[0] ? "began" : "day",
-                 renew_say_since(paste->renewal, TEXT_RENEW_TOO_EARLY));
+                 renew_format_since(paste->renewal, TEXT_RENEW_TOO_EARLY));
     if (wf_number_in(data, "hoursHundredths") >
         (int64_t)DAY_HUNDREDTHS * (paste->days.last - paste->days.first + 1))
         complain(paste, "hours", TEXT_RENEW_TOO_MANY_HOURS);
@@ -379,8 +379,8 @@ static const char *why_uncounted(const struct paste *paste)
     if (asks_for(paste, "recent-training"))
         return strcmp(wf_text_in(paste->data, "completedOn"), apply_iso(visit, year_ago)) >= 0
                    ? NULL
-                   : page_say(visit->page, apply_in(visit, TEXT_ROW_TOO_OLD),
-                              {"date", wf_day(visit->page->web.locale, year_ago)});
+                   : page_format_text(visit->page, apply_in(visit, TEXT_ROW_TOO_OLD),
+                                      {"date", wf_day(visit->page->web.locale, year_ago)});
     return asks_for(paste, "training") ||
                    (strcmp(topic, "TRAINING_DEI") == 0 && asks_for(paste, "training-diversity")) ||
                    (strcmp(topic, "TRAINING_GIVING_RSC") == 0 &&
@@ -443,7 +443,7 @@ static const char *judge(struct paste *paste)
     read_day(paste);
     if (json_object_get(paste->data, "fromOn") &&
         paste->days.last < renew_hours_from(paste->renewal))
-        return renew_say_since(paste->renewal, TEXT_ROW_BEFORE);
+        return renew_format_since(paste->renewal, TEXT_ROW_BEFORE);
     read_hours(paste);
     const json_t *twin = is_whole(paste) ? find_twin(paste) : NULL;
     if (twin && !wf_flag_in(twin, "dropped"))
@@ -507,9 +507,9 @@ static void ask_about_all(const struct paste *paste)
         page_problem(page, "send", TEXT_MANY_SUPERVISORS);
     if (paste->room < 0)
         page_problem(page, "send",
-                     page_say(page, apply_in(paste->visit, TEXT_NO_ROOM),
-                              {"room", page_format(page, "%d", (int)room)},
-                              {"over", page_format(page, "%d", (int)-paste->room)}));
+                     page_format_text(page, apply_in(paste->visit, TEXT_NO_ROOM),
+                                      {"room", page_format(page, "%d", (int)room)},
+                                      {"over", page_format(page, "%d", (int)-paste->room)}));
 }
 
 static bool save_row(const struct paste *paste, json_t *data, unsigned number)

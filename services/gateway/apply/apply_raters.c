@@ -43,7 +43,7 @@ static void add_rules(struct visit *visit)
             joined = page_join(visit->page, joined, " / ", words);
         }
         if (joined[0])
-            wf_put_said(one, "missing", apply_in(visit, TEXT_LACKS_ROLE), {"roles", joined});
+            wf_put_formatted(one, "missing", apply_in(visit, TEXT_LACKS_ROLE), {"roles", joined});
         wf_put_flag(one, "is_role", joined[0]);
         wf_put_flag(one, "is_choice", json_array_size(choices) > 1);
         wf_put_flag(one, "is_endorsed", strcmp(wf_text_in(one, "code"), "endorsed-raters") == 0);

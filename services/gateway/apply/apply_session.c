@@ -143,7 +143,7 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
 }
 
 void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
-                          const struct http_params *params, struct wf_http_place *place)
+                          const struct http_params *params, struct wf_http_slot *place)
 {
     struct apply_session session = {0};
     read_cookie(gateway, request, params->values[0], &session);
@@ -280,11 +280,11 @@ static bool tell_watcher(struct visit *visit, enum wf_message message, const cha
 {
     const char *actor = visit->page->actor;
     visit->page->actor = "";
-    bool is_told = apply_act(
+    bool is_notified = apply_act(
         visit,
         (struct page_call){.message = message, .to = watcher_of(visit, email), .payload = payload});
     visit->page->actor = actor;
-    return is_told;
+    return is_notified;
 }
 
 static Endorse__V1__WatchAsked link_for(const struct visit *visit, const char *email)

@@ -324,8 +324,8 @@ static bool ask_for_retake(struct visit *visit, const json_t *exam)
     const json_t *last =
         wf_list_find(json_object_get(visit->model, "notices"), "topic", "NOTICE_EXAM");
     const char *waits = wf_flag_in(last, "answered") ? "" : wf_text_in(last, "note");
-    const char *wish = page_say(page, apply_in(visit, TEXT_RETAKE_NOTE),
-                                {"date", wf_day(page->web.locale, sitting)});
+    const char *wish = page_format_text(page, apply_in(visit, TEXT_RETAKE_NOTE),
+                                        {"date", wf_day(page->web.locale, sitting)});
     /* What waits may be an accommodation, which the new message must not push out of sight. */
     bool keeps = waits[0] && strlen(waits) + strlen(wish) < NOTE_MAX;
     return give_notice(visit, "NOTICE_EXAM",

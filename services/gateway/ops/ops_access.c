@@ -1,9 +1,9 @@
 /* Who may see the operations pages.  See SPEC.md, "Who sees the pages". */
 
 #include "api.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_ops_pass.h"
-#include "wf_say.h"
 
 #include <sodium.h>
 #include <stdio.h>

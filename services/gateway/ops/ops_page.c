@@ -23,8 +23,8 @@ static json_t *outbox_model(const struct wf_health *health, enum wf_service serv
     wf_put_number(queue, "dead", own->dead);
     wf_put(queue, "timers", own->timers < 0 ? json_string(none) : json_integer(own->timers));
     if (own->next_due != WF_NEVER)
-        wf_put_said(queue, "next_due", left > 0 ? TEXT_DUE_IN : TEXT_OVERDUE,
-                    {"age", wf_age(left > 0 ? left : -left)});
+        wf_put_formatted(queue, "next_due", left > 0 ? TEXT_DUE_IN : TEXT_OVERDUE,
+                         {"age", wf_age(left > 0 ? left : -left)});
     return queue;
 }
 
@@ -64,10 +64,10 @@ static void explain(json_t *finding, wf_time now)
     wf_put(finding, "remedy", gateway_paragraph(wf_text_in(finding, "remedy")));
     wf_put_optional(finding, "facts", detail);
     if (since)
-        wf_put_said(finding, "facts", *detail ? TEXT_DETAIL_SINCE : TEXT_SINCE, {"detail", detail},
-                    {"date", wf_day("en-US", wf_time_to_utc_date(since))},
-                    {"time", time_of_day(since, strlen("03:36"), at)},
-                    {"age", wf_age(now - since)});
+        wf_put_formatted(finding, "facts", *detail ? TEXT_DETAIL_SINCE : TEXT_SINCE,
+                         {"detail", detail}, {"date", wf_day("en-US", wf_time_to_utc_date(since))},
+                         {"time", time_of_day(since, strlen("03:36"), at)},
+                         {"age", wf_age(now - since)});
 }
 
 json_t *ops_page_model(const struct wf_health *health)
@@ -89,8 +89,8 @@ json_t *ops_page_model(const struct wf_health *health)
                               "starting", health->starting);
     wf_put(model, "queues", wf_health_queues(health));
     wf_put_flag(model, "well", !health->troubles && !health->watches && !*health->starting);
-    wf_put_said(model, "now", TEXT_MOMENT,
-                {"date", wf_day("en-US", wf_time_to_utc_date(health->now))},
-                {"time", time_of_day(health->now, strlen("03:36:59"), now)});
+    wf_put_formatted(model, "now", TEXT_MOMENT,
+                     {"date", wf_day("en-US", wf_time_to_utc_date(health->now))},
+                     {"time", time_of_day(health->now, strlen("03:36:59"), now)});
     return model;
 }

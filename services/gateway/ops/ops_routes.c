@@ -1,7 +1,7 @@
 /* /ops, /ops/dead/<program>, /metrics.  See SPEC.md, "Operations". */
 
 #include "gateway.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

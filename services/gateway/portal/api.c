@@ -12,7 +12,7 @@ enum { LIMIT_DEFAULT = 100, LIMIT_MAX = 500 };
 void api_serve(struct gateway *gateway, const struct wf_http_request *request,
                const struct http_params *params, page_f *serve, bool takes_file)
 {
-    struct portal_place *place = gateway_portal(gateway, request);
+    struct portal_slot *place = gateway_portal(gateway, request);
     struct wf_http_request head = *request;
     if (!place)
         return;
@@ -112,8 +112,8 @@ const char *api_wrong_parameter(json_t *query, const char *text, const char *nam
             continue;
         if (!g_strv_contains((const char *const *)known, name)) {
             struct wf_buffer list = {0};
-            wf_say_list(&list, (const char *const *)known, g_strv_length(known));
-            wf_say(detail, TEXT_QUERY_UNKNOWN, {"names", wf_buffer_string(&list)});
+            wf_format_list(&list, (const char *const *)known, g_strv_length(known));
+            wf_format_text(detail, TEXT_QUERY_UNKNOWN, {"names", wf_buffer_string(&list)});
             wf_buffer_fini(&list);
             *reason = "unknown-parameter";
             return name;
@@ -164,10 +164,11 @@ static bool refuse_unknown(struct page *page, const char *name, const struct api
     struct wf_buffer list = {0};
     for (; count < G_N_ELEMENTS(names) && fields[count].name; count++)
         names[count] = fields[count].name;
-    wf_say_list(&list, names, count);
-    return api_refuse(page, 400,
-                      page_say(page, TEXT_FIELD_UNKNOWN, {"fields", page_own_buffer(page, &list)}),
-                      wf_id_is_valid(name) ? name : "body", "unknown-field");
+    wf_format_list(&list, names, count);
+    return api_refuse(
+        page, 400,
+        page_format_text(page, TEXT_FIELD_UNKNOWN, {"fields", page_own_buffer(page, &list)}),
+        wf_id_is_valid(name) ? name : "body", "unknown-field");
 }
 
 bool api_body_only(struct page *page, const struct api_field *fields)

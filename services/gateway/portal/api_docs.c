@@ -2,7 +2,7 @@
 
 #include "gateway.h"
 #include "gateway_assets.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <string.h>
 

@@ -4,9 +4,9 @@
 #include "held_page.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
+#include "wf_format_text.h"
 #include "wf_outcome.h"
 #include "wf_outcomes.h"
-#include "wf_say.h"
 #include "wf_text.h"
 
 #include "endorse/v1/door.pb-c.h"
@@ -173,9 +173,10 @@ static bool check_type(struct page *page, const char *wanted)
         if (g_str_has_prefix(types[i], wanted))
             return true;
     }
-    wf_say_list(&names, types, G_N_ELEMENTS(types));
+    wf_format_list(&names, types, G_N_ELEMENTS(types));
     return api_refuse(
-        page, 400, page_say(page, TEXT_BAD_OUTCOME_TYPE, {"names", page_own_buffer(page, &names)}),
+        page, 400,
+        page_format_text(page, TEXT_BAD_OUTCOME_TYPE, {"names", page_own_buffer(page, &names)}),
         "type", "invalid");
 }
 

@@ -4,10 +4,10 @@
 #include "api.h"
 #include "api_result.h"
 #include "wf_cloudevent.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_log.h"
 #include "wf_messages.h"
-#include "wf_say.h"
 #include "wf_seal.h"
 #include "wf_share.h"
 
@@ -62,7 +62,7 @@ static bool allows_association(const void *place, const char *association)
 }
 
 /* Says why the portal may not send a valid event, and what it may send.  False: it may. */
-static bool is_denied(const struct portal_place *place, const char *type,
+static bool is_denied(const struct portal_slot *place, const char *type,
                       const struct wf_door_event *door, struct event_end *end,
                       struct wf_buffer *text)
 {
@@ -70,14 +70,14 @@ static bool is_denied(const struct portal_place *place, const char *type,
     struct wf_buffer names = {0};
     if (!portal_may_send(place, type)) {
         *end = (struct event_end){.field = "type", .reason = "type-not-allowed"};
-        wf_say_list(&names, (const char *const *)card->allowed_types, card->n_allowed_types);
+        wf_format_list(&names, (const char *const *)card->allowed_types, card->n_allowed_types);
         wf_buffer_format(text, "%s ", TEXT_TYPE_NOT_ALLOWED);
-        wf_say(text, TEXT_TYPES_ALLOWED, {"names", wf_buffer_string(&names)});
+        wf_format_text(text, TEXT_TYPES_ALLOWED, {"names", wf_buffer_string(&names)});
     } else if (!wf_door_event_is_allowed(door, allows_association, place)) {
         *end = (struct event_end){.field = "association", .reason = "association-not-allowed"};
-        wf_say_list(&names, (const char *const *)card->associations, card->n_associations);
+        wf_format_list(&names, (const char *const *)card->associations, card->n_associations);
         wf_buffer_format(text, "%s ", TEXT_ASSOCIATION_NOT_ALLOWED);
-        wf_say(text, TEXT_ASSOCIATIONS_ALLOWED, {"names", wf_buffer_string(&names)});
+        wf_format_text(text, TEXT_ASSOCIATIONS_ALLOWED, {"names", wf_buffer_string(&names)});
     } else {
         return false;
     }
@@ -138,10 +138,10 @@ static void send_unknown_token(struct gateway *gateway, const struct wf_http_req
                              "token-expired");
 }
 
-struct portal_place *gateway_portal(struct gateway *gateway, const struct wf_http_request *request)
+struct portal_slot *gateway_portal(struct gateway *gateway, const struct wf_http_request *request)
 {
     struct wf_error error = {0};
-    struct portal_place *place = NULL;
+    struct portal_slot *place = NULL;
     enum portal_answer answer = PORTAL_UNREADABLE;
     if (!gateway->intake.lost) {
         answer = portal_door_ask(&gateway->portals, gateway->intake.store,
@@ -208,7 +208,7 @@ static int count_events(struct wf_bytes body, struct wf_buffer *why)
         count++;
     g_autofree char *number = g_strdup_printf("%d", count + 1);
     if (step < 0 && list.has_begun)
-        wf_say(why, TEXT_BATCH_BREAKS, {"number", number});
+        wf_format_text(why, TEXT_BATCH_BREAKS, {"number", number});
     else if (step < 0)
         wf_buffer_text(why, TEXT_BAD_BATCH);
     return step < 0 ? -1 : count;
@@ -258,7 +258,7 @@ struct batch_event {
 struct batch {
     struct gateway *gateway;
     uint64_t ticket;
-    struct portal_place *place;
+    struct portal_slot *place;
     json_t *results; /* one for each event, in order; NULL: a single event, answered as it ends */
     bool is_dry;
     bool has_credit;
@@ -630,7 +630,7 @@ void serve_publish(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     const char *key = wf_http_header(request, "Idempotency-Key");
-    struct portal_place *place = gateway_portal(gateway, request);
+    struct portal_slot *place = gateway_portal(gateway, request);
     bool is_dry = false;
     (void)params;
     if (!place || !read_dry_run(gateway, request, &is_dry))

@@ -74,10 +74,10 @@ static void send_not_found(struct reading *reading)
 {
     struct page *page = reading->page;
     struct wf_buffer served = {0};
-    wf_say_list(&served, (const char *const *)reading->associations,
-                reading->question.n_associations);
-    const char *text =
-        page_say(page, TEXT_NO_SUCH_ASSOCIATION, {"associations", page_own_buffer(page, &served)});
+    wf_format_list(&served, (const char *const *)reading->associations,
+                   reading->question.n_associations);
+    const char *text = page_format_text(page, TEXT_NO_SUCH_ASSOCIATION,
+                                        {"associations", page_own_buffer(page, &served)});
     (void)api_refuse(page, 404, reading->not_found ? reading->not_found : text, NULL, "not-found");
 }
 

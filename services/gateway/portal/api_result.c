@@ -2,7 +2,7 @@
 #include "api_result.h"
 
 #include "api.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_validate.h"
 
 #include "gateway_texts.def"

@@ -24,9 +24,9 @@ bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
     return wf_id_is_valid(id);
 }
 
-static struct portal_place *find(struct portal_door *door, const char *id)
+static struct portal_slot *find(struct portal_door *door, const char *id)
 {
-    for (unsigned i = 0; i < PORTAL_PLACES; i++) {
+    for (unsigned i = 0; i < PORTAL_SLOTS; i++) {
         if (strcmp(door->places[i].id, id) == 0)
             return &door->places[i];
     }
@@ -35,11 +35,11 @@ static struct portal_place *find(struct portal_door *door, const char *id)
 
 /* Returns a free cache slot, or evicts the least recently used idle one.  Returns NULL if all are
  * busy. */
-static struct portal_place *take_place(struct portal_door *door, const char *id, wf_time now)
+static struct portal_slot *take_place(struct portal_door *door, const char *id, wf_time now)
 {
-    struct portal_place *oldest = NULL;
-    for (unsigned i = 0; i < PORTAL_PLACES; i++) {
-        struct portal_place *place = &door->places[i];
+    struct portal_slot *oldest = NULL;
+    for (unsigned i = 0; i < PORTAL_SLOTS; i++) {
+        struct portal_slot *place = &door->places[i];
         if (!place->unanswered && (!oldest || !*place->id || place->used_at < oldest->used_at))
             oldest = place;
         if (!*place->id)
@@ -51,12 +51,12 @@ static struct portal_place *take_place(struct portal_door *door, const char *id,
     if (!arena.memory)
         wf_arena_init(&arena, CARD_ARENA);
     int64_t rate = door->rate ? door->rate : PORTAL_RATE;
-    *oldest = (struct portal_place){.card = &no_card,
-                                    .arena = arena,
-                                    .read_at = -PORTAL_CARD_MS,
-                                    .filled_at = now,
-                                    .rate = rate,
-                                    .tokens = rate * PORTAL_BURST_S * 1000};
+    *oldest = (struct portal_slot){.card = &no_card,
+                                   .arena = arena,
+                                   .read_at = -PORTAL_CARD_MS,
+                                   .filled_at = now,
+                                   .rate = rate,
+                                   .tokens = rate * PORTAL_BURST_S * 1000};
     memcpy(oldest->id, id, strlen(id) + 1);
     return oldest;
 }
@@ -73,7 +73,7 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
         wf_buffer_append(&wanted->card, value.data, value.length);
 }
 
-static int read_card(struct portal_place *place, struct wf_store *intake, wf_time now,
+static int read_card(struct portal_slot *place, struct wf_store *intake, wf_time now,
                      struct wf_error *error)
 {
     struct wanted wanted = {.id = place->id};
@@ -110,17 +110,17 @@ static enum portal_answer judge(const Endorse__V1__PortalCard *card, struct wf_b
 
 enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *intake,
                                    const char *authorization, wf_time now,
-                                   struct portal_place **found, struct wf_error *error)
+                                   struct portal_slot **found, struct wf_error *error)
 {
     char id[WF_ID_MAX + 1];
     struct wf_bytes token;
     if (!portal_token_read(authorization, id, &token))
         return PORTAL_UNKNOWN;
-    struct portal_place *place = find(door, id);
+    struct portal_slot *place = find(door, id);
     if (!place)
         place = take_place(door, id, now);
     if (!place) {
-        (void)wf_fail(error, WF_LIMIT, "more than %d portals wait for answers", PORTAL_PLACES);
+        (void)wf_fail(error, WF_LIMIT, "more than %d portals wait for answers", PORTAL_SLOTS);
         return PORTAL_UNREADABLE;
     }
     place->used_at = now;
@@ -133,7 +133,7 @@ enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *in
     return answer;
 }
 
-bool portal_may_send(const struct portal_place *place, const char *type)
+bool portal_may_send(const struct portal_slot *place, const char *type)
 {
     const Endorse__V1__PortalCard *card = place->card;
     bool may = card != &no_card && card->n_allowed_types == 0;
@@ -142,7 +142,7 @@ bool portal_may_send(const struct portal_place *place, const char *type)
     return may;
 }
 
-bool portal_may_speak_for(const struct portal_place *place, const char *association)
+bool portal_may_speak_for(const struct portal_slot *place, const char *association)
 {
     bool may = false;
     for (size_t i = 0; !may && i < place->card->n_associations; i++)
@@ -151,14 +151,14 @@ bool portal_may_speak_for(const struct portal_place *place, const char *associat
 }
 
 /* Events a second are thousandths of an event a millisecond. */
-static int64_t tokens_at(const struct portal_place *place, wf_time now)
+static int64_t tokens_at(const struct portal_slot *place, wf_time now)
 {
     int64_t max = place->rate * PORTAL_BURST_S * 1000;
     int64_t tokens = place->tokens + (now - place->filled_at) * place->rate;
     return tokens < max ? tokens : max;
 }
 
-struct portal_quota portal_quota(const struct portal_place *place, wf_time now)
+struct portal_quota portal_quota(const struct portal_slot *place, wf_time now)
 {
     int64_t tokens = tokens_at(place, now), max = place->rate * PORTAL_BURST_S;
     return (struct portal_quota){.max = max,
@@ -167,7 +167,7 @@ struct portal_quota portal_quota(const struct portal_place *place, wf_time now)
                                  .until_next = tokens < 1000 ? (1000 - tokens) / place->rate : 0};
 }
 
-bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events)
+bool portal_take_batch(struct portal_slot *place, wf_time now, unsigned events)
 {
     place->tokens = tokens_at(place, now);
     place->filled_at = now;
@@ -178,7 +178,7 @@ bool portal_take_batch(struct portal_place *place, wf_time now, unsigned events)
     return true;
 }
 
-void portal_done(struct portal_place *place)
+void portal_done(struct portal_slot *place)
 {
     WF_ASSERT(place->unanswered > 0);
     place->unanswered--;
@@ -186,6 +186,6 @@ void portal_done(struct portal_place *place)
 
 void portal_door_fini(struct portal_door *door)
 {
-    for (unsigned i = 0; i < PORTAL_PLACES; i++)
+    for (unsigned i = 0; i < PORTAL_SLOTS; i++)
         wf_arena_fini(&door->places[i].arena);
 }

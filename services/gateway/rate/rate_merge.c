@@ -129,9 +129,9 @@ static void note_dispute(struct rate_merge *merge, size_t field, const char *sen
 
 static void keep_stored_choice(struct rate_merge *merge, size_t field)
 {
-    wf_say(&merge->joined[field], wf_in(merge->locale, TEXT_OTHER_CHOICE),
-           {"kept", label_of(merge->form, &merge->stored, field)},
-           {"yours", label_of(merge->form, &merge->posted, field)});
+    wf_format_text(&merge->joined[field], wf_in(merge->locale, TEXT_OTHER_CHOICE),
+                   {"kept", label_of(merge->form, &merge->stored, field)},
+                   {"yours", label_of(merge->form, &merge->posted, field)});
     note_dispute(merge, field, wf_buffer_string(&merge->joined[field]));
 }
 

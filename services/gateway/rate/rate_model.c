@@ -3,10 +3,10 @@
 #include "gateway_page.h"
 #include "wf_category_names.h"
 #include "wf_form_page.h"
+#include "wf_format_text.h"
 #include "wf_list.h"
 #include "wf_locale.h"
 #include "wf_policy.h"
-#include "wf_say.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -129,9 +129,9 @@ static void add_findings(json_t *model, const struct rate_view *view,
     }
     wf_put(model, "errors", list);
     wf_put_flag(model, "errors_any", findings->count > 0);
-    wf_put_said(model, "errors_title",
-                wf_in(view->locale, findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS),
-                {"count", wf_number(findings->count)});
+    wf_put_formatted(model, "errors_title",
+                     wf_in(view->locale, findings->count == 1 ? TEXT_ONE_FINDING : TEXT_FINDINGS),
+                     {"count", wf_number(findings->count)});
 }
 
 static void add_progress(json_t *model, const struct wf_form *form, const struct rate_input *input)

@@ -3,7 +3,7 @@
 #include "gateway.h"
 #include "rate_model.h"
 #include "wf_category_names.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <string.h>
 

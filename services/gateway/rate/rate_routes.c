@@ -163,9 +163,9 @@ static void take_answers(struct rate_visit *visit)
     if (visit->want == WANT_SUBMIT)
         rate_input_check(merge->form, &merge->merged, false, &visit->findings);
     bool is_ready = visit->want == WANT_SUBMIT && !visit->findings.count;
-    visit->is_held_back = is_ready && page_field(visit->page, "unwarned")[0] &&
-                          rate_will_not_count(&visit->view, &merge->merged);
-    visit->is_final = is_ready && !visit->is_held_back;
+    visit->is_only_saved = is_ready && page_field(visit->page, "unwarned")[0] &&
+                           rate_will_not_count(&visit->view, &merge->merged);
+    visit->is_final = is_ready && !visit->is_only_saved;
     if (is_stored_already(visit))
         send_taken(visit);
     else

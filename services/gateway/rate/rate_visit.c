@@ -173,8 +173,8 @@ static void say_saved(const struct rate_visit *visit, struct wf_buffer *out)
     wf_time now = wf_worker_now(visit->page->gateway->worker);
     if (association)
         now += wf_policy_offset(visit->page->gateway->policies, association, now) * WF_SECOND;
-    wf_say(out, wf_in(locale, TEXT_SAVED),
-           {"time", wf_clock_time(locale, (int)(now % WF_DAY / WF_MINUTE))});
+    wf_format_text(out, wf_in(locale, TEXT_SAVED),
+                   {"time", wf_clock_time(locale, (int)(now % WF_DAY / WF_MINUTE))});
     if (visit->merge.has_pulled)
         wf_buffer_format(out, " %s", wf_in(locale, TEXT_MERGED));
 }
@@ -188,7 +188,7 @@ void rate_send_saved(struct rate_visit *visit)
         wf_buffer_fini(&saved);
         return;
     }
-    if (visit->is_held_back) {
+    if (visit->is_only_saved) {
         send_form(visit, 200, (struct rate_notice){.problem = TEXT_HELD_BACK});
         return;
     }

@@ -36,8 +36,8 @@ struct rate_visit {
     struct rate_view view;
     struct rate_merge merge;
     struct rate_findings findings;
-    bool is_final;     /* the act under way sends the rating */
-    bool is_held_back; /* it only saves it, so that the rater first reads that it will not count */
+    bool is_final;      /* the act under way sends the rating */
+    bool is_only_saved; /* it only saves it, so that the rater first reads that it will not count */
 };
 
 void rate_frame(struct page *page);

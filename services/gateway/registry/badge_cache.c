@@ -9,7 +9,7 @@ static const wf_time kept_for = 30 * WF_SECOND;
 
 static unsigned row_of(const char *place)
 {
-    return g_str_hash(place) % GATEWAY_KEPT_PLACES;
+    return g_str_hash(place) % GATEWAY_KEPT_SLOTS;
 }
 
 const char *gateway_kept_find(const struct gateway_kept *kept, const char *place, wf_time now)
@@ -41,7 +41,7 @@ bool gateway_kept_may_ask(struct gateway_kept *kept, wf_time now)
 
 void gateway_kept_fini(struct gateway_kept *kept)
 {
-    for (unsigned i = 0; i < GATEWAY_KEPT_PLACES; i++)
+    for (unsigned i = 0; i < GATEWAY_KEPT_SLOTS; i++)
         g_free(kept->rows[i].text);
     memset(kept, 0, sizeof *kept);
 }

@@ -7,14 +7,14 @@
 
 #include <stdbool.h>
 
-enum { GATEWAY_KEPT_PLACES = 256, GATEWAY_KEPT_PLACE = 79, GATEWAY_ASKS_A_SECOND = 50 };
+enum { GATEWAY_KEPT_SLOTS = 256, GATEWAY_KEPT_KEY_MAX = 79, GATEWAY_ASKS_A_SECOND = 50 };
 
 struct gateway_kept {
     struct {
-        char place[GATEWAY_KEPT_PLACE + 1];
+        char place[GATEWAY_KEPT_KEY_MAX + 1];
         char *text; /* owned */
         wf_time until;
-    } rows[GATEWAY_KEPT_PLACES]; /* indexed by hash; a collision evicts the older entry */
+    } rows[GATEWAY_KEPT_SLOTS]; /* indexed by hash; a collision evicts the older entry */
     wf_time counted_from;
     unsigned asked;
 };

@@ -2,8 +2,8 @@
 
 #include "registry_model.h"
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_language.h"
-#include "wf_say.h"
 
 #include <glib.h>
 
@@ -35,8 +35,8 @@ static void say(struct needs *needs, const char *text, int64_t hundredths, const
     if (!hundredths)
         return;
     wf_buffer_text(&needs->words, needs->words.length ? " " : "");
-    wf_say(&needs->words, wf_in(locale, text),
-           {"amount", wf_hundredths(hundredths, wf_in(locale, one), wf_in(locale, many))});
+    wf_format_text(&needs->words, wf_in(locale, text),
+                   {"amount", wf_hundredths(hundredths, wf_in(locale, one), wf_in(locale, many))});
 }
 
 static void say_hours(struct needs *needs, const char *text, int32_t hundredths)

@@ -104,14 +104,15 @@ static void add_certificate_words(json_t *order, const struct page *page, const 
     wf_put_text(order, "certifies", wf_in(locale, TEXT_CERTIFIES));
     wf_put_text(order, "endorsed_as", wf_in(locale, TEXT_ENDORSED_AS));
     wf_put_text(order, "fine_print", g_strchomp(fine_print));
-    wf_put_said(
+    wf_put_formatted(
         order, "dates",
         wf_in(locale, *wf_text_in(model, "since") ? TEXT_CERTIFICATE_DATES : TEXT_CERTIFICATE_DUE),
         {"since", wf_text_in(model, "since")}, {"due", wf_text_in(model, "due")});
-    wf_put_said(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
-                {"number", wf_text_in(model, "number")}, {"today", wf_text_in(model, "today")});
-    wf_put_said(order, "check", wf_in(locale, TEXT_CERTIFICATE_CHECK),
-                {"address", wf_config_text(page->gateway->config, "public_url")});
+    wf_put_formatted(order, "numbered", wf_in(locale, TEXT_CERTIFICATE_NUMBER),
+                     {"number", wf_text_in(model, "number")},
+                     {"today", wf_text_in(model, "today")});
+    wf_put_formatted(order, "check", wf_in(locale, TEXT_CERTIFICATE_CHECK),
+                     {"address", wf_config_text(page->gateway->config, "public_url")});
 }
 
 /* NULL: the logo cannot be read now. */

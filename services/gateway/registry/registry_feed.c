@@ -1,8 +1,8 @@
 #include "registry_feed.h"
 
 #include "wf_branding.h"
+#include "wf_format_text.h"
 #include "wf_people.h"
-#include "wf_say.h"
 #include "wf_worker.h"
 
 #include <glib.h>

@@ -164,7 +164,7 @@ static unsigned choose_listing(struct page *page, json_t *model, const struct re
     wf_put_flag(model, "shows_number", listing.shows_number);
     if (!page_field(page, "do")[0])
         return registry_refuse(page, 400, TEXT_BAD_CHOICE);
-    if (*place && !wf_text_is_clean(place, strlen(place), REGISTRY_PLACE_MAX))
+    if (*place && !wf_text_is_clean(place, strlen(place), REGISTRY_LOCATION_MAX))
         return registry_refuse(page, 422, TEXT_BAD_PLACE);
     if (page_has_problems(page))
         return 422;

@@ -3,8 +3,8 @@
 #include "gateway_page.h"
 #include "http_text.h"
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <stdio.h>
@@ -53,7 +53,7 @@ static struct registry_listing agreed(const struct registry_page *page,
     struct registry_listing listing =
         *registry_preferences_listing(page->preferences, entry->handle);
     listing.shows_number &= page->namesakes_by == WF_NAMESAKES_BY_NUMBER;
-    if (page->namesakes_by != WF_NAMESAKES_BY_PLACE || entry->row.is_unlisted)
+    if (page->namesakes_by != WF_NAMESAKES_BY_LOCATION || entry->row.is_unlisted)
         listing.place[0] = '\0';
     return listing;
 }
@@ -70,8 +70,8 @@ static void add_apart(json_t *row, const struct registry_page *page,
     if (is_active(entry) && entry->row.since != WF_NO_DATE &&
         (!page->query || *page->query->name || registry_has_namesake(entry))) {
         wf_buffer_text(&text, text.length ? "\n" : "");
-        wf_say(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
-               {"date", wf_day(locale_of(page), entry->row.since)});
+        wf_format_text(&text, wf_in(page->locale, TEXT_ENDORSED_SINCE),
+                       {"date", wf_day(locale_of(page), entry->row.since)});
     }
     wf_put_optional(row, "apart", wf_buffer_string(&text));
     wf_buffer_fini(&text);
@@ -245,8 +245,8 @@ static void add_tally(json_t *model, const struct registry_page *page, bool filt
     const char *all = wf_counted(page->result->all, wf_in(page->locale, TEXT_ENDORSEMENT),
                                  wf_in(page->locale, TEXT_ENDORSEMENTS));
     if (filtered)
-        wf_put_said(model, "tally", wf_in(page->locale, TEXT_SOME_OF),
-                    {"count", wf_number(page->result->total)}, {"all", all});
+        wf_put_formatted(model, "tally", wf_in(page->locale, TEXT_SOME_OF),
+                         {"count", wf_number(page->result->total)}, {"all", all});
     else
         wf_put_text(model, "tally", all);
 }
@@ -356,9 +356,9 @@ static void add_status(json_t *model, const struct registry_page *page,
     enum wf_shown shown = registry_shown(entry);
     wf_put_text(model, "status", wf_in(locale, words[shown].status));
     bool is_undated = shown == WF_SHOWN_NOT && entry->row.due == WF_NO_DATE;
-    wf_put_said(model, "verdict",
-                wf_in(locale, is_undated ? TEXT_HAS_ENDED_UNDATED : words[shown].verdict),
-                {"date", wf_day(locale, entry->row.due)});
+    wf_put_formatted(model, "verdict",
+                     wf_in(locale, is_undated ? TEXT_HAS_ENDED_UNDATED : words[shown].verdict),
+                     {"date", wf_day(locale, entry->row.due)});
     wf_put_flag(model, "is_active", shown == WF_SHOWN_ACTIVE);
     wf_put_flag(model, "has_ended", shown == WF_SHOWN_NOT);
     wf_put_optional(model, "since", wf_day(locale, entry->row.since));
@@ -399,7 +399,7 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
     wf_put_flag(model, "is_listed", !entry->row.is_unlisted);
     wf_put_flag(model, "may_choose",
                 page->namesakes_by != WF_NAMESAKES_BY_DATE && !entry->row.is_unlisted);
-    wf_put_flag(model, "by_place", page->namesakes_by == WF_NAMESAKES_BY_PLACE);
+    wf_put_flag(model, "by_place", page->namesakes_by == WF_NAMESAKES_BY_LOCATION);
     wf_put(model, "issuer", json_sprintf("/v1/registry/%s/issuer", entry->row.association));
     wf_put(model, "url",
            json_sprintf("%s/registry/%s/entry/%s", page->public_url ? page->public_url : "",

@@ -46,8 +46,8 @@ bool registry_is_ready(struct page *page)
     for (unsigned p = 0; p < WF_PARTITIONS; p++)
         read += feed->marks[p] != 0;
     gateway_show_message(page, 503, TEXT_NOT_NOW,
-                         page_say(page, wf_in(page->frame.locale, TEXT_LOADING),
-                                  {"percent", wf_number(100 * read / (WF_PARTITIONS + 1))}),
+                         page_format_text(page, wf_in(page->frame.locale, TEXT_LOADING),
+                                          {"percent", wf_number(100 * read / (WF_PARTITIONS + 1))}),
                          NULL);
     return false;
 }

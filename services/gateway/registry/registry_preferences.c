@@ -96,8 +96,8 @@ static int open_listing(struct gateway *gateway, const char *row, struct wf_erro
     if (g_strv_length(words) < WORDS || (opened && strcmp(opened->row, row) == 0))
         return 0;
     struct wf_buffer place = {0};
-    if (wf_personal_open_place(gateway->intake.store, gateway->person_key, words[PERSON],
-                               words[PLACE], &place, error) != 0)
+    if (wf_personal_open_location(gateway->intake.store, gateway->person_key, words[PERSON],
+                                  words[PLACE], &place, error) != 0)
         return -1;
     opened = g_malloc0(sizeof *opened + strlen(row) + 1);
     memcpy(opened->row, row, strlen(row) + 1);

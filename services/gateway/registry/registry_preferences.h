@@ -9,10 +9,10 @@
 struct gateway;
 struct registry_preferences;
 
-enum { REGISTRY_PLACE_MAX = 120 };
+enum { REGISTRY_LOCATION_MAX = 120 };
 struct registry_listing {
     bool shows_number;
-    char place[REGISTRY_PLACE_MAX + 1];
+    char place[REGISTRY_LOCATION_MAX + 1];
 };
 struct registry_watch {
     struct wf_link link; /* the watcher, and the watch's number */

@@ -3,7 +3,7 @@
 #include "api.h"
 #include "registry_pages.h"
 #include "wf_category_names.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_slice.h"
 
 #include <stdlib.h>

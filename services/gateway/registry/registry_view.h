@@ -43,7 +43,7 @@ bool registry_row_read(const char *member, const char *value, struct registry_ro
 void registry_row_publish(struct registry_row *row, enum wf_inactive_list list);
 
 enum registry_order { REGISTRY_BY_FULL_NAME, REGISTRY_BY_LAST_NAME, REGISTRY_ORDERS };
-enum registry_place {
+enum registry_visibility {
     REGISTRY_NAMELESS,
     REGISTRY_TO_SORT,
     REGISTRY_SHOWN,
@@ -56,7 +56,7 @@ struct registry_entry {
     unsigned home;                     /* partition of the person */
     bool wants_name;                   /* has not been named, or must be named again */
     char handle[REGISTRY_HANDLE_TEXT]; /* its public name; "" until it has been named */
-    enum registry_place place;
+    enum registry_visibility place;
     char *name;                   /* owned; NULL or "" while unknown: then not shown */
     char *keys[REGISTRY_ORDERS];  /* owned; for sorting */
     uint32_t name_id;             /* in the index of names */

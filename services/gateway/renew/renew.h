@@ -33,7 +33,7 @@ void renew_serve(struct gateway *gateway, const struct wf_http_request *request,
                  const struct http_params *params, page_f *serve);
 /* Only someone whose link has not run out gets the room and the time for a spreadsheet. */
 void renew_admit_sheet(struct gateway *gateway, const struct http_params *params,
-                       struct wf_http_place *place);
+                       struct wf_http_slot *place);
 /* True if the link is valid, and both owners have answered. */
 bool renew_open(struct page *page, struct renewal *renewal);
 const char *renew_person(const struct renewal *renewal);
@@ -65,7 +65,7 @@ bool renew_can_send(const struct renewal *renewal);
 /* The first day that counts; 0 if there is no renewal to count for. */
 wf_date renew_hours_from(const struct renewal *renewal);
 /* The text, with that day as its {{date}}. */
-const char *renew_say_since(const struct renewal *renewal, const char *text);
+const char *renew_format_since(const struct renewal *renewal, const char *text);
 /* A new [{value, label, is_supervision}] for "training", "rsc", or with "" both. */
 json_t *renew_topics(const struct renewal *renewal, const char *kind);
 /* A new array with an apply_list() of each kind that has entries. */

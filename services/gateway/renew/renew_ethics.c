@@ -3,8 +3,8 @@
 #include "renew_ethics.h"
 
 #include "wf_ethics_text.h"
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 
 #include <glib.h>
 

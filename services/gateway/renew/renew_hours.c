@@ -29,11 +29,11 @@ wf_date renew_hours_from(const struct renewal *renewal)
     return (wf_date)wf_number_in(renewal->standing, "hoursFrom");
 }
 
-const char *renew_say_since(const struct renewal *renewal, const char *text)
+const char *renew_format_since(const struct renewal *renewal, const char *text)
 {
     const char *locale = renewal->page->web.locale;
-    return page_say(renewal->page, wf_in(locale, text),
-                    {"date", wf_day(locale, renew_hours_from(renewal))});
+    return page_format_text(renewal->page, wf_in(locale, text),
+                            {"date", wf_day(locale, renew_hours_from(renewal))});
 }
 
 static const char *kind_of(enum import_topic topic)
@@ -307,7 +307,7 @@ static void read_figures(struct renewal *renewal, struct import_row *hours)
         page_problem(page, "send", TEXT_RENEW_REFUSED);
     for (size_t i = 0; i < IMPORT_HOURS_FAULTS; i++) {
         if (typed.faults[i])
-            page_problem(page, problems[i].name, renew_say_since(renewal, problems[i].value));
+            page_problem(page, problems[i].name, renew_format_since(renewal, problems[i].value));
     }
 }
 

@@ -256,7 +256,7 @@ static void put_applying(const struct renewal *renewal, json_t *model)
         return;
     g_autofree char *person = g_uri_escape_string(strchr(renewal->link.id, '~') + 1, NULL, FALSE);
     json_t *applying = json_pack("{s:O}", "steps", steps);
-    wf_put_said(
+    wf_put_formatted(
         applying, "portal",
         gateway_branding(renewal->page->gateway, renewal->association)->contact.new_application_url,
         {"person", person});

@@ -47,7 +47,7 @@ void renew_serve(struct gateway *gateway, const struct wf_http_request *request,
 }
 
 void renew_admit_sheet(struct gateway *gateway, const struct http_params *params,
-                       struct wf_http_place *place)
+                       struct wf_http_slot *place)
 {
     struct wf_link link;
     if (!wf_renew_link_open(gateway->person_key, params->values[0], &link) ||

@@ -36,9 +36,9 @@ void renew_add_supervisors(struct renewal *renewal)
         json_t *choice = json_copy(row);
         size_t place = 0;
         if (SUM_IN(other, rows, wf_names_are_same(name, wf_text_in(other, "name"))) > 1)
-            label =
-                page_say(page, wf_in(page->web.locale, TEXT_RENEW_LAST_WITH), {"name", name},
-                         {"date", wf_day(page->web.locale, (wf_date)wf_number_in(row, "until"))});
+            label = page_format_text(
+                page, wf_in(page->web.locale, TEXT_RENEW_LAST_WITH), {"name", name},
+                {"date", wf_day(page->web.locale, (wf_date)wf_number_in(row, "until"))});
         wf_put_text(choice, "label", label);
         wf_put_text(choice, "value",
                     apply_id_for(&renewal->visit, "pick", wf_text_in(row, "id")) + strlen("P-"));

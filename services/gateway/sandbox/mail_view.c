@@ -2,8 +2,8 @@
 
 #include "gateway_page.h"
 #include "wf_address.h"
+#include "wf_format_text.h"
 #include "wf_mime.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <stdio.h>
@@ -82,8 +82,8 @@ json_t *mail_list_model(const struct mail *mails, size_t count, size_t page, siz
         wf_append(list, headers_model(&mails[i]));
     wf_put(model, "mails", list);
     wf_put_flag(model, "mails_any", count > 0);
-    wf_put_said(model, "tally", TEXT_NEWEST_FIRST,
-                {"emails", wf_counted(total, TEXT_EMAIL, TEXT_EMAILS)});
+    wf_put_formatted(model, "tally", TEXT_NEWEST_FIRST,
+                     {"emails", wf_counted(total, TEXT_EMAIL, TEXT_EMAILS)});
     wf_put_flag(model, "paged", pages > 1);
     wf_put_number(model, "page", (int64_t)page);
     wf_put_number(model, "pages", (int64_t)pages);

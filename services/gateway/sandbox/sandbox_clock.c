@@ -93,7 +93,7 @@ static void look(struct page *page, struct clock_move *move)
         return;
     if (quiet.offset != WF_NEVER) /* an operator may be advancing the clock too */
         move->offset = MAX(move->offset, quiet.offset);
-    move->calm = wf_quiet_holds(&quiet, move->offset, gateway_wall(gateway)) ? move->calm + 1 : 0;
+    move->calm = wf_is_all_quiet(&quiet, move->offset, gateway_wall(gateway)) ? move->calm + 1 : 0;
     wf_time now = gateway_wall(gateway) + move->offset;
     bool is_calm = move->calm >= WF_QUIET_ROUNDS;
     if ((is_calm && wf_worker_now(gateway->worker) >= move->target) ||

@@ -2,7 +2,7 @@
 
 #include "sandbox_mailbox.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_slice.h"
 
 #include <dirent.h>

@@ -42,7 +42,7 @@ static const struct record_member grant[] = {
     RECORD(1, TEXT, account_grant, association), RECORD(2, INT, account_grant, role),
     RECORD(3, TEXT, account_grant, person),      RECORD(4, LONG, account_grant, since),
     RECORD(5, LONG, account_grant, visit),       RECORD(6, LONG, account_grant, visit_before),
-    RECORD(7, DATE, account_grant, told_on),     RECORD(8, TEXT, account_grant, given_by),
+    RECORD(7, DATE, account_grant, notified_on), RECORD(8, TEXT, account_grant, given_by),
 };
 static const struct record_member session[] = {
     RECORD(1, BYTES, account_session, sha256),
@@ -61,8 +61,8 @@ static const struct record_member tie[] = {
     RECORD(1, TEXT, account_tie, person),
     RECORD(2, INT, account_tie, kind),
 };
-static const struct record_member place[] = {RECORD(1, TEXT, account_place, association),
-                                             RECORD(2, INT, account_place, roles)};
+static const struct record_member place[] = {RECORD(1, TEXT, account_scope, association),
+                                             RECORD(2, INT, account_scope, roles)};
 static const struct record_collection collections[] = {
     RECORD_COLLECTION("tie", account_state, tie_count, ties, ACCOUNT_TIES, tie, NULL),
     RECORD_COLLECTION("former", account_state, former_count, former, ACCOUNT_GRANTS, place, NULL),
@@ -71,7 +71,7 @@ static const struct record_collection collections[] = {
                       NULL),
     RECORD_COLLECTION("used", account_state, used_count, used, ACCOUNT_LINKS, used, NULL),
     RECORD_COLLECTION("aside", account_state, aside_count, aside, ACCOUNT_MARKS, mark, NULL),
-    RECORD_COLLECTION("told", account_state, told_count, told, ACCOUNT_MARKS, mark, NULL),
+    RECORD_COLLECTION("told", account_state, notified_count, told, ACCOUNT_MARKS, mark, NULL),
 };
 
 static bool take_sealed(struct account_sealed *to, const uint8_t *bytes, size_t length)

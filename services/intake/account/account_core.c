@@ -214,7 +214,7 @@ static struct wf_verdict rule_grant(struct work *work)
     struct account_grant *grant = &work->after->grants[work->after->grant_count++];
     *grant = event->grant;
     grant->since = work->now;
-    grant->told_on = WF_NO_DATE;
+    grant->notified_on = WF_NO_DATE;
     work->effects->mail = ACCOUNT_MAIL_INVITATION;
     return wf_applied();
 }
@@ -268,7 +268,7 @@ static struct wf_verdict rule_end(struct work *work)
     remember_place(work);
     if (grant->role & (STAFF_WITH_TODAY | STAFF_OPERATIONS)) {
         forget_marks_here(work, after->aside, &after->aside_count);
-        forget_marks_here(work, after->told, &after->told_count);
+        forget_marks_here(work, after->told, &after->notified_count);
     }
     DROP(grant, grants, after);
     memset(after->sessions, 0, sizeof after->sessions);
@@ -281,7 +281,7 @@ static struct wf_verdict rule_end(struct work *work)
 static struct wf_verdict say_tie(struct work *work, enum account_tie_kind kind)
 {
     const struct account_event *event = work->event;
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     if (wf_is_staff(event->meta.actor) && !is_by_owner(event) &&
         !account_roles_at(work->after, wf_staff_association(event->meta.actor, place)) &&
         !(account_roles_at(work->after, STAFF_OPS) & STAFF_AUDITOR))
@@ -552,7 +552,7 @@ static struct wf_verdict rule_choose(struct work *work)
 
 static bool was_told(const struct work *work, uint32_t line)
 {
-    for (int32_t i = 0; i < work->after->told_count; i++) {
+    for (int32_t i = 0; i < work->after->notified_count; i++) {
         if (work->after->told[i].line == line && is_here(work, work->after->told[i].association))
             return true;
     }
@@ -572,9 +572,9 @@ static int32_t count_news(const struct work *work)
 static void remember_told(struct work *work)
 {
     struct account_state *after = work->after;
-    forget_marks_here(work, after->told, &after->told_count);
-    for (int32_t i = 0; i < work->event->line_count && after->told_count < ACCOUNT_MARKS; i++)
-        after->told[after->told_count++] = mark_here(work, work->event->lines[i]);
+    forget_marks_here(work, after->told, &after->notified_count);
+    for (int32_t i = 0; i < work->event->line_count && after->notified_count < ACCOUNT_MARKS; i++)
+        after->told[after->notified_count++] = mark_here(work, work->event->lines[i]);
 }
 
 static struct wf_verdict rule_tell_waiting(struct work *work)
@@ -583,11 +583,11 @@ static struct wf_verdict rule_tell_waiting(struct work *work)
     struct account_state *after = work->after;
     struct account_grant *grant = grant_with_today(work);
     int32_t news = count_news(work);
-    if (!grant || grant->told_on >= event->day || after->mails_off & STAFF_MAIL_WAITING)
+    if (!grant || grant->notified_on >= event->day || after->mails_off & STAFF_MAIL_WAITING)
         return wf_ignored();
-    if (!news && !(event->is_reminder && grant->told_on + REMINDER_DAYS <= event->day))
+    if (!news && !(event->is_reminder && grant->notified_on + REMINDER_DAYS <= event->day))
         return wf_ignored();
-    grant->told_on = event->day;
+    grant->notified_on = event->day;
     remember_told(work);
     *work->effects = (struct account_effects){.mail = ACCOUNT_MAIL_WAITING, .new_lines = news};
     return wf_applied();
@@ -599,15 +599,15 @@ static struct wf_verdict rule_tell_conditions(struct work *work)
 {
     const struct account_event *event = work->event;
     struct account_grant *grant = grant_here(work, STAFF_OPERATIONS);
-    int32_t known = work->after->told_count;
-    if (!grant || grant->told_on >= event->day)
+    int32_t known = work->after->notified_count;
+    if (!grant || grant->notified_on >= event->day)
         return wf_ignored();
     bool is_due =
-        count_news(work) || (event->line_count && grant->told_on + REMINDER_DAYS <= event->day);
+        count_news(work) || (event->line_count && grant->notified_on + REMINDER_DAYS <= event->day);
     remember_told(work);
     if (!is_due)
-        return work->after->told_count < known ? wf_applied() : wf_ignored();
-    grant->told_on = event->day;
+        return work->after->notified_count < known ? wf_applied() : wf_ignored();
+    grant->notified_on = event->day;
     work->effects->mail = ACCOUNT_MAIL_CONDITIONS;
     return wf_applied();
 }
@@ -649,7 +649,7 @@ struct wf_verdict account_step(const void *policy, const void *before, const voi
     return verdict;
 }
 
-bool account_holds(const void *state, const char **broken)
+bool account_is_valid(const void *state, const char **broken)
 {
     const struct account_state *account = state;
     *broken = "no one without a role is signed in";

@@ -41,13 +41,13 @@ struct account_sealed {
     uint8_t bytes[ACCOUNT_SEALED];
 };
 struct account_grant {
-    char association[STAFF_PLACE_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1];
     uint32_t role;
     char person[WF_ID_MAX + 1];              /* "": the account's own id */
     char given_by[STAFF_ACCOUNT_LENGTH + 1]; /* "": the terminal, or before release 0.4 */
     wf_time since;
     wf_time visit, visit_before; /* to Today: the latest visit, and the last before a long pause */
-    wf_date told_on;             /* of the latest daily email */
+    wf_date notified_on;         /* of the latest daily email */
 };
 /* Sessions and links end by the machine's clock. */
 struct account_session {
@@ -60,7 +60,7 @@ struct account_link {
 };
 /* A line of Today that is set aside, or that an email has counted.  At `ops`, the lines are conditions. */
 struct account_mark {
-    char association[STAFF_PLACE_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1];
     uint32_t line;
     wf_date until;
 };
@@ -75,8 +75,8 @@ struct account_tie {
     char person[WF_ID_MAX + 1];
     uint32_t kind;
 };
-struct account_place {
-    char association[STAFF_PLACE_MAX + 1];
+struct account_scope {
+    char association[STAFF_SCOPE_MAX + 1];
     uint32_t roles; /* ended roles at that association; 0 in older accounts */
 };
 
@@ -89,12 +89,12 @@ struct account_state {
     wf_time erased_at;                  /* earlier entries of the Record show no name */
     int32_t tie_count, former_count;
     struct account_tie ties[ACCOUNT_TIES];
-    struct account_place former[ACCOUNT_GRANTS]; /* where a role has ended */
+    struct account_scope former[ACCOUNT_GRANTS]; /* where a role has ended */
     uint32_t mails_off;                          /* enum staff_mail bits */
     wf_time links_after;                         /* links that expire by then count as used */
     wf_time mailed_since;
     int32_t mailed; /* links emailed since then */
-    int32_t grant_count, session_count, used_count, aside_count, told_count;
+    int32_t grant_count, session_count, used_count, aside_count, notified_count;
     struct account_grant grants[ACCOUNT_GRANTS];
     struct account_session sessions[ACCOUNT_SESSIONS];
     struct account_link used[ACCOUNT_LINKS];
@@ -149,7 +149,7 @@ uint32_t account_roles(const struct account_state *account); /* anywhere */
 uint32_t account_roles_at(const struct account_state *account, const char *association);
 /* Of several roles with a Today, the first keeps the visits and gets the daily email.  0: none. */
 uint32_t account_today_role(const struct account_state *account, const char *association);
-bool account_holds(const void *state, const char **broken);
+bool account_is_valid(const void *state, const char **broken);
 bool account_has_session(const struct account_state *account, const uint8_t sha256[static 32],
                          wf_time wall);
 bool account_mails_link(const struct account_state *account, wf_time wall);

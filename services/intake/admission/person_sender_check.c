@@ -370,7 +370,7 @@ static int check_report(struct checking *checking, struct wf_error *error)
 {
     struct person_state *person = checking->person;
     struct person_associations *serves = &checking->sender.keeper_serves;
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     if (checking->meta->message == WF_MESSAGE_PERSON_SAID)
         return check_said(checking, error);
     const char *association = wf_named_text(checking->message, "association");

@@ -8,7 +8,7 @@
 #include "person_plan.h"
 #include "wf_applicant.h"
 #include "wf_current.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -81,9 +81,9 @@ static int admit_id(const struct act *act, const char *kind, const char *id, boo
     if (!is)
         return 0;
     struct wf_buffer text = {0};
-    wf_say(&text, is_outside ? TEXT_OUTSIDE : TEXT_RESERVED, {"id", id},
-           {"prefix",
-            is_outside ? act->sender->id_prefix : portal_prefix_owner(act->cards, id)->id_prefix});
+    wf_format_text(&text, is_outside ? TEXT_OUTSIDE : TEXT_RESERVED, {"id", id},
+                   {"prefix", is_outside ? act->sender->id_prefix
+                                         : portal_prefix_owner(act->cards, id)->id_prefix});
     *act->reason = is_outside ? "id-outside-prefix" : "id-reserved";
     (void)wf_fail(error, WF_DENIED, "%s", wf_buffer_string(&text));
     wf_buffer_fini(&text);
@@ -141,7 +141,7 @@ int portal_admit(void *service, const struct wf_event_meta *meta, const Protobuf
                  const char **reason, struct wf_error *error)
 {
     struct intake *intake = service;
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     if (meta->message == WF_MESSAGE_PORTAL_PUT || meta->message == WF_MESSAGE_PORTAL_SET)
         return portal_prefix_admit(intake, meta, payload, reason, error);
     if (!meta->actor[0] ||

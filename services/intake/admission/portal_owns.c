@@ -3,7 +3,7 @@
 
 #include "application_core.h"
 #include "person_belonging_core.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

@@ -4,7 +4,7 @@
 #include "application_codec.h"
 #include "intake.h"
 #include "person_codec.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -37,8 +37,8 @@ static int check_overlap(const struct reserving *reserving, struct wf_error *err
               g_str_has_prefix(card->id_prefix, prefix)))
             continue;
         struct wf_buffer text = {0};
-        wf_say(&text, TEXT_OVERLAPS, {"prefix", prefix}, {"other", card->id_prefix},
-               {"portal", card->id});
+        wf_format_text(&text, TEXT_OVERLAPS, {"prefix", prefix}, {"other", card->id_prefix},
+                       {"portal", card->id});
         return deny(&text, error);
     }
     return 0;
@@ -102,8 +102,8 @@ static int check_record(const struct reserving *reserving, const struct kind *ki
     if (!is_used)
         return result;
     struct wf_buffer text = {0};
-    wf_say(&text, TEXT_IN_USE, {"kind", kind->name}, {"id", id},
-           {"prefix", reserving->wanted.id_prefix});
+    wf_format_text(&text, TEXT_IN_USE, {"kind", kind->name}, {"id", id},
+                   {"prefix", reserving->wanted.id_prefix});
     return deny(&text, error);
 }
 

@@ -84,7 +84,7 @@ struct wf_verdict application_unchanged(struct application_work *work,
 {
     if (strncmp(work->event->meta.actor, "portal/", 7) != 0 && !application_by_staff(work))
         return wf_applied();
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = INTAKE_OUTCOME_EVENT_UNCHANGED;
     effect->reason = reason;
     say_about(effect, work->event->kind, &work->event->is.entry);
@@ -96,9 +96,10 @@ struct wf_verdict application_unchanged(struct application_work *work,
     return wf_applied();
 }
 
-void application_tell(struct application_work *work, enum intake_outcome outcome, int32_t index)
+void application_send_outcome(struct application_work *work, enum intake_outcome outcome,
+                              int32_t index)
 {
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = outcome;
     effect->index = index;
 }
@@ -259,7 +260,8 @@ void application_forget_dates(struct application_state *state)
     state->exam.resolved_on = WF_NO_DATE;
 }
 
-static wf_time held_until(const struct application_work *work, const struct application_held *held)
+static wf_time endorsed_until(const struct application_work *work,
+                              const struct application_held *held)
 {
     return held->at + work->policy->held_days * WF_DAY;
 }
@@ -280,11 +282,11 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     memcpy(&held->is, &work->event->is, sizeof held->is);
     memcpy(held->event, work->event->meta.message_id, sizeof held->event);
     memcpy(held->portal, work->event->meta.actor, sizeof held->portal);
-    after->due = held_until(work, &after->held[0]);
-    application_tell(work, INTAKE_OUTCOME_EVENT_HELD, 0);
+    after->due = endorsed_until(work, &after->held[0]);
+    application_send_outcome(work, INTAKE_OUTCOME_EVENT_HELD, 0);
     struct application_effect *effect = &work->effects->list[work->effects->count - 1];
     say_about(effect, held->kind, &held->is.entry);
-    effect->until = held_until(work, held);
+    effect->until = endorsed_until(work, held);
     memcpy(effect->portal, held->portal, sizeof effect->portal);
     return wf_applied();
 }
@@ -292,7 +294,7 @@ struct wf_verdict application_rule_hold(struct application_work *work)
 static void tell_refused(struct application_work *work, const struct application_held *held,
                          enum application_reason_id reason)
 {
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = INTAKE_OUTCOME_EVENT_REFUSED;
     effect->reason = reason;
     say_about(effect, held->kind, &held->is.entry);
@@ -306,14 +308,14 @@ struct wf_verdict application_rule_tick_held(struct application_work *work)
     int32_t over = 0;
     if (work->now < after->due)
         return wf_ignored();
-    while (over < after->held_count && held_until(work, &after->held[over]) <= work->now)
+    while (over < after->held_count && endorsed_until(work, &after->held[over]) <= work->now)
         tell_refused(work, &after->held[over++], APPLICATION_REASON_NEVER_REGISTERED);
     memmove(&after->held[0], &after->held[over],
             (size_t)(after->held_count - over) * sizeof after->held[0]);
     memset(&after->held[after->held_count - over], 0, (size_t)over * sizeof after->held[0]);
     after->held_count -= over;
     if (after->held_count > 0)
-        after->due = held_until(work, &after->held[0]);
+        after->due = endorsed_until(work, &after->held[0]);
     else
         application_enter(work, APPLICATION_NONE);
     return wf_applied();
@@ -353,7 +355,7 @@ static bool same_registration(const struct application_registration *a,
 static struct wf_verdict adopt(struct application_work *work)
 {
     memcpy(work->after->portal, work->event->meta.actor, sizeof work->after->portal);
-    application_tell(work, INTAKE_OUTCOME_ACCEPTED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_ACCEPTED, 0);
     application_link(work, ROLE_APPLICANT, 0, false);
     return wf_applied();
 }
@@ -444,7 +446,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
         draft_until = on + edition->draft_expiry_days;
         after->due = application_end_of(work, draft_until);
     }
-    application_tell(work, INTAKE_OUTCOME_ACCEPTED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_ACCEPTED, 0);
     work->effects->list[work->effects->count - 1].day = draft_until;
     application_link(work, ROLE_APPLICANT, 0, false);
     after->owes_welcome = true;
@@ -477,7 +479,7 @@ static enum application_reason_id change_category(struct application_work *work,
     after->registration.category = wish->category;
     after->registration.age_line = wish->age_line;
     take_list(work);
-    application_tell(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
     return APPLICATION_REASON_NONE;
 }
 
@@ -563,7 +565,7 @@ struct wf_verdict application_rule_category_late(struct application_work *work)
 struct wf_verdict application_rule_confirmation(struct application_work *work)
 {
     bool is_portal = strncmp(work->event->meta.actor, "portal/", 7) == 0;
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = INTAKE_OUTCOME_CONFIRMED;
     effect->day = application_today(work);
     if (!is_portal) /* no portal event caused it */
@@ -585,7 +587,7 @@ struct wf_verdict application_rule_confirmation_early(struct application_work *w
 static void tell_end(struct application_work *work, enum intake_outcome outcome,
                      enum application_mail_id mail, wf_date day)
 {
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = outcome;
     effect->from = work->after->state;
     effect->day = day;
@@ -691,7 +693,7 @@ static struct wf_verdict take_event(struct application_work *work)
     if (verdict.step == WF_APPLIED) {
         application_check_pending(work);
         application_apply_sanction_change(work);
-        application_tell_opposed(work);
+        application_send_opposed(work);
         application_update_notices(work);
         application_update_exam_waits(work);
         application_update_written_feedback(work);
@@ -765,17 +767,17 @@ wf_time application_public_deadline(const struct application_state *application)
     if (ends && application->emerging_ends < due)
         due = application->emerging_ends;
     FOR_EACH (rater, raters, application) {
-        wf_time tell_at = rater->tell_at;
-        if (tell_at != 0 && tell_at < due)
-            due = tell_at;
+        wf_time notify_at = rater->notify_at;
+        if (notify_at != 0 && notify_at < due)
+            due = notify_at;
     }
     if (application->early_count > 0 && application->early[0].until < due)
         due = application->early[0].until;
-    wf_time tell_by = application->form.tell_by;
-    return tell_by != 0 && tell_by < due ? tell_by : due;
+    wf_time notify_by = application->form.notify_by;
+    return notify_by != 0 && notify_by < due ? notify_by : due;
 }
 
-bool application_holds(const void *state, const char **broken)
+bool application_is_valid(const void *state, const char **broken)
 {
     const struct application_state *a = state;
     bool registered = a->state != APPLICATION_NONE && a->state != APPLICATION_HELD;

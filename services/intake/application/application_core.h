@@ -40,7 +40,7 @@ enum {
     APPLICATION_EFFECTS = 256 /* worst case: a registration with 64 held events */
 };
 
-#define APPLICATION_HOLD (30 * WF_MINUTE) /* time to undo a decision or a reminder */
+#define APPLICATION_UNDO_WINDOW (30 * WF_MINUTE) /* time to undo a decision or a reminder */
 
 enum application_state_id {
 #define APPLICATION_STATE(symbol, name, final) APPLICATION_##symbol,
@@ -172,8 +172,8 @@ struct application_exam {
     int32_t parts;             /* a bit for each part to take; 0: from an earlier release */
     int32_t missed;            /* the parts for which the examinee was absent */
     int32_t hold;              /* enum exam_hold */
-    bool is_one_untold;        /* part one's score came during a hold and is unreleased */
-    bool is_two_untold;        /* no result of these essays has been released */
+    bool is_one_unreleased;    /* part one's score came during a hold and is unreleased */
+    bool is_two_unreleased;    /* no result of these essays has been released */
     bool is_paper_gone;        /* the paper was destroyed, as by a closing */
     bool are_essays_lost;      /* the essays must be handed in again */
     bool is_doubted;           /* a reader asked to correct their scores, and that is not settled */
@@ -288,8 +288,9 @@ struct application_rater {
     wf_time ask_at;   /* the first letter does not leave before; 0: at once */
     wf_time at;
     wf_time valid_until; /* 0: no end */
-    wf_time tell_at;  /* when to tell the applicant that no email reached them; 0: never, or done */
-    bool is_told;     /* the applicant knows that this address fails */
+    wf_time
+        notify_at;    /* when to tell the applicant that no email reached them; 0: never, or done */
+    bool is_notified; /* the applicant knows that this address fails */
     bool had_bounced; /* when the link ran out */
     char kept_by[WF_ID_MAX + 1]; /* received elsewhere: who has the form; empty: asked for here */
     char continues_as[WF_ID_MAX + 1]; /* after a join or link; or empty */
@@ -466,7 +467,7 @@ union application_content {
     struct application_grant_answer {
         uint32_t asked;
         struct application_sanction stopped_by; /* SANCTION_NONE: the grant took effect */
-        wf_date held_since, held_until;         /* of an endorsement already held; 0: none */
+        wf_date endorsed_since, endorsed_until; /* of an endorsement already held; 0: none */
         bool is_unlisted;
     } answer;
     struct application_mail {
@@ -585,7 +586,7 @@ struct application_left {
 struct application_form {
     char event[WF_ID_MAX + 1]; /* the submitting event; empty: no submission is waiting */
     wf_date on;
-    wf_time tell_by; /* when to report it as incomplete at the latest; 0: reported */
+    wf_time notify_by; /* when to report it as incomplete at the latest; 0: reported */
     bool amends;
 };
 
@@ -605,8 +606,8 @@ struct application_grant {
     bool was_emerging;         /* these three: their values before the grant */
     wf_time emerging_ends;
     wf_date decided_on;
-    wf_date held_since, held_until; /* of an endorsement already held; 0: none */
-    bool is_unlisted;               /* on the registry, when the standing answered */
+    wf_date endorsed_since, endorsed_until; /* of an endorsement already held; 0: none */
+    bool is_unlisted;                       /* on the registry, when the standing answered */
 };
 
 /* Whether `spans` is current enough to show that the applicant of a return is still endorsed.
@@ -691,12 +692,12 @@ struct application_state {
      * applications do not apply.  0: none of those rules applies. */
     wf_date spared_rules_after;
     struct application_sanction sanction;
-    int32_t told_bar;  /* the requirements_bar that the applicant was last told of */
-    wf_time free_from; /* after a sanction ends, a grant before this time is held for Undo */
-    int32_t trust;     /* enum application_trust */
-    bool owes_welcome; /* the letters that follow the registration have not left */
-    bool contested;    /* it needs a decision although the rules ask for no review */
-    bool is_stopped;   /* a decision was stopped, and a coordinator decides this round */
+    int32_t notified_bar; /* the requirements_bar that the applicant was last told of */
+    wf_time free_from;    /* after a sanction ends, a grant before this time is held for Undo */
+    int32_t trust;        /* enum application_trust */
+    bool owes_welcome;    /* the letters that follow the registration have not left */
+    bool contested;       /* it needs a decision although the rules ask for no review */
+    bool is_stopped;      /* a decision was stopped, and a coordinator decides this round */
     struct application_opposed opposed;
     struct application_grant grant;
     int32_t early_count;
@@ -727,7 +728,7 @@ extern const struct wf_sparse application_layout;
 
 enum application_effect_id {
     APPLICATION_EFFECT_NONE,
-    APPLICATION_TELL,            /* outcome, reason, event, index: of a rater or reviewer */
+    APPLICATION_SEND_OUTCOME,    /* outcome, reason, event, index: of a rater or reviewer */
     APPLICATION_ASK_RATER,       /* index of the rater */
     APPLICATION_CHANGE_WAIVER,   /* index */
     APPLICATION_CANCEL_RATER,    /* index, reason text by `cause` */
@@ -836,7 +837,7 @@ struct wf_verdict application_step(const void *policy, const void *before, const
 wf_time application_next_deadline(const void *policy, const void *state);
 /* The next deadline, leaving out the workspace's timers, which portals must not notice. */
 wf_time application_public_deadline(const struct application_state *application);
-bool application_holds(const void *state, const char **broken);
+bool application_is_valid(const void *state, const char **broken);
 
 const char *application_state_name(enum application_state_id state);
 bool application_state_is_final(enum application_state_id state);

@@ -306,8 +306,8 @@ DECODING(grant_answered, GrantAnswered)
     fill_sanction(reader, from->stopped_by, &is->answer.stopped_by);
     if (!from->held_since_on[0])
         return;
-    PAYLOAD_DATE(reader, is->answer.held_since, from, held_since_on);
-    PAYLOAD_DATE(reader, is->answer.held_until, from, renewal_due_on);
+    PAYLOAD_DATE(reader, is->answer.endorsed_since, from, held_since_on);
+    PAYLOAD_DATE(reader, is->answer.endorsed_until, from, renewal_due_on);
 }
 DECODING(person_facts, PersonFacts)
 {

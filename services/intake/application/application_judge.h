@@ -43,7 +43,7 @@ bool application_can_waive_late(const struct application_state *state, const cha
 
 /* Whether it is the applicant's turn to complete and submit the application. */
 /* The sealed words that go into a request for more information or a deferral.  Returns their count. */
-int32_t application_words_told(const struct application_state *state,
+int32_t application_words_sent(const struct application_state *state,
                                const char *words[static APPLICATION_VOICES]);
 bool application_is_draft(enum application_state_id state);
 bool application_is_with_reviewers(enum application_state_id state);
@@ -109,8 +109,8 @@ bool application_passed_undecided(const struct application_state *state);
 /* The coordinator may decide now. */
 bool application_is_coordinators(const struct intake_policy *policy,
                                  const struct application_state *state);
-bool application_is_reviewers_turn(const struct intake_policy *policy,
-                                   const struct application_state *state, int32_t place);
+bool application_awaits_reviewer(const struct intake_policy *policy,
+                                 const struct application_state *state, int32_t place);
 
 /* Whom the application waits for.  Lists and reminders both use this, so that they agree. */
 struct application_needs {

@@ -391,7 +391,7 @@ static void carry_out(struct planning *planning, const struct application_effect
 {
     const struct application_rater *rater = &planning->after->raters[effect->index];
     switch (effect->kind) {
-    case APPLICATION_TELL:
+    case APPLICATION_SEND_OUTCOME:
         tell(planning, effect);
         break;
     case APPLICATION_ASK_RATER:
@@ -532,8 +532,8 @@ static int application_plan(void *service, const void *before, const void *event
     if (told->kind == APPLICATION_EVENT_TRANSCRIPT)
         mark_transcript(plan, planning.id, told->is.transcript.entry);
     if (!planning.after->removed_on)
-        application_tell_news(&news);
-    application_tell_of_staff(&news, told);
+        application_send_news(&news);
+    application_notify_of_staff(&news, told);
     if (application_is_folded(after) && !application_is_folded(before))
         application_log_fold(plan, wf_worker_store(planning.intake->worker), planning.id);
     application_log_plan(&news, told);
@@ -560,14 +560,14 @@ const struct wf_machine application_machine = {
     .layout = &application_layout,
     .step = application_step,
     .next_deadline = application_next_deadline,
-    .holds = application_holds,
+    .is_valid = application_is_valid,
     .reasons = application_reasons,
     .reason_count = APPLICATION_REASON_COUNT,
     .read = application_read,
     .write = application_write,
     .plan = application_plan,
     .locale = application_locale,
-    .say_event = application_say_event,
-    .say_waiting = application_say_waiting,
+    .format_event = application_format_event,
+    .format_waiting = application_format_waiting,
     .judged = application_judged,
 };

@@ -30,6 +30,6 @@ static inline bool application_is_unchanged(const struct application_news *news)
     return news->effects->count > 0 &&
            news->effects->list[0].outcome == INTAKE_OUTCOME_EVENT_UNCHANGED;
 }
-void application_tell_news(const struct application_news *news);
+void application_send_news(const struct application_news *news);
 
 #endif

@@ -138,7 +138,8 @@ bool application_is_still_enough(struct application_work *work, wf_date on);
 /* Appends an effect caused by the current event; the caller fills in the rest. */
 struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind);
-void application_tell(struct application_work *work, enum intake_outcome outcome, int32_t index);
+void application_send_outcome(struct application_work *work, enum intake_outcome outcome,
+                              int32_t index);
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day);
 /* Tells the applicant that a rating is not coming, if they can still name another rater. */
 void application_mail_about_rater(struct application_work *work, int32_t place);
@@ -231,19 +232,19 @@ bool application_take_sanction(struct application_work *work,
 enum application_reason_id application_why_barred(const struct application_state *state);
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);
-/* Whether a bar (requirements_bar) ends in this step, or ended within APPLICATION_HOLD. */
+/* Whether a bar (requirements_bar) ends in this step, or ended within APPLICATION_UNDO_WINDOW. */
 bool application_bar_just_ended(const struct application_work *work);
 /* True if nothing may be granted now.  If a bar has just ended, this starts the hold for Undo. */
-bool application_is_held_up(struct application_work *work);
+bool application_is_barred(struct application_work *work);
 /* Starts the hold for Undo, if the grant waited only for a sanction that has now ended. */
-void application_hold_resumption(struct application_work *work);
+void application_delay_resumption(struct application_work *work);
 /* Goes on with an approval or a passed exam that a sanction had blocked, if no bar is left. */
 void application_resume(struct application_work *work);
 /* Tells applicant and portal that a sanction has come or gone, and resumes. */
 void application_apply_sanction_change(struct application_work *work);
 
 /* Tells the applicant's record if application_is_opposed has changed. */
-void application_tell_opposed(struct application_work *work);
+void application_send_opposed(struct application_work *work);
 
 /* Drops the coordinator's decision and what is about to go out, and waits for a new one.  Reviews become advice. */
 void application_leave_to_coordinator(struct application_work *work);

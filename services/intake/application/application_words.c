@@ -6,10 +6,10 @@
 #include "application_outcomes.h"
 #include "requirements_words.h"
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_materials.h"
-#include "wf_say.h"
 #include "wf_sector.h"
 
 #include <glib.h>
@@ -43,19 +43,19 @@ const char *application_locale(const void *policy, const void *state)
     return association ? association->locale : "en-US";
 }
 
-void application_say_category(const struct wf_edition *edition, int32_t category, int32_t age_line,
-                              struct wf_buffer *out)
+void application_format_category(const struct wf_edition *edition, int32_t category,
+                                 int32_t age_line, struct wf_buffer *out)
 {
     const char *name = wf_category_title(edition, category, age_line);
     if (strcmp(name, wf_category_name(category, age_line)) == 0)
-        wf_say(out, TEXT_CATEGORY, {"name", name},
-               {"abbreviation", wf_category_short(category, age_line)});
+        wf_format_text(out, TEXT_CATEGORY, {"name", name},
+                       {"abbreviation", wf_category_short(category, age_line)});
     else
-        wf_say(out, strchr("AEIOU", name[0]) ? TEXT_OWN_CATEGORY_VOWEL : TEXT_OWN_CATEGORY,
-               {"name", name});
+        wf_format_text(out, strchr("AEIOU", name[0]) ? TEXT_OWN_CATEGORY_VOWEL : TEXT_OWN_CATEGORY,
+                       {"name", name});
 }
 
-void application_say_reason_in(const char *code, const char *locale, struct wf_buffer *out)
+void application_format_reason_in(const char *code, const char *locale, struct wf_buffer *out)
 {
     static const struct wf_value usual[] = {{"training-short", TEXT_WHY_TRAINING},
                                             {"rsc-short", TEXT_WHY_RSC},
@@ -81,29 +81,29 @@ void application_say_reason_in(const char *code, const char *locale, struct wf_b
     g_free(words);
 }
 
-void application_say_reason(const char *code, struct wf_buffer *out)
+void application_format_reason(const char *code, struct wf_buffer *out)
 {
-    application_say_reason_in(code, NULL, out);
+    application_format_reason_in(code, NULL, out);
 }
 
 static void list_reason(const char *code, const char *locale, struct wf_buffer *list)
 {
     if (list->length)
         wf_buffer_text(list, "; ");
-    application_say_reason_in(code, locale, list);
+    application_format_reason_in(code, locale, list);
 }
 
-void application_say_reasons_in(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
-                                const char *locale, struct wf_buffer *list)
+void application_format_reasons_in(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                                   const char *locale, struct wf_buffer *list)
 {
     for (int i = 0; i < APPLICATION_REASONS && codes[i][0]; i++)
         list_reason(codes[i], locale, list);
 }
 
-void application_say_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
-                             struct wf_buffer *list)
+void application_format_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                                struct wf_buffer *list)
 {
-    application_say_reasons_in(codes, NULL, list);
+    application_format_reasons_in(codes, NULL, list);
 }
 
 /* ---- what happened ---- */
@@ -112,12 +112,13 @@ static void say_registration(const struct application_registration *registration
                              struct wf_buffer *out)
 {
     struct wf_buffer category = {0};
-    application_say_category(NULL, registration->category, registration->age_line, &category);
+    application_format_category(NULL, registration->category, registration->age_line, &category);
     char *discipline = words_of(registration->discipline);
-    wf_say(out, TEXT_REGISTERED, {"person", registration->person},
-           {"association", registration->association}, {"category", wf_buffer_string(&category)},
-           {"sector", registration->sector ? wf_sector(registration->sector)->name : ""},
-           {"discipline", discipline});
+    wf_format_text(out, TEXT_REGISTERED, {"person", registration->person},
+                   {"association", registration->association},
+                   {"category", wf_buffer_string(&category)},
+                   {"sector", registration->sector ? wf_sector(registration->sector)->name : ""},
+                   {"discipline", discipline});
     g_free(discipline);
     wf_buffer_fini(&category);
 }
@@ -126,11 +127,11 @@ static void say_category_change(const struct application_category_change *change
                                 const char *locale, struct wf_buffer *out)
 {
     struct wf_buffer category = {0};
-    application_say_category(NULL, change->category, change->age_line, &category);
-    wf_say(out, TEXT_CATEGORY_CHANGED, {"category", wf_buffer_string(&category)});
+    application_format_category(NULL, change->category, change->age_line, &category);
+    wf_format_text(out, TEXT_CATEGORY_CHANGED, {"category", wf_buffer_string(&category)});
     if (change->arrived_on != 0) {
         wf_buffer_text(out, " ");
-        wf_say(out, TEXT_ARRIVED, {"date", wf_day(locale, change->arrived_on)});
+        wf_format_text(out, TEXT_ARRIVED, {"date", wf_day(locale, change->arrived_on)});
     }
     if (change->is_whole) {
         wf_buffer_text(out, " ");
@@ -160,26 +161,28 @@ static void say_entry(const struct application_entry *entry, bool is_event, cons
         wf_hundredths(entry->hours_hundredths, wf_in(locale, TEXT_HOUR), wf_in(locale, TEXT_HOURS));
     char *slug = words_of(entry->slug);
     if (entry->kind == ENTRY_EDUCATION)
-        wf_say(out, wf_in(locale, is_event ? TEXT_EDUCATION : TEXT_FILED_EDUCATION),
-               {"entry", entry->id}, {"degree", wf_in(locale, NTH(degrees, entry->level))},
-               {"field", slug}, {"date", until});
+        wf_format_text(out, wf_in(locale, is_event ? TEXT_EDUCATION : TEXT_FILED_EDUCATION),
+                       {"entry", entry->id}, {"degree", wf_in(locale, NTH(degrees, entry->level))},
+                       {"field", slug}, {"date", until});
     else if (entry->kind == ENTRY_WORK)
-        wf_say(out,
-               wf_in(locale, is_event  ? TEXT_WORK
-                             : slug[0] ? TEXT_FILED_WORK
-                                       : TEXT_FILED_JOB),
-               {"entry", entry->id}, {"pay", wf_in(locale, entry->paid ? TEXT_PAID : TEXT_UNPAID)},
-               {"from", from}, {"until", until}, {"role", slug},
-               {"kind", wf_in(locale, NTH(kinds, entry->level))},
-               {"families", entry->families ? wf_number(entry->families) : ""},
-               {"hours", week ? wf_hundredths(week, "", "") : ""});
+        wf_format_text(out,
+                       wf_in(locale, is_event  ? TEXT_WORK
+                                     : slug[0] ? TEXT_FILED_WORK
+                                               : TEXT_FILED_JOB),
+                       {"entry", entry->id},
+                       {"pay", wf_in(locale, entry->paid ? TEXT_PAID : TEXT_UNPAID)},
+                       {"from", from}, {"until", until}, {"role", slug},
+                       {"kind", wf_in(locale, NTH(kinds, entry->level))},
+                       {"families", entry->families ? wf_number(entry->families) : ""},
+                       {"hours", week ? wf_hundredths(week, "", "") : ""});
     else if (entry->kind == ENTRY_TRAINING)
-        wf_say(out, wf_in(locale, is_event ? training_added : training_filed), {"entry", entry->id},
-               {"hours", hours}, {"topic", wf_in(locale, NTH(topics, entry->level))},
-               {"date", until});
+        wf_format_text(out, wf_in(locale, is_event ? training_added : training_filed),
+                       {"entry", entry->id}, {"hours", hours},
+                       {"topic", wf_in(locale, NTH(topics, entry->level))}, {"date", until});
     else
-        wf_say(out, wf_in(locale, is_event ? rsc_added : rsc_filed), {"entry", entry->id},
-               {"hours", hours}, {"from", from}, {"until", until}, {"person", entry->provider});
+        wf_format_text(out, wf_in(locale, is_event ? rsc_added : rsc_filed), {"entry", entry->id},
+                       {"hours", hours}, {"from", from}, {"until", until},
+                       {"person", entry->provider});
     g_free(slug);
 }
 
@@ -199,7 +202,7 @@ const char *application_fee_name(int32_t kind)
 static void say_fee(const char *text, const struct application_fee *fee, const char *locale,
                     struct wf_buffer *out)
 {
-    wf_say(
+    wf_format_text(
         out, text, {"date", wf_day(locale, fee->paid_on)},
         {"refund", fee->refunded_minor ? wf_money(locale, fee->currency, fee->refunded_minor) : ""},
         {"refunded-on", fee->refunded_minor ? wf_day(locale, fee->refunded_on) : ""},
@@ -220,8 +223,8 @@ void application_describe_fee(const struct application_fee *fee, const char *loc
 static void say_rater(const char *text, const struct application_rating_change *change,
                       struct wf_buffer *out)
 {
-    wf_say(out, text, {"rater", change->rater}, {"new-rater", change->new_rater},
-           {"role", requirements_role_name(change->role)}, {"keeper", change->kept_by});
+    wf_format_text(out, text, {"rater", change->rater}, {"new-rater", change->new_rater},
+                   {"role", requirements_role_name(change->role)}, {"keeper", change->kept_by});
 }
 
 static void say_report(const struct application_rating_report *report, struct wf_buffer *out)
@@ -230,8 +233,8 @@ static void say_report(const struct application_rating_report *report, struct wf
         TEXT_RATING_REQUESTED, TEXT_RATING_BOUNCED,       TEXT_RATING_OPENED,
         TEXT_RATING_COMPLETED, TEXT_RATING_NOT_COUNTABLE, TEXT_RATING_DECLINED,
         TEXT_RATING_CANCELLED, TEXT_RATING_SILENT,        TEXT_RATING_EXPIRED};
-    wf_say(out, NTH(texts, report->state), {"number", wf_number(report->request)},
-           {"rater", report->rater});
+    wf_format_text(out, NTH(texts, report->state), {"number", wf_number(report->request)},
+                   {"rater", report->rater});
 }
 
 static void say_decision(const struct application_decision *decision, struct wf_buffer *out)
@@ -239,9 +242,9 @@ static void say_decision(const struct application_decision *decision, struct wf_
     static const char *const texts[] = {TEXT_DECIDED_APPROVE, TEXT_DECIDED_MORE,
                                         TEXT_DECIDED_DEFER};
     struct wf_buffer reasons = {0};
-    application_say_reasons(decision->reasons, &reasons);
-    wf_say(out, NTH(texts, decision->decision), {"reviewer", decision->reviewer},
-           {"reasons", wf_buffer_string(&reasons)});
+    application_format_reasons(decision->reasons, &reasons);
+    wf_format_text(out, NTH(texts, decision->decision), {"reviewer", decision->reviewer},
+                   {"reasons", wf_buffer_string(&reasons)});
     wf_buffer_fini(&reasons);
 }
 
@@ -260,8 +263,9 @@ static void say_facts(const struct application_facts *facts, const char *locale,
         text = facts->member_until == WF_NO_DATE ? TEXT_NOT_MEMBER : TEXT_MEMBER;
     else if (facts->role == ROLE_REVIEWER)
         text = facts->enrolled ? TEXT_ENROLLED : TEXT_NOT_ENROLLED;
-    wf_say(out, text, {"person", facts->person}, {"date", wf_day(locale, facts->member_until)},
-           {"count", wf_number(endorsements)});
+    wf_format_text(out, text, {"person", facts->person},
+                   {"date", wf_day(locale, facts->member_until)},
+                   {"count", wf_number(endorsements)});
 }
 
 static void say_mail(const struct application_mail *mail, struct wf_buffer *out)
@@ -271,8 +275,8 @@ static void say_mail(const struct application_mail *mail, struct wf_buffer *out)
                        : mail->state == MAIL_IS_NO_ADDRESS ? TEXT_MAIL_NO_ADDRESS
                        : mail->state == MAIL_IS_UNKNOWN    ? TEXT_MAIL_UNKNOWN
                                                            : TEXT_MAIL_FAILED;
-    wf_say(out, text, {"letter", mail->template_name}, {"person", mail->person},
-           {"detail", mail->detail});
+    wf_format_text(out, text, {"letter", mail->template_name}, {"person", mail->person},
+                   {"detail", mail->detail});
 }
 
 /* The event of a refund names no currency, so its amount is a bare figure. */
@@ -281,15 +285,16 @@ static void say_correction(const char *text, const struct application_correction
 {
     char *amount = g_strdup_printf("%lld.%02d", (long long)correction->amount_minor / 100,
                                    (int)(correction->amount_minor % 100));
-    wf_say(out, text, {"id", correction->id}, {"reason", correction->reason},
-           {"by", correction->by}, {"date", wf_day(locale, correction->on)}, {"amount", amount});
+    wf_format_text(out, text, {"id", correction->id}, {"reason", correction->reason},
+                   {"by", correction->by}, {"date", wf_day(locale, correction->on)},
+                   {"amount", amount});
     g_free(amount);
 }
 
 static void say_exception(const struct application_exception *exception, struct wf_buffer *out)
 {
     const struct requirement_row *waived = requirement_find(exception->requirement);
-    wf_say(
+    wf_format_text(
         out,
         requirements_is_confirmation(exception) ? TEXT_CONFIRMED
         : application_is_scholarship(exception) ? TEXT_SCHOLARSHIP
@@ -299,7 +304,7 @@ static void say_exception(const struct application_exception *exception, struct 
         {"requirement", waived ? waived->text : ""});
 }
 
-void application_say_event(const void *event, const char *locale, struct wf_buffer *out)
+void application_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct application_event *told = event;
     const union application_content *is = &told->is;
@@ -340,22 +345,24 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_buffer_text(out, is->paper_result.resolution ? TEXT_PAPER_RESULT : TEXT_PAPER_NEWS);
         break;
     case APPLICATION_EVENT_ADVISOR:
-        wf_say(out, TEXT_ADVISOR, {"id", is->person.id});
+        wf_format_text(out, TEXT_ADVISOR, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_REVIEWER_ASSIGNED:
-        wf_say(out, TEXT_REVIEWER_ASSIGNED, {"id", is->person.id});
+        wf_format_text(out, TEXT_REVIEWER_ASSIGNED, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_REVIEWER_WITHDRAWN:
-        wf_say(out, TEXT_REVIEWER_WITHDRAWN, {"id", is->person.id});
+        wf_format_text(out, TEXT_REVIEWER_WITHDRAWN, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_ETHICS:
-        wf_say(out, wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_ETHICS : TEXT_ETHICS,
-               {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
+        wf_format_text(
+            out, wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_ETHICS : TEXT_ETHICS,
+            {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_AGREEMENT:
-        wf_say(out,
-               wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_AGREEMENT : TEXT_AGREEMENT,
-               {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
+        wf_format_text(
+            out,
+            wf_material_is_id(is->signature.version) ? TEXT_PUBLISHED_AGREEMENT : TEXT_AGREEMENT,
+            {"version", is->signature.version}, {"date", wf_day(locale, is->signature.on)});
         break;
     case APPLICATION_EVENT_REGISTERED:
         say_registration(&is->registration, out);
@@ -367,11 +374,12 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_entry(&is->entry, true, locale, out);
         break;
     case APPLICATION_EVENT_ENTRY_WITHDRAWN:
-        wf_say(out, TEXT_ENTRY_WITHDRAWN, {"id", is->entry.id});
+        wf_format_text(out, TEXT_ENTRY_WITHDRAWN, {"id", is->entry.id});
         break;
     case APPLICATION_EVENT_TRANSCRIPT:
-        wf_say(out, is->transcript.official ? TEXT_TRANSCRIPT_OFFICIAL : TEXT_TRANSCRIPT_COPY,
-               {"id", is->transcript.entry});
+        wf_format_text(out,
+                       is->transcript.official ? TEXT_TRANSCRIPT_OFFICIAL : TEXT_TRANSCRIPT_COPY,
+                       {"id", is->transcript.entry});
         break;
     case APPLICATION_EVENT_FEE:
         say_fee(TEXT_FEE_PAID, &is->fee, locale, out);
@@ -409,7 +417,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         say_mail(&is->mail, out);
         break;
     case APPLICATION_EVENT_EXAM_SCHEDULED:
-        wf_say(out, TEXT_EXAM_SCHEDULED, {"date", wf_day(locale, is->sitting.on)});
+        wf_format_text(out, TEXT_EXAM_SCHEDULED, {"date", wf_day(locale, is->sitting.on)});
         break;
     case APPLICATION_EVENT_EXAM_MISSED:
         say_correction(TEXT_EXAM_MISSED, &is->correction, locale, out);
@@ -418,11 +426,11 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_buffer_text(out, is->sitting.is_held ? TEXT_EXAM_HELD : TEXT_EXAM_RELEASED);
         break;
     case APPLICATION_EVENT_EXAM_RETAKE:
-        wf_say(out, TEXT_EXAM_RETAKE, {"date", wf_day(locale, is->retake.sitting_on)});
+        wf_format_text(out, TEXT_EXAM_RETAKE, {"date", wf_day(locale, is->retake.sitting_on)});
         break;
     case APPLICATION_EVENT_EXCEPTION:
         say_exception(&is->exception, out);
-        wf_say(spaced(out), TEXT_EXCEPTION_REASON, {"reason", is->exception.reason});
+        wf_format_text(spaced(out), TEXT_EXCEPTION_REASON, {"reason", is->exception.reason});
         break;
     case APPLICATION_EVENT_FEE_WITHDRAWN:
         say_correction(TEXT_FEE_WITHDRAWN, &is->correction, locale, out);
@@ -463,7 +471,7 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_buffer_text(out, TEXT_RECALL);
         break;
     case APPLICATION_EVENT_DRAFT:
-        wf_say(out, TEXT_DRAFT, {"id", is->act.decision.reviewer});
+        wf_format_text(out, TEXT_DRAFT, {"id", is->act.decision.reviewer});
         break;
     case APPLICATION_EVENT_UNDO:
         wf_buffer_text(out, TEXT_UNDO);
@@ -472,10 +480,10 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_buffer_text(out, TEXT_NOTE);
         break;
     case APPLICATION_EVENT_ADVICE:
-        wf_say(out, TEXT_ADVICE, {"id", is->advice.advisor});
+        wf_format_text(out, TEXT_ADVICE, {"id", is->advice.advisor});
         break;
     case APPLICATION_EVENT_EXAM_RECORDED:
-        wf_say(out, TEXT_EXAM_RECORDED, {"date", wf_day(locale, is->correction.on)});
+        wf_format_text(out, TEXT_EXAM_RECORDED, {"date", wf_day(locale, is->correction.on)});
         break;
     case APPLICATION_EVENT_RETAKE_CALLED_OFF:
         wf_buffer_text(out, TEXT_RETAKE_CALLED_OFF);
@@ -484,26 +492,26 @@ void application_say_event(const void *event, const char *locale, struct wf_buff
         wf_buffer_text(out, TEXT_EXAM_UNRECORDED);
         break;
     case APPLICATION_EVENT_DROPPED:
-        wf_say(out, TEXT_DROPPED, {"id", is->person.id});
+        wf_format_text(out, TEXT_DROPPED, {"id", is->person.id});
         break;
     case APPLICATION_EVENT_NUDGE:
         wf_buffer_text(out, is->act.is_undone ? TEXT_NUDGE_UNDONE : TEXT_NUDGE);
         break;
     case APPLICATION_EVENT_RESEND:
-        wf_say(out, TEXT_RESEND, {"number", wf_number(is->act.request)});
+        wf_format_text(out, TEXT_RESEND, {"number", wf_number(is->act.request)});
         break;
     case APPLICATION_EVENT_DISCOUNT:
-        wf_say(out, is->act.is_undone ? TEXT_DISCOUNT_UNDONE : TEXT_DISCOUNT,
-               {"number", wf_number(is->act.request)});
+        wf_format_text(out, is->act.is_undone ? TEXT_DISCOUNT_UNDONE : TEXT_DISCOUNT,
+                       {"number", wf_number(is->act.request)});
         break;
     case APPLICATION_EVENT_NOTICE:
         wf_buffer_text(out, is->notice.ends ? TEXT_NOTICE_ENDED : TEXT_NOTICE);
         break;
     case APPLICATION_EVENT_RATER_REMINDED:
-        wf_say(out, TEXT_RATER_REMINDED, {"rater", is->rater.rater});
+        wf_format_text(out, TEXT_RATER_REMINDED, {"rater", is->rater.rater});
         break;
     case APPLICATION_EVENT_ENTRY_RESTORED:
-        wf_say(out, TEXT_ENTRY_RESTORED, {"id", is->entry.id});
+        wf_format_text(out, TEXT_ENTRY_RESTORED, {"id", is->entry.id});
         break;
     case APPLICATION_EVENT_EXTENSION_UNDONE:
         wf_buffer_text(out, TEXT_EXTENSION_UNDONE);
@@ -574,25 +582,28 @@ static void say_open_work(const struct intake_policy *policy, const struct appli
         wf_buffer_text(spaced(out),
                        bar == SANCTION_IN_FORCE ? TEXT_BAR_SANCTION : TEXT_BAR_STATEMENT);
     if (state->emerging && state->emerging_ends != 0)
-        wf_say(spaced(out), TEXT_EMERGING_ENDS, {"date", wf_day(locale, state->emerging_until)});
+        wf_format_text(spaced(out), TEXT_EMERGING_ENDS,
+                       {"date", wf_day(locale, state->emerging_until)});
     if (state->late_letter[0] || state->ruling.late_letter[0])
         wf_buffer_text(spaced(out), TEXT_LETTER_LATE);
     else if (state->ruling.answer_by && state->state == APPLICATION_MORE_INFORMATION)
-        wf_say(spaced(out), TEXT_ANSWER_ASKED, {"date", wf_day(locale, state->ruling.answer_by)});
+        wf_format_text(spaced(out), TEXT_ANSWER_ASKED,
+                       {"date", wf_day(locale, state->ruling.answer_by)});
     else if (application_public_deadline(state) == WF_NEVER &&
              state->pending.kind != PENDING_RESUMPTION)
         wf_buffer_text(spaced(out), TEXT_NO_DEADLINE);
     if (state->form.event[0])
-        wf_say(spaced(out), state->form.tell_by ? TEXT_FORM_CHECKING : TEXT_FORM_SHORT,
-               {"date", wf_day(locale, state->form.on)});
+        wf_format_text(spaced(out), state->form.notify_by ? TEXT_FORM_CHECKING : TEXT_FORM_SHORT,
+                       {"date", wf_day(locale, state->form.on)});
     if (state->early_count > 0)
-        wf_say(spaced(out), TEXT_EARLY_STEPS, {"count", wf_number(state->early_count)},
-               {"date", wf_day(locale, application_day(policy, state, state->early[0].until))});
+        wf_format_text(
+            spaced(out), TEXT_EARLY_STEPS, {"count", wf_number(state->early_count)},
+            {"date", wf_day(locale, application_day(policy, state, state->early[0].until))});
     if (ratings > 0)
-        wf_say(spaced(out), TEXT_RATINGS_OUT, {"count", wf_number(ratings)});
+        wf_format_text(spaced(out), TEXT_RATINGS_OUT, {"count", wf_number(ratings)});
     FOR_EACH (one, raters, state) {
-        if (one->tell_at != 0)
-            wf_say(spaced(out), TEXT_UNREACHED, {"rater", one->id});
+        if (one->notify_at != 0)
+            wf_format_text(spaced(out), TEXT_UNREACHED, {"rater", one->id});
     }
     if (state->split && state->state == APPLICATION_UNDER_REVIEW)
         wf_buffer_text(spaced(out), TEXT_SPLIT);
@@ -608,34 +619,36 @@ static void say_special_cases(const struct application_state *state, const char 
                               struct wf_buffer *out)
 {
     if (state->removed_on)
-        wf_say(spaced(out), TEXT_REMOVED, {"date", wf_day(locale, state->removed_on)});
+        wf_format_text(spaced(out), TEXT_REMOVED, {"date", wf_day(locale, state->removed_on)});
     if (state->ratings_removed_on)
-        wf_say(spaced(out), TEXT_RATINGS_REMOVED,
-               {"date", wf_day(locale, state->ratings_removed_on)});
+        wf_format_text(spaced(out), TEXT_RATINGS_REMOVED,
+                       {"date", wf_day(locale, state->ratings_removed_on)});
     if (state->extension.until != WF_NO_DATE)
-        wf_say(spaced(out), TEXT_MORE_TIME, {"date", wf_day(locale, state->extension.until)});
+        wf_format_text(spaced(out), TEXT_MORE_TIME,
+                       {"date", wf_day(locale, state->extension.until)});
     FOR_EACH (exception, exceptions, state)
         say_exception(exception, spaced(out));
     FOR_EACH (fee, fees, state) {
         if (fee->refunded_minor > 0)
-            wf_say(spaced(out), TEXT_REFUND, {"id", fee->payment},
-                   {"amount", wf_money(locale, fee->currency, fee->refunded_minor)});
+            wf_format_text(spaced(out), TEXT_REFUND, {"id", fee->payment},
+                           {"amount", wf_money(locale, fee->currency, fee->refunded_minor)});
     }
 }
 
-void application_say_waiting_with(const struct intake_policy *policy,
-                                  const struct application_state *state, const json_t *codes,
-                                  struct wf_buffer *out)
+void application_format_waiting_with(const struct intake_policy *policy,
+                                     const struct application_state *state, const json_t *codes,
+                                     struct wf_buffer *out)
 {
     const char *locale = application_locale(policy, state);
     wf_date last = state->due ? application_day(policy, state, state->due - 1) : WF_NO_DATE;
     struct wf_buffer reasons = {0};
     for (size_t i = 0; i < json_array_size(codes); i++)
         list_reason(json_string_value(json_array_get(codes, i)), NULL, &reasons);
-    wf_say(out, waiting_text(policy, state),
-           {"since", wf_day(locale, application_day(policy, state, state->since))},
-           {"essays", wf_day(locale, state->exam.essays_on)}, {"last", wf_day(locale, last)},
-           {"decided", wf_day(locale, state->decided_on)}, {"reasons", wf_buffer_string(&reasons)});
+    wf_format_text(out, waiting_text(policy, state),
+                   {"since", wf_day(locale, application_day(policy, state, state->since))},
+                   {"essays", wf_day(locale, state->exam.essays_on)},
+                   {"last", wf_day(locale, last)}, {"decided", wf_day(locale, state->decided_on)},
+                   {"reasons", wf_buffer_string(&reasons)});
     wf_buffer_fini(&reasons);
     if (state->state == APPLICATION_NONE)
         return;
@@ -644,10 +657,10 @@ void application_say_waiting_with(const struct intake_policy *policy,
     say_special_cases(state, locale, out);
 }
 
-void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+void application_format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     json_t *codes = application_decision_reasons(state);
-    application_say_waiting_with(policy, state, codes, out);
+    application_format_waiting_with(policy, state, codes, out);
     if (((const struct application_state *)state)->is_mistaken)
         wf_buffer_text(spaced(out), TEXT_MISTAKEN);
     if (((const struct application_state *)state)->pending.kind)

@@ -9,24 +9,24 @@
 
 /* For wf_machine */
 const char *application_locale(const void *policy, const void *state);
-void application_say_event(const void *event, const char *locale, struct wf_buffer *out);
-void application_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void application_format_event(const void *event, const char *locale, struct wf_buffer *out);
+void application_format_waiting(const void *policy, const void *state, struct wf_buffer *out);
 /* The same with these codes as the reviewers' reasons, for readers who may not see them all. */
-void application_say_waiting_with(const struct intake_policy *policy,
-                                  const struct application_state *state, const json_t *codes,
-                                  struct wf_buffer *out);
+void application_format_waiting_with(const struct intake_policy *policy,
+                                     const struct application_state *state, const json_t *codes,
+                                     struct wf_buffer *out);
 
 /* Appends "an Infant Family Specialist (IFS)", or the association's own name for it.  `edition` may be NULL. */
-void application_say_category(const struct wf_edition *edition, int32_t category, int32_t age_line,
-                              struct wf_buffer *out);
+void application_format_category(const struct wf_edition *edition, int32_t category,
+                                 int32_t age_line, struct wf_buffer *out);
 /* Appends a reviewer's reason in words. */
-void application_say_reason(const char *code, struct wf_buffer *out);
-void application_say_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
-                             struct wf_buffer *list);
+void application_format_reason(const char *code, struct wf_buffer *out);
+void application_format_reasons(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                                struct wf_buffer *list);
 /* The same in the language of a locale. */
-void application_say_reason_in(const char *code, const char *locale, struct wf_buffer *out);
-void application_say_reasons_in(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
-                                const char *locale, struct wf_buffer *list);
+void application_format_reason_in(const char *code, const char *locale, struct wf_buffer *out);
+void application_format_reasons_in(const char codes[APPLICATION_REASONS][APPLICATION_CODE + 1],
+                                   const char *locale, struct wf_buffer *list);
 /* Append a piece of evidence as it stands in a file, without IDs, in the language of the locale. */
 void application_describe_entry(const struct application_entry *entry, const char *locale,
                                 struct wf_buffer *out);

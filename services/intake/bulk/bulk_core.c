@@ -154,7 +154,7 @@ wf_time bulk_next_deadline(const void *policy, const void *state)
     return bulk->state == BULK_NONE ? WF_NEVER : bulk->touched_at + after[bulk->state];
 }
 
-bool bulk_holds(const void *state, const char **broken)
+bool bulk_is_valid(const void *state, const char **broken)
 {
     const struct bulk *bulk = state;
     *broken = "no more is done than was stored";

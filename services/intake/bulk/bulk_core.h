@@ -56,7 +56,7 @@ struct bulk_effects {
 struct wf_verdict bulk_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects);
 wf_time bulk_next_deadline(const void *policy, const void *state);
-bool bulk_holds(const void *state, const char **broken);
+bool bulk_is_valid(const void *state, const char **broken);
 const char *bulk_state_name(int state);
 extern const struct wf_reason bulk_reasons[BULK_REASON_COUNT];
 

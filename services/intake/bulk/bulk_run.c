@@ -5,8 +5,8 @@
 #include "bulk_floor.h"
 #include "person_directory.h"
 #include "wf_bulk_key.h"
+#include "wf_format_text.h"
 #include "wf_results.h"
-#include "wf_say.h"
 #include "wf_work.h"
 
 #include <glib.h>

@@ -137,7 +137,7 @@ int documents_seal(void *service, const struct wf_event_meta *meta, struct wf_by
 {
     Endorse__V1__DocumentAct *act =
         endorse__v1__document_act__unpack(NULL, payload.length, payload.data);
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     WF_ASSERT(act); /* it was validated */
     struct visit visit = {
         .intake = service,
@@ -239,7 +239,7 @@ static int list_all(const struct visit *visit, const struct documents *documents
             add_row(visit, one, rows, error))
             return -1;
         if (json_array_size(rows) > place &&
-            wf_document_is_lost((struct wf_document_place){state_dir, shelf, one->file}))
+            wf_document_is_lost((struct wf_document_location){state_dir, shelf, one->file}))
             wf_put_flag(json_array_get(rows, place), "fileLost", true);
     }
     return 0;

@@ -256,7 +256,7 @@ wf_time documents_next_deadline(const void *policy, const void *state)
     return first;
 }
 
-bool documents_holds(const void *state, const char **broken)
+bool documents_is_valid(const void *state, const char **broken)
 {
     const struct documents *documents = state;
     bool holds = true;

@@ -64,7 +64,7 @@ struct documents_effects {
 struct wf_verdict documents_step(const void *policy, const void *before, const void *event,
                                  wf_time now, void *after, void *effects);
 wf_time documents_next_deadline(const void *policy, const void *state);
-bool documents_holds(const void *state, const char **broken);
+bool documents_is_valid(const void *state, const char **broken);
 /* NULL if there is none. */
 const struct document *documents_find(const struct documents *documents, const char *id);
 const char *document_state_name(int state);

@@ -13,7 +13,7 @@ static int delete_files(struct intake *intake, const char *shelf, const char *fi
                         struct wf_error *error)
 {
     const char *state_dir = wf_config_text(wf_worker_config(intake->worker), "state_dir");
-    int result = wf_document_delete((struct wf_document_place){state_dir, shelf, file}, error);
+    int result = wf_document_delete((struct wf_document_location){state_dir, shelf, file}, error);
     if (result)
         wf_log(WF_LOG_DOCUMENT, "cause=%s", error->text);
     return result;
@@ -74,7 +74,7 @@ const struct wf_machine documents_machine = {
     .effects_size = sizeof(struct documents_effects),
     .step = documents_step,
     .next_deadline = documents_next_deadline,
-    .holds = documents_holds,
+    .is_valid = documents_is_valid,
     .reasons = documents_reasons,
     .reason_count = DOCUMENTS_REASON_COUNT,
     .read = documents_read,

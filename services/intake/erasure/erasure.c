@@ -321,7 +321,7 @@ static int read_state(const struct wf_fields *fields, void *state, struct wf_err
     return field ? record_read(RECORD_TABLE(head), field->value, state, error) : 0;
 }
 
-static bool holds(const void *state, const char **broken)
+static bool is_valid(const void *state, const char **broken)
 {
     *broken = "the count is not negative";
     return ((const struct erasure_state *)state)->count >= 0;
@@ -334,7 +334,7 @@ const struct wf_machine erasure_machine = {
     .event_size = sizeof(struct erasure_event),
     .step = step,
     .next_deadline = intake_no_deadline,
-    .holds = holds,
+    .is_valid = is_valid,
     .read = read_state,
     .write = write_state,
     .plan = erasure_plan,

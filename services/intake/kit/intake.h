@@ -21,7 +21,7 @@ struct intake {
     uint8_t person_key[32];         /* wraps the persons' keys */
     uint8_t essay_key[32];          /* wraps the papers' keys */
     uint8_t desk_key[32];           /* seals exams, and wraps the text keys that go to the desk */
-    bool holds_door;                /* this instance runs the door and other singleton work */
+    bool owns_door;                 /* this instance runs the door and other singleton work */
     wf_time page_asked_at;          /* monotonic: the workspace's last request */
     const struct intake_part *const *parts; /* one for each floor */
     /* Each floor's own state.  Its members are in the floor's private/ folder, which no other floor can include. */

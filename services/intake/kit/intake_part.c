@@ -120,7 +120,7 @@ wf_time intake_turn(void *service, struct wf_worker *worker, wf_time now)
     (void)worker;
     for (size_t i = 0; i < INTAKE_FLOORS; i++) {
         next = take_turns(intake, intake->parts[i]->turns, now, next);
-        if (intake->holds_door)
+        if (intake->owns_door)
             next = take_turns(intake, intake->parts[i]->door_turns, now, next);
     }
     return next;

@@ -25,27 +25,27 @@ void paper_name_make(const uint8_t entropy[static 32], const char *what,
     name[PAPER_NAME] = '\0';
 }
 
-void paper_place(char place[static PAPER_PLACE], const char *handle, const char *what)
+void paper_scope(char place[static PAPER_SCOPE_MAX], const char *handle, const char *what)
 {
-    (void)snprintf(place, PAPER_PLACE, "%.26s/%.20s", handle, what);
+    (void)snprintf(place, PAPER_SCOPE_MAX, "%.26s/%.20s", handle, what);
 }
 
-static void secret_name(char name[static PAPER_PLACE], const char *handle)
+static void secret_name(char name[static PAPER_SCOPE_MAX], const char *handle)
 {
-    (void)snprintf(name, PAPER_PLACE, "paper:%.26s", handle);
+    (void)snprintf(name, PAPER_SCOPE_MAX, "paper:%.26s", handle);
 }
 
 int paper_key(struct wf_store *store, const uint8_t essay_key[static PAPER_KEY], const char *handle,
               const uint8_t *fresh, uint8_t key[static PAPER_KEY], struct wf_error *error)
 {
-    char name[PAPER_PLACE];
-    char place[PAPER_PLACE];
+    char name[PAPER_SCOPE_MAX];
+    char place[PAPER_SCOPE_MAX];
     struct wf_buffer wrapped = {0};
     struct wf_buffer found = {0};
     struct wf_buffer opened = {0};
     int result = -1;
     secret_name(name, handle);
-    paper_place(place, handle, "key");
+    paper_scope(place, handle, "key");
     if (fresh)
         wf_seal(essay_key, place, (struct wf_bytes){.data = fresh, .length = PAPER_KEY}, &wrapped);
     if (wf_store_secret(store, wf_partition(handle), name, wf_buffer_bytes(&wrapped), &found,
@@ -67,7 +67,7 @@ done:
 
 int paper_key_forget(struct wf_store *store, const char *handle, struct wf_error *error)
 {
-    char name[PAPER_PLACE];
+    char name[PAPER_SCOPE_MAX];
     secret_name(name, handle);
     return wf_store_forget(store, wf_partition(handle), name, error);
 }

@@ -24,7 +24,7 @@ int paper_key_forget(struct wf_store *store, const char *handle,
                      struct wf_error *error) WF_MUST_CHECK;
 
 /* "<handle>/<what>", what a text is sealed for. */
-enum { PAPER_PLACE = PAPER_NAME + 24 };
-void paper_place(char place[static PAPER_PLACE], const char *handle, const char *what);
+enum { PAPER_SCOPE_MAX = PAPER_NAME + 24 };
+void paper_scope(char place[static PAPER_SCOPE_MAX], const char *handle, const char *what);
 
 #endif

@@ -118,12 +118,12 @@ static bool says_nothing_new(const struct person_state *before, struct person_st
 static void tell_keeper(struct person_work *work)
 {
     const char *keeper = work->after->keeper;
-    bool is_told = !keeper[0];
+    bool is_notified = !keeper[0];
     for (int32_t i = 0; i < work->effects->count; i++)
-        is_told |= work->effects->list[i].kind == PERSON_TELL_STAFF_ACT &&
-                   strcmp(work->effects->list[i].portal, keeper) == 0;
-    if (!is_told)
-        memcpy(person_push(work, PERSON_TELL_STAFF_ACT, 0)->portal, keeper, strlen(keeper));
+        is_notified |= work->effects->list[i].kind == PERSON_NOTIFY_STAFF_ACT &&
+                       strcmp(work->effects->list[i].portal, keeper) == 0;
+    if (!is_notified)
+        memcpy(person_push(work, PERSON_NOTIFY_STAFF_ACT, 0)->portal, keeper, strlen(keeper));
 }
 
 /* After an act of staff or an applicant: notifies the association's portals if the act took effect,
@@ -132,12 +132,12 @@ static void finish_staff_act(struct person_work *work, const struct person_state
                              bool is_same)
 {
     const struct person_event *event = work->event;
-    char association[STAFF_PLACE_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1];
     bool waits = event->kind == PERSON_EVENT_SCHEDULED || event->kind == PERSON_EVENT_ERASURE;
     if (waits || !wf_actor_association(person_actor_of(event), association)[0])
         return;
     if (event->kind == PERSON_EVENT_FACT_REFUSED ? event->is.refusal.applied : !is_same)
-        person_tell_portals(work, PERSON_TELL_STAFF_ACT, 0, association);
+        person_notify_portals(work, PERSON_NOTIFY_STAFF_ACT, 0, association);
     bool says_who = event->kind == PERSON_EVENT_NAME || event->kind == PERSON_EVENT_ADDRESS ||
                     (event->kind == PERSON_EVENT_IMPORT_UNDONE &&
                      !person_is_same_text(&before->email, &work->after->email));
@@ -170,11 +170,11 @@ static void finish(struct person_work *work, const struct person_state *before)
         person_portal_finding(after, work->event->meta.actor) != PERSON_DIFFERENT) {
         memset(work->effects->list, 0, (size_t)work->effects->count * sizeof *work->effects->list);
         work->effects->count = 0;
-        person_push(work, PERSON_TELL_UNCHANGED, 0);
+        person_push(work, PERSON_NOTIFY_UNCHANGED, 0);
     }
     if (((!is_same && what & SHARED) || after->known.hold_count != before->known.hold_count) &&
         after->other_count > 0)
-        person_push(work, PERSON_SAY_OTHERS, 0);
+        person_push(work, PERSON_SEND_OTHERS, 0);
     finish_staff_act(work, before, is_same);
     person_follow_providers(work);
     if (after->state == PERSON_ERASED)
@@ -212,7 +212,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
         return person_refuse(reason);
     wf_sparse_copy(&person_layout, after, person);
     if (!is_compared && person_is_outdated(&work)) {
-        person_push(&work, PERSON_TELL_UNCHANGED, 1);
+        person_push(&work, PERSON_NOTIFY_UNCHANGED, 1);
         return wf_applied();
     }
     struct wf_verdict verdict =
@@ -222,7 +222,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
     else if (!is_compared)
         finish(&work, before);
     else if (person->other_count > 0)
-        person_push(&work, PERSON_SAY_OTHERS, 0);
+        person_push(&work, PERSON_SEND_OTHERS, 0);
     return verdict;
 }
 
@@ -233,7 +233,7 @@ wf_time person_next_deadline(const void *policy, const void *state)
     return person_erasure_deadline(person);
 }
 
-bool person_holds(const void *state, const char **broken)
+bool person_is_valid(const void *state, const char **broken)
 {
     const struct person_state *p = state;
     bool bounded = p->membership_count <= PERSON_MEMBERSHIPS &&

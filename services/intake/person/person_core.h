@@ -26,7 +26,7 @@ enum {
     PERSON_OWN_LINKS = 64, /* further links go to pages; older records may hold 256 */
     PERSON_PAGES = 16,
     PERSON_OPPOSED = 64,
-    PERSON_OPPOSED_TOLD = 8, /* as many as PersonFacts can carry */
+    PERSON_OPPOSED_SENT_MAX = 8, /* as many as PersonFacts can carry */
     PERSON_PORTALS = 16,
     PERSON_ASSOCIATIONS = 48, /* more than a portal can serve */
     PERSON_CLAIMS = 24,
@@ -52,7 +52,7 @@ enum {
                      PERSON_PORTALS + 4 * PERSON_ERASURES + 8
 };
 
-#define PERSON_ERASURE_HOLD (30 * WF_MINUTE) /* in which an erasure by hand can be undone */
+#define PERSON_ERASURE_UNDO_WINDOW (30 * WF_MINUTE) /* in which an erasure by hand can be undone */
 
 enum person_state_id {
 #define PERSON_STATE(symbol, name) PERSON_##symbol,
@@ -206,7 +206,7 @@ struct person_known { /* which portals and associations use the ID for this pers
     wf_time replaced_at;  /* 0: there is none */
     struct person_times { /* of the keeper's newest event of each kind; 0: none had a time */
         wf_time name, address, residence, language, profile;
-    } said_at;
+    } stated_at;
 };
 
 struct person_amendment { /* of an exam reader's enrollment */
@@ -344,7 +344,7 @@ struct person_event {
     struct wf_event_meta meta;
     struct person_sender sender;
     enum person_event_id kind;
-    wf_date held_from;              /* STANDING_CHANGED of what was imported as ended; else 0 */
+    wf_date endorsed_from;          /* STANDING_CHANGED of what was imported as ended; else 0 */
     struct person_mistake mistake;  /* STANDING_CHANGED */
     bool same_payments, same_hours; /* JOINED, JOINING, SAID: alike entries were entered twice */
     struct {                        /* STANDING_CHANGED by a transfer; else "" */
@@ -474,42 +474,42 @@ enum person_effect_id {
     PERSON_ADDRESS_MOVED, /* link */
     PERSON_TOUCHED,       /* link of a paper; categories: 1 if it answers the link */
     PERSON_KEEP_ON_PAGE,  /* adds or ends the event's link; index of the page */
-    PERSON_TELL_PAGES,    /* categories: bits by role, bit 0: of a new address;
+    PERSON_NOTIFY_PAGES,  /* categories: bits by role, bit 0: of a new address;
                           association or "" */
     PERSON_TOUCH_READER,
-    PERSON_PUT_READER,  /* the current enrollment */
-    PERSON_END_READER,  /* deactivates the joined record's exam reader */
-    PERSON_TELL_FORMER, /* a letter to the former address; association or "" */
-    PERSON_PASS_FORMER, /* association: its standing decides on that letter */
+    PERSON_PUT_READER,    /* the current enrollment */
+    PERSON_END_READER,    /* deactivates the joined record's exam reader */
+    PERSON_NOTIFY_FORMER, /* a letter to the former address; association or "" */
+    PERSON_PASS_FORMER,   /* association: its standing decides on that letter */
     PERSON_END_LISTING_LINKS,
-    PERSON_PASS_ON,       /* the current fact, to the standing of its association */
-    PERSON_TELL_STANDING, /* the current standing, portal */
-    PERSON_TELL_REFUSAL,  /* the current refusal, to the portal it names */
-    PERSON_TELL_UNCHANGED, /* tells the sending portal that nothing changed; index 1: a newer event counts */
-    PERSON_TELL_REFUSED,    /* index: the reason; the record keeps only who sent the event */
-    PERSON_TELL_STAFF_ACT,  /* portal */
-    PERSON_TELL_NOTE,       /* the current note, portal */
-    PERSON_PASS_MEMBERSHIP, /* association, until; index: 1 if it cuts a longer one back */
-    PERSON_PASS_ACTIVITY,   /* index of the activity, association; "": all with a
+    PERSON_PASS_ON,         /* the current fact, to the standing of its association */
+    PERSON_NOTIFY_STANDING, /* the current standing, portal */
+    PERSON_NOTIFY_REFUSAL,  /* the current refusal, to the portal it names */
+    PERSON_NOTIFY_UNCHANGED, /* tells the sending portal that nothing changed; index 1: a newer event counts */
+    PERSON_NOTIFY_REFUSED,   /* index: the reason; the record keeps only who sent the event */
+    PERSON_NOTIFY_STAFF_ACT, /* portal */
+    PERSON_NOTIFY_NOTE,      /* the current note, portal */
+    PERSON_PASS_MEMBERSHIP,  /* association, until; index: 1 if it cuts a longer one back */
+    PERSON_PASS_ACTIVITY,    /* index of the activity, association; "": all with a
                              standing */
-    PERSON_PASS_WITHDRAWN,  /* index of the activity before the step; to all with a standing */
-    PERSON_ARCHIVE_OWN,     /* index of the activity before the step */
-    PERSON_ARCHIVE_THEIRS,  /* index of the activity on the joined record */
-    PERSON_ASK_PROVIDER,    /* index of the activity */
-    PERSON_LEAVE_PROVIDER,  /* portal: the person whose hours are gone */
-    PERSON_JOIN_OTHER,      /* asks the other record to end in this one */
-    PERSON_SAY_ALL,         /* sends the old state to the continuing record */
-    PERSON_SAY_OTHERS,      /* sends the new state to joined records */
-    PERSON_PASS_LINK,       /* tells the continuing record of an application of this one */
-    PERSON_FORWARD,         /* sends the event to the continuing record */
-    PERSON_HAND_STANDING,   /* association: its standing moves to the other record */
-    PERSON_ERASE_STANDING,  /* association */
-    PERSON_PASS_DEATH,      /* association: its standing hears of the death, or of its Undo */
-    PERSON_TELL_WATCHER,    /* the same, to the event's watcher */
-    PERSON_TELL_CLOSED,     /* portal: an application that the death had ended; association */
-    PERSON_DESTROY_KEY,     /* a job; association or "" */
-    PERSON_DROP_KEY,        /* a job, for a record that an Undo has removed */
-    PERSON_TELL_ERASED      /* portal; index of the erasure that it asked for, or -1 */
+    PERSON_PASS_WITHDRAWN,   /* index of the activity before the step; to all with a standing */
+    PERSON_ARCHIVE_OWN,      /* index of the activity before the step */
+    PERSON_ARCHIVE_THEIRS,   /* index of the activity on the joined record */
+    PERSON_ASK_PROVIDER,     /* index of the activity */
+    PERSON_LEAVE_PROVIDER,   /* portal: the person whose hours are gone */
+    PERSON_JOIN_OTHER,       /* asks the other record to end in this one */
+    PERSON_SEND_ALL,         /* sends the old state to the continuing record */
+    PERSON_SEND_OTHERS,      /* sends the new state to joined records */
+    PERSON_PASS_LINK,        /* tells the continuing record of an application of this one */
+    PERSON_FORWARD,          /* sends the event to the continuing record */
+    PERSON_HAND_STANDING,    /* association: its standing moves to the other record */
+    PERSON_ERASE_STANDING,   /* association */
+    PERSON_PASS_DEATH,       /* association: its standing hears of the death, or of its Undo */
+    PERSON_NOTIFY_WATCHER,   /* the same, to the event's watcher */
+    PERSON_NOTIFY_CLOSED,    /* portal: an application that the death had ended; association */
+    PERSON_DESTROY_KEY,      /* a job; association or "" */
+    PERSON_DROP_KEY,         /* a job, for a record that an Undo has removed */
+    PERSON_NOTIFY_ERASED     /* portal; index of the erasure that it asked for, or -1 */
 };
 struct person_effect {
     enum person_effect_id kind;
@@ -528,7 +528,7 @@ struct person_effects {
 struct wf_verdict person_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);
 wf_time person_next_deadline(const void *policy, const void *state);
-bool person_holds(const void *state, const char **broken);
+bool person_is_valid(const void *state, const char **broken);
 const char *person_state_name(enum person_state_id state);
 extern const struct wf_reason person_reasons[PERSON_REASON_COUNT];
 

@@ -124,7 +124,7 @@ DECODING(standing, StandingChanged)
     if (from->listed_until_on[0])
         PAYLOAD_DATE(reader, event->is.standing.listed_until, from, listed_until_on);
     if (from->held_from_on[0])
-        PAYLOAD_DATE(reader, event->held_from, from, held_from_on);
+        PAYLOAD_DATE(reader, event->endorsed_from, from, held_from_on);
     event->is.standing.ended_by = (int32_t)from->ended_by;
     event->is.standing.has_moved = from->has_moved;
     if (from->transfer) {

@@ -25,7 +25,7 @@ static const struct wf_handler handlers[] = {
     {WF_MESSAGE_PERSON_PROFILE_CHANGED, .seal = person_seal_profile},
     {WF_MESSAGE_READER_INVITED, .seal = person_seal_invited},
     {WF_MESSAGE_DEATH_RECORDED, .seal = person_seal_death},
-    {WF_MESSAGE_PERSON_SAID, .seal = person_seal_said},
+    {WF_MESSAGE_PERSON_SAID, .seal = person_seal_from_joined},
     {WF_MESSAGE_PERSON_FORWARDED, .seal = person_seal_forwarded},
     {0},
 };

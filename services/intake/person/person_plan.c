@@ -14,9 +14,9 @@
 #include "person_log.h"
 #include "wf_arena.h"
 #include "wf_bulk_key.h"
+#include "wf_format_text.h"
 #include "wf_messages.h"
 #include "wf_provider_bits.h"
-#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -48,7 +48,7 @@ struct facts {
     Endorse__V1__EndorsedSpan rows[PERSON_SPANS];
     Endorse__V1__EndorsedSpan *list[PERSON_SPANS];
     char from[PERSON_SPANS][WF_DATE_TEXT], until[PERSON_SPANS][WF_DATE_TEXT];
-    char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_TOLD];
+    char *mistaken[PERSON_CLAIMS], *opposed[PERSON_OPPOSED_SENT_MAX];
     char member_until[WF_DATE_TEXT], enrolled_until[WF_DATE_TEXT];
     Endorse__V1__SanctionTold sanction;
     char sanction_ended[WF_DATE_TEXT];
@@ -246,7 +246,7 @@ static void fill_opposed(struct facts *facts, const struct person_state *state,
 {
     facts->message.opposed = facts->opposed;
     for (int32_t i = state->opposed_count;
-         i-- > 0 && facts->message.n_opposed < PERSON_OPPOSED_TOLD;) {
+         i-- > 0 && facts->message.n_opposed < PERSON_OPPOSED_SENT_MAX;) {
         const struct person_link *other = &state->opposed[i];
         if (strcmp(other->association, link->association) == 0 &&
             strcmp(other->application, link->application) != 0)
@@ -584,7 +584,7 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     struct wf_arena arena;
     struct wf_bytes data = {.data = event->is.reader.data, .length = event->is.reader.size};
-    char office[STAFF_PLACE_MAX + 1];
+    char office[STAFF_SCOPE_MAX + 1];
     message.office = (char *)wf_staff_association(after->enroller, office);
     wf_arena_init(&arena, READER_ARENA);
     message.person_id = (char *)event->meta.self.id;
@@ -865,8 +865,8 @@ static void tell_progress(struct person_planning *person, const struct person_ef
     else if (event->kind == PERSON_EVENT_JOINING)
         tell_applied(person, event->is.join.portal, event->is.join.event,
                      wf_message_row(WF_MESSAGE_PERSON_JOINED)->type);
-    else if (is_forwarded && !has_effect(effects, PERSON_TELL_UNCHANGED) &&
-             !has_effect(effects, PERSON_TELL_REFUSED))
+    else if (is_forwarded && !has_effect(effects, PERSON_NOTIFY_UNCHANGED) &&
+             !has_effect(effects, PERSON_NOTIFY_REFUSED))
         tell_applied(person, meta->actor, meta->message_id,
                      wf_message_row((enum wf_message)meta->message)->type);
 }
@@ -949,7 +949,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_KEEP_ON_PAGE:
         person_keep_on_page(person, effect);
         break;
-    case PERSON_TELL_PAGES:
+    case PERSON_NOTIFY_PAGES:
         person_tell_pages(person, effect);
         break;
     case PERSON_TOUCH_READER:
@@ -961,7 +961,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
         else
             put_reader(person->outcomes.plan, person->after, person->event);
         break;
-    case PERSON_TELL_FORMER:
+    case PERSON_NOTIFY_FORMER:
     case PERSON_PASS_FORMER:
     case PERSON_END_LISTING_LINKS:
         person_address_plan(person->intake, person->before, person->event, effect,
@@ -973,23 +973,23 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_PASS_ON:
         person_pass_fact(person);
         break;
-    case PERSON_TELL_STANDING:
+    case PERSON_NOTIFY_STANDING:
         tell(person, INTAKE_OUTCOME_STANDING_CHANGED, effect->portal, "",
              person_standing_json(&person->event->is.standing));
         break;
-    case PERSON_TELL_REFUSAL:
+    case PERSON_NOTIFY_REFUSAL:
         tell_fact(person);
         break;
-    case PERSON_TELL_UNCHANGED:
+    case PERSON_NOTIFY_UNCHANGED:
         tell_unchanged(person, effect->index ? TEXT_OUTDATED : TEXT_UNCHANGED);
         break;
-    case PERSON_TELL_REFUSED:
+    case PERSON_NOTIFY_REFUSED:
         tell_refusal(person, (enum person_reason_id)effect->index);
         break;
-    case PERSON_TELL_STAFF_ACT:
+    case PERSON_NOTIFY_STAFF_ACT:
         tell_staff_act(person, effect->portal);
         break;
-    case PERSON_TELL_NOTE:
+    case PERSON_NOTIFY_NOTE:
         tell_note(person, effect->portal);
         break;
     case PERSON_PASS_MEMBERSHIP:
@@ -1011,10 +1011,10 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_JOIN_OTHER:
         person_send_joining(person);
         break;
-    case PERSON_SAY_ALL:
+    case PERSON_SEND_ALL:
         say_all(person);
         break;
-    case PERSON_SAY_OTHERS:
+    case PERSON_SEND_OTHERS:
         FOR_EACH (other, others, person->after)
             person_send_said(person, person->after, other->id);
         break;
@@ -1031,10 +1031,10 @@ static void carry_out(struct person_planning *person, const struct person_effect
         person_pass_erased(person, effect->association);
         break;
     case PERSON_PASS_DEATH:
-    case PERSON_TELL_WATCHER:
+    case PERSON_NOTIFY_WATCHER:
         person_death_plan(person->after, person->event, effect, person->outcomes.plan);
         break;
-    case PERSON_TELL_CLOSED:
+    case PERSON_NOTIFY_CLOSED:
         person_tell_closed(person, effect);
         break;
     case PERSON_DESTROY_KEY:
@@ -1043,7 +1043,7 @@ static void carry_out(struct person_planning *person, const struct person_effect
     case PERSON_DROP_KEY:
         destroy_key(person, PERSON_REMOVED);
         break;
-    case PERSON_TELL_ERASED:
+    case PERSON_NOTIFY_ERASED:
         tell_erased(person, effect);
         break;
     case PERSON_ARCHIVE_OWN: /* person_archive_plan() numbers these */
@@ -1132,12 +1132,12 @@ const struct wf_machine person_machine = {
     .layout = &person_layout,
     .step = person_step,
     .next_deadline = person_next_deadline,
-    .holds = person_holds,
+    .is_valid = person_is_valid,
     .reasons = person_reasons,
     .reason_count = PERSON_REASON_COUNT,
     .read = person_read,
     .write = person_write,
     .plan = person_plan,
-    .say_event = person_say_event,
-    .say_waiting = person_say_waiting,
+    .format_event = person_format_event,
+    .format_waiting = person_format_waiting,
 };

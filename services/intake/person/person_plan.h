@@ -12,9 +12,9 @@
 int person_plan(void *service, const void *before, const void *event, struct wf_verdict verdict,
                 const void *after, const void *effects, struct wf_plan *plan,
                 struct wf_error *error);
-void person_say_event(const void *event, const char *locale, struct wf_buffer *out);
-void person_say_waiting(const void *policy, const void *state, struct wf_buffer *out);
-void person_say_link(const struct person_link *link, bool ended, struct wf_buffer *out);
+void person_format_event(const void *event, const char *locale, struct wf_buffer *out);
+void person_format_waiting(const void *policy, const void *state, struct wf_buffer *out);
+void person_format_link(const struct person_link *link, bool ended, struct wf_buffer *out);
 /* Adds the link's role and association to the facts and sends them. */
 void person_send_facts(struct wf_plan *plan, const Endorse__V1__PersonFacts *facts,
                        const struct person_link *link);

@@ -129,12 +129,12 @@ void person_take_holds(struct person_state *after, const struct person_state *sa
 
 /* ---- person_links_core.c ---- */
 /* Notifies the links that have this role.  A NULL association means all associations. */
-void person_tell_links(struct person_work *work, enum person_effect_id kind, int32_t role,
-                       const char *association);
+void person_notify_links(struct person_work *work, enum person_effect_id kind, int32_t role,
+                         const char *association);
 /* Tells the exam papers linked to the person, and their exam reader, to reread the record. */
 void person_touch_papers(struct person_work *work);
 /* Sends changed endorsements to every link that depends on them: all except reviewers and papers. */
-void person_tell_spans(struct person_work *work);
+void person_send_spans(struct person_work *work);
 /* Returns the link's index, -1 if a page stores it, or PERSON_LINKS if there is no room. */
 int32_t person_keep_link(struct person_work *work, const struct person_link *link);
 struct wf_verdict person_drop_link(struct person_work *work, const struct person_link *link);
@@ -173,7 +173,7 @@ person_rule person_rule_activity_withdrawn;
 uint32_t person_endorsed_as(const struct person_span *spans, int32_t count, wf_date from,
                             wf_date until);
 person_rule person_rule_provider_asked;
-person_rule person_rule_provider_told;
+person_rule person_rule_provider_notice;
 
 /* ---- person_standing_core.c ---- */
 /* Returns why an event cannot go to the standing at this association, or NONE. */
@@ -190,8 +190,8 @@ person_rule person_rule_verified_withdrawn;
 void person_drop_span(struct person_state *state, int32_t place);
 /* Tells the portals of the person's applications at the association, or their keeper if there are
  * none. */
-void person_tell_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
-                         const char *association);
+void person_notify_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
+                           const char *association);
 person_rule person_rule_standing_changed;
 person_rule person_rule_standing_handed;
 person_rule person_rule_fact_refused;
@@ -207,11 +207,11 @@ person_rule person_rule_recognized;
 person_rule person_take_linked;
 
 /* ---- person_sanction_core.c ---- */
-person_rule person_rule_sanction_told;
+person_rule person_rule_sanction_notice;
 
 /* ---- person_erasure_core.c ---- */
 /* Adds one effect for each association where renewal may have data about the person. */
-void person_tell_standings(struct person_work *work, enum person_effect_id kind);
+void person_notify_standings(struct person_work *work, enum person_effect_id kind);
 /* Erases without checking who asked. */
 struct wf_verdict person_erase_all(struct person_work *work);
 person_rule person_rule_erase;

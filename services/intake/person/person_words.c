@@ -3,8 +3,8 @@
 #include "outcome_plan.h"
 #include "person_belonging_core.h"
 #include "person_plan.h"
+#include "wf_format_text.h"
 #include "wf_messages.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -47,7 +47,7 @@ static const char *person_role_name(int32_t role)
     return role > 0 && role <= LINKED_RECOGNIZED ? roles[role] : roles[0];
 }
 
-void person_say_link(const struct person_link *link, bool ended, struct wf_buffer *out)
+void person_format_link(const struct person_link *link, bool ended, struct wf_buffer *out)
 {
     static const char *const texts[][2] = {
         [LINKED_APPLICANT] = {TEXT_NOW_APPLICANT, TEXT_NO_LONGER_APPLICANT},
@@ -59,17 +59,17 @@ void person_say_link(const struct person_link *link, bool ended, struct wf_buffe
         [LINKED_RECOGNIZED] = {TEXT_NOW_RECOGNIZED, TEXT_NO_LONGER_RECOGNIZED},
     };
     if (link->role >= LINKED_APPLICANT && link->role <= LINKED_RECOGNIZED)
-        wf_say(out, texts[link->role][ended], {"id", link->application});
+        wf_format_text(out, texts[link->role][ended], {"id", link->application});
 }
 
 static void say_recognized(const struct person_event *event, struct wf_buffer *out)
 {
     const struct person_recognition *told = &event->is.recognized.told;
-    wf_say(out,
-           event->is.recognized.is_undone ? TEXT_RECOGNITION_UNDONE
-           : told->as[0]                  ? TEXT_RECOGNIZED
-                                          : TEXT_NOT_RECOGNIZED,
-           {"association", told->association}, {"record", told->as});
+    wf_format_text(out,
+                   event->is.recognized.is_undone ? TEXT_RECOGNITION_UNDONE
+                   : told->as[0]                  ? TEXT_RECOGNIZED
+                                                  : TEXT_NOT_RECOGNIZED,
+                   {"association", told->association}, {"record", told->as});
 }
 
 static void say_fact(const struct person_event *told, struct wf_buffer *out)
@@ -114,7 +114,7 @@ static void say_fact(const struct person_event *told, struct wf_buffer *out)
         [WF_MESSAGE_REGISTRY_CHOSEN] = TEXT_REGISTRY_CHOSEN,
     };
     if (texts[told->meta.message])
-        wf_say(out, texts[told->meta.message], {"association", told->is.fact.association});
+        wf_format_text(out, texts[told->meta.message], {"association", told->is.fact.association});
 }
 
 static const char *note_text(const char *about)
@@ -124,7 +124,7 @@ static const char *note_text(const char *about)
     return strcmp(about, "audit") == 0 ? TEXT_AUDIT_NOTED : TEXT_RENEWAL_NOTED;
 }
 
-void person_say_event(const void *event, const char *locale, struct wf_buffer *out)
+void person_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct person_event *told = event;
     /* If intake looked up the sender, the name or address may have been compared and not stored. */
@@ -150,11 +150,11 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
         wf_buffer_text(out, TEXT_PROFILE);
         break;
     case PERSON_EVENT_CONTACT:
-        wf_say(out, TEXT_CONTACT, {"association", told->is.contact.texts.association});
+        wf_format_text(out, TEXT_CONTACT, {"association", told->is.contact.texts.association});
         break;
     case PERSON_EVENT_REMARK:
-        wf_say(out, told->is.remark.text[0] ? TEXT_REMARK : TEXT_REMARK_REMOVED,
-               {"association", told->is.remark.association});
+        wf_format_text(out, told->is.remark.text[0] ? TEXT_REMARK : TEXT_REMARK_REMOVED,
+                       {"association", told->is.remark.association});
         break;
     case PERSON_EVENT_READER:
         wf_buffer_text(out, TEXT_READER);
@@ -164,116 +164,120 @@ void person_say_event(const void *event, const char *locale, struct wf_buffer *o
         wf_buffer_text(out, TEXT_READER_AMENDED);
         break;
     case PERSON_EVENT_IMPORT_CLAIMED:
-        wf_say(out, TEXT_IMPORT_CLAIMED, {"association", told->is.fact.association});
+        wf_format_text(out, TEXT_IMPORT_CLAIMED, {"association", told->is.fact.association});
         break;
     case PERSON_EVENT_IMPORT_UNDONE:
-        wf_say(out, TEXT_IMPORT_UNDONE, {"association", told->is.fact.association},
-               {"import", told->is.fact.import});
+        wf_format_text(out, TEXT_IMPORT_UNDONE, {"association", told->is.fact.association},
+                       {"import", told->is.fact.import});
         break;
     case PERSON_EVENT_DEATH:
-        wf_say(out, told->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
-               {"association", told->is.death.told.association});
+        wf_format_text(out, told->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
+                       {"association", told->is.death.told.association});
         break;
     case PERSON_EVENT_BOUNCED:
         wf_buffer_text(out, TEXT_BOUNCED);
         break;
     case PERSON_EVENT_MEMBERSHIP_VERIFIED:
-        wf_say(out, TEXT_MEMBERSHIP_VERIFIED, {"association", told->is.fact.association});
+        wf_format_text(out, TEXT_MEMBERSHIP_VERIFIED, {"association", told->is.fact.association});
         break;
     case PERSON_EVENT_MEMBERSHIP_EXPIRED:
-        wf_say(out, TEXT_MEMBERSHIP_EXPIRED, {"association", told->is.fact.association});
+        wf_format_text(out, TEXT_MEMBERSHIP_EXPIRED, {"association", told->is.fact.association});
         break;
     case PERSON_EVENT_ENROLLED:
-        wf_say(out, TEXT_ENROLLED, {"association", told->is.enrolment.association});
+        wf_format_text(out, TEXT_ENROLLED, {"association", told->is.enrolment.association});
         break;
     case PERSON_EVENT_TRANSFERRED:
-        wf_say(out, TEXT_TRANSFERRED, {"association", told->is.fact.association},
-               {"target", told->is.fact.target});
+        wf_format_text(out, TEXT_TRANSFERRED, {"association", told->is.fact.association},
+                       {"target", told->is.fact.target});
         break;
     case PERSON_EVENT_VERIFIED:
-        wf_say(out, TEXT_VERIFIED, {"association", told->is.verified.association});
+        wf_format_text(out, TEXT_VERIFIED, {"association", told->is.verified.association});
         break;
     case PERSON_EVENT_RECOGNIZED:
         say_recognized(told, out);
         break;
     case PERSON_EVENT_VERIFIED_WITHDRAWN:
-        wf_say(out, TEXT_VERIFIED_WITHDRAWN, {"association", told->is.verified.association});
+        wf_format_text(out, TEXT_VERIFIED_WITHDRAWN,
+                       {"association", told->is.verified.association});
         break;
     case PERSON_EVENT_ACTIVITY:
-        wf_say(out, TEXT_ACTIVITY, {"entry", told->is.activity.id});
+        wf_format_text(out, TEXT_ACTIVITY, {"entry", told->is.activity.id});
         break;
     case PERSON_EVENT_ACTIVITY_WITHDRAWN:
-        wf_say(out, TEXT_ACTIVITY_WITHDRAWN, {"entry", told->is.withdrawn.activity},
-               {"reason", told->is.withdrawn.reason});
+        wf_format_text(out, TEXT_ACTIVITY_WITHDRAWN, {"entry", told->is.withdrawn.activity},
+                       {"reason", told->is.withdrawn.reason});
         break;
     case PERSON_EVENT_ERASURE:
         wf_buffer_text(out, TEXT_ERASURE);
         break;
     case PERSON_EVENT_SCHEDULED:
-        wf_say(out, told->is.erasure.is_undone ? TEXT_ERASURE_UNDONE : TEXT_ERASURE_SCHEDULED,
-               {"association", told->is.erasure.association});
+        wf_format_text(out,
+                       told->is.erasure.is_undone ? TEXT_ERASURE_UNDONE : TEXT_ERASURE_SCHEDULED,
+                       {"association", told->is.erasure.association});
         break;
     case PERSON_EVENT_KEY_DESTROYED:
-        wf_say(out, told->is.erasure.association[0] ? TEXT_ERASED_AT : TEXT_KEY_DESTROYED,
-               {"association", told->is.erasure.association});
+        wf_format_text(out, told->is.erasure.association[0] ? TEXT_ERASED_AT : TEXT_KEY_DESTROYED,
+                       {"association", told->is.erasure.association});
         break;
     case PERSON_EVENT_STANDING_CHANGED:
-        wf_say(out, TEXT_STANDING_CHANGED, {"association", told->is.standing.association});
+        wf_format_text(out, TEXT_STANDING_CHANGED, {"association", told->is.standing.association});
         break;
     case PERSON_EVENT_SANCTION_TOLD:
-        wf_say(out, TEXT_STANDING_CHANGED, {"association", told->is.sanction.association});
+        wf_format_text(out, TEXT_STANDING_CHANGED, {"association", told->is.sanction.association});
         break;
     case PERSON_EVENT_JOINED:
-        wf_say(out, TEXT_JOINED, {"record", told->is.join.person});
+        wf_format_text(out, TEXT_JOINED, {"record", told->is.join.person});
         break;
     case PERSON_EVENT_JOINING:
-        wf_say(out, TEXT_JOINING, {"record", told->is.join.person});
+        wf_format_text(out, TEXT_JOINING, {"record", told->is.join.person});
         break;
     case PERSON_EVENT_SAID:
-        wf_say(out, TEXT_SAID, {"record", told->meta.from.id});
+        wf_format_text(out, TEXT_SAID, {"record", told->meta.from.id});
         break;
     case PERSON_EVENT_STANDING_FACT:
         say_fact(told, out);
         break;
     case PERSON_EVENT_FACT_REFUSED:
         if (told->is.refusal.applied)
-            wf_say(out, TEXT_FACT_APPLIED, {"event", told->is.refusal.event});
+            wf_format_text(out, TEXT_FACT_APPLIED, {"event", told->is.refusal.event});
         else
-            wf_say(out, TEXT_FACT_REFUSED, {"event", told->is.refusal.event},
-                   {"reason", told->is.refusal.text});
+            wf_format_text(out, TEXT_FACT_REFUSED, {"event", told->is.refusal.event},
+                           {"reason", told->is.refusal.text});
         break;
     case PERSON_EVENT_NOTED:
-        wf_say(out, note_text(told->is.note.about), {"association", told->is.note.association});
+        wf_format_text(out, note_text(told->is.note.about),
+                       {"association", told->is.note.association});
         break;
     case PERSON_EVENT_LINKED:
-        person_say_link(&told->is.linked.link, told->is.linked.ended, out);
+        person_format_link(&told->is.linked.link, told->is.linked.ended, out);
         break;
     case PERSON_EVENT_PROVIDER_ASKED:
         if (told->is.asked.ended || told->is.asked.link.role == LINKED_RECOGNIZED)
-            person_say_link(&told->is.asked.link, told->is.asked.ended, out);
+            person_format_link(&told->is.asked.link, told->is.asked.ended, out);
         else
-            wf_say(out, TEXT_PROVIDER_ASKED, {"entry", told->is.asked.activity});
+            wf_format_text(out, TEXT_PROVIDER_ASKED, {"entry", told->is.asked.activity});
         break;
     case PERSON_EVENT_PROVIDER_TOLD:
         if (told->is.told.provider[0])
-            wf_say(out, told->is.told.linked_at[0] ? TEXT_LINKED_TOLD : TEXT_PROVIDER_TOLD,
-                   {"provider", told->is.told.provider},
-                   {"count", wf_number(told->is.told.span_count)});
+            wf_format_text(out, told->is.told.linked_at[0] ? TEXT_LINKED_TOLD : TEXT_PROVIDER_TOLD,
+                           {"provider", told->is.told.provider},
+                           {"count", wf_number(told->is.told.span_count)});
         else
-            wf_say(out,
-                   told->is.told.categories ? TEXT_PROVIDER_ENDORSED : TEXT_PROVIDER_NOT_ENDORSED,
-                   {"entry", told->is.told.activity});
+            wf_format_text(
+                out, told->is.told.categories ? TEXT_PROVIDER_ENDORSED : TEXT_PROVIDER_NOT_ENDORSED,
+                {"entry", told->is.told.activity});
         break;
     case PERSON_EVENT_RULED:
-        wf_say(out, told->is.ruled.finding == PERSON_SAME ? TEXT_RULED_SAME : TEXT_RULED_DIFFERENT,
-               {"party", person_claim_party(&told->is.ruled)});
+        wf_format_text(
+            out, told->is.ruled.finding == PERSON_SAME ? TEXT_RULED_SAME : TEXT_RULED_DIFFERENT,
+            {"party", person_claim_party(&told->is.ruled)});
         break;
     case PERSON_EVENT_COUNT:
         break;
     }
 }
 
-void person_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+void person_format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct person_state *person = state;
     (void)policy;
@@ -285,8 +289,8 @@ void person_say_waiting(const void *policy, const void *state, struct wf_buffer 
     else if (is_erasing)
         wf_buffer_text(out, TEXT_ERASING);
     else
-        wf_say(out, person->pages ? TEXT_IDLE_PAGED : TEXT_IDLE,
-               {"count", wf_number(person->link_count)});
+        wf_format_text(out, person->pages ? TEXT_IDLE_PAGED : TEXT_IDLE,
+                       {"count", wf_number(person->link_count)});
 }
 
 json_t *person_links_json(const struct person_link *links, int32_t count)

@@ -3,10 +3,10 @@
 
 #include "wf_cloudevent.h"
 #include "wf_config.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_messages.h"
 #include "wf_results.h"
-#include "wf_say.h"
 #include "wf_share.h"
 #include "wf_validate.h"
 
@@ -292,7 +292,7 @@ static void publish_event(struct door *door, const struct wf_peer *peer,
     }
     char actor[WF_ID_MAX + 8];
     (void)snprintf(actor, sizeof actor, "portal/%s", card->id);
-    if (wf_share_holds_back(door->worker, actor)) {
+    if (wf_share_refuses(door->worker, actor)) {
         refuse(door, peer, request, BUSY, "", WF_SHARE_REASON, WF_SHARE_TEXT);
         return;
     }

@@ -11,7 +11,7 @@ static const wf_time news_timeout = 2 * WF_SECOND;
 void door_news_add(struct intake *intake, const char *portal)
 {
     struct portal_floor *floor = intake->portal;
-    if (intake->holds_door)
+    if (intake->owns_door)
         door_portal_changed(floor->door, portal);
     else if (floor->changed && !g_hash_table_contains(floor->changed, portal))
         (void)g_hash_table_add(floor->changed, g_strdup(portal));
@@ -49,7 +49,7 @@ wf_time door_news_turn(struct intake *intake, wf_time now)
     (void)now;
     if (!floor->had_store && wf_worker_has_store(intake->worker)) {
         portal_cards_doubt(intake);
-        if (intake->holds_door)
+        if (intake->owns_door)
             door_cards_changed(floor->door);
         door_news_add(intake, "");
     }
@@ -65,7 +65,7 @@ int door_news_answer(void *service, struct wf_worker *worker, const ProtobufCMes
 {
     const struct intake *intake = service;
     (void)worker, (void)id, (void)state, (void)reply, (void)error;
-    if (intake->holds_door)
+    if (intake->owns_door)
         door_portal_changed(intake->portal->door,
                             ((const Endorse__V1__PortalChanged *)payload)->portal);
     return 0;

@@ -3,8 +3,8 @@
 #include "door_inner.h"
 
 #include "portal_codec.h"
+#include "wf_format_text.h"
 #include "wf_outcomes.h"
-#include "wf_say.h"
 
 #include "door_texts.def"
 

@@ -4,9 +4,9 @@
 #include "portal_plan.h"
 #include "wf_arena.h"
 #include "wf_config.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_outcomes.h"
-#include "wf_say.h"
 #include "wf_worker.h"
 
 #include "wf_member.h"

@@ -414,7 +414,7 @@ wf_time portal_next_deadline(const void *policy, const void *state)
     return WF_NEVER; /* a portal waits for nothing */
 }
 
-bool portal_holds(const void *state, const char **broken)
+bool portal_is_valid(const void *state, const char **broken)
 {
     const struct portal_state *p = state;
     if (p->association_count > PORTAL_ASSOCIATIONS || p->type_count > PORTAL_TYPES ||

@@ -177,7 +177,7 @@ struct portal_effects {
 struct wf_verdict portal_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);
 wf_time portal_next_deadline(const void *policy, const void *state);
-bool portal_holds(const void *state, const char **broken);
+bool portal_is_valid(const void *state, const char **broken);
 const char *portal_state_name(int state);
 /* True if the actor is "portal/<portal>". */
 bool portal_is_actor(const char *portal, const char *actor);

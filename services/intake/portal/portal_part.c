@@ -31,7 +31,7 @@ static int start(struct intake *intake, const struct wf_config *config, struct w
         return wf_fail(error, WF_CONFIG, "the door needs door-secret-key in intake's secrets");
     if (door_open(&intake->portal->door, intake, endpoint, secret, error))
         return -1;
-    intake->holds_door = true;
+    intake->owns_door = true;
     return 0;
 }
 
@@ -41,7 +41,7 @@ static void follow_change(struct intake *intake, const struct wf_address *portal
     if (*(const enum portal_job *)job != PORTAL_JOB_CARD)
         return;
     portal_cards_doubt(intake);
-    if (intake->holds_door)
+    if (intake->owns_door)
         door_cards_changed(intake->portal->door);
     watch_portals(intake->worker);
 }
@@ -50,7 +50,7 @@ void portal_at_door(void *service, struct wf_worker *worker, const void *frame)
 {
     const struct intake *intake = service;
     (void)worker;
-    if (intake->holds_door)
+    if (intake->owns_door)
         door_frame(intake->portal->door, frame);
 }
 

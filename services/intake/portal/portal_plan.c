@@ -4,9 +4,9 @@
 #include "outcome_plan.h"
 #include "portal_codec.h"
 #include "wf_arena.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_messages.h"
-#include "wf_say.h"
 
 #include "endorse/v1/door.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -226,7 +226,7 @@ int portal_plan(void *service, const void *before, const void *event, struct wf_
     return 0;
 }
 
-static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[PORTAL_EVENT_COUNT] = {
 #define WF_CELLS(event, ...) TEXT_##event,
@@ -241,23 +241,24 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
     const struct portal_event *told = event;
     (void)locale;
     if (told->kind == PORTAL_EVENT_OUTCOME)
-        wf_say(out, TEXT_OUTCOME, {"type", told->is.outcome.type},
-               {"subject", told->is.outcome.subject});
+        wf_format_text(out, TEXT_OUTCOME, {"type", told->is.outcome.type},
+                       {"subject", told->is.outcome.subject});
     else if (told->kind == PORTAL_EVENT_SET && told->is.put.part == PORTAL_PART_RESTORED)
         wf_buffer_text(out, TEXT_RESTORED);
     else if (told->kind == PORTAL_EVENT_ORDER)
-        wf_say(out, orders[told->is.put.order],
-               {"number", wf_number(MIN(told->is.put.next, UINT32_MAX))});
+        wf_format_text(out, orders[told->is.put.order],
+                       {"number", wf_number(MIN(told->is.put.next, UINT32_MAX))});
     else
         wf_buffer_text(out, texts[told->kind]);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct portal_state *portal = state;
     (void)policy;
-    wf_say(out, portal->webhook_off ? TEXT_IDLE_STOPPED : TEXT_IDLE,
-           {"delivered", wf_number(portal->delivered)}, {"outcomes", wf_number(portal->outcomes)});
+    wf_format_text(out, portal->webhook_off ? TEXT_IDLE_STOPPED : TEXT_IDLE,
+                   {"delivered", wf_number(portal->delivered)},
+                   {"outcomes", wf_number(portal->outcomes)});
 }
 
 static void portal_show(const void *state, struct wf_buffer *json)
@@ -293,13 +294,13 @@ const struct wf_machine portal_machine = {
     .effects_size = sizeof(struct portal_effects),
     .step = portal_step,
     .next_deadline = portal_next_deadline,
-    .holds = portal_holds,
+    .is_valid = portal_is_valid,
     .reasons = portal_reasons,
     .reason_count = PORTAL_REASON_COUNT,
     .read = portal_read,
     .write = portal_write,
     .plan = portal_plan,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = portal_show,
 };

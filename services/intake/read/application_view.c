@@ -222,7 +222,7 @@ static void say_entry_doubt(const SHOWING *at, int32_t place, const char *locale
 {
     FOR_EACH (doubt, doubts, at->list) {
         if (doubt->of == REQUIREMENT_OF_ENTRIES && doubt->place == place)
-            requirements_say_doubt(at->state, at->list, doubt, locale, text);
+            requirements_format_doubt(at->state, at->list, doubt, locale, text);
     }
 }
 
@@ -393,7 +393,7 @@ static void judge_for_portal(SHOWING *at, struct requirement_list *list)
     } else if (application_judge_on(at->policy, at->state, day_to_judge(at), at->now, list)) {
         at->list = list;
         at->told = json_object();
-        requirements_tell(at->told, at->state, list, ID_BYTES);
+        requirements_put_outcome(at->told, at->state, list, ID_BYTES);
     }
 }
 
@@ -441,10 +441,10 @@ static void say_claim(const struct application_entry *entry, int32_t age_line,
         wf_age_line_code(entry->provider_age_line ? entry->provider_age_line : age_line));
 }
 
-static void say_waiting(const SHOWING *at, struct wf_buffer *text)
+static void format_waiting(const SHOWING *at, struct wf_buffer *text)
 {
-    json_auto_t *reasons = application_told_reasons(at->policy, at->state, NULL);
-    application_say_waiting_with(at->policy, at->state, reasons, text);
+    json_auto_t *reasons = application_sent_reasons(at->policy, at->state, NULL);
+    application_format_waiting_with(at->policy, at->state, reasons, text);
 }
 
 static void say_item(const json_t *item, struct wf_buffer *text)
@@ -478,10 +478,10 @@ static json_t *entries_in_words(SHOWING *at, wf_show_f *view, bool withdrawn)
 
 static json_t *reasons_in_words(SHOWING *at)
 {
-    json_auto_t *codes = application_told_reasons(at->policy, at->state, NULL);
+    json_auto_t *codes = application_sent_reasons(at->policy, at->state, NULL);
     json_t *list = json_array();
     for (size_t i = 0; i < json_array_size(codes); i++)
-        wf_append(list, json_string(SAID(application_say_reason_in,
+        wf_append(list, json_string(SAID(application_format_reason_in,
                                          json_string_value(json_array_get(codes, i)), at->locale)));
     return list;
 }
@@ -660,7 +660,7 @@ static json_t *last_request(SHOWING *at)
 static json_t *words_to_applicant(SHOWING *at)
 {
     const char *words[APPLICATION_VOICES];
-    int32_t count = application_words_told(at->state, words);
+    int32_t count = application_words_sent(at->state, words);
     json_t *list = json_array();
     for (int32_t i = 0; i < count; i++)
         wf_append(list, json_string(open_text(at, words[i], APPLICATION_SEALED_WORDS)));
@@ -676,7 +676,7 @@ static void say_missing(const SHOWING *at, int32_t place, struct wf_buffer *text
     for (int32_t i = 0; i < one.count; i++)
         one.results[i].met = i != place;
     (void)g_strlcpy(one.locale, at->locale, sizeof one.locale);
-    requirements_say_missing(at->state, &one, text);
+    requirements_format_missing(at->state, &one, text);
 }
 
 static bool is_in_question(const SHOWING *at, const char *person, bool is_rater)
@@ -728,7 +728,7 @@ static bool is_counted(const struct requirement_list *list, int32_t entry)
 static int64_t held_of(const struct application_fee *fee)
 {
     struct wf_payment money = application_fee_money(fee);
-    return wf_payment_held(&money);
+    return wf_payment_net(&money);
 }
 
 static json_t *count_entries(const struct application_state *state)

@@ -65,7 +65,7 @@ static json_t *competencies_in_words(const SHOWING *at, wf_date day, const json_
     struct wf_buffer line = {0};
     struct wf_material_need need = {
         .association = at->association, .on = day, .now = (day + 1) * WF_DAY};
-    wf_competencies_say(at->intake->materials, NULL, &need, codes, &line);
+    wf_competencies_format(at->intake->materials, NULL, &need, codes, &line);
     json_t *text = line.length ? json_string(wf_buffer_string(&line)) : NULL;
     wf_buffer_fini(&line);
     return text;
@@ -119,11 +119,11 @@ static json_t *roles(const SHOWING *at)
                                                              [LINKED_REVIEWER] = TEXT_AS_REVIEWER,
                                                              [LINKED_PROVIDER] = TEXT_AS_PROVIDER};
     json_t *roles = json_array();
-    bool is_told[G_N_ELEMENTS(names)] = {false};
+    bool is_notified[G_N_ELEMENTS(names)] = {false};
     FOR_EACH (link, links, at->state) {
-        if (!is_shown(at, link->association) || !names[link->role] || is_told[link->role])
+        if (!is_shown(at, link->association) || !names[link->role] || is_notified[link->role])
             continue;
-        is_told[link->role] = true;
+        is_notified[link->role] = true;
         wf_append(roles, json_string(names[link->role]));
     }
     return roles;

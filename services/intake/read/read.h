@@ -17,7 +17,7 @@ intake_answer_f read_one_file, read_files, read_examinees, read_own_file, read_s
     application_list_answer;
 /* Answers PEOPLE_READ, only ever about the people of the question's association. */
 intake_answer_f person_views_answer;
-/* {type, id, arguments}: a question of wf_held.h, whose answer must be about the question's person.  NULL: see the error. */
+/* {type, id, arguments}: a question of wf_own_data.h, whose answer must be about the question's person.  NULL: see the error. */
 json_t *read_own_copy(struct intake *intake, const Endorse__V1__StaffQuestion *question,
                       const json_t *asked, struct wf_error *error);
 /* Whom the arguments `find` and `email` mean.  NULL: see the error. */

@@ -4,8 +4,8 @@
 
 #include "application_codec.h"
 #include "application_staff.h"
+#include "wf_format_text.h"
 #include "wf_list.h"
-#include "wf_say.h"
 
 #include <glib.h>
 

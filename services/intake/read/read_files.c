@@ -18,7 +18,7 @@ enum { ROWS_MAX = 150 }; /* fit one frame */
 struct row {
     const char *id;
     const struct read_brief *brief;
-    struct read_place place;
+    struct read_progress place;
     enum own_kind own;
 };
 struct listing {
@@ -357,7 +357,7 @@ static GArray *pick_rows(struct listing *listing)
     void *id, *brief;
     g_hash_table_iter_init(&files, listing->shelf);
     while (g_hash_table_iter_next(&files, &id, &brief)) {
-        struct row row = {id, brief, read_place_of(listing->asked, brief),
+        struct row row = {id, brief, read_progress_of(listing->asked, brief),
                           own_person(listing->own, ((const struct read_brief *)brief)->applicant)};
         if (row.own == OWN_TIED || row.own == OWN_NAMESAKE)
             place_own(listing, &row);

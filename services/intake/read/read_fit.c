@@ -151,7 +151,7 @@ static json_t *missing_json(const struct fitting *at, const struct requirement_l
 {
     struct wf_buffer text = {0};
     json_t *items = json_array();
-    requirements_say_missing(at->state, list, &text);
+    requirements_format_missing(at->state, list, &text);
     g_auto(GStrv) lines = g_strsplit(wf_buffer_string(&text), "\n", 0);
     for (char **line = lines; *line; line++)
         wf_append(items, json_string(*line + strlen("- ")));

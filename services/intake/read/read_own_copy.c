@@ -1,4 +1,4 @@
-/* The questions of wf_held.h, for a person who fetches their own copy.  See
+/* The questions of wf_own_data.h, for a person who fetches their own copy.  See
  * SPEC.md, "What applicants read".
  *
  * Each gets the answer that a coordinator would, so the two copies cannot differ.  It must be about

@@ -285,7 +285,7 @@ static json_t *view_held(void *context, const json_t *asked, struct wf_error *er
         return no_such_person(error);
     if (viewing_load(viewing, id, error))
         return NULL;
-    return read_held_person(viewing->intake, viewing->association, id, viewing->state, error);
+    return read_own_data_person(viewing->intake, viewing->association, id, viewing->state, error);
 }
 
 /* If the entry at the cursor was withdrawn meanwhile, the list begins again. */

@@ -56,12 +56,12 @@ static json_t *list_of(const struct application_showing *at)
     return list;
 }
 
-void read_say_competencies(const struct application_showing *at, const json_t *details,
-                           struct wf_buffer *text)
+void read_format_competencies(const struct application_showing *at, const json_t *details,
+                              struct wf_buffer *text)
 {
     struct wf_material_need need = need_at_creation(at);
-    wf_competencies_say(at->intake->materials, material_of(at), &need,
-                        json_object_get(details, "competencies"), text);
+    wf_competencies_format(at->intake->materials, material_of(at), &need,
+                           json_object_get(details, "competencies"), text);
 }
 
 /* The places of the entries that are asked for, by kind.  -1: the cursor names none. */

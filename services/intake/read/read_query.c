@@ -2,7 +2,7 @@
 #include "read_view.h"
 
 #include "wf_arena.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <string.h>
@@ -83,8 +83,8 @@ static void check_choice(const json_t *choices, const char *value, struct wf_buf
     for (size_t i = 0; i < count; i++)
         names[i] = json_string_value(json_array_get(choices, i));
     if (!g_strv_contains(names, value)) {
-        wf_say_list(&list, names, count);
-        wf_say(text, TEXT_NOT_A_CHOICE, {"choices", wf_buffer_string(&list)});
+        wf_format_list(&list, names, count);
+        wf_format_text(text, TEXT_NOT_A_CHOICE, {"choices", wf_buffer_string(&list)});
     }
     wf_buffer_fini(&list);
     g_free((void *)names);

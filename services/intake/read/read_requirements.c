@@ -53,7 +53,7 @@ static json_t *requirements_json(const struct rules *rules, int32_t category)
     empty->registration = registration_for(rules, category);
     wf_time midnight = wf_policy_midnight(rules->policy->book, rules->association, rules->on);
     if (application_judge_on(rules->policy, empty, rules->on, midnight, &list))
-        requirements_tell(judged, empty, &list, 0);
+        requirements_put_outcome(judged, empty, &list, 0);
     const json_t *results = json_object_get(judged, "requirements");
     FOR_EACH_IN (result, results) {
         json_t *row = json_object();

@@ -19,7 +19,7 @@ struct application_showing {
     struct intake *intake;          /* opens sealed texts; NULL in lists, and for operators */
     const struct read_asked *asked; /* for the workspace and the applicant */
     const struct read_brief *brief; /* likewise */
-    struct read_place place;        /* for coordinators */
+    struct read_progress place;     /* for coordinators */
     const struct application_reviewer *own; /* the reviewer who reads the file */
     const struct read_reviewer *listed;     /* the reviewer who reads their list */
     int64_t paid;                           /* in the list behind a figure of fees */
@@ -60,8 +60,8 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view);
 json_t *read_competencies(struct application_showing *at);
 /* Marks go by the order of a list, so they mean nothing while another stands in for it. */
 bool read_list_is_lost(const struct application_showing *at);
-void read_say_competencies(const struct application_showing *at, const json_t *details,
-                           struct wf_buffer *text);
+void read_format_competencies(const struct application_showing *at, const json_t *details,
+                              struct wf_buffer *text);
 json_t *read_unknown_competencies(const struct application_showing *at, const json_t *details);
 /* The advisor's comments as a new list of {section, words, by, on}.  It needs only `intake`, `state`, and `error`, and
  * only works inside the answer to a question about that application, which must fail at once on NULL. */
@@ -71,9 +71,9 @@ bool read_is_about_money(const struct read_asked *asked);
 json_t *read_money(const struct read_asked *asked, struct wf_error *error);
 /* read_own.c */
 bool read_own_can_submit(const struct application_showing *at);
-/* read_held_file.c: what the applicant may read of the opened log. */
-json_t *read_held_notes(const struct application_showing *at);
-json_t *read_held_emails(const struct application_showing *at);
+/* read_own_data_file.c: what the applicant may read of the opened log. */
+json_t *read_own_data_notes(const struct application_showing *at);
+json_t *read_own_data_emails(const struct application_showing *at);
 
 /* ---- person_view.c ---- */
 
@@ -101,8 +101,8 @@ json_t *person_hours_view(struct person_showing at, bool only_trainings, const c
                           size_t limit, struct wf_error *error);
 /* A slice of the archived hours with their details, oldest first, by wf_slice.h.  NULL: see the error. */
 json_t *person_archive_view(struct person_showing at, const json_t *asked, struct wf_error *error);
-/* read_held_person.c: the head of a person's copy (wf_held.h).  It needs a fresh directory.  NULL: see the error. */
-json_t *read_held_person(struct intake *intake, const char *association, const char *id,
-                         const struct person_state *state, struct wf_error *error);
+/* read_own_data_person.c: the head of a person's copy (wf_own_data.h).  It needs a fresh directory.  NULL: see the error. */
+json_t *read_own_data_person(struct intake *intake, const char *association, const char *id,
+                             const struct person_state *state, struct wf_error *error);
 
 #endif

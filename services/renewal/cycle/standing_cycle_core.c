@@ -129,8 +129,10 @@ static void renew(struct standing_work *work, struct standing_designation *one)
     wf_date due = one->term.due;
     wf_date paid_on = standing_fee_line(work, one, true).paid_on;
     standing_charge_renewal(work, one);
-    wf_date held_until = standing_held_until(work->after, PLACE_OF(one, designations, work->after));
-    wf_date hours_until = held_until < one->term.renewal_on ? held_until : one->term.renewal_on;
+    wf_date endorsed_until =
+        standing_valid_until(work->after, INDEX_OF(one, designations, work->after));
+    wf_date hours_until =
+        endorsed_until < one->term.renewal_on ? endorsed_until : one->term.renewal_on;
     /* Hours from the extension must not count for both renewals. */
     one->last_hours_until = hours_until > due ? hours_until : 0;
     one->last = one->term;
@@ -177,7 +179,7 @@ void standing_renew_again(struct standing_work *work, struct standing_designatio
         (standing_lacks(work, one, NULL) & ~STANDING_NEEDS_OF_THE_DAY) != 0)
         return;
     renew(work, one);
-    standing_tell(work, STANDING_MAIL_ACCEPTED, standing_bit(work->after, one), one->term.due);
+    standing_notify(work, STANDING_MAIL_ACCEPTED, standing_bit(work->after, one), one->term.due);
     standing_cycle_settle(work);
 }
 

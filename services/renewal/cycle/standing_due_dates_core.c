@@ -157,7 +157,7 @@ struct standing_term standing_first_term(const struct standing_work *work, wf_da
     return (struct standing_term){.due = due, .hours_from = standing_hours_begin(work, due)};
 }
 
-wf_date standing_held_until(const struct standing *standing, int32_t designation)
+wf_date standing_valid_until(const struct standing *standing, int32_t designation)
 {
     const struct standing_designation *one = &standing->designations[designation];
     wf_date until = standing_moved_due(standing_cycle_of(standing, one->term.due), one->term.due);

@@ -26,7 +26,7 @@ static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
         work->effects->audit_changed = true;
     else
         standing_end_leave_on(after, *end);
-    (is_audit ? standing_audit_ask_again : standing_tell_leave)(work);
+    (is_audit ? standing_audit_ask_again : standing_notify_leave)(work);
     return true;
 }
 

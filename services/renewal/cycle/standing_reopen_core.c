@@ -60,7 +60,7 @@ void standing_revert_to_last_term(const struct standing_work *work,
     one->reopened.due = one->term.due;
     one->reopened.on = work->today;
     one->reopened.lost = lost;
-    one->reopened.is_told = false;
+    one->reopened.is_notified = false;
     one->reopened.precedes_failure = standing_audit_has_failed(work->before) &&
                                      standing_waiver(work->before, one->term.due, "audit") == NULL;
 }
@@ -72,12 +72,12 @@ static void lapse_again(struct standing_work *work, unsigned designations)
     wf_date since = 0, first_day_off = standing_listed_until(work, after->cycle.due) + 1;
     standing_audit_postpone(work);
     FOR_EACH_OF (one, after, designations) {
-        one->reopened.is_told = true;
+        one->reopened.is_notified = true;
         since = one->last_lapsed_on =
             one->last_lapsed_on != 0 ? one->last_lapsed_on : first_day_off;
         standing_lapse_overdue(work, one, since);
     }
-    standing_tell(work, STANDING_MAIL_LAPSED, designations, since);
+    standing_notify(work, STANDING_MAIL_LAPSED, designations, since);
     standing_cycle_settle(work);
 }
 
@@ -123,8 +123,8 @@ void standing_reopen(struct standing_work *work, unsigned designations, enum sta
     else
         standing_ask_again(work, was_late(work, designations, after->cycle.due));
     if (lost == STANDING_LOST_FORM)
-        (void)standing_tell_reopened(work,
-                                     after->designations[__builtin_ctz(designations)].term.due);
+        (void)standing_notify_reopened(work,
+                                       after->designations[__builtin_ctz(designations)].term.due);
     else
         standing_schedule_missing_letter(work);
 }

@@ -159,8 +159,8 @@ static void move_due(struct standing_work *work, struct standing_designation *on
     else if (after->cycle.due != work->before->cycle.due)
         standing_give_time(work, work->today);
     if (!work->is_slip || work->today <= standing_in_time_until(work, due))
-        standing_tell(work, had_lapsed ? STANDING_MAIL_RESTORED : STANDING_MAIL_REDATED,
-                      standing_bit(after, one), standing_in_time_until(work, due));
+        standing_notify(work, had_lapsed ? STANDING_MAIL_RESTORED : STANDING_MAIL_REDATED,
+                        standing_bit(after, one), standing_in_time_until(work, due));
     else if (work->today <= standing_listed_until(work, due))
         (void)standing_cycle_mail(work, STANDING_MAIL_OVERDUE, due);
 }

@@ -111,7 +111,7 @@ static void hold(struct standing_work *work, struct standing_designation *one)
         one->sanctioned_on = since;
         standing_arrive_sanctioned(work, one);
         if (was.status != STANDING_IS_SANCTIONED)
-            standing_tell_sanctioned(work, one);
+            standing_notify_sanctioned(work, one);
     }
     application_note(one, event);
 }

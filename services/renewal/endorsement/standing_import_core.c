@@ -269,13 +269,13 @@ static void take_release_time(struct standing_work *work, const struct standing_
 static void give_leave_time(struct standing_work *work, unsigned released)
 {
     struct standing *after = work->after;
-    unsigned on_leave = standing_holding(after, STANDING_BIT(ON_LEAVE));
+    unsigned on_leave = standing_with_status(after, STANDING_BIT(ON_LEAVE));
     if (after->phase != STANDING_LEAVE || (on_leave & released) == 0 ||
         after->leave_until > work->today + STANDING_LEAVE_DAYS)
         return;
     standing_end_leave_on(after, work->today + STANDING_LEAVE_DAYS);
     after->reminded_of = after->leave_until;
-    standing_tell(work, STANDING_MAIL_LEAVE_ENDING, on_leave, 0);
+    standing_notify(work, STANDING_MAIL_LEAVE_ENDING, on_leave, 0);
 }
 
 /* Starts letters and deadlines, and leaves at least STANDING_FAIR_DAYS to renew. */
@@ -289,7 +289,7 @@ struct wf_verdict standing_release(struct standing_work *work)
         return wf_ignored();
     FOR_EACH_OF (one, after, its) {
         if (one->unreleased && after->phase == STANDING_SANCTIONED && !one->imported_as)
-            standing_tell_sanctioned(work, one);
+            standing_notify_sanctioned(work, one);
         one->unreleased = false;
     }
     give_leave_time(work, its);
@@ -331,7 +331,7 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
     if (!is_known)
         return standing_refuse(STANDING_BECAUSE_IMPORT_UNKNOWN);
     standing_recompute_phase(work);
-    if (after->is_unlisted_by_import && standing_holding(after, ~STANDING_BIT(NOTHING)) == 0)
+    if (after->is_unlisted_by_import && standing_with_status(after, ~STANDING_BIT(NOTHING)) == 0)
         after->is_unlisted = after->is_unlisted_by_import = false;
     /* The wait for the release held up the other endorsements too. */
     if (standing_is_unreleased(work->before) && !standing_is_unreleased(after)) {

@@ -236,6 +236,6 @@ struct wf_verdict standing_move_away(struct standing_work *work)
     mail->designations = (uint16_t)moves;
     mail->due = since;
     if (is_own_back && after->leave_until != 0)
-        standing_tell_leave(work);
+        standing_notify_leave(work);
     return wf_applied();
 }

@@ -47,7 +47,7 @@ struct wf_payment standing_money(const struct standing_payment *payment);
 enum wf_method standing_method(const struct standing_payment *payment);
 /* What came in for endorsement, and what the association still holds of that. */
 int64_t standing_brought(const struct standing_payment *payment);
-int64_t standing_held(const struct standing_payment *payment);
+int64_t standing_payment_net(const struct standing_payment *payment);
 /* Its refunds, except those of the part that was set aside. */
 int64_t standing_refunded(const struct standing_payment *payment);
 

@@ -44,10 +44,10 @@ int64_t standing_brought(const struct standing_payment *payment)
     return payment->amount_minor - payment->set_aside_minor;
 }
 
-int64_t standing_held(const struct standing_payment *payment)
+int64_t standing_payment_net(const struct standing_payment *payment)
 {
     struct wf_payment money = standing_money(payment);
-    return wf_payment_held(&money);
+    return wf_payment_net(&money);
 }
 
 int64_t standing_refunded(const struct standing_payment *payment)
@@ -254,12 +254,12 @@ void standing_settle(const struct standing *standing, wf_date out_since,
     for (int32_t i = 0; i < standing->payment_count; i++) {
         const struct standing_payment *payment = &standing->payments[i];
         if (payment->is_for_earlier) {
-            account->uses[i] = (struct standing_use){.earlier = standing_held(payment)};
+            account->uses[i] = (struct standing_use){.earlier = standing_payment_net(payment)};
             continue;
         }
-        int64_t gift = min(payment->gift_minor, standing_held(payment));
+        int64_t gift = min(payment->gift_minor, standing_payment_net(payment));
         account->uses[i] =
-            (struct standing_use){.left = standing_held(payment) - gift, .gift = gift};
+            (struct standing_use){.left = standing_payment_net(payment) - gift, .gift = gift};
         int64_t refunded =
             min(standing_refunded(payment) - payment->lost_minor, standing_brought(payment));
         all.lots[all.lot_count++] = (struct lot){payment, &account->uses[i], refunded};

@@ -52,7 +52,7 @@ static void drop_late_fee_if_transferred(struct standing_work *work,
     struct standing *after = work->after;
     FOR_EACH (charge, charges, after) {
         if (charge->done_on == work->today &&
-            was->lines[PLACE_OF(charge, charges, after)].late == 0 &&
+            was->lines[INDEX_OF(charge, charges, after)].late == 0 &&
             ANY(one, designations, after,
                 standing_has_moved(one) && one->left_last.due == charge->due))
             charge->late_minor = 0;
@@ -111,7 +111,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
     if (!after->fee_note.is_refused && strcmp(after->fee_note.id, payment->id) == 0)
         memset(&after->fee_note, 0, sizeof after->fee_note);
     wf_date heard_on = payment->heard_on;
-    if (standing_held(payment) > 0)
+    if (standing_payment_net(payment) > 0)
         standing_before_loss(work, heard_on);
     DROP(payment, payments, after);
     standing_after_loss(work, heard_on);
@@ -129,7 +129,8 @@ struct wf_verdict standing_bounce(struct standing_work *work)
         return wf_ignored();
     if (work->event->is_undone) {
         payment->returned_on = 0;
-        payment->is_untold = !payment->is_untold; /* a receipt corrects a notice already sent */
+        payment->is_notice_unsent =
+            !payment->is_notice_unsent; /* a receipt corrects a notice already sent */
         standing_schedule_missing_letter(work);
         standing_try(work);
         return wf_applied();
@@ -141,7 +142,7 @@ struct wf_verdict standing_bounce(struct standing_work *work)
     standing_before_loss(work, payment->heard_on);
     payment->returned_on = on;
     standing_after_loss(work, payment->heard_on);
-    payment->is_untold = true;
+    payment->is_notice_unsent = true;
     standing_schedule_missing_letter(work);
     standing_recheck_last_renewal(work, STANDING_LOST_PAYMENT);
     return wf_applied();

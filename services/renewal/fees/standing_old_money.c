@@ -56,7 +56,7 @@ static int64_t return_debt(const struct standing *standing, wf_date since, wf_da
     bool is_replaced =
         ANY(one, payments, standing,
             one->kind == STANDING_FEE_REINSTATEMENT && one->paid_on >= removed->on &&
-                (one->refunded_minor == 0 || standing_held(one) >= removed->amount) &&
+                (one->refunded_minor == 0 || standing_payment_net(one) >= removed->amount) &&
                 (one->paid_on > removed->on || one->amount_minor == removed->amount));
     return is_replaced ? 0 : removed->amount;
 }

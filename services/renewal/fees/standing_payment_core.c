@@ -70,7 +70,7 @@ static bool make_room(struct standing_work *work)
     const struct standing_line *line = standing_line_of(&account, use->due);
     if (use->left > 0 || (line != NULL && line->is_open))
         return false;
-    standing_opening_line(after)->fee_minor -= standing_held(&after->payments[0]) +
+    standing_opening_line(after)->fee_minor -= standing_payment_net(&after->payments[0]) +
                                                use->given_back - use->surcharge - use->gift -
                                                use->earlier;
     DROP(&after->payments[0], payments, after);
@@ -122,7 +122,7 @@ static void tell_surplus(struct standing_work *work, int32_t place)
         account.uses[place].left == standing_brought(payment) &&
         !standing_has_overdue(work->after)) {
         work->effects->told = STANDING_BECAUSE_PAID_ALREADY;
-        work->effects->told_unchanged = true;
+        work->effects->reported_unchanged = true;
     }
 }
 
@@ -153,7 +153,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     payment.former = event->paid_as;
     payment.is_by_staff = event->is_by_staff;
     payment.is_for_earlier = event->is_for_earlier;
-    payment.is_untold = payment.has_receipt = event->is_by_staff && !event->is_imported;
+    payment.is_notice_unsent = payment.has_receipt = event->is_by_staff && !event->is_imported;
     const struct standing_payment *same = WITH_ID(payments, after, event->reference);
     if (same != NULL) {
         /* A retry may carry another date. But if the stored payment came from a joined record,
@@ -183,7 +183,7 @@ struct wf_verdict standing_pay(struct standing_work *work)
     if (!event->is_by_staff && wf_removed_has(&after->removed_payments, payment.id))
         standing_note_fee(work, STANDING_BECAUSE_NONE);
     tell_surplus(work, place);
-    if (payment.is_untold)
+    if (payment.is_notice_unsent)
         standing_schedule_missing_letter(work);
     standing_try(work);
     if (payment.kind != STANDING_FEE_REINSTATEMENT && !payment.is_for_earlier)
@@ -210,12 +210,12 @@ static void note_told(struct standing_work *work)
     struct standing_mail *accepted =
         FIRST(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
     FOR_EACH (one, payments, work->after) {
-        int32_t place = PLACE_OF(one, payments, work->after);
-        if (accepted == NULL || accepted->payment != 0 || !one->is_untold ||
+        int32_t place = INDEX_OF(one, payments, work->after);
+        if (accepted == NULL || accepted->payment != 0 || !one->is_notice_unsent ||
             !is_all_of_renewal(work, accepted, place))
             continue;
         accepted->payment = place + 1;
-        one->is_untold = false;
+        one->is_notice_unsent = false;
         one->confirmed_at = work->effects->not_before != 0 ? work->now : 0;
     }
 }
@@ -224,7 +224,7 @@ static void note_told(struct standing_work *work)
 void standing_schedule_receipts(struct standing_work *work)
 {
     note_told(work);
-    if (ANY(one, payments, work->after, one->is_untold))
+    if (ANY(one, payments, work->after, one->is_notice_unsent))
         standing_schedule_missing_letter(work);
 }
 
@@ -233,9 +233,9 @@ void standing_send_receipts(struct standing_work *work)
     note_told(work);
     for (int32_t i = 0; i < work->after->payment_count; i++) {
         struct standing_payment *payment = &work->after->payments[i];
-        if (!payment->is_untold || work->effects->mail_count == STANDING_MAILS_MAX)
+        if (!payment->is_notice_unsent || work->effects->mail_count == STANDING_MAILS_MAX)
             continue;
-        payment->is_untold = false;
+        payment->is_notice_unsent = false;
         standing_mail_add(work,
                           payment->returned_on != 0 ? STANDING_MAIL_BOUNCED : STANDING_MAIL_RECEIPT)
             ->payment = i + 1;

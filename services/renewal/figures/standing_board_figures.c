@@ -63,7 +63,7 @@ static struct roster_payment payment_of(const struct standing_payment *payment)
     struct wf_payment money = standing_money(payment);
     struct wf_cash_lines lines = wf_cash_lines_of(&money);
     return (struct roster_payment){payment->paid_on,
-                                   standing_held(payment),
+                                   standing_payment_net(payment),
                                    figures_mark(payment->id),
                                    payment->kind == STANDING_FEE_REINSTATEMENT,
                                    lines.first_on,
@@ -120,7 +120,7 @@ static void plan_joined_renewals(struct wf_plan *plan, const struct standing *re
 {
     const struct standing *after = at->standing;
     FOR_EACH (was, designations, record) {
-        int32_t i = PLACE_OF(was, designations, record);
+        int32_t i = INDEX_OF(was, designations, record);
         const struct standing_designation *one = STANDING_LIKE(after, was);
         if (was->status == STANDING_IS_NOTHING || one == NULL)
             continue;
@@ -217,23 +217,24 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
 void figures_note(struct roster_entry *entry, const struct standing *standing)
 {
     entry->joined_to = standing->joined_to[0] ? g_strdup(standing->joined_to) : NULL;
-    entry->held = g_array_new(FALSE, FALSE, sizeof(struct roster_held));
+    entry->held = g_array_new(FALSE, FALSE, sizeof(struct roster_designation));
     entry->payments = g_array_new(FALSE, FALSE, sizeof(struct roster_payment));
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
         bool is_void = one->status == STANDING_IS_NOTHING && !entry->joined_to;
-        struct roster_held held = {.category = one->category,
-                                   .age_line = one->age_line,
-                                   .point = standing_point_of(one),
-                                   .renewed_for = is_void ? 0 : standing_renewed_for(standing, i),
-                                   .renewed_before = is_void ? 0 : renewed_before(one),
-                                   .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
-                                   .applied_on = one->applied_on,
-                                   .endorsed_on = one->endorsed_on,
-                                   .began_earlier = one->began_earlier,
-                                   .known_on = one->imported_on != 0 ? one->imported_on
-                                               : one->edition[0]     ? one->active_since
-                                                                     : 0};
+        struct roster_designation held = {
+            .category = one->category,
+            .age_line = one->age_line,
+            .point = standing_point_of(one),
+            .renewed_for = is_void ? 0 : standing_renewed_for(standing, i),
+            .renewed_before = is_void ? 0 : renewed_before(one),
+            .due = one->status == STANDING_IS_ACTIVE ? one->term.due : 0,
+            .applied_on = one->applied_on,
+            .endorsed_on = one->endorsed_on,
+            .began_earlier = one->began_earlier,
+            .known_on = one->imported_on != 0 ? one->imported_on
+                        : one->edition[0]     ? one->active_since
+                                              : 0};
         g_array_append_val(entry->held, held);
     }
     FOR_EACH (payment, payments, standing) {
@@ -244,7 +245,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
 
 /* ---- the walk ---- */
 
-#define HELD_AT(entry, place) (&g_array_index((entry)->held, struct roster_held, place))
+#define HELD_AT(entry, place) (&g_array_index((entry)->held, struct roster_designation, place))
 
 struct kept {
     enum kept_kind { KEPT_YEAR, KEPT_POINT, KEPT_PAYMENT } kind;
@@ -270,10 +271,10 @@ struct walk {
     GHashTable *kept;  /* person -> struct kept, in the order of their steps */
     GHashTable *ended; /* the entry that goes on -> the entries that were joined into it */
     GHashTable *seen;  /* a fact can be in an index and in the state, or in two joined records */
-    enum kept_kind reading;         /* the kind of the index that is being read */
-    struct row row;                 /* the one being made */
-    const struct roster_held *held; /* whose history is being counted */
-    wf_date first_import;           /* the earliest import on any record, or today */
+    enum kept_kind reading;                /* the kind of the index that is being read */
+    struct row row;                        /* the one being made */
+    const struct roster_designation *held; /* whose history is being counted */
+    wf_date first_import;                  /* the earliest import on any record, or today */
     wf_date known_since; /* the first import, or the first endorsement that was earned here */
 };
 
@@ -341,8 +342,8 @@ static void report_once(struct walk *walk, enum standing_figure figure, wf_date 
 }
 
 /* Whether this due date needs no form. Such a date counts neither for nor against the rate. */
-static bool needs_no_form(const struct walk *walk, const struct roster_held *held, wf_date began,
-                          wf_date due)
+static bool needs_no_form(const struct walk *walk, const struct roster_designation *held,
+                          wf_date began, wf_date due)
 {
     const struct wf_edition *edition = standing_edition(walk->roster->at.association, due);
     wf_date applied_on = began == held->endorsed_on ? held->applied_on : began;
@@ -367,8 +368,8 @@ static void report_point(void *context, enum standing_figure figure,
 
 /* Makes a point from a lapse in a yearly index, which stored only the lapse's first day. The missed
  * due date is taken to be the one before that day. */
-static struct standing_point old_lapse(const struct walk *walk, const struct roster_held *held,
-                                       wf_date since)
+static struct standing_point old_lapse(const struct walk *walk,
+                                       const struct roster_designation *held, wf_date since)
 {
     wf_date due = standing_due_after(walk->roster->at.association, wf_date_add_months(since, -12));
     return (struct standing_point){
@@ -482,7 +483,7 @@ static void add_point_or_adopt_history(GArray *history, struct standing_point po
 /* The day of the import that a point belongs to, or 0. A reinstatement or an erasure clears it from
  * the standing. Without it, a history that begins with a lapse is assumed to be from the first
  * import. */
-static wf_date import_day(const struct walk *walk, const struct roster_held *held,
+static wf_date import_day(const struct walk *walk, const struct roster_designation *held,
                           const struct kept *point, bool is_first)
 {
     if (point->count > IMPORTED_ON)
@@ -496,7 +497,7 @@ static wf_date import_day(const struct walk *walk, const struct roster_held *hel
 static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
                             GArray *joined)
 {
-    const struct roster_held *held = HELD_AT(entry, place);
+    const struct roster_designation *held = HELD_AT(entry, place);
     GArray *history = new_history();
     guint count = 0;
     const struct kept *kept = kept_of(walk, entry, &count);
@@ -527,7 +528,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
 }
 
 /* The slot in which the entry has the same category and age line as `held`, or -1. */
-static int place_at(const struct roster_entry *entry, const struct roster_held *held)
+static int place_at(const struct roster_entry *entry, const struct roster_designation *held)
 {
     for (guint i = 0; i < entry->held->len; i++) {
         if (IS_SAME_KIND(HELD_AT(entry, i), held))
@@ -552,7 +553,7 @@ static void end_by_lapse(const struct joined *other, const GArray *history)
 /* One history for the person, whichever of their records went on. */
 static GArray *whole_history(const struct walk *walk, const struct roster_entry *entry, guint place)
 {
-    const struct roster_held *held = HELD_AT(entry, place);
+    const struct roster_designation *held = HELD_AT(entry, place);
     const GPtrArray *ended = g_hash_table_lookup(walk->ended, entry);
     g_autoptr(GArray) joined = g_array_new(FALSE, FALSE, sizeof(struct joined));
     g_array_set_clear_func(joined, clear_joined);
@@ -579,7 +580,7 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
 
 static void walk_history(struct walk *walk, const struct roster_entry *entry, guint place)
 {
-    const struct roster_held *held = HELD_AT(entry, place);
+    const struct roster_designation *held = HELD_AT(entry, place);
     g_autoptr(GArray) all = whole_history(walk, entry, place);
     const struct standing_point *history = points_of(all);
     walk->held = held;
@@ -657,7 +658,7 @@ static void walk_entry(void *person, void *item, void *context)
     (void)person;
     walk->row.person = owner->joined_to ? owner->joined_to : owner->person;
     for (guint i = 0; i < entry->held->len; i++) {
-        const struct roster_held *held = HELD_AT(entry, i);
+        const struct roster_designation *held = HELD_AT(entry, i);
         walk->row.category = held->category;
         walk->row.age_line = held->age_line;
         int there = place_at(owner, held);
@@ -680,7 +681,7 @@ static void walk_entry(void *person, void *item, void *context)
         if (one->kind == KEPT_PAYMENT)
             report_payment(walk,
                            (struct roster_payment){.on = (wf_date)is[PAID_ON],
-                                                   .amount_minor = is[PAID_HELD],
+                                                   .amount_minor = is[PAID_NET],
                                                    .mark = (uint32_t)is[PAID_MARK],
                                                    .is_for_return = is[PAID_IS_FOR_RETURN] != 0});
     }

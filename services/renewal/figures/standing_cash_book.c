@@ -22,10 +22,10 @@ static void keep_line(struct wf_plan *plan, const struct standing *standing,
 {
     const int64_t numbers[PAID_NUMBERS] = {
         [PAID_ON] = line.on,
-        [PAID_HELD] = line.kind == WF_CASH_PAYMENT ? standing_held(payment) : 0,
+        [PAID_NET] = line.kind == WF_CASH_PAYMENT ? standing_payment_net(payment) : 0,
         [PAID_MARK] = figures_mark(payment->id),
         [PAID_IS_FOR_RETURN] = payment->kind == STANDING_FEE_REINSTATEMENT,
-        [PAID_PLACE] = place,
+        [PAID_INDEX] = place,
         [PAID_LINE_KIND] = line.kind,
         [PAID_MINOR] = line.minor,
         [PAID_SET_ASIDE] = line.set_aside_minor,
@@ -107,7 +107,7 @@ static json_t *member_row(const char *member)
         is[i] = g_ascii_strtoll(words[i + 1], NULL, 10);
     if (is[PAID_LINE_KIND] == 0) {
         is[PAID_LINE_KIND] = WF_CASH_PAYMENT;
-        is[PAID_MINOR] = is[PAID_HELD];
+        is[PAID_MINOR] = is[PAID_NET];
         is[PAID_METHOD] = WF_METHOD_UNKNOWN;
         is[PAID_FEE_KIND] = is[PAID_IS_FOR_RETURN] ? STANDING_FEE_REINSTATEMENT : 0;
     }

@@ -163,7 +163,7 @@ static void arrive(struct standing_work *work, struct standing_designation *own,
     own->sanctioned_on = own->since;
     standing_arrive_sanctioned(work, own);
     if (!was_sanctioned)
-        standing_tell_sanctioned(work, own);
+        standing_notify_sanctioned(work, own);
 }
 
 /* An active designation takes the earlier date of endorsement from an inactive one. It keeps its
@@ -261,7 +261,7 @@ static wf_date last_return_attempt_on(const struct standing_work *work,
     wf_date paid_on = 0;
     FOR_EACH (payment, payments, record) {
         bool is_for_return = can_renew || payment->kind == STANDING_FEE_REINSTATEMENT;
-        if (is_for_return && standing_held(payment) > 0 && payment->paid_on >= one->since)
+        if (is_for_return && standing_payment_net(payment) > 0 && payment->paid_on >= one->since)
             paid_on = standing_later(paid_on, payment->paid_on);
     }
     wf_date asked_on = standing_later(record->return_on, can_renew ? one->term.renewal_on : 0);
@@ -538,10 +538,10 @@ static void take_state(struct standing_work *work, const struct standing *theirs
 /* Tells the person that the join ended their leave, whose letter said that no renewal is needed. */
 static void tell_leave_over(struct standing_work *work)
 {
-    unsigned back = standing_holding(work->before, STANDING_BIT(ON_LEAVE)) &
-                    standing_holding(work->after, STANDING_BIT(ACTIVE));
+    unsigned back = standing_with_status(work->before, STANDING_BIT(ON_LEAVE)) &
+                    standing_with_status(work->after, STANDING_BIT(ACTIVE));
     if (back != 0)
-        standing_tell(work, STANDING_MAIL_REINSTATED, back, standing_renew_by(work));
+        standing_notify(work, STANDING_MAIL_REINSTATED, back, standing_renew_by(work));
 }
 
 /* Whether a record let the designation lapse while the other had it active. */
@@ -559,7 +559,7 @@ static void tell_lapse_over(struct standing_work *work, const struct standing *t
     unsigned back = THOSE(one, work->after,
                           lapsed_by_mistake(one, work->before) || lapsed_by_mistake(one, theirs));
     if (back != 0 && !standing_is_unreleased(work->after))
-        standing_tell(work, STANDING_MAIL_RESTORED, back, standing_renew_by(work));
+        standing_notify(work, STANDING_MAIL_RESTORED, back, standing_renew_by(work));
 }
 
 /* The standing that continues adds what the other gave up to its own. */
@@ -613,7 +613,7 @@ static struct wf_verdict take_over(struct standing_work *work)
 
 void standing_hand_on(struct standing_work *work)
 {
-    work->effects->moves = (uint16_t)standing_holding(work->after, STANDING_BIT(ACTIVE));
+    work->effects->moves = (uint16_t)standing_with_status(work->after, STANDING_BIT(ACTIVE));
     FOR_EACH_OF (one, work->after, work->effects->moves) {
         one->status = STANDING_IS_NOTHING;
         one->unreleased = false;

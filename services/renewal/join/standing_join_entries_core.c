@@ -113,7 +113,8 @@ static void dedupe_opening_line(struct standing_work *work, const struct standin
         for (int32_t i = 0; i < records[side]->payment_count; i++) {
             const struct standing_payment *one = &records[side]->payments[i];
             if ((side ? twins->theirs : twins->own)[i] && one->paid_on <= opening->last_day)
-                used[side] += standing_held(one) - account.uses[i].left - account.uses[i].earlier;
+                used[side] +=
+                    standing_payment_net(one) - account.uses[i].left - account.uses[i].earlier;
         }
     }
     opening->fee_minor -= used[0] < used[1] ? used[0] : used[1];
@@ -140,7 +141,7 @@ static void take_payments(struct standing_work *work, const struct standing *the
         /* A join cannot be refused, so a payment that finds no room goes into the opening line. */
         if (!twins.theirs[i] && standing_keep_payment(work, &payment) < 0 &&
             !payment.is_for_earlier)
-            standing_opening_line(after)->fee_minor -= standing_held(&payment);
+            standing_opening_line(after)->fee_minor -= standing_payment_net(&payment);
     }
 }
 

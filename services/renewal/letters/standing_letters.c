@@ -6,10 +6,10 @@
 #include "standing_payable.h"
 #include "standing_rules.h"
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_locale.h"
 #include "wf_renewal_hours.h"
-#include "wf_say.h"
 
 #include <glib.h>
 
@@ -66,7 +66,7 @@ static struct standing_items items_of(const struct letter *letter,
 static void put_lines(struct letter *letter, const char *name, struct standing_items items)
 {
     struct wf_buffer sentence = {0};
-    standing_items_say(&items, &sentence, argument(letter, name));
+    standing_items_format(&items, &sentence, argument(letter, name));
     wf_buffer_fini(&sentence);
 }
 
@@ -76,7 +76,7 @@ static void put_items(struct letter *letter, const struct standing_mail *renewal
 {
     struct standing_items items = items_of(letter, renewal, NULL);
     struct wf_buffer *needs = argument(letter, "needs");
-    standing_items_say(&items, needs, argument(letter, "missing-items"));
+    standing_items_format(&items, needs, argument(letter, "missing-items"));
     if (needs->length == 0)
         wf_buffer_text(needs, TEXT_NOTHING);
     if (items.has_fee)
@@ -95,13 +95,13 @@ static void put_designation(struct letter *letter)
 static void put_categories(struct letter *letter, const char *name, unsigned designations)
 {
     struct standing_items categories = standing_category_items(letter->at, (uint16_t)designations);
-    standing_items_say(&categories, argument(letter, name), NULL);
+    standing_items_format(&categories, argument(letter, name), NULL);
 }
 
 /* A lapse of one endorsement must not read as the loss of all. */
 static void put_still_held(struct letter *letter)
 {
-    unsigned held = standing_holding(letter->at->standing, STANDING_BIT(ACTIVE));
+    unsigned held = standing_with_status(letter->at->standing, STANDING_BIT(ACTIVE));
     if (held != 0)
         put_categories(letter, "still-held", held);
 }
@@ -182,7 +182,7 @@ static void fill_late(struct letter *letter)
         put_late_fee(letter);
     if ((mail->missing & (WF_NEED_SUBMISSION | WF_NEED_TRAINING | WF_NEED_RSC)) != 0)
         put_date(letter, "hours-until",
-                 standing_held_until(letter->at->standing, __builtin_ctz(mail->designations)));
+                 standing_valid_until(letter->at->standing, __builtin_ctz(mail->designations)));
 }
 
 /* Whether an earlier letter may have confirmed the same money: the letter for another endorsement,
@@ -207,7 +207,7 @@ static void put_next_hours(struct letter *letter)
         if (one->term.due != letter->mail->due)
             continue;
         struct standing_hours hours =
-            standing_hours_of(at->policy, at->standing, PLACE_OF(one, designations, at->standing),
+            standing_hours_of(at->policy, at->standing, INDEX_OF(one, designations, at->standing),
                               standing_gives_rsc(at->standing, NULL));
         max.training = MAX(max.training, hours.needed.training);
         max.dei = MAX(max.dei, hours.needed.dei);
@@ -254,7 +254,7 @@ static void fill_accepted(struct letter *letter)
         line->paid_on < line->charge.opens || was_confirmed(letter) ||
         ANY(one, payments, at->standing,
             one->has_receipt &&
-                account.uses[PLACE_OF(one, payments, at->standing)].due == line->charge.due);
+                account.uses[INDEX_OF(one, payments, at->standing)].due == line->charge.due);
     put_money(letter, has_receipt && payment == NULL ? "paid-in-all" : "paid",
               standing_edition(at->association, line->charge.due), paid);
     if (payment != NULL) {

@@ -59,17 +59,17 @@ struct standing_mail *standing_cycle_mail(struct standing_work *work,
     return mail;
 }
 
-bool standing_tell_reopened(struct standing_work *work, wf_date due)
+bool standing_notify_reopened(struct standing_work *work, wf_date due)
 {
     unsigned untold = THOSE(one, work->after,
                             standing_is_reopened(one) && one->term.due == due &&
-                                !one->reopened.is_told && standing_owes(work, one) != 0);
+                                !one->reopened.is_notified && standing_owes(work, one) != 0);
     struct standing_mail *mail =
         untold != 0 ? standing_cycle_mail(work, STANDING_MAIL_REOPENED, due) : NULL;
     if (mail == NULL)
         return false;
     FOR_EACH_OF (one, work->after, untold)
-        one->reopened.is_told = true;
+        one->reopened.is_notified = true;
     make_about(work, mail, untold); /* the other open ones were never confirmed as renewed */
     return true;
 }
@@ -79,15 +79,16 @@ bool standing_tell_reopened(struct standing_work *work, wf_date due)
 static void tell_waiting(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (after->cycle.due == 0 || after->is_wait_told || !standing_is_paused(work->policy, after))
+    if (after->cycle.due == 0 || after->is_wait_notified ||
+        !standing_is_paused(work->policy, after))
         return;
     struct standing_mail *mail = standing_mail_add(work, STANDING_MAIL_WAITING);
     mail->designations = (uint16_t)THOSE(one, after, standing_is_due(one, after->cycle.due));
     FOR_EACH_OF (one, after, mail->designations) {
-        if (!standing_is_reopened(one) || one->reopened.is_told)
+        if (!standing_is_reopened(one) || one->reopened.is_notified)
             continue;
         mail->until = one->reopened.on;
-        one->reopened.is_told = true;
+        one->reopened.is_notified = true;
     }
 }
 
@@ -108,17 +109,17 @@ struct wf_verdict standing_ask(struct standing_work *work)
         standing_return_mail(work);
     FOR_EACH (one, designations, after) {
         if ((one->term.renewal_on != 0 && standing_is_open(one, one->term.due)) ||
-            (standing_is_reopened(one) && !one->reopened.is_told))
+            (standing_is_reopened(one) && !one->reopened.is_notified))
             due = one->term.due;
     }
     /* A request to return takes the place of the missed renewal. */
     bool is_replaced = after->phase == STANDING_RETURNING && after->before_return.is_kept;
     /* A letter about money that came too late, or was returned too late, replaces it too. */
-    is_replaced |=
-        due != 0 && ANY(one, payments, after,
-                        one->is_untold && (one->returned_on != 0 ? work->today : one->paid_on) >
-                                              standing_last_day(work, due));
-    if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_tell_reopened(work, due) &&
+    is_replaced |= due != 0 && ANY(one, payments, after,
+                                   one->is_notice_unsent &&
+                                       (one->returned_on != 0 ? work->today : one->paid_on) >
+                                           standing_last_day(work, due));
+    if (due != 0 && after->phase != STANDING_SANCTIONED && !standing_notify_reopened(work, due) &&
         !is_replaced)
         (void)standing_cycle_mail(work, STANDING_MAIL_RECEIVED, due);
     tell_waiting(work);
@@ -135,7 +136,7 @@ struct wf_verdict standing_send_link(struct standing_work *work)
 }
 
 /* Notifies the former email address, unless it bounced, and clears the bounce mark. */
-struct wf_verdict standing_tell_former(struct standing_work *work)
+struct wf_verdict standing_notify_former(struct standing_work *work)
 {
     if (work->event->former[0] != '\0' && work->after->bounced_at == 0)
         (void)standing_mail_add(work, STANDING_MAIL_FORMER);
@@ -169,7 +170,7 @@ void standing_note_letters(struct standing_work *work)
         note_deadline(work->after, mail);
         if (mail->missing != 0 || letter == STANDING_MAIL_ACCEPTED ||
             letter == STANDING_MAIL_WAITING)
-            work->after->is_wait_told = letter == STANDING_MAIL_WAITING;
+            work->after->is_wait_notified = letter == STANDING_MAIL_WAITING;
         if (letter == STANDING_MAIL_REMINDER || letter == STANDING_MAIL_OVERDUE ||
             letter == STANDING_MAIL_LATE)
             work->after->reminded_on = work->today;

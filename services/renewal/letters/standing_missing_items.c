@@ -3,9 +3,9 @@
 #include "standing_service.h"
 
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 
 #include <string.h>
 
@@ -26,8 +26,8 @@ static const char *in(const struct standing_items *items, const char *english)
     return wf_in(items->language, english);
 }
 
-void standing_items_say(struct standing_items *items, struct wf_buffer *sentence,
-                        struct wf_buffer *lines)
+void standing_items_format(struct standing_items *items, struct wf_buffer *sentence,
+                           struct wf_buffer *lines)
 {
     const char *parts[STANDING_ITEMS_MAX] = {NULL};
     for (size_t i = 0; i < items->count; i++) {
@@ -35,7 +35,7 @@ void standing_items_say(struct standing_items *items, struct wf_buffer *sentence
         if (lines != NULL)
             wf_buffer_format(lines, "%s- %s", i > 0 ? "\n" : "", parts[i]);
     }
-    wf_say_list_in(items->language, sentence, parts, items->count);
+    wf_format_list_in(items->language, sentence, parts, items->count);
     while (items->count > 0)
         wf_buffer_fini(&items->rows[--items->count]);
 }
@@ -48,8 +48,8 @@ struct standing_items standing_category_items(const struct standing_case *at, ui
     FOR_EACH_OF (one, at->standing, designations) {
         const char *name = wf_category_title(edition, one->category, one->age_line);
         if (strcmp(name, wf_category_name(one->category, one->age_line)) == 0)
-            wf_say(item(&items), TEXT_CATEGORY, {"name", name},
-                   {"abbreviation", wf_category_short(one->category, one->age_line)});
+            wf_format_text(item(&items), TEXT_CATEGORY, {"name", name},
+                           {"abbreviation", wf_category_short(one->category, one->age_line)});
         else
             wf_buffer_text(item(&items), name);
     }
@@ -87,7 +87,7 @@ static const char *locale_of(const struct standing_items *items, const struct st
 static void list_day(struct standing_items *items, const struct standing_case *at, const char *text,
                      wf_date date)
 {
-    wf_say(item(items), in(items, text), {"date", wf_day(locale_of(items, at), date)});
+    wf_format_text(item(items), in(items, text), {"date", wf_day(locale_of(items, at), date)});
 }
 
 static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRule *gap,
@@ -96,15 +96,16 @@ static void list_hours(struct standing_items *items, const Endorse__V1__JudgedRu
     if (gap == NULL)
         return;
     if (gap->have == 0)
-        wf_say(item(items), in(items, TEXT_ALL_HOURS),
-               {"hours", wf_hundredths(gap->needed, in(items, TEXT_HOUR), in(items, TEXT_HOURS))},
-               {"subject", in(items, subject)});
+        wf_format_text(
+            item(items), in(items, TEXT_ALL_HOURS),
+            {"hours", wf_hundredths(gap->needed, in(items, TEXT_HOUR), in(items, TEXT_HOURS))},
+            {"subject", in(items, subject)});
     else
-        wf_say(item(items), in(items, TEXT_SOME_HOURS),
-               {"hours", wf_hundredths(wf_judged_short(gap), in(items, TEXT_MORE_HOUR),
-                                       in(items, TEXT_MORE_HOURS))},
-               {"subject", in(items, subject)}, {"have", wf_hundredths(gap->have, "", "")},
-               {"needed", wf_hundredths(gap->needed, "", "")});
+        wf_format_text(item(items), in(items, TEXT_SOME_HOURS),
+                       {"hours", wf_hundredths(wf_judged_short(gap), in(items, TEXT_MORE_HOUR),
+                                               in(items, TEXT_MORE_HOURS))},
+                       {"subject", in(items, subject)}, {"have", wf_hundredths(gap->have, "", "")},
+                       {"needed", wf_hundredths(gap->needed, "", "")});
 }
 
 static void list_renewal_hours(struct standing_items *items,
@@ -116,7 +117,7 @@ static void list_renewal_hours(struct standing_items *items,
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC_TRAINING), TEXT_RSC_TRAINING);
     list_hours(items, gap_of(judgement, STANDING_NEED_RSC), supervision);
     if (months != NULL)
-        wf_say(
+        wf_format_text(
             item(items), in(items, TEXT_RSC_MONTHS),
             {"months", wf_counted(months->needed, in(items, TEXT_MONTH), in(items, TEXT_MONTHS))});
 }
@@ -127,16 +128,16 @@ static void say_providers(const struct standing_case *at, const struct standing_
     const struct wf_edition *edition =
         wf_policy_rsc_rule(at->association, one->applied_on, given).edition;
     struct wf_buffer names = {0};
-    wf_category_say_any(edition, edition->categories[one->category].rsc_provider_categories,
-                        wf_in(language, TEXT_COUNTS_OR), &names);
-    wf_say(out,
-           wf_in(language, names.length > 0 ? TEXT_COUNTS_PROVIDERS : TEXT_COUNTS_ANY_PROVIDER),
-           {"categories", wf_buffer_string(&names)});
+    wf_category_format_any(edition, edition->categories[one->category].rsc_provider_categories,
+                           wf_in(language, TEXT_COUNTS_OR), &names);
+    wf_format_text(
+        out, wf_in(language, names.length > 0 ? TEXT_COUNTS_PROVIDERS : TEXT_COUNTS_ANY_PROVIDER),
+        {"categories", wf_buffer_string(&names)});
     wf_buffer_fini(&names);
 }
 
-void standing_say_would_count(const struct standing_case *at, const struct standing_mail *about,
-                              const char *id, const char *language, struct wf_buffer *out)
+void standing_format_would_count(const struct standing_case *at, const struct standing_mail *about,
+                                 const char *id, const char *language, struct wf_buffer *out)
 {
     const char *locale = locale_of(&(struct standing_items){.language = language}, at);
     const struct standing_activity *named = WITH_ID(activities, at->standing, id);
@@ -145,17 +146,18 @@ void standing_say_would_count(const struct standing_case *at, const struct stand
         if ((about->designations >> i & 1) == 0 || one->term.due != about->cycle_due)
             continue;
         struct standing_hours hours = standing_hours_of(at->policy, at->standing, i, false);
-        enum standing_doubt why = hours.doubts[PLACE_OF(named, activities, at->standing)];
+        enum standing_doubt why = hours.doubts[INDEX_OF(named, activities, at->standing)];
         int32_t credit =
             standing_edition(at->association, one->term.due)->reviewer_credit_hundredths;
         if (why == STANDING_DOUBT_BEFORE || why == STANDING_DOUBT_AFTER ||
             why == STANDING_DOUBT_DIVIDED)
-            wf_say(out, wf_in(language, TEXT_COUNTS_DAYS), {"from", wf_day(locale, hours.first)},
-                   {"until", wf_day(locale, hours.last)});
+            wf_format_text(out, wf_in(language, TEXT_COUNTS_DAYS),
+                           {"from", wf_day(locale, hours.first)},
+                           {"until", wf_day(locale, hours.last)});
         else if (why == STANDING_DOUBT_CREDIT)
-            wf_say(out, wf_in(language, TEXT_COUNTS_CREDIT),
-                   {"hours", wf_hundredths(credit, wf_in(language, TEXT_HOUR),
-                                           wf_in(language, TEXT_HOURS))});
+            wf_format_text(out, wf_in(language, TEXT_COUNTS_CREDIT),
+                           {"hours", wf_hundredths(credit, wf_in(language, TEXT_HOUR),
+                                                   wf_in(language, TEXT_HOURS))});
         else if (why == STANDING_DOUBT_PEER || why == STANDING_DOUBT_PROVIDER)
             say_providers(at, one, named->from, language, out);
     }
@@ -165,7 +167,7 @@ void standing_say_would_count(const struct standing_case *at, const struct stand
 static bool add_remark(struct wf_buffer *row, const char *text, const char *hours)
 {
     struct wf_buffer remark = {0};
-    wf_say(&remark, text, {"hours", hours});
+    wf_format_text(&remark, text, {"hours", hours});
     bool is_new = !strstr(wf_buffer_string(row), wf_buffer_string(&remark));
     if (is_new) {
         bool has_bracket = row->data[row->length - 1] == ')';
@@ -193,7 +195,7 @@ static void add_would_count(struct standing_items *items, struct wf_buffer *row,
         if (is_rsc && one->provider_named && one->provider_categories == 0 &&
             strcmp(doubt->why, "provider") == 0)
             (void)add_remark(row, in(items, TEXT_UNCONFIRMED), "");
-        standing_say_would_count(at, about, one->id, items->language, &hours);
+        standing_format_would_count(at, about, one->id, items->language, &hours);
         if (hours.length > 0)
             count += add_remark(row, in(items, TEXT_WE_COUNT), wf_buffer_string(&hours));
         wf_buffer_fini(&hours);
@@ -214,7 +216,7 @@ static void list_entered_hours(struct standing_items *items, const struct standi
         struct standing_term *term = &again.designations[i].term;
         if ((about->designations >> i & 1) == 0 ||
             standing_form_of(at->policy, at->standing, i) != STANDING_FORM_SHORT ||
-            term->renewal_on >= standing_held_until(at->standing, i))
+            term->renewal_on >= standing_valid_until(at->standing, i))
             continue;
         form_on = form_on == 0 || term->renewal_on < form_on ? term->renewal_on : form_on;
         term->renewal_on = new_on > term->renewal_on ? new_on : term->renewal_on;
@@ -247,16 +249,16 @@ static void list_form(struct standing_items *items, const struct standing_case *
                   (standing_lacks(VIEW_OF(at), one, NULL) & WF_NEED_SUBMISSION) != 0);
     if (standing_edition(at->association, about->cycle_due)->renewal_attested)
         list_renewal_hours(&parts, judgement, TEXT_RSC);
-    standing_items_say(&parts, &words, NULL);
+    standing_items_format(&parts, &words, NULL);
     const char *text = words.length > 0 ? TEXT_FORM_ATTESTING : TEXT_FORM;
     if (lacking != 0 && lacking != about->designations) {
         struct standing_items some = standing_category_items(at, (uint16_t)lacking);
         some.language = items->language;
-        standing_items_say(&some, &categories, NULL);
+        standing_items_format(&some, &categories, NULL);
         text = words.length > 0 ? TEXT_FORM_FOR_ATTESTING : TEXT_FORM_FOR;
     }
-    wf_say(item(items), in(items, text), {"hours", wf_buffer_string(&words)},
-           {"categories", wf_buffer_string(&categories)});
+    wf_format_text(item(items), in(items, text), {"hours", wf_buffer_string(&words)},
+                   {"categories", wf_buffer_string(&categories)});
     wf_buffer_fini(&words);
     wf_buffer_fini(&categories);
 }
@@ -267,7 +269,7 @@ static void list_fee(struct standing_items *items, const struct standing_case *a
 {
     items->has_fee |= gap != NULL;
     if (gap != NULL)
-        wf_say(
+        wf_format_text(
             item(items), in(items, gap->have > 0 ? TEXT_FEE_REST : text),
             {"amount", wf_money(at->association->locale, edition->currency, wf_judged_short(gap))});
 }
@@ -381,8 +383,8 @@ static void list_not_offered(struct standing_items *items, const struct standing
         wf_buffer_format(&names, "%s%s", *wf_buffer_string(&names) != 0 ? "; " : "",
                          wf_category_title(edition, one->category, one->age_line));
     if (designations != 0)
-        wf_say(item(items), in(items, TEXT_RETURN_NOT_OFFERED),
-               {"categories", wf_buffer_string(&names)});
+        wf_format_text(item(items), in(items, TEXT_RETURN_NOT_OFFERED),
+                       {"categories", wf_buffer_string(&names)});
     wf_buffer_fini(&names);
 }
 
@@ -414,10 +416,11 @@ static void list_application_fees(struct standing_items *items, const struct sta
     int64_t owed = application_fees_on(at, at->today, &each);
     items->has_fee |= owed > 0;
     if (owed > 0)
-        wf_say(item(items),
-               in(items, standing_return_paid(at->standing) > 0 ? TEXT_FEE_REST : TEXT_RETURN_FEES),
-               {"amount", wf_money(at->association->locale, edition->currency, owed)},
-               {"fees", wf_buffer_string(&each)});
+        wf_format_text(
+            item(items),
+            in(items, standing_return_paid(at->standing) > 0 ? TEXT_FEE_REST : TEXT_RETURN_FEES),
+            {"amount", wf_money(at->association->locale, edition->currency, owed)},
+            {"fees", wf_buffer_string(&each)});
     wf_buffer_fini(&each);
 }
 
@@ -471,10 +474,10 @@ static void list_fee_change(struct standing_items *items, const struct standing_
             continue;
         struct wf_buffer *row = items->has_fee ? &items->rows[items->count - 1] : item(items);
         wf_buffer_text(row, items->has_fee ? " " : "");
-        wf_say(row, in(items, items->has_fee ? TEXT_FEES_CHANGE : TEXT_FEES_BEGIN),
-               {"amount", wf_money(at->association->locale, edition->currency,
-                                   return_fees_on(at, from, is_each))},
-               {"date", wf_day(locale_of(items, at), from)});
+        wf_format_text(row, in(items, items->has_fee ? TEXT_FEES_CHANGE : TEXT_FEES_BEGIN),
+                       {"amount", wf_money(at->association->locale, edition->currency,
+                                           return_fees_on(at, from, is_each))},
+                       {"date", wf_day(locale_of(items, at), from)});
         return;
     }
 }
@@ -543,8 +546,8 @@ static void list_lack(struct standing_items *items, const Endorse__V1__JudgedRul
     if (need == STANDING_NEED_FEE)
         list_fee(items, how.at, how.edition, rule, TEXT_RETURN_FEE); /* it may include a late fee */
     else if (need == STANDING_NEED_RSC_MONTHS)
-        wf_say(item(items), TEXT_RSC_MONTHS,
-               {"months", wf_counted(rule->needed, TEXT_MONTH, TEXT_MONTHS)});
+        wf_format_text(item(items), TEXT_RSC_MONTHS,
+                       {"months", wf_counted(rule->needed, TEXT_MONTH, TEXT_MONTHS)});
     else if (need == STANDING_NEED_RSC && how.is_return)
         wf_buffer_text(item(items), TEXT_RETURN_PROVIDER);
     else if (strcmp(rule->unit, "yes") == 0)
@@ -562,8 +565,8 @@ static const char *met_text(const Endorse__V1__JudgedRule *rule)
     return is_handed_in && rule->have == 0 ? TEXT_IS_NOT_NEEDED : standing_need_rows[need].text;
 }
 
-void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
-                       struct wf_buffer *out)
+void standing_format_rule(const Endorse__V1__JudgedRule *rule, struct standing_wording how,
+                          struct wf_buffer *out)
 {
     struct standing_items items = {0};
     struct wf_buffer lack = {0};
@@ -574,14 +577,14 @@ void standing_say_rule(const Endorse__V1__JudgedRule *rule, struct standing_word
     const struct standing_doubted *doubted = &standing_cycle_of(how.at->standing, how.due)->doubted;
     if (standing_need_of(rule) == STANDING_NEED_ETHICS &&
         doubted->state == STANDING_DOUBTED_WAITS) {
-        wf_say(out, TEXT_SIGNATURE_WAITS, {"version", doubted->version});
+        wf_format_text(out, TEXT_SIGNATURE_WAITS, {"version", doubted->version});
         return;
     }
     bool is_hours = strcmp(rule->unit, "hour-hundredths") == 0 || strcmp(rule->unit, "months") == 0;
     bool is_attested = is_hours && !how.is_return && how.edition->renewal_attested;
     list_lack(&items, rule, how);
-    standing_items_say(&items, &lack, NULL);
-    wf_say(out, is_attested ? TEXT_IS_ATTESTED : TEXT_IS_MISSING,
-           {"item", wf_buffer_string(&lack)});
+    standing_items_format(&items, &lack, NULL);
+    wf_format_text(out, is_attested ? TEXT_IS_ATTESTED : TEXT_IS_MISSING,
+                   {"item", wf_buffer_string(&lack)});
     wf_buffer_fini(&lack);
 }

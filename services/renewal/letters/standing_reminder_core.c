@@ -114,7 +114,7 @@ enum standing_reason standing_remind_refusal(const struct standing_work *work)
 bool standing_is_urgent(const struct standing_work *work)
 {
     wf_date due = standing_owed_due(work);
-    wf_time later = work->now + STANDING_HOLD_MINUTES * WF_MINUTE;
+    wf_time later = work->now + STANDING_UNDO_MINUTES * WF_MINUTE;
     return due != 0 &&
            (work->today == standing_in_time_until(work, due) ||
             work->today == standing_last_day(work, due)) &&
@@ -139,7 +139,7 @@ struct wf_verdict standing_remind(struct standing_work *work)
         return standing_refuse(reason);
     if (standing_is_urgent(work))
         return standing_send_reminder(work);
-    work->after->reminds_at = work->now + STANDING_HOLD_MINUTES * WF_MINUTE;
+    work->after->reminds_at = work->now + STANDING_UNDO_MINUTES * WF_MINUTE;
     return wf_applied();
 }
 

@@ -38,7 +38,7 @@ static uint32_t status_digest(const struct standing *standing)
         if (one->status == STANDING_IS_NOTHING || standing_was_sent_back(one))
             continue;
         wf_date until = one->status == STANDING_IS_ACTIVE
-                            ? standing_held_until(standing, PLACE_OF(one, designations, standing))
+                            ? standing_valid_until(standing, INDEX_OF(one, designations, standing))
                             : 0;
         digest += DIGEST(one->category, one->age_line, one->status, one->since, until);
     }
@@ -165,7 +165,7 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
     if (cause == NULL && (!work->event->is_by_coordinator || is_exempt(work->event->kind)))
         return act;
     act.at = work->now;
-    act.letters_at = cause != NULL ? cause->letters_at : act.at + STANDING_HOLD_MINUTES * WF_MINUTE;
+    act.letters_at = cause != NULL ? cause->letters_at : act.at + STANDING_UNDO_MINUTES * WF_MINUTE;
     act.is_undo = cause != NULL ? cause->is_undo : is_undo(work->event);
     act.topics = cause != NULL ? cause->topics : (int32_t)topics_of_step(work);
     act.digests = digests_of(before);
@@ -174,11 +174,11 @@ static struct standing_recent_act act_of_step(const struct standing_work *work)
     act.asked_on = before->asked_on;
     act.reminded_on = before->reminded_on;
     act.withdrawn_until = before->withdrawn_until;
-    act.return_told = before->return_told;
-    act.is_wait_told = before->is_wait_told;
+    act.return_notified = before->return_notified;
+    act.is_wait_notified = before->is_wait_notified;
     act.was_current = before->phase == STANDING_CURRENT;
-    act.untold_reopened =
-        (int32_t)THOSE(one, before, standing_is_reopened(one) && !one->reopened.is_told);
+    act.unnotified_reopened =
+        (int32_t)THOSE(one, before, standing_is_reopened(one) && !one->reopened.is_notified);
     return act;
 }
 
@@ -205,12 +205,13 @@ static void restore_what_was_told(struct standing_work *work, const struct stand
     after->asked_on = act->asked_on;
     after->reminded_on = act->reminded_on;
     after->withdrawn_until = act->withdrawn_until;
-    after->return_told = act->return_told;
-    after->is_wait_told = act->is_wait_told;
+    after->return_notified = act->return_notified;
+    after->is_wait_notified = act->is_wait_notified;
     FOR_EACH_OF (one, after, (restored & TOPIC(STATUS)) != 0 ? ~0u : 0u) {
         if (!standing_is_reopened(one))
             continue;
-        one->reopened.is_told = ((unsigned)act->untold_reopened & standing_bit(after, one)) == 0;
+        one->reopened.is_notified =
+            ((unsigned)act->unnotified_reopened & standing_bit(after, one)) == 0;
         if (one->reopened.on == work->today)
             one->last_lapsed_on = 0; /* A later lapse must not apologize for this renewal. */
     }
@@ -223,7 +224,7 @@ static void owe_receipts_again(struct standing *after, const struct standing_rec
         if (one->confirmed_at != act->at)
             continue;
         one->confirmed_at = 0;
-        one->is_untold = true;
+        one->is_notice_unsent = true;
     }
 }
 
@@ -307,7 +308,7 @@ void standing_delay_or_cancel_letters(struct standing_work *work)
                                                    mail->template != STANDING_MAIL_FORMER);
     unsigned dropped = has_told ? ~0u : work->effects->canceled;
     FOR_EACH (one, recent_acts, after)
-        dropped |= (can_cancel(one, work->now) ? 0u : 1u) << PLACE_OF(one, recent_acts, after);
+        dropped |= (can_cancel(one, work->now) ? 0u : 1u) << INDEX_OF(one, recent_acts, after);
     drop_acts(after, dropped);
     if (act.letters_at != 0 && !is_silent && !standing_is_unreleased(after) &&
         after->phase != STANDING_ERASED)

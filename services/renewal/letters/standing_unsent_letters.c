@@ -22,7 +22,7 @@ static unsigned only_in(const struct standing *first, const struct standing *sec
 static void add_title(const struct standing_case *at, unsigned bits, struct wf_buffer *out)
 {
     struct standing_items items = standing_category_items(at, (uint16_t)bits);
-    standing_items_say(&items, out, NULL);
+    standing_items_format(&items, out, NULL);
 }
 
 static void note_titles(const struct standing_case *at, unsigned bits, const char *value,

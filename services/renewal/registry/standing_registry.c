@@ -33,7 +33,7 @@ bool standing_registry_value(const struct standing *standing, int32_t designatio
     if (one->status != STANDING_IS_ACTIVE)
         return false;
     format_start(one, one->since, since);
-    wf_date_format(standing_held_until(standing, designation), due);
+    wf_date_format(standing_valid_until(standing, designation), due);
     (void)snprintf(value, STANDING_VALUE_TEXT, "active|%s|%s%s", since, due,
                    listing_mark(standing));
     return true;

@@ -25,9 +25,9 @@ static void describe(const struct standing_case *at, const struct standing *stan
     sanction->message.as_of_ms = now;
 }
 
-void standing_tell_applications(const struct standing_case *at, const struct standing *before,
-                                const struct standing_event *event, struct wf_verdict verdict,
-                                struct wf_plan *plan)
+void standing_notify_applications(const struct standing_case *at, const struct standing *before,
+                                  const struct standing_event *event, struct wf_verdict verdict,
+                                  struct wf_plan *plan)
 {
     Endorse__V1__GrantAnswered answer = ENDORSE__V1__GRANT_ANSWERED__INIT;
     struct sanction was, is;
@@ -49,7 +49,7 @@ void standing_tell_applications(const struct standing_case *at, const struct sta
     }
     answer.held_since_on = DATE_TEXT(held ? held->endorsed_on : 0);
     answer.renewal_due_on = DATE_TEXT(
-        held ? standing_held_until(at->standing, PLACE_OF(held, designations, at->standing)) : 0);
+        held ? standing_valid_until(at->standing, INDEX_OF(held, designations, at->standing)) : 0);
     answer.asked = event->asked;
     answer.is_unlisted = at->standing->is_unlisted;
     answer.stopped_by = is_stopped ? &is.message : NULL;

@@ -36,7 +36,7 @@ static void append(struct wf_buffer *out, json_t *json)
 static json_t *worded_json(const Endorse__V1__JudgedRule *rule, struct standing_wording how)
 {
     struct wf_buffer text = {0};
-    standing_say_rule(rule, how, &text);
+    standing_format_rule(rule, how, &text);
     json_t *object = wf_judged_rule_json(rule, wf_buffer_string(&text), how.edition->name);
     wf_buffer_fini(&text);
     return object;
@@ -119,7 +119,7 @@ json_t *standing_return_rules(const struct standing_case *at, const struct stand
 bool standing_refusal_note(const struct standing_case *at, const struct standing_event *event,
                            struct standing_refusal *refusal)
 {
-    int32_t place = standing_place_of_form(at->standing, event);
+    int32_t place = standing_index_of_form(at->standing, event);
     if (at->association == NULL || place < 0)
         return false;
     struct standing_lists lists = lists_of(at, place, standing_gives_rsc(at->standing, event));
@@ -140,7 +140,7 @@ char *standing_judged_note(struct standing_case at, int32_t place, bool is_accep
         one->term = one->last; /* the term that the form was for */
     at.standing = &judged;
     const struct wf_edition *edition = standing_edition(at.association, one->term.due);
-    wf_date until = standing_held_until(&judged, place);
+    wf_date until = standing_valid_until(&judged, place);
     struct standing_lists lists = lists_of(&at, place, one->term.gives_rsc);
     json_t *object = json_pack(
         "{s:s s:s s:s s:s s:o s:s s:b s:o s:o}", "association", judged.association, "category",

@@ -117,7 +117,7 @@ static void open_audit(struct standing_work *work, unsigned designations, bool i
 
 static unsigned active_designations(const struct standing *standing)
 {
-    return standing_holding(standing, STANDING_BIT(ACTIVE));
+    return standing_with_status(standing, STANDING_BIT(ACTIVE));
 }
 
 static unsigned blocked_designations(const struct standing *standing)
@@ -355,8 +355,8 @@ static void take_back_lapse(struct standing_work *work)
     }
     standing_cycle_settle(work);
     standing_resume_cycle(work, after->result.on);
-    standing_tell(work, STANDING_MAIL_RESTORED, active_designations(after),
-                  standing_renew_by(work));
+    standing_notify(work, STANDING_MAIL_RESTORED, active_designations(after),
+                    standing_renew_by(work));
 }
 
 /* Restores a failed audit after an Undo. If the person has lapsed, the lapse letter names it. */
@@ -377,8 +377,8 @@ static void fail_again(struct standing_work *work)
     standing_audit_put_off(after);
     unsigned blocked = blocked_designations(after);
     if (work->before->cycle.due == 0 && blocked != 0)
-        standing_tell(work, STANDING_MAIL_LAPSED, blocked,
-                      after->designations[__builtin_ctz(blocked)].since);
+        standing_notify(work, STANDING_MAIL_LAPSED, blocked,
+                        after->designations[__builtin_ctz(blocked)].since);
 }
 
 struct wf_verdict standing_audit_undo_result(struct standing_work *work)

@@ -90,7 +90,7 @@ struct wf_verdict standing_submit(struct standing_work *work)
         reason = STANDING_BECAUSE_FORM_DIFFERS;
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
-    int32_t place = PLACE_OF(one, designations, after);
+    int32_t place = INDEX_OF(one, designations, after);
     /* Staff who enter a form again mean to correct its date.  An earlier one can only help the person. */
     if (standing_form_of(work->policy, after, place) == STANDING_FORM_RECEIVED) {
         if (!work->event->is_by_staff || on == one->term.renewal_on || on == one->term.first_on)

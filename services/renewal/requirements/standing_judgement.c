@@ -56,7 +56,7 @@ int32_t standing_divided_part(const struct standing_case *at, int32_t place,
     if (one == NULL || strcmp(doubt->why, doubts[STANDING_DOUBT_DIVIDED].code) != 0)
         return -1;
     return standing_hours_of(at->policy, at->standing, place, false)
-        .counted[PLACE_OF(one, activities, at->standing)];
+        .counted[INDEX_OF(one, activities, at->standing)];
 }
 
 bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
@@ -68,12 +68,12 @@ bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
            one->until >= standing_hours_begin(VIEW_OF(at), due) && one->until <= due;
 }
 
-int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event)
+int32_t standing_index_of_form(const struct standing *standing, const struct standing_event *event)
 {
     const struct standing_designation *one = STANDING_LIKE(standing, event);
     bool is_so =
         event->kind == STANDING_ON_SUBMITTED && one != NULL && one->status == STANDING_IS_ACTIVE;
-    return is_so ? PLACE_OF(one, designations, standing) : -1;
+    return is_so ? INDEX_OF(one, designations, standing) : -1;
 }
 
 /* ---- the requirements of one designation ---- */
@@ -378,7 +378,7 @@ Endorse__V1__Judgement *standing_judge_event(const struct standing_policy *polic
         (one->status == STANDING_IS_ACTIVE || one->status == STANDING_IS_LAPSED)) {
         add_result(&deciding, one, after != NULL ? "received" : "refused");
         if (one->status == STANDING_IS_ACTIVE || one->overdue)
-            add_grounds(&deciding, PLACE_OF(one, designations, before), false);
+            add_grounds(&deciding, INDEX_OF(one, designations, before), false);
     }
     return deciding.judgement;
 }

@@ -41,7 +41,7 @@ bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
                                 const Endorse__V1__JudgedDoubt *doubt);
 
 /* The index of the active designation that a submitted form is for; -1 if none, or for other events. */
-int32_t standing_place_of_form(const struct standing *standing, const struct standing_event *event);
+int32_t standing_index_of_form(const struct standing *standing, const struct standing_event *event);
 
 /* The renewal of one designation, with a form that says `gives_rsc`. */
 Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32_t place,

@@ -94,8 +94,8 @@ static void give_time_after_notice(struct standing_work *work)
 void standing_begin_pause(struct standing_work *work)
 {
     const struct standing *after = work->after;
-    if (after->cycle.due != 0 && !after->is_wait_told && standing_is_paused(work->policy, after) &&
-        !standing_is_paused(work->policy, work->before))
+    if (after->cycle.due != 0 && !after->is_wait_notified &&
+        standing_is_paused(work->policy, after) && !standing_is_paused(work->policy, work->before))
         standing_schedule_missing_letter(work);
 }
 

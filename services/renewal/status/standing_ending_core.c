@@ -26,7 +26,7 @@ const struct standing_designation *standing_last_ended(const struct standing *st
 
 bool standing_has_ended(const struct standing *standing)
 {
-    return !standing_holding(standing, CAN_END) &&
+    return !standing_with_status(standing, CAN_END) &&
            (standing->died_on != 0 || standing_last_ended(standing) != NULL);
 }
 
@@ -53,7 +53,7 @@ static unsigned end_all(struct standing_work *work, enum standing_ending by, wf_
     struct standing *after = work->after;
     const struct standing_designation *last = standing_last_ended(after);
     int32_t number = last != NULL ? last->ended.number + 1 : 1;
-    unsigned ended = standing_holding(after, CAN_END);
+    unsigned ended = standing_with_status(after, CAN_END);
     FOR_EACH_OF (one, after, ended) {
         one->ended.by = by;
         one->ended.number = number;
@@ -91,7 +91,7 @@ struct wf_verdict standing_end(struct standing_work *work)
     unsigned ended = end_all(work, event->ending, event->on);
     if (ended == 0)
         return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
-    standing_tell(work, STANDING_MAIL_ENDED, ended, event->on);
+    standing_notify(work, STANDING_MAIL_ENDED, ended, event->on);
     return wf_applied();
 }
 
@@ -150,7 +150,7 @@ static wf_date bring_back(struct standing_work *work, struct standing_designatio
  * recorded by mistake, they only get a reminder of an open renewal. */
 static void tell_back(struct standing_work *work, unsigned back, bool was_silent)
 {
-    unsigned active = standing_holding(work->after, STANDING_BIT(ACTIVE));
+    unsigned active = standing_with_status(work->after, STANDING_BIT(ACTIVE));
     if (was_silent) {
         if (work->after->phase == STANDING_OPEN || work->after->phase == STANDING_GRACE)
             (void)standing_cycle_mail(work, STANDING_MAIL_REMINDER, work->after->cycle.due);
@@ -159,7 +159,7 @@ static void tell_back(struct standing_work *work, unsigned back, bool was_silent
     if ((back & ~active) != 0)
         standing_mail_add(work, STANDING_MAIL_UNENDED)->designations = (uint16_t)(back & ~active);
     if ((back & active) != 0)
-        standing_tell(work, STANDING_MAIL_RESTORED, back & active, standing_renew_by(work));
+        standing_notify(work, STANDING_MAIL_RESTORED, back & active, standing_renew_by(work));
 }
 
 static void go_on(struct standing_work *work, wf_date from, unsigned back, bool was_silent)
@@ -170,8 +170,8 @@ static void go_on(struct standing_work *work, wf_date from, unsigned back, bool 
     tell_back(work, back, was_silent);
     if (ANY(one, designations, after,
             one->leave_until !=
-                work->before->designations[PLACE_OF(one, designations, after)].leave_until))
-        standing_tell_leave(work);
+                work->before->designations[INDEX_OF(one, designations, after)].leave_until))
+        standing_notify_leave(work);
     standing_restore_aside(work);
     standing_try(work);
 }
@@ -182,11 +182,11 @@ static void tell_sanction_again(struct standing_work *work, unsigned back)
     const struct standing *after = work->after;
     if (after->phase != STANDING_SANCTIONED)
         return;
-    FOR_EACH_OF (one, after, standing_holding(after, STANDING_BIT(SANCTIONED)))
-        standing_tell_sanctioned(work, one);
+    FOR_EACH_OF (one, after, standing_with_status(after, STANDING_BIT(SANCTIONED)))
+        standing_notify_sanctioned(work, one);
     const struct standing_sanction *first = FIRST(one, sanctions, after, one->lifted_on == 0);
     if (first != NULL && work->effects->mail_count == 0)
-        standing_tell(work, STANDING_MAIL_SANCTION, back, first->on);
+        standing_notify(work, STANDING_MAIL_SANCTION, back, first->on);
 }
 
 struct wf_verdict standing_undo_end(struct standing_work *work)

@@ -24,7 +24,7 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
     standing_rest_in(work, STANDING_LEAVE);
     work->after->leave_until = event->until;
     work->after->entered.leave = work->today;
-    standing_tell(work, STANDING_MAIL_LEAVE, moved, since);
+    standing_notify(work, STANDING_MAIL_LEAVE, moved, since);
     return wf_applied();
 }
 
@@ -37,13 +37,13 @@ void standing_end_leave_on(struct standing *standing, wf_date until)
     }
 }
 
-void standing_tell_leave(struct standing_work *work)
+void standing_notify_leave(struct standing_work *work)
 {
-    unsigned on_leave = standing_holding(work->after, STANDING_BIT(ON_LEAVE));
+    unsigned on_leave = standing_with_status(work->after, STANDING_BIT(ON_LEAVE));
     if (on_leave == 0)
         return;
     const struct standing_designation *one = &work->after->designations[__builtin_ctz(on_leave)];
-    standing_tell(work, STANDING_MAIL_LEAVE, on_leave, standing_is_undated(one) ? 0 : one->since);
+    standing_notify(work, STANDING_MAIL_LEAVE, on_leave, standing_is_undated(one) ? 0 : one->since);
 }
 
 bool standing_leave_ran_out(const struct standing *standing, const struct standing_designation *one)
@@ -67,7 +67,7 @@ bool standing_resume_leave(struct standing_work *work)
     after->phase = STANDING_LEAVE;
     standing_end_leave_on(after, work->event->until);
     if (after->before_return.cut_off_on == 0) {
-        standing_tell_leave(work);
+        standing_notify_leave(work);
         return true;
     }
     after->phase = STANDING_RETURNING;
@@ -113,8 +113,8 @@ struct wf_verdict standing_leave_time(struct standing_work *work)
         return wf_applied();
     if (work->now < leave_ends(work)) {
         work->after->reminded_of = work->after->leave_until;
-        standing_tell(work, STANDING_MAIL_LEAVE_ENDING,
-                      standing_holding(work->after, STANDING_BIT(ON_LEAVE)), 0);
+        standing_notify(work, STANDING_MAIL_LEAVE_ENDING,
+                        standing_with_status(work->after, STANDING_BIT(ON_LEAVE)), 0);
         return wf_applied();
     }
     if (work->after->before_return.is_kept)
@@ -137,6 +137,6 @@ struct wf_verdict standing_retire(struct standing_work *work)
                                          STANDING_IS_EMERITUS, since);
     standing_rest_in(work, STANDING_EMERITUS);
     work->after->entered.retirement = work->today;
-    standing_tell(work, STANDING_MAIL_EMERITUS, moved, since);
+    standing_notify(work, STANDING_MAIL_EMERITUS, moved, since);
     return wf_applied();
 }

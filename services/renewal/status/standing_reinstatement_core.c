@@ -17,7 +17,7 @@ wf_date standing_out_since(const struct standing *standing)
 
 static bool is_from_leave(const struct standing *standing)
 {
-    return standing_holding(standing, STANDING_BIT(ON_LEAVE));
+    return standing_with_status(standing, STANDING_BIT(ON_LEAVE));
 }
 
 /* ---- what it needs ---- */
@@ -54,7 +54,7 @@ int64_t standing_return_paid(const struct standing *standing)
     int64_t paid = 0;
     FOR_EACH (one, payments, standing) {
         if (one->kind == STANDING_FEE_REINSTATEMENT && one->paid_on >= since)
-            paid += standing_held(one);
+            paid += standing_payment_net(one);
     }
     return paid;
 }
@@ -235,7 +235,7 @@ wf_date standing_returned_on(const struct standing *standing)
 {
     const struct standing_before_return *kept = &standing->before_return;
     int32_t active = 0, same = 0;
-    FOR_EACH_OF (one, standing, standing_holding(standing, STANDING_BIT(ACTIVE))) {
+    FOR_EACH_OF (one, standing, standing_with_status(standing, STANDING_BIT(ACTIVE))) {
         active++;
         same += is_as_returned(standing, one);
     }
@@ -342,16 +342,17 @@ void standing_return_try(struct standing_work *work)
         due = work->today <= standing_in_time_until(work, due) ? standing_in_time_until(work, due)
                                                                : standing_listed_until(work, due);
     }
-    standing_tell(work, STANDING_MAIL_REINSTATED, back, due);
+    standing_notify(work, STANDING_MAIL_REINSTATED, back, due);
 }
 
 void standing_return_mail(struct standing_work *work)
 {
     uint16_t missing = standing_return_needs(work->policy, work->after, work->today).missing;
-    work->after->return_told = missing;
+    work->after->return_notified = missing;
     if (standing_signature_waits(work->after, 0) && missing == WF_NEED_ETHICS)
         return;
-    standing_tell(work, STANDING_MAIL_RETURN, THOSE(one, work->after, standing_can_return(one)), 0);
+    standing_notify(work, STANDING_MAIL_RETURN, THOSE(one, work->after, standing_can_return(one)),
+                    0);
 }
 
 /* Forgets the needs that have been met, so that the person is told if one goes missing again. */
@@ -362,9 +363,9 @@ void standing_return_check_new_needs(struct standing_work *work)
     if (work->association != NULL && after->phase == STANDING_RETURNING &&
         after->before_return.is_kept)
         missing = standing_return_needs(work->policy, after, work->today).missing;
-    after->return_told &= missing;
+    after->return_notified &= missing;
     /* A refund means that the person has given up, so do not ask for the fee again. */
-    if (missing != after->return_told && work->event->kind != STANDING_ON_FEE_REFUNDED)
+    if (missing != after->return_notified && work->event->kind != STANDING_ON_FEE_REFUNDED)
         standing_schedule_missing_letter(work);
 }
 

@@ -7,9 +7,10 @@
 static void tell_inactive(struct standing_work *work, enum standing_template template, wf_date day)
 {
     if (work->after->cycle.due == 0)
-        standing_tell(
+        standing_notify(
             work, template,
-            standing_holding(work->after, STANDING_BIT(LAPSED) | STANDING_BIT(SANCTIONED)), day);
+            standing_with_status(work->after, STANDING_BIT(LAPSED) | STANDING_BIT(SANCTIONED)),
+            day);
 }
 
 void standing_list_old_sanction(struct standing *standing)
@@ -67,7 +68,7 @@ struct wf_verdict standing_sanction(struct standing_work *work)
         .heard_on = work->today,
         .spared = after->phase == STANDING_SANCTIONED
                       ? UINT16_MAX
-                      : (int32_t)standing_holding(after, STANDING_BIT(SANCTIONED)),
+                      : (int32_t)standing_with_status(after, STANDING_BIT(SANCTIONED)),
         .found = {after->lifted_on, after->cycle.no_sanction_on, after->return_on},
         .dates_arrivals = true};
     wf_date since = standing_change_day(work);
@@ -75,7 +76,7 @@ struct wf_verdict standing_sanction(struct standing_work *work)
         work, STANDING_BIT(ACTIVE) | STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS),
         STANDING_IS_SANCTIONED, since);
     standing_rest_in(work, STANDING_SANCTIONED);
-    standing_tell(work, STANDING_MAIL_INACTIVE, moved, since);
+    standing_notify(work, STANDING_MAIL_INACTIVE, moved, since);
     if (moved == 0)
         tell_inactive(work, STANDING_MAIL_SANCTION, since);
     return wf_applied();
@@ -111,13 +112,13 @@ void standing_put_under_sanction(struct standing_work *work, struct standing_des
     one->since = since;
 }
 
-void standing_tell_sanctioned(struct standing_work *work, const struct standing_designation *one)
+void standing_notify_sanctioned(struct standing_work *work, const struct standing_designation *one)
 {
     uint16_t its_bit = (uint16_t)standing_bit(work->after, one);
     if (work->effects->mail_count != 0)
         work->effects->mails[0].designations |= its_bit;
     else
-        standing_tell(work, STANDING_MAIL_INACTIVE, its_bit, first_day_under(work, one));
+        standing_notify(work, STANDING_MAIL_INACTIVE, its_bit, first_day_under(work, one));
 }
 
 struct standing_sanction *standing_sanction_instead(struct standing *standing,
@@ -142,7 +143,7 @@ struct standing_sanction *standing_sanction_instead(struct standing *standing,
 /* Called when the last sanction in force is lifted. */
 static void end_sanctions(struct standing_work *work, wf_date on)
 {
-    bool is_held = standing_holding(work->after, STANDING_BIT(SANCTIONED));
+    bool is_held = standing_with_status(work->after, STANDING_BIT(SANCTIONED));
     standing_rest_in(work, is_held ? STANDING_LIFTED : standing_resting(work->after));
     work->after->lifted_on = on;
     work->after->cycle.no_sanction_on = 0; /* a statement from before this sanction is void */
@@ -212,8 +213,8 @@ struct wf_verdict standing_undo_lift(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     if (standing_last_lifted(after) < 0)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED_SINCE);
-    if (standing_holding(after,
-                         STANDING_BIT(ACTIVE) | STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS)))
+    if (standing_with_status(after, STANDING_BIT(ACTIVE) | STANDING_BIT(ON_LEAVE) |
+                                        STANDING_BIT(EMERITUS)))
         return standing_refuse(STANDING_BECAUSE_ENDORSED_SINCE);
     FOR_EACH (one, sanctions, after) {
         if (is_lifted_with(one, &last))
@@ -239,12 +240,12 @@ struct standing_sanction standing_take_last_sanction(struct standing *standing)
     return last;
 }
 
-void standing_tell_unsanctioned(struct standing_work *work, wf_date on)
+void standing_notify_unsanctioned(struct standing_work *work, wf_date on)
 {
     if (work->after->cycle.due == 0 && work->effects->mail_count != 0)
-        standing_tell(
+        standing_notify(
             work, STANDING_MAIL_UNSANCTIONED,
-            standing_holding(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS)), on);
+            standing_with_status(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(EMERITUS)), on);
     if (work->effects->mail_count == 0)
         tell_inactive(work, STANDING_MAIL_UNSANCTIONED, on);
     if (work->effects->mail_count == 0)
@@ -254,7 +255,7 @@ void standing_tell_unsanctioned(struct standing_work *work, wf_date on)
 void standing_undo_further_sanction(struct standing_work *work,
                                     const struct standing_sanction *last)
 {
-    standing_tell_unsanctioned(work, last->on);
+    standing_notify_unsanctioned(work, last->on);
     if (work->after->phase != STANDING_SANCTIONED || is_any_in_force(work->after))
         return;
     wf_date lifted_on = 0;

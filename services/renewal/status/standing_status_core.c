@@ -58,18 +58,18 @@ unsigned standing_change_all(struct standing_work *work, unsigned statuses, enum
     return moved;
 }
 
-unsigned standing_holding(const struct standing *standing, unsigned statuses)
+unsigned standing_with_status(const struct standing *standing, unsigned statuses)
 {
     return THOSE(one, standing, statuses >> one->status & 1);
 }
 
 bool standing_is_after_sanction(const struct standing *standing)
 {
-    return standing->lifted_on != 0 || standing_holding(standing, STANDING_BIT(SANCTIONED));
+    return standing->lifted_on != 0 || standing_with_status(standing, STANDING_BIT(SANCTIONED));
 }
 
-void standing_tell(struct standing_work *work, enum standing_template template,
-                   unsigned designations, wf_date since)
+void standing_notify(struct standing_work *work, enum standing_template template,
+                     unsigned designations, wf_date since)
 {
     if (designations == 0)
         return;
@@ -90,15 +90,16 @@ void standing_rest_in(struct standing_work *work, enum standing_phase phase)
 
 enum standing_phase standing_resting(const struct standing *standing)
 {
-    if (standing_holding(standing, STANDING_BIT(ON_LEAVE))) /* first, because it has a deadline */
+    if (standing_with_status(standing,
+                             STANDING_BIT(ON_LEAVE))) /* first, because it has a deadline */
         return STANDING_LEAVE;
-    if (standing_holding(standing, STANDING_BIT(LAPSED)))
+    if (standing_with_status(standing, STANDING_BIT(LAPSED)))
         return STANDING_LAPSED;
-    if (standing_holding(standing, STANDING_BIT(SANCTIONED)))
+    if (standing_with_status(standing, STANDING_BIT(SANCTIONED)))
         return STANDING_LIFTED;
-    if (standing_holding(standing, STANDING_BIT(EMERITUS)))
+    if (standing_with_status(standing, STANDING_BIT(EMERITUS)))
         return STANDING_EMERITUS;
-    return standing_holding(standing, STANDING_BIT(ARCHIVED)) ? STANDING_LAPSED : STANDING_NONE;
+    return standing_with_status(standing, STANDING_BIT(ARCHIVED)) ? STANDING_LAPSED : STANDING_NONE;
 }
 
 /* A resumed leave gets its end date back, but no earlier than today. */
@@ -118,7 +119,7 @@ void standing_lapse_all(struct standing_work *work, unsigned statuses, wf_date s
 {
     unsigned moved = standing_change_all(work, statuses, STANDING_IS_LAPSED, since);
     standing_rest_in(work, STANDING_LAPSED);
-    standing_tell(work, STANDING_MAIL_LAPSED, moved, since);
+    standing_notify(work, STANDING_MAIL_LAPSED, moved, since);
 }
 
 void standing_recompute_phase(struct standing_work *work)

@@ -32,8 +32,8 @@ void standing_set_aside(struct standing_work *work)
 void standing_restore_aside(struct standing_work *work)
 {
     struct standing *after = work->after;
-    unsigned back = standing_holding(after, STANDING_BIT(ACTIVE)) &
-                    ~standing_holding(work->before, STANDING_BIT(ACTIVE));
+    unsigned back = standing_with_status(after, STANDING_BIT(ACTIVE)) &
+                    ~standing_with_status(work->before, STANDING_BIT(ACTIVE));
     if (back == 0 || after->aside.due != after->cycle.due)
         return;
     if (after->last.due == 0)
@@ -148,7 +148,7 @@ static void tell_restored(struct standing_work *work)
         }
         if (letters[n].status == STANDING_IS_ACTIVE && designations != 0)
             since = standing_renew_by(work);
-        standing_tell(work, letters[n].template, designations, since);
+        standing_notify(work, letters[n].template, designations, since);
     }
 }
 
@@ -214,7 +214,7 @@ void standing_restore_way_back(struct standing *standing, const struct standing_
     standing->lifted_on = way->lifted_on;
     if (way->no_sanction_on > standing->cycle.no_sanction_on)
         standing->cycle.no_sanction_on = way->no_sanction_on;
-    if (standing_holding(standing, STANDING_BIT(SANCTIONED)) && standing->leave_until == 0)
+    if (standing_with_status(standing, STANDING_BIT(SANCTIONED)) && standing->leave_until == 0)
         standing->phase = STANDING_LIFTED;
     if (way->return_on != 0 && standing_out_since(standing) != 0) {
         standing->return_on = way->return_on;
@@ -240,8 +240,8 @@ static struct wf_verdict undo_request(struct standing_work *work)
     standing_rest(work);
     standing_restore_way_back(after, &(struct standing_way_back){.lifted_on = after->lifted_on});
     standing_try(work);
-    standing_tell(work, STANDING_MAIL_UNREQUESTED, THOSE(one, after, standing_can_return(one)),
-                  asked_on);
+    standing_notify(work, STANDING_MAIL_UNREQUESTED, THOSE(one, after, standing_can_return(one)),
+                    asked_on);
     return wf_applied();
 }
 
@@ -256,7 +256,7 @@ static void take_back_return(struct standing_work *work, wf_date asked_on)
 {
     struct standing *after = work->after;
     const struct standing_before_return kept = after->before_return;
-    unsigned undone = standing_holding(after, STANDING_BIT(ACTIVE));
+    unsigned undone = standing_with_status(after, STANDING_BIT(ACTIVE));
     standing_note_slip(work, return_entered_on(after));
     after->cycle.given -= work->is_slip ? kept.given : 0;
     FOR_EACH (was, returned, after) {
@@ -284,8 +284,8 @@ static void take_back_return(struct standing_work *work, wf_date asked_on)
     standing_restore_way_back(
         after, &(struct standing_way_back){kept.lifted_on, kept.no_sanction_on, asked_on});
     standing_try(work);
-    standing_tell(work, STANDING_MAIL_UNRETURNED,
-                  undone & ~standing_holding(after, STANDING_BIT(ACTIVE)), kept.on);
+    standing_notify(work, STANDING_MAIL_UNRETURNED,
+                    undone & ~standing_with_status(after, STANDING_BIT(ACTIVE)), kept.on);
 }
 
 /* Undoes a return and its request. If the request stayed, it would complete the return again, and
@@ -320,10 +320,10 @@ void standing_reopen_return(struct standing_work *work)
 static void tell_unretired(struct standing_work *work)
 {
     unsigned inactive =
-        standing_holding(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(LAPSED));
+        standing_with_status(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(LAPSED));
     if (work->event->change == STANDING_CHANGE_RETIREMENT)
-        standing_tell(work, STANDING_MAIL_UNRETIRED,
-                      standing_holding(work->before, STANDING_BIT(EMERITUS)) & inactive, 0);
+        standing_notify(work, STANDING_MAIL_UNRETIRED,
+                        standing_with_status(work->before, STANDING_BIT(EMERITUS)) & inactive, 0);
 }
 
 static void tell_lapsed_again(struct standing_work *work)
@@ -331,8 +331,8 @@ static void tell_lapsed_again(struct standing_work *work)
     unsigned again =
         THOSE(one, work->after, one->overdue) & THOSE(one, work->before, one->lapsed_since != 0);
     if (again != 0)
-        standing_tell(work, STANDING_MAIL_LAPSED, again,
-                      work->after->designations[__builtin_ctz(again)].since);
+        standing_notify(work, STANDING_MAIL_LAPSED, again,
+                        work->after->designations[__builtin_ctz(again)].since);
 }
 
 /* Assigns the waivers granted during a mistaken inactive period to the running renewal. Those
@@ -391,6 +391,6 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
     standing_restore_aside(work);
     standing_try(work);
     if (is_sanction)
-        standing_tell_unsanctioned(work, last.on);
+        standing_notify_unsanctioned(work, last.on);
     return wf_applied();
 }

@@ -2,8 +2,8 @@
 #include "standing_roster.h"
 #include "standing_rules.h"
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 #include "wf_steps.h"
 
 #include <string.h>
@@ -34,7 +34,7 @@ static bool is_return(const struct standing_case *at, const struct standing *bef
     unsigned back =
         THOSE(one, at->standing,
               one->status == STANDING_IS_ACTIVE && (one->since == at->today || one->since == on));
-    return (back & standing_holding(before, ~STANDING_BIT(ACTIVE))) != 0;
+    return (back & standing_with_status(before, ~STANDING_BIT(ACTIVE))) != 0;
 }
 
 static bool is_moving_back(const struct standing_case *at, const struct standing *before,
@@ -61,35 +61,37 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
         break;
     case STANDING_ON_PAPER:
         if (event->is_undone)
-            standing_say_event_in(edition_of(at), event, locale, out);
+            standing_format_event_in(edition_of(at), event, locale, out);
         break;
     case STANDING_ON_GRANTED:
         if (event->is_transfer)
-            wf_say(
+            wf_format_text(
                 out, is_moving_back(at, before, event) ? TEXT_LOG_MOVED_BACK : TEXT_LOG_MOVED_IN,
                 {"category", wf_category_title(edition_of(at), event->category, event->age_line)});
         else
-            standing_say_event_in(edition_of(at), event, locale, out);
+            standing_format_event_in(edition_of(at), event, locale, out);
         break;
     case STANDING_ON_MEMBER:
     case STANDING_ON_MEMBER_ENDED:
-        wf_say(out, TEXT_LOG_MEMBER, {"until", wf_day(locale, until != 0 ? until : WF_NO_DATE)});
+        wf_format_text(out, TEXT_LOG_MEMBER,
+                       {"until", wf_day(locale, until != 0 ? until : WF_NO_DATE)});
         break;
     case STANDING_ON_ACTIVITY:
         if (!WITH_ID(activities, before, hours->id) || event->replaces)
-            wf_say(out,
-                   WITH_ID(activities, before, hours->id) ? TEXT_LOG_HOURS_EDITED : TEXT_LOG_HOURS,
-                   {"from", wf_day(locale, hours->from)},
-                   {"hours",
-                    wf_hundredths(hours->training_hundredths + hours->rsc_hundredths, "", "")});
+            wf_format_text(
+                out,
+                WITH_ID(activities, before, hours->id) ? TEXT_LOG_HOURS_EDITED : TEXT_LOG_HOURS,
+                {"from", wf_day(locale, hours->from)},
+                {"hours",
+                 wf_hundredths(hours->training_hundredths + hours->rsc_hundredths, "", "")});
         break;
     default:
-        standing_say_event_in(edition_of(at), event, locale, out);
+        standing_format_event_in(edition_of(at), event, locale, out);
     }
 }
 
-void standing_say_reopened(const struct standing_case *at, const struct standing_designation *one,
-                           struct wf_buffer *out)
+void standing_format_reopened(const struct standing_case *at,
+                              const struct standing_designation *one, struct wf_buffer *out)
 {
     static const char *const losses[] = {[STANDING_LOST_HOURS] = TEXT_LOST_HOURS,
                                          [STANDING_LOST_PAYMENT] = TEXT_LOST_PAYMENT,
@@ -99,10 +101,10 @@ void standing_say_reopened(const struct standing_case *at, const struct standing
                                          [STANDING_LOST_AUDIT] = TEXT_LOST_AUDIT,
                                          [STANDING_LOST_DATE] = TEXT_LOST_DATE,
                                          [STANDING_LOST_MEMBERSHIP] = TEXT_LOST_MEMBERSHIP};
-    wf_say(out, TEXT_REOPENED,
-           {"category", wf_category_title(edition_of(at), one->category, one->age_line)},
-           {"date", wf_day(at->association->locale, one->reopened.on)},
-           {"loss", losses[one->reopened.lost]});
+    wf_format_text(out, TEXT_REOPENED,
+                   {"category", wf_category_title(edition_of(at), one->category, one->age_line)},
+                   {"date", wf_day(at->association->locale, one->reopened.on)},
+                   {"loss", losses[one->reopened.lost]});
 }
 
 /* Renewals, reopenings, and lapses follow from other facts, so no event says them. */
@@ -120,12 +122,12 @@ static void say_change(const struct standing_case *at, const struct standing_des
     else if (is_active && was->status != STANDING_IS_ACTIVE && was->status != STANDING_IS_NOTHING)
         text = TEXT_LOG_ACTIVE;
     else if (standing_is_reopened(is) && is->term.due == was->last.due)
-        standing_say_reopened(at, is, out);
-    wf_date until = standing_held_until(at->standing, (int32_t)(is - at->standing->designations));
+        standing_format_reopened(at, is, out);
+    wf_date until = standing_valid_until(at->standing, (int32_t)(is - at->standing->designations));
     if (text[0])
-        wf_say(out, text,
-               {"category", wf_category_title(edition_of(at), is->category, is->age_line)},
-               {"until", wf_day(at->association->locale, until)});
+        wf_format_text(out, text,
+                       {"category", wf_category_title(edition_of(at), is->category, is->age_line)},
+                       {"until", wf_day(at->association->locale, until)});
 }
 
 /* "did" and "id" let a page offer Undo beside the step.  A join may have changed the ID of a forwarded entry. */
@@ -173,15 +175,16 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     json_auto_t *letters = json_array();
     struct wf_buffer text = {0};
     bool is_refused =
-        event->kind == STANDING_ON_FEE && effects->told != 0 && !effects->told_unchanged;
+        event->kind == STANDING_ON_FEE && effects->told != 0 && !effects->reported_unchanged;
     if (is_refused)
-        wf_say(&text, TEXT_LOG_FEE_REFUSED,
-               {"amount", wf_money(at->association->locale, event->currency, event->amount_minor)});
+        wf_format_text(
+            &text, TEXT_LOG_FEE_REFUSED,
+            {"amount", wf_money(at->association->locale, event->currency, event->amount_minor)});
     else
         say_fact(at, before, event, &text);
     if (effects->outage_until != 0)
-        wf_say(&text, TEXT_LOG_OUTAGE,
-               {"until", wf_day(at->association->locale, effects->outage_until)});
+        wf_format_text(&text, TEXT_LOG_OUTAGE,
+                       {"until", wf_day(at->association->locale, effects->outage_until)});
     add_sentence(sentences, &text);
     for (int32_t i = 0; i < before->designation_count; i++) {
         struct wf_buffer change = {0};

@@ -44,7 +44,7 @@ static bool read_standing(const struct wf_fields *fields, struct standing *stand
     const char *broken = NULL;
     wf_sparse_clear(&standing_layout, standing);
     return standing_read(fields, standing, &damage) == 0 && standing->person[0] != '\0' &&
-           standing_holds(standing, &broken);
+           standing_is_valid(standing, &broken);
 }
 
 static GArray *imports_of(const struct standing *standing)

@@ -15,7 +15,7 @@ struct roster_import {
 };
 
 /* What the figures need of a designation, and of a payment. */
-struct roster_held {
+struct roster_designation {
     int32_t category, age_line;
     struct standing_point point;
     wf_date renewed_for, renewed_before, due;
@@ -36,7 +36,7 @@ struct roster_entry {
     struct wf_fields fields;  /* as stored */
     struct standing_summary summary;
     wf_date summarized_on;
-    GArray *held;     /* struct roster_held, by place */
+    GArray *held;     /* struct roster_designation, by place */
     GArray *payments; /* struct roster_payment */
     GArray *imports;  /* struct roster_import */
 };
@@ -103,10 +103,10 @@ void standing_plan_dropped_payments(struct wf_plan *plan, const struct standing_
  * stored no more than those. */
 enum {
     PAID_ON,
-    PAID_HELD,
+    PAID_NET,
     PAID_MARK,
     PAID_IS_FOR_RETURN,
-    PAID_PLACE,
+    PAID_INDEX,
     PAID_LINE_KIND,
     PAID_MINOR,
     PAID_SET_ASIDE,

@@ -6,7 +6,7 @@
 #include "standing_summary.h"
 
 #include "wf_category_names.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <inttypes.h>
@@ -71,14 +71,14 @@ static json_t *said(struct wf_buffer *words)
 static json_t *waiting(const SHOWING *at)
 {
     struct wf_buffer words = {0};
-    standing_say_waiting_on(at->of, &words);
+    standing_format_waiting_on(at->of, &words);
     return said(&words);
 }
 
 static json_t *reopened(const SHOWING *at, const struct standing_designation *one)
 {
     struct wf_buffer words = {0};
-    standing_say_reopened(at->of, one, &words);
+    standing_format_reopened(at->of, one, &words);
     return said(&words);
 }
 
@@ -106,7 +106,7 @@ static int64_t fee_owed(const SHOWING *at)
 static json_t *listed(struct standing_items items)
 {
     struct wf_buffer words = {0};
-    standing_items_say(&items, &words, NULL);
+    standing_items_format(&items, &words, NULL);
     return said(&words);
 }
 
@@ -243,8 +243,8 @@ static json_t *would_count(const SHOWING *at)
         const char *why = why_of(at, doubt);
         if (json_object_get(all, why))
             continue;
-        standing_say_would_count(at->of, &at->needs, doubt->id, "en", &english);
-        standing_say_would_count(at->of, &at->needs, doubt->id, "es", &spanish);
+        standing_format_would_count(at->of, &at->needs, doubt->id, "en", &english);
+        standing_format_would_count(at->of, &at->needs, doubt->id, "es", &spanish);
         wf_put(all, why, json_pack("{s:o s:o}", "en", said(&english), "es", said(&spanish)));
     }
     return all;
@@ -273,7 +273,7 @@ static int64_t paid_since(const struct standing *standing, wf_date day)
     int64_t paid = 0;
     FOR_EACH (one, payments, standing) {
         if (one->heard_on >= day)
-            paid += standing_held(one);
+            paid += standing_payment_net(one);
     }
     return paid;
 }

@@ -57,7 +57,7 @@ struct tally {
     wf_date reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
     GHashTable *seasons; /* by due date */
     wf_date arrived_on, unsettled_on, left_on, fee_noted_on, noticed_since;
-    wf_time held_until;
+    wf_time endorsed_until;
     json_t *imports;
     wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
     bool has_settled;   /* also those that can be neither released nor undone */
@@ -110,7 +110,7 @@ static void tally_entry(void *person, void *item, void *context)
     for (guint i = 0; i < entry->imports->len; i++)
         tally_import(tally, &g_array_index(entry->imports, struct roster_import, i));
     tally->completed += summary->completed_on >= tally->since;
-    tally->held_until = wf_earlier(tally->held_until, summary->reminds_at);
+    tally->endorsed_until = wf_earlier(tally->endorsed_until, summary->reminds_at);
     tally_season(tally->seasons, summary);
     tally->audit_until = (wf_date)wf_earlier(tally->audit_until, summary->audit_until);
     tally->doubted_since = (wf_date)wf_earlier(tally->doubted_since, summary->doubted_since);
@@ -195,7 +195,7 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
                      tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
                      "completed", tally.completed, "remindedOn", tally.reminded_on,
                      "toConfirmSince", tally.waits_since, "toDecideSince", tally.doubted_since,
-                     "heldUntil", (json_int_t)tally.held_until, "dates", dates_json(&tally));
+                     "heldUntil", (json_int_t)tally.endorsed_until, "dates", dates_json(&tally));
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for
@@ -434,7 +434,7 @@ static int64_t paid_before(const struct standing_case *at, const struct standing
     if (due == 0 || account->uses[place].left < standing_brought(&payments[place]))
         return 0;
     for (int32_t i = 0; i < at->standing->payment_count; i++) {
-        if (i != place && standing_held(&payments[i]) > 0 &&
+        if (i != place && standing_payment_net(&payments[i]) > 0 &&
             standing_payment_due(at, account, i) == due)
             amount = standing_brought(&payments[i]);
     }
@@ -453,7 +453,7 @@ static void put_effect(json_t *answer, const struct roster *roster, const struct
     json_auto_t *shown = standing_shown(&at, TO_COORDINATOR_LIST, roster->now);
     const struct standing_payment *kept = WITH_ID(payments, after, fee->reference);
     if (kept != NULL) {
-        int32_t i = PLACE_OF(kept, payments, after);
+        int32_t i = INDEX_OF(kept, payments, after);
         wf_put_number(answer, "due", standing_payment_due(&at, &account, i));
         wf_put_number(answer, "left", account.uses[i].left);
         wf_put_number(answer, "paidBefore", paid_before(&at, &account, i));

@@ -50,8 +50,8 @@ static enum standing_stage stage_of(const struct standing_case *at,
         return is_held_up(at) ? STANDING_STAGE_MISSING : STANDING_STAGE_COMPLETE;
     if (standing->phase == STANDING_NONE || standing->phase == STANDING_ERASED)
         return STANDING_STAGE_NONE;
-    return standing_holding(standing, STANDING_BIT(LAPSED)) ? STANDING_STAGE_LAPSED
-                                                            : STANDING_STAGE_INACTIVE;
+    return standing_with_status(standing, STANDING_BIT(LAPSED)) ? STANDING_STAGE_LAPSED
+                                                                : STANDING_STAGE_INACTIVE;
 }
 
 static wf_date latest_form(const struct standing *standing)
@@ -118,7 +118,7 @@ static bool has_late_money(const struct standing_case *at, wf_date until)
     return at->standing->cycle.due == 0 && at->standing->leave_until == 0 &&
            ANY(one, payments, at->standing,
                one->paid_on > until && !one->is_freed &&
-                   account.uses[PLACE_OF(one, payments, at->standing)].left > 0);
+                   account.uses[INDEX_OF(one, payments, at->standing)].left > 0);
 }
 
 /* Whether a missed renewal belongs on Today: we hold money for it, or it lacks only its fee and a

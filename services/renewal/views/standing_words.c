@@ -4,8 +4,8 @@
 
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 
 #include <string.h>
 
@@ -21,13 +21,13 @@ const char *standing_locale(const void *policy, const void *state)
     return association != NULL ? association->locale : "en-US";
 }
 
-void standing_say_event(const void *event, const char *locale, struct wf_buffer *out)
+void standing_format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
-    standing_say_event_in(NULL, event, locale, out);
+    standing_format_event_in(NULL, event, locale, out);
 }
 
-void standing_say_event_in(const struct wf_edition *edition, const struct standing_event *what,
-                           const char *locale, struct wf_buffer *out)
+void standing_format_event_in(const struct wf_edition *edition, const struct standing_event *what,
+                              const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[STANDING_EVENT_COUNT] = {
 #define WF_CELLS(name, ...) TEXT_ON_##name,
@@ -50,22 +50,22 @@ void standing_say_event_in(const struct wf_edition *edition, const struct standi
         [STANDING_ON_NOTICE_REFUSED] = TEXT_NOTICE_REFUSAL_UNDONE,
         [STANDING_ON_CREDIT_DECIDED] = TEXT_DECISION_WITHDRAWN};
     bool is_change = what->change <= STANDING_CHANGE_AUDIT_RESULT && changes[what->change] != NULL;
-    wf_say(out,
-           is_change                                                      ? changes[what->change]
-           : what->is_undone && undone[what->kind] != NULL                ? undone[what->kind]
-           : what->kind == STANDING_ON_MAIL && what->is_late              ? TEXT_MAIL_LATE
-           : what->kind == STANDING_ON_MAIL && what->is_bounced           ? TEXT_MAIL_BOUNCED
-           : strcmp(what->exception.requirement, STANDING_DEBT_CODE) == 0 ? TEXT_DEBT_WAIVED
-           : what->kind == STANDING_ON_LISTING && what->is_unlisted       ? TEXT_UNLISTED
-           : what->is_gift                                                ? TEXT_GIFT
-                                                                          : texts[what->kind],
-           {"category", wf_category_title(edition, what->category, what->age_line)},
-           {"amount", wf_money(locale, what->currency, what->amount_minor)},
-           {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},
-           {"claim", what->noticed == WF_NEED_FEE          ? TEXT_CLAIM_FEE
-                     : what->noticed == WF_NEED_MEMBERSHIP ? TEXT_CLAIM_MEMBERSHIP
-                                                           : TEXT_CLAIM_BOTH},
-           {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
+    wf_format_text(out,
+                   is_change                                            ? changes[what->change]
+                   : what->is_undone && undone[what->kind] != NULL      ? undone[what->kind]
+                   : what->kind == STANDING_ON_MAIL && what->is_late    ? TEXT_MAIL_LATE
+                   : what->kind == STANDING_ON_MAIL && what->is_bounced ? TEXT_MAIL_BOUNCED
+                   : strcmp(what->exception.requirement, STANDING_DEBT_CODE) == 0 ? TEXT_DEBT_WAIVED
+                   : what->kind == STANDING_ON_LISTING && what->is_unlisted       ? TEXT_UNLISTED
+                   : what->is_gift                                                ? TEXT_GIFT
+                                   : texts[what->kind],
+                   {"category", wf_category_title(edition, what->category, what->age_line)},
+                   {"amount", wf_money(locale, what->currency, what->amount_minor)},
+                   {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},
+                   {"claim", what->noticed == WF_NEED_FEE          ? TEXT_CLAIM_FEE
+                             : what->noticed == WF_NEED_MEMBERSHIP ? TEXT_CLAIM_MEMBERSHIP
+                                                                   : TEXT_CLAIM_BOTH},
+                   {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
 }
 
 static wf_date opening_of(const struct standing_case *at)
@@ -121,7 +121,7 @@ static wf_date state_since(const struct standing *standing)
 static bool has_moved_away(const struct standing *standing)
 {
     unsigned moved = THOSE(one, standing, standing_has_moved(one));
-    return moved != 0 && moved == standing_holding(standing, ~STANDING_BIT(NOTHING)) &&
+    return moved != 0 && moved == standing_with_status(standing, ~STANDING_BIT(NOTHING)) &&
            standing->phase == STANDING_LAPSED && standing->joined_to[0] == '\0';
 }
 
@@ -159,7 +159,7 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     bool is_complete = standing->phase == STANDING_OPEN && items.count == 0;
     wf_date opens = standing->phase == STANDING_CURRENT ? opening_of(at) : 0;
     wf_date late_until = cycle.until > cycle.due ? cycle.until : 0;
-    standing_items_say(&items, &missing, NULL);
+    standing_items_format(&items, &missing, NULL);
     const char *text = has_moved_away(standing) ? TEXT_HAS_MOVED : texts[standing->phase];
     if (has_moved_away(standing) &&
         ANY(one, designations, standing,
@@ -177,12 +177,13 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
         text = TEXT_IS_LATE;
         late_until = standing_last_day(VIEW_OF(at), missed);
     }
-    wf_say(out, is_complete ? TEXT_COMPLETE : text, {"since", day_at(at, state_since(standing))},
-           {"due", day_at(at, cycle.due)}, {"opens", day_at(at, opens)},
-           {"missing", wf_buffer_string(&missing)}, {"late-until", day_at(at, late_until)},
-           {"listed-until", day_at(at, cycle.listed_until)},
-           {"leave-until", day_at(at, standing->leave_until)},
-           {"full", day_at(at, first_full_due(at))});
+    wf_format_text(out, is_complete ? TEXT_COMPLETE : text,
+                   {"since", day_at(at, state_since(standing))}, {"due", day_at(at, cycle.due)},
+                   {"opens", day_at(at, opens)}, {"missing", wf_buffer_string(&missing)},
+                   {"late-until", day_at(at, late_until)},
+                   {"listed-until", day_at(at, cycle.listed_until)},
+                   {"leave-until", day_at(at, standing->leave_until)},
+                   {"full", day_at(at, first_full_due(at))});
     wf_buffer_fini(&missing);
 }
 
@@ -203,10 +204,10 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
         is_unsent |= standing->late[i].letter[0] != '\0';
     if (standing->phase == STANDING_LAPSED && missed != 0 &&
         at->today <= standing_next_due(VIEW_OF(at), missed))
-        wf_say(then(out), TEXT_STILL_COUNTS, {"due", day_at(at, missed)},
-               {"until", day_at(at, standing_next_due(VIEW_OF(at), missed))});
+        wf_format_text(then(out), TEXT_STILL_COUNTS, {"due", day_at(at, missed)},
+                       {"until", day_at(at, standing_next_due(VIEW_OF(at), missed))});
     if (standing->audit == STANDING_AUDIT_ASKED)
-        wf_say(then(out), TEXT_AUDIT_ASKED, {"until", day_at(at, standing->audit_until)});
+        wf_format_text(then(out), TEXT_AUDIT_ASKED, {"until", day_at(at, standing->audit_until)});
     if (standing->audit == STANDING_AUDIT_ASKED && standing->is_audit_short)
         wf_buffer_text(then(out), TEXT_AUDIT_SHORT);
     if (standing->audit == STANDING_AUDIT_FAILED)
@@ -217,7 +218,7 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
     if (standing->aside.audit == STANDING_AUDIT_ASKED && !has_moved_away(standing))
         wf_buffer_text(then(out), TEXT_AUDIT_WAITS);
     if (doubted != NULL)
-        wf_say(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
+        wf_format_text(then(out), TEXT_SIGNATURE_WAITS, {"version", doubted->doubted.version});
     if (standing_has_unchecked(standing))
         wf_buffer_text(then(out), TEXT_PROVIDER_WAITS);
     if (standing_noticed_since(VIEW_OF(at)) != 0)
@@ -226,12 +227,12 @@ static void say_more(const struct standing_case *at, struct wf_buffer *out)
         wf_buffer_text(then(out), TEXT_LETTER_UNSENT);
 }
 
-void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *out)
+void standing_format_waiting_on(const struct standing_case *at, struct wf_buffer *out)
 {
     const struct standing *standing = at->standing;
     if (at->association != NULL && standing_has_ended(standing)) {
         wf_date died_on = standing->died_on;
-        wf_say(
+        wf_format_text(
             out, died_on != 0 ? TEXT_HAS_DIED : TEXT_HAS_ENDED,
             {"since", day_at(at, died_on != 0 ? died_on : standing_last_ended(standing)->since)});
         return;
@@ -239,7 +240,7 @@ void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *o
     const struct standing_designation *waiting =
         FIRST(one, designations, standing, one->unreleased);
     if (waiting != NULL && !has_moved_away(standing)) {
-        wf_say(out, TEXT_UNRELEASED, {"import", waiting->application});
+        wf_format_text(out, TEXT_UNRELEASED, {"import", waiting->application});
         return;
     }
     if (at->association == NULL) {
@@ -253,19 +254,19 @@ void standing_say_waiting_on(const struct standing_case *at, struct wf_buffer *o
     say_more(at, out);
 }
 
-void standing_say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+void standing_format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct standing *standing = state;
     struct standing_case at = standing_case_at(policy, standing, 0);
     at.today = standing->phase_since;
-    standing_say_waiting_on(&at, out);
+    standing_format_waiting_on(&at, out);
 }
 
 /* The current version comes first, so it always fits. */
-void standing_say_versions(const struct standing_case *at, struct wf_buffer *out)
+void standing_format_versions(const struct standing_case *at, struct wf_buffer *out)
 {
     struct wf_buffer all = {0};
-    wf_ethics_say_versions(at->policy->ethics, at->standing->association, &all);
+    wf_ethics_format_versions(at->policy->ethics, at->standing->association, &all);
     wf_buffer_text(then(out), TEXT_VERSIONS);
     for (const char *version = wf_buffer_string(&all); *version != '\0';
          version += strspn(version, " ")) {

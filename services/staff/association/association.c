@@ -31,4 +31,4 @@ static const struct staff_link links[] = {
 };
 
 const struct staff_area association_area = {
-    .routes = routes, .links = links, .frame = branding_name_place, .today = branding_today};
+    .routes = routes, .links = links, .frame = branding_name_scope, .today = branding_today};

@@ -15,11 +15,11 @@ enum { KILOBYTE = 1000 };
 
 static struct wf_brandings brandings; /* for the header of every page */
 
-void branding_name_place(struct page *page)
+void branding_name_scope(struct page *page)
 {
     struct wf_clock *clock = wf_worker_clock(page->web.worker);
     if (page->policy)
-        staff_place_name(
+        staff_scope_name(
             page,
             wf_brandings_of(&brandings, page->intake, page->policy, clock->monotonic(clock))->name);
 }
@@ -44,8 +44,8 @@ void branding_today(struct page *page)
             staff_todo(page,
                        &(struct staff_todo){
                            .key = page_format(page, "contact/%s", wf_text_in(member, "account")),
-                           .title = page_say(page, TEXT_TODO_CONTACT,
-                                             {"name", wf_text_in(member, "name")}),
+                           .title = page_format_text(page, TEXT_TODO_CONTACT,
+                                                     {"name", wf_text_in(member, "name")}),
                            .detail = TEXT_TODO_CONTACT_DETAIL,
                            .url = staff_url(page, "/more/association"),
                            .button = TEXT_CHANGE_CONTACT});
@@ -108,7 +108,8 @@ static char *own_value(struct page *page, const char *field, const char *standar
     if (value[0] && strcmp(field, "website") == 0 && !strchr(value, ':'))
         value = page_format(page, "https://%s", value);
     if (value[0] && !wf_text_is_clean(value, strlen(value), size - 1)) {
-        page_problem(page, field, page_say(page, TEXT_BAD_LINE, {"most", wf_number(size - 1)}));
+        page_problem(page, field,
+                     page_format_text(page, TEXT_BAD_LINE, {"most", wf_number(size - 1)}));
         value = "";
     }
     return (char *)(strcmp(value, standard) == 0 ? "" : value);
@@ -135,10 +136,11 @@ static void take_logo(struct page *page, Endorse__V1__FaceSet *set)
     if (is_usable_logo(picture))
         set->logo = (ProtobufCBinaryData){picture.length, (uint8_t *)picture.data};
     else if (wf_branding_logo_type(picture))
-        page_problem(page, "logo",
-                     page_say(page, TEXT_LARGE_LOGO,
-                              {"size", wf_number((picture.length + KILOBYTE - 1) / KILOBYTE)},
-                              {"most", wf_number(WF_BRANDING_LOGO_MAX / KILOBYTE)}));
+        page_problem(
+            page, "logo",
+            page_format_text(page, TEXT_LARGE_LOGO,
+                             {"size", wf_number((picture.length + KILOBYTE - 1) / KILOBYTE)},
+                             {"most", wf_number(WF_BRANDING_LOGO_MAX / KILOBYTE)}));
     else if (picture.length)
         page_problem(page, "logo", TEXT_BAD_LOGO);
 }

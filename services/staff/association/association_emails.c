@@ -18,7 +18,8 @@ enum { SUBJECT_MAX = 200, BODY_MAX = WF_BRANDING_WORDING_MAX - 500, EXAMPLE_CHAR
 
 static const char *title_in(struct page *page, const char *title, const char *language)
 {
-    return strcmp(language, "es") == 0 ? page_say(page, TEXT_IN_SPANISH, {"title", title}) : title;
+    return strcmp(language, "es") == 0 ? page_format_text(page, TEXT_IN_SPANISH, {"title", title})
+                                       : title;
 }
 
 void emails_list(struct page *page)
@@ -200,8 +201,8 @@ static void store(struct page *page, const struct email *email, const char *text
         set.text = (char *)text;
     set.is_draft = is_draft;
     set.version = association_version_sent(page);
-    const char *what =
-        page_say(page, is_draft ? TEXT_DRAFT_RECORD : TEXT_USE_RECORD, {"title", email->title});
+    const char *what = page_format_text(page, is_draft ? TEXT_DRAFT_RECORD : TEXT_USE_RECORD,
+                                        {"title", email->title});
     staff_record(page, &(struct staff_record_entry){.what = what});
     if (page_act(page, &call)->is_ok)
         page_done(page, staff_url(page, "/more/emails/%s/%s", page->id, page->second_id), done);
@@ -244,8 +245,8 @@ static bool save_privacy(struct page *page, const char *address, const char *sta
     if (strcmp(body, standard) != 0)
         set.text = (char *)body;
     set.version = association_version_sent(page);
-    const char *what =
-        page_say(page, TEXT_PRIVACY_RECORD, {"title", title_in(page, TEXT_PRIVACY, page->id)});
+    const char *what = page_format_text(page, TEXT_PRIVACY_RECORD,
+                                        {"title", title_in(page, TEXT_PRIVACY, page->id)});
     staff_record(page, &(struct staff_record_entry){.what = what});
     return page_act(page, &(struct page_call){.message = WF_MESSAGE_WORDING_SET,
                                               .to = address,

@@ -47,8 +47,8 @@ static const char *category_name(const struct page *page, int category)
 
 static const char *fee_name(struct page *page, enum wf_fee_kind kind, int category)
 {
-    return category ? page_say(page, TEXT_FEE_OF, {"fee", fee_names[kind]},
-                               {"category", category_name(page, category)})
+    return category ? page_format_text(page, TEXT_FEE_OF, {"fee", fee_names[kind]},
+                                       {"category", category_name(page, category)})
                     : fee_names[kind];
 }
 
@@ -211,7 +211,7 @@ static void read_prose(struct staff_form *form, const struct staff_row *row)
     const char *text = page_field(form->page, row->name);
     if (strlen(text) > max)
         page_problem(form->page, row->name,
-                     page_say(form->page, TEXT_LONG_PAYING, {"most", wf_number(max)}));
+                     page_format_text(form->page, TEXT_LONG_PAYING, {"most", wf_number(max)}));
     wf_put_optional(form->data, row->name, text);
 }
 

@@ -4,7 +4,7 @@
 
 #include "staff_page.h"
 
-page_f branding_show, branding_save, branding_send_logo, branding_name_place, branding_today;
+page_f branding_show, branding_save, branding_send_logo, branding_name_scope, branding_today;
 page_f own_pages_form;
 page_f emails_list, emails_show, emails_save, privacy_form;
 page_f fees_show, fees_form;

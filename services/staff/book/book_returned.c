@@ -151,8 +151,8 @@ static void save(struct page *page, const json_t *parts, bool is_undo)
         minor += wf_number_in(part, "minor");
     if (!page_has_problems(page))
         page_done(page, wf_text_in(json_array_get(parts, 0), "url"),
-                  page_say(page, is_undo ? TEXT_DONE_UNRETURNED : TEXT_DONE_RETURNED,
-                           {"amount", staff_money(page, minor)}));
+                  page_format_text(page, is_undo ? TEXT_DONE_UNRETURNED : TEXT_DONE_RETURNED,
+                                   {"amount", staff_money(page, minor)}));
 }
 
 void book_returned_page(struct page *page)

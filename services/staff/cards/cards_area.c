@@ -40,13 +40,13 @@ static const char *title_of(struct page *page, const json_t *order, const json_t
     static const char *const titles[2][2][2] = {
         {{TEXT_REFUNDED, TEXT_REFUND_FAILED}, {TEXT_REFUND_HELD, TEXT_REFUND_FAILED}},
         {{TEXT_DISPUTED, TEXT_DISPUTE_WON}, {TEXT_INQUIRY, TEXT_INQUIRY_CLOSED}}};
-    return page_say(page,
-                    staff_is(task, "kind", "refused")
-                        ? TEXT_REFUSED
-                        : titles[staff_is(task, "kind", "dispute")][wf_flag_in(task, "isPending")]
-                                [wf_flag_in(task, "isReversed")],
-                    {"name", name_of(page, order)},
-                    {"amount", staff_money(page, wf_number_in(task, "amountMinor"))});
+    return page_format_text(page,
+                            staff_is(task, "kind", "refused")
+                                ? TEXT_REFUSED
+                                : titles[staff_is(task, "kind", "dispute")][wf_flag_in(
+                                      task, "isPending")][wf_flag_in(task, "isReversed")],
+                            {"name", name_of(page, order)},
+                            {"amount", staff_money(page, wf_number_in(task, "amountMinor"))});
 }
 
 /* What to do at Stripe about an open task, or "". */
@@ -74,7 +74,7 @@ static void today(struct page *page)
                                               wf_flag_in(task, "isReversed") +
                                                   2 * wf_flag_in(task, "isPending")),
                            .title = title,
-                           .detail = page_say(
+                           .detail = page_format_text(
                                page, TEXT_LINE, {"advice", advice_of(task)},
                                {"amount", staff_money(page, wf_number_in(order, "amountMinor"))},
                                {"date", staff_day(page, (wf_date)wf_number_in(order, "on"))}),

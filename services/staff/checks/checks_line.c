@@ -160,8 +160,8 @@ static const char *find_purpose(const struct check *at)
         const char *id = wf_text_in(fee, "application");
         if (!wf_list_find(choices, "value", id))
             staff_add_choice(choices, id,
-                             page_say(at->page, TEXT_CHECK_FOR_APPLICATION,
-                                      {"endorsement", people_title(at->page, fee)}));
+                             page_format_text(at->page, TEXT_CHECK_FOR_APPLICATION,
+                                              {"endorsement", people_title(at->page, fee)}));
     }
     bool is_owing = wf_flag_in(at->person, "isOwing") || payment_sum(at->person, "debtMinor") > 0;
     if (json_array_size(choices) == 0 || (is_owing && payment_sum(at->person, "owedMinor") > 0))
@@ -191,10 +191,10 @@ static bool sets_aside(const struct check *at, json_t *payments, int64_t extra)
     if (extra <= 0 || extra >= wf_number_in(last, "amount"))
         return false;
     bool is_chosen = strcmp(typed(at, "aside"), wf_number(extra)) == 0;
-    wf_put(
-        at->line, "aside",
-        json_pack("{s:s s:s}", "extra", wf_number(extra), "offer",
-                  page_say(at->page, TEXT_OFFER_ASIDE, {"amount", staff_money(at->page, extra)})));
+    wf_put(at->line, "aside",
+           json_pack("{s:s s:s}", "extra", wf_number(extra), "offer",
+                     page_format_text(at->page, TEXT_OFFER_ASIDE,
+                                      {"amount", staff_money(at->page, extra)})));
     if (is_chosen)
         wf_put_number(last, "setAside", extra);
     return is_chosen;
@@ -231,9 +231,9 @@ static int64_t pay_application(const struct check *at, const char *application, 
     wf_put_text(at->line, "application", application);
     wf_put_text(at->line, "does", TEXT_PAYS_APPLICATION);
     if (left != 0 && !sets_aside(at, payments, -left))
-        say_sum(at,
-                page_say(page, left > 0 ? TEXT_LEAVES_ON_APPLICATION : TEXT_OVERPAYS_APPLICATION,
-                         {"amount", staff_money(page, ABS(left))}));
+        say_sum(at, page_format_text(
+                        page, left > 0 ? TEXT_LEAVES_ON_APPLICATION : TEXT_OVERPAYS_APPLICATION,
+                        {"amount", staff_money(page, ABS(left))}));
     return owed;
 }
 
@@ -255,7 +255,8 @@ static void note_late(const struct check *at, int64_t owed)
         if (staff_is(one, "item", "late-fee") &&
             people_int(one, "due") >= people_int(at->person, "opensOn") &&
             owed <= wf_number_in(one, "chargedMinor"))
-            note(at, page_say(at->page, TEXT_CHECK_LATE, {"due", staff_day(at->page, due)}));
+            note(at,
+                 page_format_text(at->page, TEXT_CHECK_LATE, {"due", staff_day(at->page, due)}));
     }
 }
 
@@ -263,7 +264,8 @@ static void say_effect(const struct check *at, const json_t *effect)
 {
     struct page *page = at->page;
     int64_t left = wf_number_in(effect, "left"), owed = wf_number_in(effect, "owed");
-    const char *credit = page_say(page, TEXT_LEAVES_CREDIT, {"amount", staff_money(page, left)});
+    const char *credit =
+        page_format_text(page, TEXT_LEAVES_CREDIT, {"amount", staff_money(page, left)});
     bool is_return = is_for_return(at);
     wf_put_flag(at->line, "is_owed", left == 0);
     if (wf_flag_in(effect, "completes")) {
@@ -274,13 +276,14 @@ static void say_effect(const struct check *at, const json_t *effect)
         if (people_int(at->person, "due") == 0)
             note(at, TEXT_PAYER_INACTIVE);
         else if (left == at->row.hundredths && owed == 0)
-            note(at, page_say(page, TEXT_OWE_NOTHING,
-                              {"date",
-                               people_day(
-                                   page, json_array_get(json_object_get(at->person, "payments"), 0),
-                                   "on")}));
+            note(at,
+                 page_format_text(
+                     page, TEXT_OWE_NOTHING,
+                     {"date",
+                      people_day(page, json_array_get(json_object_get(at->person, "payments"), 0),
+                                 "on")}));
     } else if (owed > 0) {
-        say_sum(at, page_say(page, TEXT_LEAVES_OWED, {"amount", staff_money(page, owed)}));
+        say_sum(at, page_format_text(page, TEXT_LEAVES_OWED, {"amount", staff_money(page, owed)}));
         note_late(at, owed);
     } else {
         wf_put_text(at->line, "does",
@@ -292,9 +295,10 @@ static void say_effect(const struct check *at, const json_t *effect)
         !wf_flag_in(at->person, "isReturn"))
         note(at, TEXT_FORM_MISSING);
     else if (wf_text_in(effect, "missing")[0])
-        note(at, page_say(page, TEXT_STILL_MISSING, {"items", wf_text_in(effect, "missing")}));
+        note(at,
+             page_format_text(page, TEXT_STILL_MISSING, {"items", wf_text_in(effect, "missing")}));
     else if (owed > 0 && (left > 0 || wf_flag_in(effect, "completes")))
-        note(at, page_say(page, TEXT_STILL_OWED, {"amount", staff_money(page, owed)}));
+        note(at, page_format_text(page, TEXT_STILL_OWED, {"amount", staff_money(page, owed)}));
 }
 
 /* Renewal does a dry run of this check after the person's earlier checks in the stack.  The question
@@ -325,8 +329,8 @@ static bool pay_account(const struct check *at, json_t *payments)
     if (json_array_size(json_object_get(at->person, "endorsements")) > 0) {
         say_effect(at, effect);
     } else {
-        say_sum(at, page_say(page, TEXT_LEAVES_CREDIT,
-                             {"amount", staff_money(page, at->row.hundredths)}));
+        say_sum(at, page_format_text(page, TEXT_LEAVES_CREDIT,
+                                     {"amount", staff_money(page, at->row.hundredths)}));
         note(at, TEXT_NEVER_ENDORSED);
     }
     if (people_unreachable(at->person)[0])
@@ -342,16 +346,16 @@ static void doubt_number(const struct check *at, json_t *doubts)
     const char *number = typed(at, "number");
     const json_t *kept = wf_list_find(json_object_get(at->person, "payments"), "reference", number);
     if (number[0] && kept)
-        wf_append(doubts, json_string(page_say(page, TEXT_DOUBT_NUMBER,
-                                               {"date", people_day(page, kept, "on")})));
+        wf_append(doubts, json_string(page_format_text(page, TEXT_DOUBT_NUMBER,
+                                                       {"date", people_day(page, kept, "on")})));
     FOR_EACH_IN (line, at->earlier) {
         if (staff_is(line, "id", at->row.id) && json_object_get(line, "payments") &&
             ((wf_number_in(line, "sum") == at->row.hundredths &&
               !(number[0] && wf_text_in(line, "number")[0] && wf_flag_in(at->line, "is_owed"))) ||
              (number[0] && staff_is(line, "number", number))))
-            wf_append(doubts,
-                      json_string(page_say(page, TEXT_DOUBT_TWICE,
-                                           {"line", wf_number(wf_number_in(line, "line"))})));
+            wf_append(doubts, json_string(page_format_text(
+                                  page, TEXT_DOUBT_TWICE,
+                                  {"line", wf_number(wf_number_in(line, "line"))})));
     }
 }
 

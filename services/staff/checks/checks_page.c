@@ -83,14 +83,16 @@ static json_t *save(struct page *page, const json_t *lines, json_t *model)
         if (json_object_get(line, "problem"))
             (void)json_array_append(kept, line);
     }
-    const char *said = page_say(page, TEXT_CHECKS_SAVED, {"total", total_of(page, saved, NULL)});
+    const char *said =
+        page_format_text(page, TEXT_CHECKS_SAVED, {"total", total_of(page, saved, NULL)});
     if (json_array_size(kept) == 0) {
         page_done(page, page->web.path, said);
         return NULL;
     }
-    page_problem(page, NULL,
-                 page_say(page, TEXT_CHECKS_KEPT, {"total", total_of(page, saved, NULL)},
-                          {"kept", wf_counted(json_array_size(kept), TEXT_CHECK, TEXT_CHECKS)}));
+    page_problem(
+        page, NULL,
+        page_format_text(page, TEXT_CHECKS_KEPT, {"total", total_of(page, saved, NULL)},
+                         {"kept", wf_counted(json_array_size(kept), TEXT_CHECK, TEXT_CHECKS)}));
     wf_put_flag(model, "has_saved", json_array_size(saved) > 0);
     return kept;
 }
@@ -127,13 +129,14 @@ static void show(struct page *page, json_t *lines, json_t *model)
         const char *field = wf_text_in(line, "field");
         if (!field[0])
             continue;
-        page_problem(page, field,
-                     page_format(page, "%s: %s",
-                                 wf_text_in(line, "person")[0]
-                                     ? wf_text_in(line, "person")
-                                     : page_say(page, TEXT_CHECK_LINE,
-                                                {"line", wf_number(wf_number_in(line, "line"))}),
-                                 wf_text_in(line, "problem")));
+        page_problem(
+            page, field,
+            page_format(page, "%s: %s",
+                        wf_text_in(line, "person")[0]
+                            ? wf_text_in(line, "person")
+                            : page_format_text(page, TEXT_CHECK_LINE,
+                                               {"line", wf_number(wf_number_in(line, "line"))}),
+                        wf_text_in(line, "problem")));
         wf_put_flag(line, page_format(page, "bad_%.*s", (int)strcspn(field, "-"), field), true);
     }
     wf_put(model, "lines", json_incref(lines));

@@ -63,7 +63,8 @@ void checks_doubt_repeat(struct page *page, const struct import_row *row, const 
             continue;
         const char *words =
             row->topic ? wf_hundredths(amount, TEXT_HOUR, TEXT_HOURS) : staff_money(page, amount);
-        wf_append(doubts, json_string(page_say(page, TEXT_DOUBT_ON_RECORD, {"amount", words},
+        wf_append(doubts,
+                  json_string(page_format_text(page, TEXT_DOUBT_ON_RECORD, {"amount", words},
                                                {"date", people_day(page, one, "on")})));
     }
 }
@@ -72,9 +73,10 @@ void checks_doubt_slip(struct page *page, const struct import_row *row, int64_t 
                        json_t *doubts)
 {
     if (import_is_far_above(row->hundredths, owed))
-        wf_append(doubts, json_string(page_say(page, TEXT_DOUBT_MUCH,
+        wf_append(doubts,
+                  json_string(page_format_text(page, TEXT_DOUBT_MUCH,
                                                {"amount", staff_money(page, row->hundredths)})));
     if (import_is_long_before(row->on, page->today))
-        wf_append(doubts,
-                  json_string(page_say(page, TEXT_DOUBT_OLD, {"date", staff_day(page, row->on)})));
+        wf_append(doubts, json_string(page_format_text(page, TEXT_DOUBT_OLD,
+                                                       {"date", staff_day(page, row->on)})));
 }

@@ -113,8 +113,8 @@ static void read_member(struct staff_form *form, const struct staff_row *row)
     wf_put_text(form->data, row->name, staff_iso(page, until));
     if (until < people_int(person_of(form), "memberUntil"))
         page_problem(page, row->field,
-                     page_say(page, TEXT_PAPER_MEMBER_LONGER,
-                              {"date", people_day(page, person_of(form), "memberUntil")}));
+                     page_format_text(page, TEXT_PAPER_MEMBER_LONGER,
+                                      {"date", people_day(page, person_of(form), "memberUntil")}));
 }
 
 static void add_check(struct staff_form *form, json_t *doubts)
@@ -193,7 +193,7 @@ bool paper_send_hours(struct staff_form *form, struct page_call call)
         call.field = field(page, "from", line);
         call.data = json_copy(json_object_get(one, "event"));
         if (!send_part(form, call,
-                       page_say(page, TEXT_PAPER_HOURS_LINE, {"line", wf_number(line)})))
+                       page_format_text(page, TEXT_PAPER_HOURS_LINE, {"line", wf_number(line)})))
             return false;
     }
     return true;
@@ -229,9 +229,10 @@ static void tell_saved(const struct staff_form *form)
         g_ptr_array_add(parts, (char *)TEXT_PAPER_FORM);
     if (parts->len == 0)
         return;
-    wf_say_list(&list, (const char *const *)parts->pdata, parts->len);
-    page_problem(page, NULL,
-                 page_say(page, TEXT_PAPER_PARTLY, {"parts", page_own_buffer(page, &list)}));
+    wf_format_list(&list, (const char *const *)parts->pdata, parts->len);
+    page_problem(
+        page, NULL,
+        page_format_text(page, TEXT_PAPER_PARTLY, {"parts", page_own_buffer(page, &list)}));
 }
 
 void paper_add_facts(const struct staff_form *form)

@@ -56,9 +56,10 @@ static void record(struct page *page, const char *what)
 static const char *say_size(struct page *page, int64_t bytes)
 {
     if (bytes < MB)
-        return page_say(page, TEXT_DOCUMENT_SIZE_KB, {"size", wf_number((bytes + KB - 1) / KB)});
-    return page_say(page, TEXT_DOCUMENT_SIZE_MB,
-                    {"size", page_format(page, "%.1f", (double)bytes / MB)});
+        return page_format_text(page, TEXT_DOCUMENT_SIZE_KB,
+                                {"size", wf_number((bytes + KB - 1) / KB)});
+    return page_format_text(page, TEXT_DOCUMENT_SIZE_MB,
+                            {"size", page_format(page, "%.1f", (double)bytes / MB)});
 }
 
 static const char *say_day(struct page *page, const char *iso)
@@ -325,8 +326,8 @@ static void todo_lost(struct page *page, const json_t *lost)
     if (ANY_IN(row, rows, wf_flag_in(row, "fileLost") && !wf_flag_in(row, "removed")))
         staff_todo(page, &(struct staff_todo){
                              .key = page_format(page, "lost/%s", wf_text_in(lost, "name")),
-                             .title = page_say(page, TEXT_TODO_DOCUMENT_LOST,
-                                               {"name", files_person(page, person)}),
+                             .title = page_format_text(page, TEXT_TODO_DOCUMENT_LOST,
+                                                       {"name", files_person(page, person)}),
                              .detail = TEXT_TODO_DOCUMENT_LOST_DETAIL,
                              .url = staff_url(page, "/%s", owner),
                              .button = TEXT_SEE_LOST_DOCUMENT,
@@ -365,17 +366,17 @@ static void todo_proof(struct page *page, const json_t *person)
             latest = MAX(latest, day), count++;
     }
     if (count)
-        staff_todo(
-            page, &(struct staff_todo){
-                      .key = page_format(page, "proof/%s/%d", id, count), /* each is news */
-                      .title = page_say(page, TEXT_TODO_PROOF, {"name", people_name(page, person)}),
-                      .detail = TEXT_TODO_PROOF_DETAIL,
-                      .url = staff_url(page, "/people/%s", id),
-                      .button = TEXT_READ_PROOF,
-                      .person = id,
-                      .name = people_name(page, person),
-                      .button_url = staff_url(page, "/people/%s/documents", id),
-                      .since = wf_policy_midnight(page->book, page->policy, latest)});
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "proof/%s/%d", id, count), /* each is news */
+                             .title = page_format_text(page, TEXT_TODO_PROOF,
+                                                       {"name", people_name(page, person)}),
+                             .detail = TEXT_TODO_PROOF_DETAIL,
+                             .url = staff_url(page, "/people/%s", id),
+                             .button = TEXT_READ_PROOF,
+                             .person = id,
+                             .name = people_name(page, person),
+                             .button_url = staff_url(page, "/people/%s/documents", id),
+                             .since = wf_policy_midnight(page->book, page->policy, latest)});
 }
 
 static void documents_today(struct page *page)

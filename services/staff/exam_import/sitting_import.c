@@ -219,8 +219,8 @@ static struct import *open_import(struct page *page, const struct sitting_roster
                            json_deep_copy(json_object_get(forms, "rows")), "answers",
                            json_deep_copy(page->web.fields)),
         .on = roster->on,
-        .title =
-            g_strdup(page_say(page, TEXT_SITTING_IMPORTED, {"day", staff_day(page, roster->on)})),
+        .title = g_strdup(
+            page_format_text(page, TEXT_SITTING_IMPORTED, {"day", staff_day(page, roster->on)})),
         .kind = g_strconcat(STAFF_EXAM_IMPORT, page->id, NULL),
         .confirmed = g_strdup(page_field(page, "import"))};
     staff_work_open(&import->work, page);

@@ -175,13 +175,13 @@ static void undo(struct page_work *thread, void *context)
 static void open_undoing(struct page *page, const json_t *entries, wf_date on, const char *reason)
 {
     struct undoing *undoing = g_new(struct undoing, 1);
-    *undoing = (struct undoing){
-        .bulk = wf_bulk_create(),
-        .title = g_strdup(page_say(page, TEXT_SITTING_UNDONE, {"day", staff_day(page, on)})),
-        .reason = g_strdup(reason),
-        .kind = g_strconcat(STAFF_EXAM_IMPORT, page->id, NULL),
-        .import = g_strdup(page->second_id),
-        .people = json_array()};
+    *undoing = (struct undoing){.bulk = wf_bulk_create(),
+                                .title = g_strdup(page_format_text(page, TEXT_SITTING_UNDONE,
+                                                                   {"day", staff_day(page, on)})),
+                                .reason = g_strdup(reason),
+                                .kind = g_strconcat(STAFF_EXAM_IMPORT, page->id, NULL),
+                                .import = g_strdup(page->second_id),
+                                .people = json_array()};
     staff_work_open(&undoing->work, page);
     undoing->work.record = record;
     undoing->work.context = undoing;
@@ -257,7 +257,7 @@ static void list_entry(struct page *page, json_t *model, json_t *entry, bool is_
 {
     const char *why = obstacle_to(entry), *refusal = wf_text_in(entry, "refusal");
     if (refusal[0])
-        why = page_say(page, TEXT_SITTING_UNDO_REFUSED, {"why", refusal});
+        why = page_format_text(page, TEXT_SITTING_UNDO_REFUSED, {"why", refusal});
     else if (!why && is_undone)
         why = TEXT_SITTING_TRY_AGAIN;
     const char *list = wf_flag_in(entry, "is_refused")                 ? "refused"

@@ -50,9 +50,10 @@ static void add_rows(struct page *page, json_t *rows, json_t *table)
         for (size_t i = 0; i < G_N_ELEMENTS(columns); i++) {
             int64_t all = wf_number_in(row, columns[i]),
                     passed = wf_number_in(row, page_format(page, "%s_passed", columns[i]));
-            wf_put_said(row, page_format(page, "%s_rate", columns[i]),
-                        all ? TEXT_REPORT_RATE : TEXT_REPORT_NONE, {"part", wf_number(passed)},
-                        {"all", wf_number(all)}, {"percent", wf_number(percent_of(passed, all))});
+            wf_put_formatted(row, page_format(page, "%s_rate", columns[i]),
+                             all ? TEXT_REPORT_RATE : TEXT_REPORT_NONE, {"part", wf_number(passed)},
+                             {"all", wf_number(all)},
+                             {"percent", wf_number(percent_of(passed, all))});
         }
         (void)json_array_append(rows, row);
     }
@@ -124,12 +125,12 @@ static void add_times(struct page *page, json_t *model, const json_t *attempts)
         int64_t within = 0;
         for (; at < count && wait_at(waits, at) < start[1]; at++)
             within++;
-        wf_append(
-            spans,
-            json_pack("{s:s s:i s:i}", "label",
-                      page_say(page, start[1] == INT_MAX ? TEXT_REPORT_LONGER : TEXT_REPORT_WITHIN,
-                               {"from", wf_number(*start)}, {"through", wf_number(start[1] - 1)}),
-                      "count", (int)within, "bar", percent_of(within, (int64_t)count)));
+        wf_append(spans,
+                  json_pack("{s:s s:i s:i}", "label",
+                            page_format_text(
+                                page, start[1] == INT_MAX ? TEXT_REPORT_LONGER : TEXT_REPORT_WITHIN,
+                                {"from", wf_number(*start)}, {"through", wf_number(start[1] - 1)}),
+                            "count", (int)within, "bar", percent_of(within, (int64_t)count)));
     }
     wf_put(model, "spans", spans);
     wf_put_text(model, "median", median_of(page, waits));
@@ -148,9 +149,10 @@ static json_t *range_model(struct page *page, const json_t *criterion, const cha
     int min = percent_of(wf_number_in(range, "least"), wf_number_in(criterion, "papers")),
         max = percent_of(wf_number_in(range, "most"), wf_number_in(criterion, "papers"));
     return json_pack("{s:i s:i s:s}", "least", min, "most", max, "said",
-                     min == max ? page_format(page, "%d%%", min)
-                                : page_say(page, TEXT_REPORT_RANGE, {"least", wf_number(min)},
-                                           {"most", wf_number(max)}));
+                     min == max
+                         ? page_format(page, "%d%%", min)
+                         : page_format_text(page, TEXT_REPORT_RANGE, {"least", wf_number(min)},
+                                            {"most", wf_number(max)}));
 }
 
 /* Forms that share their rules may still give a criterion different titles. */
@@ -219,8 +221,9 @@ static bool read_period(struct page *page, const json_t *sittings, struct period
     period->until = sitting[0] ? sitting : page_format(page, "%s-12-31", year);
     if (!wf_date_parse(period->from, &day))
         return false;
-    period->title = page_say(page, sitting[0] ? TEXT_REPORT_OF_SITTING : TEXT_REPORT_OF_YEAR,
-                             {"year", year}, {"day", staff_day(page, day)});
+    period->title =
+        page_format_text(page, sitting[0] ? TEXT_REPORT_OF_SITTING : TEXT_REPORT_OF_YEAR,
+                         {"year", year}, {"day", staff_day(page, day)});
     return true;
 }
 

@@ -16,7 +16,7 @@ page_f files_advising, files_advise, files_answer_question;    /* files_advice.c
 page_f files_confirm;                                          /* files_confirm.c */
 
 enum { FILES_WHY_MAX = 4000, FILES_WORDS_MAX = 1400 }; /* bytes, as in fields.def */
-#define FILES_HOLD (30 * WF_MINUTE)
+#define FILES_UNDO_WINDOW (30 * WF_MINUTE)
 
 /* ---- files_model.c ---- */
 
@@ -55,16 +55,16 @@ json_t *files_endorsements(struct page *page, const char *chosen);
 const char *files_title(struct page *page, int category, int line);
 const char *files_stage_name(const json_t *row);
 /* What someone did, for a dressed step of the log that has "did". */
-const char *files_say_act(struct page *page, const json_t *entry);
+const char *files_format_act(struct page *page, const json_t *entry);
 /* Whom a row waits for, in a few words. */
-const char *files_say_wait(struct page *page, const json_t *row);
+const char *files_format_wait(struct page *page, const json_t *row);
 
 /* ---- parts of a file's pages; each adds to its model ---- */
 
 /* files_form.c */
 extern const struct staff_row files_forms[];
 const struct page_answer *files_send_act(struct staff_form *form, struct page_call call);
-const char *files_say_owed(struct page *page, const json_t *file);
+const char *files_format_owed(struct page *page, const json_t *file);
 /* The rows that make the waiver of a fee a scholarship, for one file or many. */
 extern const struct staff_field files_amount_field;
 #define SCHOLARSHIP                                                                                \
@@ -116,11 +116,11 @@ json_t *files_areas(json_t *items);
 void files_check_competencies(json_t *items, const json_t *codes);
 const char *files_read_marks(struct page *page, const json_t *items);
 /* What the reviewers who do not approve ask of the applicant: their words, and the items that they left unchecked. */
-const char *files_say_requests(struct page *page, const json_t *items, const json_t *reviews);
+const char *files_format_requests(struct page *page, const json_t *items, const json_t *reviews);
 bool files_asks_for_met(const json_t *items, const char *marks, const char *words);
 /* The words, with a fresh list of the items that the marks leave unchecked after them. */
-const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
-                            const char *typed);
+const char *files_format_unmet(struct page *page, const json_t *items, const char *marks,
+                               const char *typed);
 /* After files_add_evidence.  With marks, the reader can change them.  False: not yet. */
 bool files_add_competencies(struct page *page, json_t *file, const char *own_marks);
 

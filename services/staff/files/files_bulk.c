@@ -70,12 +70,12 @@ static void ask_about_namesake(struct page *page, const json_t *file, const json
     if (namesake[0] && page_field(page, field)[0])
         staff_record_result(page, TEXT_DID_ASSIGN_NAMESAKE);
     else if (namesake[0])
-        page_problem(
-            page, field,
-            page_format(page, "%s %s",
-                        page_say(page, TEXT_NAMESAKE, {"reviewer", wf_text_in(colleague, "name")},
-                                 {"name", namesake}),
-                        TEXT_NAMESAKE_NEXT));
+        page_problem(page, field,
+                     page_format(page, "%s %s",
+                                 page_format_text(page, TEXT_NAMESAKE,
+                                                  {"reviewer", wf_text_in(colleague, "name")},
+                                                  {"name", namesake}),
+                                 TEXT_NAMESAKE_NEXT));
 }
 
 void files_assign(struct page *page)
@@ -125,7 +125,7 @@ static const char *why_not(struct page *page, const json_t *file, const json_t *
     if (reviewer && is_involved(page, file, reviewer))
         return TEXT_INVOLVED;
     const char *namesake = reviewer ? namesake_of(page, file, reviewer) : "";
-    return namesake[0] ? page_say(page, TEXT_NAMESAKE_ALONE, {"name", namesake}) : "";
+    return namesake[0] ? page_format_text(page, TEXT_NAMESAKE_ALONE, {"name", namesake}) : "";
 }
 
 static bool reaches_no_one(const json_t *row)
@@ -144,7 +144,8 @@ static json_t *row_of(struct page *page, const json_t *file)
                                       staff_email(page, json_string_value(person))[0] != '\0'));
     json_t *row = json_pack("{s:s s:s s:o}", "id", wf_text_in(file, "id"), "applicant_id",
                             wf_text_in(file, "applicant_id"), "reminded", reminded);
-    wf_put_flag(row, "at_once", last && staff_date_of(page, page->web.now + FILES_HOLD) > last);
+    wf_put_flag(row, "at_once",
+                last && staff_date_of(page, page->web.now + FILES_UNDO_WINDOW) > last);
     files_dress(page, row);
     return page_keep(page, row);
 }
@@ -160,7 +161,7 @@ static void choose(struct staff_bulk *bulk, const char *chosen, const json_t *re
     const struct page_answer *answer = files_try(page, id, NULL, 0);
     if (staff_is_own_case(answer)) {
         json_auto_t *row = json_pack("{s:s s:s}", "id", id, "applicant_name",
-                                     page_say(page, TEXT_FILE_NUMBER, {"number", id}));
+                                     page_format_text(page, TEXT_FILE_NUMBER, {"number", id}));
         staff_bulk_add(bulk, row, answer->text);
         return;
     }
@@ -226,7 +227,7 @@ static void act_on_all(struct staff_bulk *bulk)
     wf_put_flag(model, "has_any", count > 0);
     wf_put_number(model, "count", (int64_t)count);
     wf_put_number(model, "total", (int64_t)json_object_size(bulk->chosen));
-    wf_put_text(model, "clock", staff_clock(page, page->web.now + FILES_HOLD));
+    wf_put_text(model, "clock", staff_clock(page, page->web.now + FILES_UNDO_WINDOW));
 }
 
 /* False: the form for its amount and its fund is shown. */
@@ -256,7 +257,7 @@ void files_chosen(struct page *page)
     if (!staff_form_open(&bulk.form, forms, page_field(page, "act")) || json_array_size(ids) == 0 ||
         json_array_size(ids) > CHOSEN_MAX) {
         page_problem(page, NULL,
-                     page_say(page, TEXT_CHOOSE_FILES, {"most", wf_number(CHOSEN_MAX)}));
+                     page_format_text(page, TEXT_CHOOSE_FILES, {"most", wf_number(CHOSEN_MAX)}));
         files_list(page);
         return;
     }

@@ -111,8 +111,8 @@ bool files_asks_for_met(const json_t *items, const char *marks, const char *word
     return false;
 }
 
-const char *files_say_unmet(struct page *page, const json_t *items, const char *marks,
-                            const char *typed)
+const char *files_format_unmet(struct page *page, const json_t *items, const char *marks,
+                               const char *typed)
 {
     enum { ROOM_FOR_REST = 80 };
     const char *words = without_list(page, typed);
@@ -136,7 +136,7 @@ const char *files_say_unmet(struct page *page, const json_t *items, const char *
 }
 
 /* Whoever approves may have checked only a few, so their blank boxes are no gaps. */
-const char *files_say_requests(struct page *page, const json_t *items, const json_t *reviews)
+const char *files_format_requests(struct page *page, const json_t *items, const json_t *reviews)
 {
     const char *said = "";
     char *agreed = NULL;
@@ -153,7 +153,7 @@ const char *files_say_requests(struct page *page, const json_t *items, const jso
     }
     /* A list that a reviewer has worded stays as it is. */
     const char *list =
-        files_say_unmet(page, items, agreed ? agreed : "", strstr(said, TEXT_UNMET) ? "" : said);
+        files_format_unmet(page, items, agreed ? agreed : "", strstr(said, TEXT_UNMET) ? "" : said);
     return strstr(said, TEXT_UNMET) ? page_join(page, said, "\n\n", list) : list;
 }
 
@@ -213,9 +213,9 @@ bool files_add_competencies(struct page *page, json_t *file, const char *own_mar
         page,
         json_pack("{s:o s:b s:b s:s}", "areas", files_areas(items), "can_mark",
                   own_marks && !lost[0], "is_unused", gaps == json_array_size(items), "covered",
-                  page_say(page, TEXT_COVERED,
-                           {"have", wf_number((int64_t)(json_array_size(items) - gaps))},
-                           {"all", wf_number((int64_t)json_array_size(items))})));
+                  page_format_text(page, TEXT_COVERED,
+                                   {"have", wf_number((int64_t)(json_array_size(items) - gaps))},
+                                   {"all", wf_number((int64_t)json_array_size(items))})));
     wf_put_text(model, "lost_list", lost);
     wf_put_flag(model, "is_unsure", has_lost_details(json_object_get(file, "entries")));
     wf_put_text(file, "competencies_part",

@@ -97,7 +97,8 @@ static void add_degrees(struct sheet *sheet)
                 continue;
             (void)json_array_append(copies, one);
             offer(sheet, "official",
-                  page_say(page, TEXT_CHOICE_DOCUMENT, {"name", wf_text_in(one, "name")}), one);
+                  page_format_text(page, TEXT_CHOICE_DOCUMENT, {"name", wf_text_in(one, "name")}),
+                  one);
         }
         offer(sheet, "official", TEXT_CHOICE_PAPER, NULL);
     }
@@ -107,7 +108,7 @@ static void add_degrees(struct sheet *sheet)
 static void add_notice(struct sheet *sheet, json_t *notice)
 {
     struct page *page = sheet->page;
-    const char *topic = wf_text_in(notice, "topic"), *owed = files_say_owed(page, sheet->file);
+    const char *topic = wf_text_in(notice, "topic"), *owed = files_format_owed(page, sheet->file);
     static const char *const titles[][2] = {{"about_fees", TEXT_PART_FEES},
                                             {"about_membership", TEXT_PART_MEMBERSHIP},
                                             {"about_transcripts", TEXT_PART_TRANSCRIPT},
@@ -126,7 +127,8 @@ static void add_notice(struct sheet *sheet, json_t *notice)
     wf_put(sheet->part, "notice", json_incref(notice));
     wf_put_text(sheet->part, "item", topic);
     if (wf_flag_in(notice, "about_fees") && strpbrk(owed, "123456789"))
-        offer(sheet, "confirm-fees", page_say(page, TEXT_CHOICE_PAID, {"owed", owed}), NULL);
+        offer(sheet, "confirm-fees", page_format_text(page, TEXT_CHOICE_PAID, {"owed", owed}),
+              NULL);
     if (wf_flag_in(notice, "about_membership"))
         offer(sheet, "confirm-membership", TEXT_CHOICE_MEMBER, NULL);
     offer(sheet, "answer", TEXT_CHOICE_ANSWER, NULL);
@@ -145,8 +147,9 @@ static void add_question(struct sheet *sheet, json_t *question)
     json_t *named = json_object_get(facts, "about_named"),
            *suggested = json_object_get(named, "suggested");
     add_part(sheet, key,
-             page_say(page, wf_flag_in(question, "is_rater") ? TEXT_PART_RATER : TEXT_PART_PROVIDER,
-                      {"name", wf_text_in(question, "named_name")}),
+             page_format_text(
+                 page, wf_flag_in(question, "is_rater") ? TEXT_PART_RATER : TEXT_PART_PROVIDER,
+                 {"name", wf_text_in(question, "named_name")}),
              question);
     wf_put(sheet->part, "about_named", json_incref(named));
     if (json_array_size(suggested) == 1) {
@@ -184,7 +187,7 @@ static void save(struct sheet *sheet)
         if (!staff_form_send(&choice->form)) {
             if (wf_number_in(choice->part, "acts"))
                 saved = page_join(page, saved, "; ", TEXT_PART_BEGUN);
-            saved = page_say(page, TEXT_PARTS_STOPPED, {"part", title}, {"parts", saved});
+            saved = page_format_text(page, TEXT_PARTS_STOPPED, {"part", title}, {"parts", saved});
             page_problem(page, wf_text_in(choice->part, "key"), saved);
             staff_record_result(page, saved);
             return;
@@ -193,10 +196,10 @@ static void save(struct sheet *sheet)
         saved = page_join(page, saved, "; ", title);
     }
     page_done(page, files_url(page, ""),
-              page_say(page, TEXT_PARTS_SAVED, {"parts", saved},
-                       {"name", wf_flag_in(sheet->file, "by_applicant")
-                                    ? wf_text_in(sheet->file, "applicant_name")
-                                    : ""}));
+              page_format_text(page, TEXT_PARTS_SAVED, {"parts", saved},
+                               {"name", wf_flag_in(sheet->file, "by_applicant")
+                                            ? wf_text_in(sheet->file, "applicant_name")
+                                            : ""}));
 }
 
 void files_confirm(struct page *page)

@@ -103,7 +103,7 @@ static void fill_from_reviews(struct page *page, json_t *file, const json_t *ite
     FOR_EACH_IN (review, reviews)
         (void)json_array_extend(topics, json_object_get(review, "topics"));
     wf_put(file, "reasons", reasons_among(topics));
-    wf_put_text(file, "typed_words", files_say_requests(page, items, reviews));
+    wf_put_text(file, "typed_words", files_format_requests(page, items, reviews));
 }
 
 void files_decision(struct page *page)

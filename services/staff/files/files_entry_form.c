@@ -56,7 +56,8 @@ static json_t *competency_choices(const struct staff_form *form, const struct st
 static void complain(struct staff_form *form, const struct staff_row *row, const char *sentence)
 {
     if (page_field(form->page, row->name)[0])
-        page_problem(form->page, row->name, page_say(form->page, sentence, {"field", row->label}));
+        page_problem(form->page, row->name,
+                     page_format_text(form->page, sentence, {"field", row->label}));
 }
 
 static void read_hours(struct staff_form *form, const struct staff_row *row)
@@ -103,7 +104,7 @@ static void read_division(struct staff_form *form, const struct staff_row *row)
                        page_format(page, "%s-2", wf_text_in(form->facts, "new_id")), earlier))
         page_problem(
             page, "hours_within",
-            page_say(
+            page_format_text(
                 page, TEXT_DIVIDE, {"months", wf_number(months)}, {"from", from}, {"until", until},
                 {"hours", wf_hundredths(wf_number_in(form->data, "hoursHundredths"), "", "")}));
 }

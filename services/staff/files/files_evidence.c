@@ -50,10 +50,11 @@ static const char *state_of(struct page *page, const json_t *file, const json_t 
 {
     int64_t have = wf_number_in(requirement, "have");
     if (json_object_get(requirement, "through_day"))
-        return page_say(page, wf_flag_in(requirement, "met") ? TEXT_THROUGH : TEXT_ONLY_THROUGH,
-                        {"date", wf_text_in(requirement, "through_day")});
+        return page_format_text(page,
+                                wf_flag_in(requirement, "met") ? TEXT_THROUGH : TEXT_ONLY_THROUGH,
+                                {"date", wf_text_in(requirement, "through_day")});
     if (json_object_get(requirement, "signed_day"))
-        return page_say(page, TEXT_SIGNED, {"date", wf_text_in(requirement, "signed_day")});
+        return page_format_text(page, TEXT_SIGNED, {"date", wf_text_in(requirement, "signed_day")});
     if (json_object_get(requirement, "rater_name"))
         return wf_text_in(requirement, "rater_name");
     if (is_yes_or_no(requirement))
@@ -69,7 +70,7 @@ static void add_words(struct page *page, const json_t *file, json_t *requirement
     const char *needed =
         amount(page, file, wf_text_in(requirement, "unit"), wf_number_in(requirement, "needed"));
     if (staff_is(requirement, "unit", "persons-at-most"))
-        needed = page_say(page, TEXT_AT_MOST, {"needed", needed});
+        needed = page_format_text(page, TEXT_AT_MOST, {"needed", needed});
     wf_put_text(requirement, "asked", is_yes_or_no(requirement) ? "" : needed);
     wf_put_optional(requirement, "section",
                     staff_look_up(sections, wf_text_in(requirement, "code")));

@@ -63,7 +63,8 @@ static void add_namesakes(struct page *page, const json_t *file, json_t *points)
         FOR_EACH_IN (person_id, involved)
             is_alike |= wf_names_are_alike(name, staff_name(page, json_string_value(person_id)));
         if (is_alike)
-            add_point(points, "reviews", page_say(page, TEXT_POINT_NAMESAKE, {"person", name}));
+            add_point(points, "reviews",
+                      page_format_text(page, TEXT_POINT_NAMESAKE, {"person", name}));
     }
 }
 
@@ -77,11 +78,11 @@ static json_t *points_of(struct page *page, const json_t *file)
         if (wf_flag_in(rater, "gave_way") && wf_flag_in(rater, "discounted"))
             continue; /* it was entered by mistake */
         if (wf_flag_in(rater, "is_against") || wf_flag_in(rater, "is_low"))
-            add_point(
-                points, "ratings",
-                page_say(page,
-                         wf_flag_in(rater, "is_against") ? TEXT_POINT_AGAINST : TEXT_POINT_LOW,
-                         {"person", wf_text_in(rater, "rater_name")}));
+            add_point(points, "ratings",
+                      page_format_text(page,
+                                       wf_flag_in(rater, "is_against") ? TEXT_POINT_AGAINST
+                                                                       : TEXT_POINT_LOW,
+                                       {"person", wf_text_in(rater, "rater_name")}));
     }
     add_namesakes(page, file, points);
     if (wf_flag_in(file, "split") && wf_flag_in(file, "is_in_review"))
@@ -91,11 +92,12 @@ static json_t *points_of(struct page *page, const json_t *file)
         add_point(points, "requirements", TEXT_POINT_SHORT);
     if (wf_flag_in(file, "is_open") && member && member - page->today <= MEMBERSHIP_NOTICE_DAYS)
         add_point(points, "requirements",
-                  page_say(page, TEXT_POINT_MEMBERSHIP, {"date", wf_text_in(file, "member_day")}));
+                  page_format_text(page, TEXT_POINT_MEMBERSHIP,
+                                   {"date", wf_text_in(file, "member_day")}));
     if (json_object_get(file, "overtaken_at"))
-        add_point(
-            points, "story",
-            page_say(page, TEXT_POINT_OVERTAKEN, {"date", wf_text_in(file, "overtaken_day")}));
+        add_point(points, "story",
+                  page_format_text(page, TEXT_POINT_OVERTAKEN,
+                                   {"date", wf_text_in(file, "overtaken_day")}));
     return points;
 }
 
@@ -107,11 +109,11 @@ static void add_rater_words(struct page *page, json_t *file)
         wf_put_text(rater, "email", email);
         /* In place of an address that is not theirs to see or change, staff get a few words. */
         wf_put_flag(rater, "is_withheld", email[0] && !strchr(email, '@'));
-        wf_put_said(rater, "status",
-                    files_name("rating", wf_flag_in(rater, "is_unreached")
-                                             ? "RATING_BOUNCED"
-                                             : wf_text_in(rater, "state")),
-                    {"date", wf_text_in(rater, "changed_day")});
+        wf_put_formatted(rater, "status",
+                         files_name("rating", wf_flag_in(rater, "is_unreached")
+                                                  ? "RATING_BOUNCED"
+                                                  : wf_text_in(rater, "state")),
+                         {"date", wf_text_in(rater, "changed_day")});
     }
 }
 
@@ -151,7 +153,7 @@ void files_file(struct page *page)
     wf_put_flag(file, "is_registrar", staff_roles_here(page) & STAFF_REGISTRAR);
     wf_put_flag(file, "can_invite", page->role == STAFF_COORDINATOR && !page->is_stand_in);
     wf_put(file, "steps", steps_of(page, file));
-    wf_put_text(file, "waits_for", files_say_wait(page, file));
+    wf_put_text(file, "waits_for", files_format_wait(page, file));
     wf_put_text(file, "applicant_email", staff_email(page, wf_text_in(file, "applicant_id")));
     if (json_object_get(file, "nudge_at"))
         wf_put_text(file, "nudge_clock", staff_clock(page, wf_number_in(file, "nudge_at")));

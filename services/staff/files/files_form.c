@@ -22,8 +22,8 @@ static void read_figure(struct staff_form *form, const struct staff_row *row, co
                       (int64_t)(g_ascii_strtod(text + (text[0] == '$'), NULL) * scale * 2 + 1) / 2);
     else if (text[0])
         page_problem(form->page, row->name,
-                     page_say(form->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
-                              {"field", row->label}));
+                     page_format_text(form->page, scale > 1 ? TEXT_ENTER_AMOUNT : TEXT_ENTER_NUMBER,
+                                      {"field", row->label}));
 }
 
 static void read_number(struct staff_form *form, const struct staff_row *row)
@@ -39,7 +39,7 @@ static void read_amount(struct staff_form *form, const struct staff_row *row)
     if (row->is_optional && json_object_get(form->data, row->name) &&
         !wf_number_in(form->data, row->name))
         page_problem(form->page, row->name,
-                     page_say(form->page, TEXT_ENTER_AMOUNT, {"field", row->label}));
+                     page_format_text(form->page, TEXT_ENTER_AMOUNT, {"field", row->label}));
 }
 
 static void read_choice(struct staff_form *form, const struct staff_row *row)
@@ -213,7 +213,7 @@ static void ask_whose_rating(struct staff_form *form, const struct staff_row *ro
         wf_put_number(form->facts, "gives_way", wf_number_in(replaced, "request"));
         form->reason = TEXT_RATED_AGAIN;
     } else if (strcmp(same, "other") != 0) {
-        page_problem(page, "same", page_say(page, TEXT_RATED_BEFORE, {"name", name}));
+        page_problem(page, "same", page_format_text(page, TEXT_RATED_BEFORE, {"name", name}));
     } else if (wf_list_find(earlier, "rater_id", id)) {
         add_newcomer(form, row);
     }
@@ -224,7 +224,7 @@ static bool is_alive(struct page *page, const char *id)
 {
     if (people_has_died(page, id))
         page_problem(page, NULL,
-                     page_say(page, TEXT_PERSON_HAS_DIED, {"name", staff_name(page, id)}));
+                     page_format_text(page, TEXT_PERSON_HAS_DIED, {"name", staff_name(page, id)}));
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
@@ -296,7 +296,7 @@ static json_t *fees_owed(struct page *page, const json_t *file)
     return owed;
 }
 
-const char *files_say_owed(struct page *page, const json_t *file)
+const char *files_format_owed(struct page *page, const json_t *file)
 {
     const json_t *owed = fees_owed(page, file);
     int64_t sum = SUM_IN(fee, owed, wf_number_in(fee, "amountMinor"));
@@ -334,7 +334,7 @@ static bool send_membership(struct staff_form *form, struct page_call call)
         return staff_form_act(form, call)->is_ok;
     json_decref(call.data);
     page_problem(page, NULL,
-                 page_say(page, TEXT_MEMBERSHIP_ENDED, {"date", staff_day(page, until)}));
+                 page_format_text(page, TEXT_MEMBERSHIP_ENDED, {"date", staff_day(page, until)}));
     return false;
 }
 
@@ -439,7 +439,7 @@ const struct page_answer *files_send_act(struct staff_form *form, struct page_ca
         field++;
     if (answer->reply == WF_REPLY_INVALID && field->kind == STAFF_FIELD)
         page_problem(page, field->field ? field->field : field->name,
-                     page_say(page, TEXT_CHECK_FIELD, {"field", field->label}));
+                     page_format_text(page, TEXT_CHECK_FIELD, {"field", field->label}));
     else
         page_problem(page, NULL,
                      answer->text[0] ? in_page_words(form, answer->text) : TEXT_NO_ANSWER);
@@ -483,8 +483,8 @@ static bool is_new(struct staff_form *form, const json_t *newcomer, bool is_appl
            json_pack("{s:s}", "same_person",
                      is_named && wf_number_in(known, "namesakes") > 1 ? "" : id));
     page_problem(page, "newcomer",
-                 page_say(page, is_named ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
-                          {"name", staff_name(page, id)}));
+                 page_format_text(page, is_named ? TEXT_NAME_ON_RECORD : TEXT_ADDRESS_ON_RECORD,
+                                  {"name", staff_name(page, id)}));
     return false;
 }
 
@@ -499,8 +499,9 @@ static bool is_not_held(struct staff_form *form, const char *applicant)
     if (!held || page_field(page, "again")[0])
         return !page_is_waiting(page);
     wf_put_text(form->facts, "asks_held", applicant);
-    page_problem(page, "again",
-                 page_say(page, TEXT_HELD_ALREADY, {"endorsement", wf_text_in(held, "held")}));
+    page_problem(
+        page, "again",
+        page_format_text(page, TEXT_HELD_ALREADY, {"endorsement", wf_text_in(held, "held")}));
     return false;
 }
 
@@ -536,7 +537,7 @@ static bool is_only_one(struct staff_form *form, json_t *data)
     const char *other = other_open(form, applicant, code);
     wf_put_optional(form->facts, "asks_second", other);
     if (other[0] && !page_field(page, "second")[0])
-        page_problem(page, "second", page_say(page, TEXT_OPEN_ALREADY, {"file", other}));
+        page_problem(page, "second", page_format_text(page, TEXT_OPEN_ALREADY, {"file", other}));
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
@@ -554,8 +555,9 @@ static bool is_only_way(struct staff_form *form, const char *applicant)
     if (wf_flag_in(way, "is_requested"))
         page_problem(page, NULL, TEXT_REQUEST_OPEN);
     else if (wf_flag_in(way, "is_enough"))
-        page_problem(page, NULL,
-                     page_say(page, TEXT_REQUEST_PAID, {"amount", wf_text_in(way, "paid_there")}));
+        page_problem(
+            page, NULL,
+            page_format_text(page, TEXT_REQUEST_PAID, {"amount", wf_text_in(way, "paid_there")}));
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
@@ -593,12 +595,12 @@ static bool carry_out(struct staff_form *form)
     const char *namesake = wf_text_in(form->facts, "asks_namesake");
     bool is_added = false;
     if (namesake[0])
-        form->reason = page_say(page, TEXT_NAMESAKE_DENIED, {"number", namesake});
+        form->reason = page_format_text(page, TEXT_NAMESAKE_DENIED, {"number", namesake});
     staff_form_record(form);
     /* The asker's word that the applicant only has their name is stored, and someone else is asked to confirm it. */
-    bool is_ok =
-        (!newcomer || add_person(page, newcomer, &is_added)) &&
-        (!namesake[0] || staff_say_whose(page, page->account, ACCOUNT_ACT(UNTIE), namesake, 0));
+    bool is_ok = (!newcomer || add_person(page, newcomer, &is_added)) &&
+                 (!namesake[0] ||
+                  staff_send_account_act(page, page->account, ACCOUNT_ACT(UNTIE), namesake, 0));
     /* With its name, the new record is closed to the asker. */
     if (is_ok && newcomer && namesake[0]) {
         page_problem(page, NULL, TEXT_NAMESAKE_WAITS);
@@ -608,7 +610,7 @@ static bool carry_out(struct staff_form *form)
         return true;
     if ((is_added || (is_ok && newcomer)) && page_has_problems(page))
         page_problem(page, NULL,
-                     page_say(page, TEXT_PERSON_STAYS, {"id", wf_text_in(newcomer, "id")}));
+                     page_format_text(page, TEXT_PERSON_STAYS, {"id", wf_text_in(newcomer, "id")}));
     return false;
 }
 
@@ -618,16 +620,16 @@ static bool carry_out(struct staff_form *form)
 static const char *result_of(const struct staff_form *form)
 {
     const json_t *facts = form->facts;
-    const char *done = page_say(form->page, TEXT_DONE, {"what", form->row->did});
+    const char *done = page_format_text(form->page, TEXT_DONE, {"what", form->row->did});
     wf_date arrived = WF_NO_DATE;
     /* Whoever wants to change a correction back needs what it replaced. */
     if (form->has_changed && wf_flag_in(facts, "is_category")) {
         (void)wf_date_parse(wf_text_in(facts, "entered_arrival"), &arrived);
-        return page_say(form->page,
-                        wf_text_in(facts, "entered_return")[0] ? TEXT_WAS_ENTERED_RETURN
-                                                               : TEXT_WAS_ENTERED,
-                        {"done", done}, {"endorsement", wf_text_in(facts, "endorsement")},
-                        {"date", staff_day(form->page, arrived)});
+        return page_format_text(form->page,
+                                wf_text_in(facts, "entered_return")[0] ? TEXT_WAS_ENTERED_RETURN
+                                                                       : TEXT_WAS_ENTERED,
+                                {"done", done}, {"endorsement", wf_text_in(facts, "endorsement")},
+                                {"date", staff_day(form->page, arrived)});
     }
     if (form->has_changed)
         return page_join(form->page, done, " ", wf_text_in(facts, "waiting_done"));
@@ -649,10 +651,11 @@ static void serve(struct page *page, const char *name, json_t *facts)
                             form.row->source),
                   result_of(&form));
     } else {
-        wf_put_said(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},
-                    {"item", wf_text_in(facts, "text")}, {"date", wf_text_in(facts, "last_day")},
-                    {"owed", files_say_owed(page, facts)},
-                    {"route", files_name("route", wf_text_in(facts, "route"))});
+        wf_put_formatted(facts, "lead", form.row->hint, {"rater", wf_text_in(facts, "rater_name")},
+                         {"item", wf_text_in(facts, "text")},
+                         {"date", wf_text_in(facts, "last_day")},
+                         {"owed", files_format_owed(page, facts)},
+                         {"route", files_name("route", wf_text_in(facts, "route"))});
         wf_put_text(facts, "back", form.row->source);
         wf_put_flag(facts, "hides_supervisor", hides_supervisor(&form));
         staff_form_show(&form, "files_form.html");

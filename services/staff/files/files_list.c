@@ -58,7 +58,7 @@ static void write_row(struct page *page, struct wf_sheet *sheet, const json_t *r
     wf_sheet_text(sheet, staff_email(page, wf_text_in(row, "applicant_id")));
     wf_sheet_text(sheet, wf_text_in(row, "endorsement"));
     wf_sheet_text(sheet, files_stage_name(row));
-    wf_sheet_text(sheet, files_say_wait(page, row));
+    wf_sheet_text(sheet, files_format_wait(page, row));
     wf_sheet_date(sheet, staff_iso(page, staff_date_of(page, wf_number_in(row, "since_at"))));
     wf_sheet_number(sheet, (double)wf_number_in(row, "rated"));
     wf_sheet_date(sheet, staff_iso(page, (wf_date)wf_number_in(row, "registered_on")));
@@ -105,7 +105,7 @@ static void add_words(struct page *page, json_t *row)
     wf_time since = wf_number_in(row, "since_at");
     bool is_open = !staff_is(row, "stage", "closed");
     wf_put_text(row, "stage_name", files_stage_name(row));
-    wf_put_text(row, "waits_for", files_say_wait(page, row));
+    wf_put_text(row, "waits_for", files_format_wait(page, row));
     wf_put_text(row, "age", staff_age(page, since));
     wf_put_text(row, "paid", staff_money(page, wf_number_in(row, "paid_minor")));
     wf_put_flag(row, "is_mine", staff_is(row, "side", "me"));
@@ -145,8 +145,8 @@ void files_list(struct page *page)
     wf_put_flag(list, "is_search", is_search);
     wf_put_flag(list, "is_cut", is_search && total > json_array_size(rows));
     wf_put_text(list, "found", wf_counted(total, TEXT_APPLICATION_ONE, TEXT_APPLICATION_MANY));
-    wf_put_said(list, "figure", files_name("event", filter(page, "event")),
-                {"year", filter(page, "year")});
+    wf_put_formatted(list, "figure", files_name("event", filter(page, "event")),
+                     {"year", filter(page, "year")});
     wf_put_text(list, "sum",
                 shows_fees(page)
                     ? staff_money(page, wf_number_in(json_object_get(list, "counts"), "paidMinor"))

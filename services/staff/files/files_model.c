@@ -57,18 +57,18 @@ const char *files_stage_name(const json_t *row)
                     : files_name("stage", wf_text_in(row, "stage"));
 }
 
-const char *files_say_wait(struct page *page, const json_t *row)
+const char *files_format_wait(struct page *page, const json_t *row)
 {
-    return page_say(page, files_name("wait", wf_text_in(row, "wait")),
-                    {"coordinator", page->role == STAFF_AUDITOR ? TEXT_THE_COORDINATOR : TEXT_YOU},
-                    {"person", wf_text_in(row, "awaited_name")},
-                    {"date", wf_text_in(row, "due_day")});
+    return page_format_text(
+        page, files_name("wait", wf_text_in(row, "wait")),
+        {"coordinator", page->role == STAFF_AUDITOR ? TEXT_THE_COORDINATOR : TEXT_YOU},
+        {"person", wf_text_in(row, "awaited_name")}, {"date", wf_text_in(row, "due_day")});
 }
 
 const char *files_person(struct page *page, const char *person)
 {
     const char *name = staff_name(page, person);
-    return name[0] ? name : page_say(page, TEXT_NAMELESS, {"id", person});
+    return name[0] ? name : page_format_text(page, TEXT_NAMELESS, {"id", person});
 }
 
 /* The members that get words beside them.  Of intake's table, this takes only their names. */

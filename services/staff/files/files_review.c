@@ -79,7 +79,7 @@ void files_review(struct page *page)
     files_fill_verdict(page, file);
     wf_put_flag(file, "has_own_name", has_own_name(page, page_field(page, "words")));
     if (page_field(page, "fill")[0]) {
-        const char *words = files_say_unmet(page, items, marks, page_field(page, "words"));
+        const char *words = files_format_unmet(page, items, marks, page_field(page, "words"));
         wf_put(
             file, "filled",
             json_pack("{s:s s:b}", "filled_words", words, "is_empty", !strstr(words, TEXT_UNMET)));

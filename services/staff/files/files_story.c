@@ -19,7 +19,7 @@ static wf_time start_of(const struct page *page, const json_t *object, const cha
     return wf_policy_midnight(page->book, page->policy, (wf_date)wf_number_in(object, name));
 }
 
-const char *files_say_act(struct page *page, const json_t *entry)
+const char *files_format_act(struct page *page, const json_t *entry)
 {
     const char *person = wf_text_in(entry, "person");
     const char *text =
@@ -27,16 +27,16 @@ const char *files_say_act(struct page *page, const json_t *entry)
     if (staff_is(entry, "did", "reviewer-withdrawn") &&
         strcmp(files_person(page, wf_text_in(entry, "by")), files_person(page, person)) == 0)
         text = TEXT_STORY_HANDED_BACK;
-    return page_say(page, text[0] ? text : TEXT_STORY_CHANGED,
-                    {"who", files_person(page, wf_text_in(entry, "by"))},
-                    {"person", person[0] ? files_person(page, person) : ""},
-                    {"decision", wf_text_in(entry, "verdict")});
+    return page_format_text(page, text[0] ? text : TEXT_STORY_CHANGED,
+                            {"who", files_person(page, wf_text_in(entry, "by"))},
+                            {"person", person[0] ? files_person(page, person) : ""},
+                            {"decision", wf_text_in(entry, "verdict")});
 }
 
 static void add_act(struct page *page, json_t *story, const json_t *entry)
 {
     json_t *line =
-        files_add_line(page, story, wf_number_in(entry, "at"), files_say_act(page, entry));
+        files_add_line(page, story, wf_number_in(entry, "at"), files_format_act(page, entry));
     wf_put_optional(line, "note", wf_text_in(entry, "note"));
     wf_put_optional(line, "why", wf_text_in(entry, "why"));
     wf_put_optional(line, "words", wf_text_in(entry, "words"));
@@ -71,11 +71,12 @@ static void add_rater(struct page *page, json_t *story, json_t *emails, const js
     if (wf_flag_in(rater, "elsewhere"))
         at = MIN(at, wf_number_in(rater, "named_at"));
     if (wf_flag_in(rater, "is_answered"))
-        (void)files_add_line(page, story, at, page_say(page, TEXT_STORY_RATED, {"person", name}));
+        (void)files_add_line(page, story, at,
+                             page_format_text(page, TEXT_STORY_RATED, {"person", name}));
     if (wf_flag_in(rater, "elsewhere"))
         return;
     json_t *line = files_add_line(page, emails, wf_number_in(rater, "named_at"),
-                                  page_say(page, TEXT_LETTER_RATER, {"person", name}));
+                                  page_format_text(page, TEXT_LETTER_RATER, {"person", name}));
     wf_put_flag(line, "failed", wf_flag_in(rater, "is_unreached"));
     /* A new link withdraws the letter that failed, and this one line stands for both. */
     bool has_gone_on = wf_number_in(rater, "changed_at") > wf_number_in(rater, "named_at") &&
@@ -101,8 +102,8 @@ static void add_later_letter(struct page *page, json_t *emails, const json_t *ra
     if (request && !is_waiting && !wf_flag_in(request, "is_marked"))
         wf_put_flag(request, "failed", false);
     const char *text =
-        page_say(page, is_reminder ? TEXT_LETTER_RATER_REMINDER : TEXT_LETTER_RATER_LINK,
-                 {"person", wf_text_in(rater, "rater_name")});
+        page_format_text(page, is_reminder ? TEXT_LETTER_RATER_REMINDER : TEXT_LETTER_RATER_LINK,
+                         {"person", wf_text_in(rater, "rater_name")});
     files_mark_as(files_add_line(page, emails, wf_number_in(letter, "requested"), text), letter);
 }
 
@@ -136,6 +137,6 @@ void files_add_story(struct page *page, json_t *file)
         add_later_letter(page, emails, raters, letter);
     (void)files_add_line(
         page, story, start_of(page, file, "registered_on"),
-        page_say(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
+        page_format_text(page, TEXT_STORY_APPLIED, {"person", wf_text_in(file, "applicant_name")}));
     wf_put_flag(file, "log_is_cut", wf_flag_in(answer, "log_is_cut"));
 }

@@ -76,7 +76,7 @@ static void add_line(struct page *page, const struct line *line, const json_t *r
     bool lacks_registrar =
         staff_is(row, "wait", "exam-office") && !wf_flag_in(row, "has_registrar");
     const char *title = lacks_registrar ? TEXT_TODO_NO_REGISTRAR : line->title;
-    const char *detail = page_say(
+    const char *detail = page_format_text(
         page, line->detail, {"endorsement", wf_text_in(row, "endorsement")},
         {"person", wf_text_in(row, "awaited_name")}, {"since", wf_text_in(row, "since_day")},
         {"date", wf_text_in(row, "due_day")},
@@ -84,18 +84,18 @@ static void add_line(struct page *page, const struct line *line, const json_t *r
         {"before", wf_flag_in(row, "is_opposed_before") ? TEXT_AGAINST_BEFORE : ""},
         {"split", wf_flag_in(row, "split") ? TEXT_SPLIT : ""});
     staff_todo(page,
-               &(struct staff_todo){
-                   .key = page_format(page, "%s/%s", line->wait, id),
-                   .title = page_say(page, title, {"name", wf_text_in(row, "applicant_name")}),
-                   .detail = detail,
-                   .url = staff_url(page, "/applications/%s", id),
-                   .button = line->button,
-                   .button_url = button_url(page, line, row),
-                   .person = wf_text_in(row, "applicant_id"),
-                   .name = wf_text_in(row, "applicant_name"),
-                   .since = wf_number_in(row, "since_at"),
-                   .due = (wf_date)wf_number_in(row, "due_on"),
-                   .lacks_registrar = lacks_registrar});
+               &(struct staff_todo){.key = page_format(page, "%s/%s", line->wait, id),
+                                    .title = page_format_text(
+                                        page, title, {"name", wf_text_in(row, "applicant_name")}),
+                                    .detail = detail,
+                                    .url = staff_url(page, "/applications/%s", id),
+                                    .button = line->button,
+                                    .button_url = button_url(page, line, row),
+                                    .person = wf_text_in(row, "applicant_id"),
+                                    .name = wf_text_in(row, "applicant_name"),
+                                    .since = wf_number_in(row, "since_at"),
+                                    .due = (wf_date)wf_number_in(row, "due_on"),
+                                    .lacks_registrar = lacks_registrar});
 }
 
 /* One line for all applications that owe money, and one for all that have too much. */
@@ -110,14 +110,15 @@ static void add_money(struct page *page, const json_t *counts, const struct mone
 {
     int64_t count = wf_number_in(counts, line->event), sum = wf_number_in(counts, line->minor);
     if (count > 0)
-        staff_todo(page,
-                   &(struct staff_todo){
-                       .key = page_format(page, "%s/%lld/%d", line->key,
-                                          (long long)wf_number_in(counts, line->mark), (int)sum),
-                       .title = wf_counted(count, line->one, line->many),
-                       .detail = page_say(page, line->detail, {"amount", staff_money(page, sum)}),
-                       .url = staff_url(page, "/applications?event=%s", line->event),
-                       .button = TEXT_DO_SEE_ALL});
+        staff_todo(
+            page,
+            &(struct staff_todo){
+                .key = page_format(page, "%s/%lld/%d", line->key,
+                                   (long long)wf_number_in(counts, line->mark), (int)sum),
+                .title = wf_counted(count, line->one, line->many),
+                .detail = page_format_text(page, line->detail, {"amount", staff_money(page, sum)}),
+                .url = staff_url(page, "/applications?event=%s", line->event),
+                .button = TEXT_DO_SEE_ALL});
 }
 
 static void add_others(struct page *page, const json_t *counts)

@@ -63,9 +63,10 @@ static const char *say_hours(struct page *page, struct wf_hours hours)
 
 static const char *say_days(struct page *page, wf_date from, wf_date until)
 {
-    return until > from ? page_say(page, TEXT_WAITING_DAYS, {"first", staff_day(page, from)},
-                                   {"last", staff_day(page, until)})
-                        : staff_day(page, from);
+    return until > from
+               ? page_format_text(page, TEXT_WAITING_DAYS, {"first", staff_day(page, from)},
+                                  {"last", staff_day(page, until)})
+               : staff_day(page, from);
 }
 
 json_t *files_sum_waiting(struct page *page, const json_t *entries)
@@ -142,17 +143,17 @@ static void add_outlook(struct page *page, json_t *waiting, const json_t *renewe
     for (answer.category = 1; answer.category < WF_CATEGORIES; answer.category++)
         enough |= (unsigned)!leaves_out(try_provider(page, renewers, &answer, NULL))
                   << answer.category;
-    wf_category_say_any(staff_edition(page), enough, TEXT_WAITING_OR, &names);
+    wf_category_format_any(staff_edition(page), enough, TEXT_WAITING_OR, &names);
     const char *all = wf_text_in(vetted, "all");
     wf_put_text(waiting, "if_endorsed",
-                page_say(page,
-                         enough == every ? TEXT_OUTLOOK_ANY
-                         : enough        ? TEXT_OUTLOOK_SOME
-                                         : TEXT_OUTLOOK_NONE,
-                         {"all", all}, {"endorsements", wf_buffer_string(&names)}));
+                page_format_text(page,
+                                 enough == every ? TEXT_OUTLOOK_ANY
+                                 : enough        ? TEXT_OUTLOOK_SOME
+                                                 : TEXT_OUTLOOK_NONE,
+                                 {"all", all}, {"endorsements", wf_buffer_string(&names)}));
     wf_put_text(waiting, "if_vetted",
-                page_say(page, TEXT_OUTLOOK_VETTED, {"counted", wf_text_in(vetted, "counted")},
-                         {"all", all}));
+                page_format_text(page, TEXT_OUTLOOK_VETTED,
+                                 {"counted", wf_text_in(vetted, "counted")}, {"all", all}));
     wf_buffer_fini(&names);
 }
 
@@ -184,8 +185,9 @@ void files_add_link_outlook(struct page *page, json_t *facts, const json_t *peri
         return;
     const json_t *result = try_provider(page, json_object_get(waiting, "renewers"), NULL, periods);
     wf_put_text(waiting, "if_linked",
-                page_say(page, TEXT_OUTLOOK_LINKED, {"counted", wf_text_in(result, "counted")},
-                         {"all", wf_text_in(result, "all")}));
+                page_format_text(page, TEXT_OUTLOOK_LINKED,
+                                 {"counted", wf_text_in(result, "counted")},
+                                 {"all", wf_text_in(result, "all")}));
 }
 
 /* A yes stands for one answer, as `said`, and its result. */
@@ -195,13 +197,13 @@ static void ask_about(struct staff_form *form, const struct staff_row *row, cons
     struct page *page = form->page;
     const char *counted = wf_text_in(result, "counted"), *all = wf_text_in(result, "all");
     wf_put_text(form->facts, "waiting_done",
-                page_say(page, TEXT_WAITING_DONE, {"counted", counted}, {"all", all}));
+                page_format_text(page, TEXT_WAITING_DONE, {"counted", counted}, {"all", all}));
     if (!leaves_out(result))
         return;
     people_ask_sure(form, "asks_result", row->field,
                     page_format(page, "%s/%s/%zu", said, counted,
                                 json_array_size(json_object_get(result, "left_out"))),
-                    page_say(page, TEXT_WAITING_ASK, {"counted", counted}, {"all", all}));
+                    page_format_text(page, TEXT_WAITING_ASK, {"counted", counted}, {"all", all}));
     json_t *question = json_object_get(form->facts, "asks_result");
     (void)json_object_update(question, result);
     wf_put_text(question, "key", row->field);

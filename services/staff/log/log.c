@@ -27,8 +27,8 @@ static json_t *read_entries(struct page *page, size_t max)
     wf_time broken_at = wf_number_in(list, "brokenAt");
     if (broken_at)
         staff_alarm(page, TEXT_BROKEN,
-                    page_say(page, TEXT_BROKEN_SINCE,
-                             {"date", broken_at > 0 ? staff_day_of(page, broken_at) : ""}),
+                    page_format_text(page, TEXT_BROKEN_SINCE,
+                                     {"date", broken_at > 0 ? staff_day_of(page, broken_at) : ""}),
                     NULL);
     return json_object_get(list, "rows");
 }
@@ -39,11 +39,11 @@ void log_add_subject(struct page *page, json_t *row, const json_t *entry)
     const char *id = strchr(about, '/') ? strchr(about, '/') + 1 : about;
     const char *name = wf_text_in(entry, "aboutName");
     if (g_str_has_prefix(about, "application/")) {
-        about = name[0] ? page_say(page, TEXT_NAMED_FILE, {"name", name}, {"number", id})
-                        : page_say(page, TEXT_FILE, {"number", id});
+        about = name[0] ? page_format_text(page, TEXT_NAMED_FILE, {"name", name}, {"number", id})
+                        : page_format_text(page, TEXT_FILE, {"number", id});
         url = staff_url(page, "/applications/%s", id);
     } else if (g_str_has_prefix(about, "person/")) {
-        about = name[0] ? name : page_say(page, TEXT_PERSON, {"number", id});
+        about = name[0] ? name : page_format_text(page, TEXT_PERSON, {"number", id});
         url = staff_url(page, "/people/%s", id);
     } else if (g_str_has_prefix(about, "material/")) {
         about = TEXT_MATERIAL_VERSION;
@@ -65,8 +65,8 @@ static const char *mark_of(struct page *page, const json_t *entry)
 {
     wf_time undone = wf_number_in(entry, "undoneAt");
     if (undone)
-        return page_say(page, TEXT_UNDONE, {"date", staff_day_of(page, undone)},
-                        {"time", staff_clock(page, undone)});
+        return page_format_text(page, TEXT_UNDONE, {"date", staff_day_of(page, undone)},
+                                {"time", staff_clock(page, undone)});
     if (wf_number_in(entry, "state") == RECORD_STATE(BEGUN))
         return TEXT_UNFINISHED;
     return wf_number_in(entry, "state") == RECORD_STATE(REFUSED) ? TEXT_REFUSED : "";
@@ -128,7 +128,8 @@ static void show_record(struct page *page)
     if (!entries)
         return;
     if (json_array_size(entries) > ROWS_MAX)
-        staff_alarm(page, "", page_say(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MAX)}), NULL);
+        staff_alarm(page, "", page_format_text(page, TEXT_TOO_DEEP, {"most", wf_number(ROWS_MAX)}),
+                    NULL);
     json_t *model = json_pack("{s:o}", "days",
                               by_day(page, entries, offset, MIN(end, json_array_size(entries))));
     wf_put_text(model, "query", page->web.query);
@@ -171,7 +172,8 @@ static void download_record(struct page *page)
     const json_t *entries = read_entries(page, ROWS_MAX + 1);
     struct wf_buffer file = {0};
     if (json_array_size(entries) > ROWS_MAX) {
-        page_problem(page, "days", page_say(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MAX)}));
+        page_problem(page, "days",
+                     page_format_text(page, TEXT_TOO_MANY, {"most", wf_number(ROWS_MAX)}));
         show_record(page);
         return;
     }

@@ -12,8 +12,8 @@ static json_t *draft_row(struct page *page, const json_t *draft)
     json_t *row =
         json_pack("{ss sb}", "title", title[0] ? title : TEXT_UNTITLED, "is_unpublished", true);
     wf_put_text(row, "url", staff_url(page, "/materials/%s", wf_text_in(draft, "id")));
-    wf_put_said(row, "history", TEXT_SAVED_ON, {"date", staff_day_of(page, saved)},
-                {"time", staff_clock(page, saved)});
+    wf_put_formatted(row, "history", TEXT_SAVED_ON, {"date", staff_day_of(page, saved)},
+                     {"time", staff_clock(page, saved)});
     wf_put_number(row, "age", page->web.now - saved);
     return row;
 }

@@ -46,9 +46,9 @@ static const char *history_of(struct page *page, const struct wf_material *head)
     if (head->origin == WF_MATERIAL_SAMPLE)
         return "";
     if (head->origin == WF_MATERIAL_FILE)
-        return page_say(page, TEXT_FROM_FILE,
-                        {"date", head->from > 0 ? staff_day(page, head->from) : ""});
-    return page_say(
+        return page_format_text(page, TEXT_FROM_FILE,
+                                {"date", head->from > 0 ? staff_day(page, head->from) : ""});
+    return page_format_text(
         page, page->policy && !head->association[0] ? TEXT_PUBLISHED_FOR_ALL : TEXT_PUBLISHED_ON,
         {"date", staff_day_of(page, published)}, {"time", staff_clock(page, published)},
         {"retired", head->until ? staff_day_of(page, head->until - WF_MATERIAL_DELAY) : ""});
@@ -88,8 +88,8 @@ const char *materials_finding(struct page *page, const json_t *finding)
     const char *quote = wf_text_in(finding, "quote"), *where = "";
     int64_t line = wf_number_in(finding, "line");
     if (line)
-        where = page_say(page, staff_look_up(lines, wf_text_in(finding, "field")),
-                         {"number", wf_number(line)});
+        where = page_format_text(page, staff_look_up(lines, wf_text_in(finding, "field")),
+                                 {"number", wf_number(line)});
     if (quote[0])
         where = page_join(page, where, ", ", page_format(page, "“%s”", quote));
     return page_join(page, where, ": ", wf_text_in(finding, "message"));

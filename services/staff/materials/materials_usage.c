@@ -109,6 +109,6 @@ const char *materials_audience_names(struct page *page, const struct materials_u
     }
     if (count > 1 && audiences == usage->needed)
         return TEXT_ALL_CATEGORIES;
-    wf_say_list(&list, names, count);
+    wf_format_list(&list, names, count);
     return page_own_buffer(page, &list);
 }

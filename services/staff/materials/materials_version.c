@@ -209,8 +209,8 @@ void materials_record(struct page *page, const char *what, const char *id, const
     enum wf_material_kind kind = wf_material_kind_of(id);
     const char *name = kind == WF_MATERIAL_EXAM || !title[0] ? materials_kind_name(kind)
                                                              : short_title(page, title);
-    staff_record(page,
-                 &(struct staff_record_entry){.what = page_say(page, what, {"material", name}),
-                                              .about = page_format(page, "material/%s", id),
-                                              .is_independent = true});
+    staff_record(
+        page, &(struct staff_record_entry){.what = page_format_text(page, what, {"material", name}),
+                                           .about = page_format(page, "material/%s", id),
+                                           .is_independent = true});
 }

@@ -50,8 +50,8 @@ static void add_condition(struct page *page, const struct wf_health *health,
 {
     const struct wf_condition_row *row = wf_condition_row(condition);
     g_autofree char *detail =
-        g_strdup(page_say(page, TEXT_TODAY_CONDITION, {"name", row->id},
-                          {"remedy", wf_health_remedy(condition, health->is_container)}));
+        g_strdup(page_format_text(page, TEXT_TODAY_CONDITION, {"name", row->id},
+                                  {"remedy", wf_health_remedy(condition, health->is_container)}));
     staff_todo(page, &(struct staff_todo){.key = page_format(page, "condition/%s", row->id),
                                           .title = row->sentence,
                                           .detail = g_strdelimit(detail, "`", '"')});

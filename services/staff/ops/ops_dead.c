@@ -157,7 +157,7 @@ const char *ops_dead_summary(struct page *page, const json_t *all)
 {
     size_t count = json_array_size(json_object_get(all, "letters"));
     if (count)
-        return page_say(
+        return page_format_text(
             page, wf_number_in(all, "more") ? TEXT_DEAD_AT_LEAST : TEXT_DEAD_SUMMARY,
             {"messages", wf_counted(count, TEXT_MESSAGE, TEXT_MESSAGES)},
             {"causes", wf_counted(json_array_size(cards_of(page, all)), TEXT_CAUSE, TEXT_CAUSES)});

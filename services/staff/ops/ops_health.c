@@ -60,8 +60,8 @@ static struct fact storage_fact(struct page *page, const struct wf_health *healt
     if (!max)
         return (struct fact){0};
     int64_t memory = 100 * used / max, disk = health->disk_used_percent;
-    return (struct fact){page_say(page, disk > memory ? TEXT_DISK_FINE : TEXT_MEMORY_FINE,
-                                  {"percent", wf_number(MAX(memory, disk) + 1)}),
+    return (struct fact){page_format_text(page, disk > memory ? TEXT_DISK_FINE : TEXT_MEMORY_FINE,
+                                          {"percent", wf_number(MAX(memory, disk) + 1)}),
                          FINE};
 }
 
@@ -75,12 +75,13 @@ static struct fact work_fact(struct page *page, const struct wf_health *health)
         /* A recipient's full mailbox is retried for days, and operations can do nothing about it. */
         if (queue == WF_QUEUE_EMAIL && !its->ready && its->retry <= FEW_EMAILS &&
             !ops_mail_trouble(health))
-            fine = page_say(page, TEXT_WORK_FEW_EMAILS,
-                            {"emails", wf_counted(its->retry, TEXT_ONE_EMAIL, TEXT_EMAILS)});
+            fine =
+                page_format_text(page, TEXT_WORK_FEW_EMAILS,
+                                 {"emails", wf_counted(its->retry, TEXT_ONE_EMAIL, TEXT_EMAILS)});
         else
-            return (struct fact){page_say(page, TEXT_WORK_LATE,
-                                          {"queue", wf_queue_row(queue)->name},
-                                          {"age", wf_age_words(its->oldest)}),
+            return (struct fact){page_format_text(page, TEXT_WORK_LATE,
+                                                  {"queue", wf_queue_row(queue)->name},
+                                                  {"age", wf_age_words(its->oldest)}),
                                  WATCH};
     }
     return (struct fact){are_all_running(health) ? fine : NULL, FINE};
@@ -91,11 +92,12 @@ static struct fact programs_fact(struct page *page, const struct wf_health *heal
     size_t count = json_array_size(health->rows);
     wf_time started = 0;
     if (health->starting[0])
-        return (struct fact){page_say(page, TEXT_STARTING, {"programs", health->starting}), WATCH};
+        return (struct fact){page_format_text(page, TEXT_STARTING, {"programs", health->starting}),
+                             WATCH};
     for (size_t i = 0; i < count; i++)
         started = MAX(started, wf_number_in(json_array_get(health->rows, i), "started"));
-    return (struct fact){page_say(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
-                                  {"age", wf_age_words(health->now - started)}),
+    return (struct fact){page_format_text(page, TEXT_PROGRAMS_FINE, {"count", wf_number(count)},
+                                          {"age", wf_age_words(health->now - started)}),
                          FINE};
 }
 
@@ -105,13 +107,13 @@ static struct fact backup_fact(struct page *page, const struct wf_health *health
     wf_time saved = wf_number_in(backup, "saved_ms"), checked = wf_number_in(backup, "checked_ms");
     if (!saved)
         return (struct fact){TEXT_NO_BACKUP_KNOWN, UNKNOWN};
-    const char *here = page_say(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
-                                {"saved", wf_age_words(health->now - saved)},
-                                {"checked", wf_age_words(health->now - checked)});
+    const char *here = page_format_text(page, checked ? TEXT_BACKUP_CHECKED : TEXT_BACKUP_UNCHECKED,
+                                        {"saved", wf_age_words(health->now - saved)},
+                                        {"checked", wf_age_words(health->now - checked)});
     wf_time copied = wf_number_in(backup, "copied_ms");
-    const char *elsewhere =
-        copied ? page_say(page, TEXT_BACKUP_COPIED, {"age", wf_age_words(health->now - copied)})
-               : TEXT_BACKUP_NOT_COPIED;
+    const char *elsewhere = copied ? page_format_text(page, TEXT_BACKUP_COPIED,
+                                                      {"age", wf_age_words(health->now - copied)})
+                                   : TEXT_BACKUP_NOT_COPIED;
     return (struct fact){page_format(page, "%s %s", here, elsewhere),
                          saved - copied < copy_lag_max ? FINE : UNKNOWN};
 }
@@ -220,10 +222,11 @@ static void add_finding(struct page *page, const struct wf_health *health,
         return;
     }
     if (condition == WF_CONDITION_MAILS_FAILED) {
-        add_line(item,
-                 page_say(page, TEXT_MAILS_FAILED,
-                          {"emails", wf_counted(finding->count, TEXT_ONE_EMAIL, TEXT_EMAILS)}),
-                 "", helps[condition]);
+        add_line(
+            item,
+            page_format_text(page, TEXT_MAILS_FAILED,
+                             {"emails", wf_counted(finding->count, TEXT_ONE_EMAIL, TEXT_EMAILS)}),
+            "", helps[condition]);
         return;
     }
     /* Only trouble shows when it began.  For a lesser condition, such as a waiting paper or a
@@ -231,7 +234,7 @@ static void add_finding(struct page *page, const struct wf_health *health,
     const char *age =
         row->is_trouble && finding->since ? wf_age_words(health->now - finding->since) : "";
     const char *sentence =
-        page_format(page, "%s %s", row->sentence, page_say(page, TEXT_BEGAN, {"age", age}));
+        page_format(page, "%s %s", row->sentence, page_format_text(page, TEXT_BEGAN, {"age", age}));
     add_line(item, sentence, condition == WF_CONDITION_PAUSED ? "" : finding->detail,
              helps[condition] ? helps[condition] : row->remedy);
 }
@@ -279,9 +282,10 @@ static const char *summary(struct page *page, json_t *const items[static VERDICT
             parts[count++] =
                 page_format(page, "%s", wf_counted(found, nouns[verdict][0], nouns[verdict][1]));
     }
-    wf_say_list(&list, parts, count);
+    wf_format_list(&list, parts, count);
     const char *sentence =
-        count ? page_say(page, TEXT_FOUND, {"list", wf_buffer_string(&list)}) : TEXT_ALL_FINE;
+        count ? page_format_text(page, TEXT_FOUND, {"list", wf_buffer_string(&list)})
+              : TEXT_ALL_FINE;
     wf_buffer_fini(&list);
     return sentence;
 }

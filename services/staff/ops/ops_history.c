@@ -26,9 +26,9 @@ const char *ops_history_summary(struct page *page, wf_time now)
         count += reaches(incident, now - WF_DAY);
         open += !wf_number_in(incident, "until");
     }
-    return count ? page_say(page, TEXT_RECENT_INCIDENTS,
-                            {"incidents", wf_counted(count, TEXT_INCIDENT, TEXT_INCIDENTS)},
-                            {"open", ops_unless_zero(page, open)})
+    return count ? page_format_text(page, TEXT_RECENT_INCIDENTS,
+                                    {"incidents", wf_counted(count, TEXT_INCIDENT, TEXT_INCIDENTS)},
+                                    {"open", ops_unless_zero(page, open)})
                  : "";
 }
 
@@ -71,21 +71,21 @@ static void put_sentence(const struct wf_health *health, const json_t *incident,
         if (json_integer_value(times) > 1)
             wf_put_number(row, "times", json_integer_value(times));
     }
-    wf_say_list(&list, (const char **)names->pdata, names->len);
+    wf_format_list(&list, (const char **)names->pdata, names->len);
     bool is_all = names->len > 1 && names->len == health->all.instances;
     const char *who = wf_buffer_string(&list);
     wf_put_optional(row, "job", job_of(health, who));
     struct wf_buffer programs = {0};
-    wf_say(&programs,
-           is_all           ? TEXT_ALL_PROGRAMS
-           : names->len > 1 ? TEXT_THE_PROGRAMS
-                            : TEXT_THE_PROGRAM,
-           {"who", who});
-    wf_put_said(row, "what", staff_look_up(sentences, kind), {"who", who},
-                {"programs", wf_buffer_string(&programs)},
-                {"sentence", wf_condition_find(kind, &condition)
-                                 ? wf_condition_row(condition)->sentence
-                                 : kind});
+    wf_format_text(&programs,
+                   is_all           ? TEXT_ALL_PROGRAMS
+                   : names->len > 1 ? TEXT_THE_PROGRAMS
+                                    : TEXT_THE_PROGRAM,
+                   {"who", who});
+    wf_put_formatted(row, "what", staff_look_up(sentences, kind), {"who", who},
+                     {"programs", wf_buffer_string(&programs)},
+                     {"sentence", wf_condition_find(kind, &condition)
+                                      ? wf_condition_row(condition)->sentence
+                                      : kind});
     wf_buffer_fini(&programs);
     wf_buffer_fini(&list);
 }

@@ -130,12 +130,13 @@ static const char *say_run(struct page *page, const json_t *run)
 {
     if (!wf_number_in(run, "asked"))
         return TEXT_NOTHING_TO_SEND;
-    return page_say(page, TEXT_MAILS_WENT, {"done", wf_number(wf_number_in(run, "accepted"))},
-                    {"total", wf_number(wf_number_in(run, "asked"))},
-                    {"failed", ops_unless_zero(page, wf_number_in(run, "failed"))},
-                    {"withdrawn", ops_unless_zero(page, wf_number_in(run, "withdrawn"))},
-                    {"underway", ops_unless_zero(page, wf_number_in(run, "underway"))},
-                    {"left-out", ops_unless_zero(page, wf_number_in(run, "leftOut"))});
+    return page_format_text(page, TEXT_MAILS_WENT,
+                            {"done", wf_number(wf_number_in(run, "accepted"))},
+                            {"total", wf_number(wf_number_in(run, "asked"))},
+                            {"failed", ops_unless_zero(page, wf_number_in(run, "failed"))},
+                            {"withdrawn", ops_unless_zero(page, wf_number_in(run, "withdrawn"))},
+                            {"underway", ops_unless_zero(page, wf_number_in(run, "underway"))},
+                            {"left-out", ops_unless_zero(page, wf_number_in(run, "leftOut"))});
 }
 
 /* What both lists begin with.  With ?run=, it tells how far that run is by now. */
@@ -281,8 +282,8 @@ static void add_failed_line(struct page *page, struct staff_todo todo)
     FOR_EACH_IN (letter, json_object_get(all, "letters"))
         count -= has_own_line(letter, unreachable);
     todo.key = page_format(page, "undelivered/%lld", (long long)count);
-    todo.title = page_say(page, TEXT_TODAY_FAILED,
-                          {"emails", wf_counted(count, TEXT_ONE_EMAIL, TEXT_EMAILS)});
+    todo.title = page_format_text(page, TEXT_TODAY_FAILED,
+                                  {"emails", wf_counted(count, TEXT_ONE_EMAIL, TEXT_EMAILS)});
     todo.detail = TEXT_TODAY_FAILED_MEANS;
     if (count)
         staff_todo(page, &todo);

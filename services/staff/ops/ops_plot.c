@@ -39,10 +39,10 @@ static void add_plot(struct page *page, const struct wf_history_span *span, int6
     for (int i = 0; i < span->slots; i++)
         peak = figures[i] > figures[peak] ? i : peak;
     int64_t top = top_for(figures[peak]);
-    wf_put_said(plot, "caption", title, {"step", wf_age_words(span->step)});
-    wf_put_said(plot, "peak", figures[peak] > 0 ? TEXT_PLOT_PEAK : TEXT_PLOT_EMPTY,
-                {"count", wf_number(figures[peak])},
-                {"time", ops_moment(page, (first + peak) * span->step)});
+    wf_put_formatted(plot, "caption", title, {"step", wf_age_words(span->step)});
+    wf_put_formatted(plot, "peak", figures[peak] > 0 ? TEXT_PLOT_PEAK : TEXT_PLOT_EMPTY,
+                     {"count", wf_number(figures[peak])},
+                     {"time", ops_moment(page, (first + peak) * span->step)});
     wf_put_text(plot, "top", wf_number(top));
     wf_put_text(plot, "half", wf_number(top / 2));
     put_percent(plot, "width", 101, 100 * (int64_t)span->slots); /* the overlap hides seams */

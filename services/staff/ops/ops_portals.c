@@ -328,9 +328,9 @@ static const char *count_arrivals(struct page *page, const GArray *list)
     } while (arrived < total && look < OPS_LOOKS);
     if (total && !arrived)
         return NULL;
-    return page_say(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
-                    {"total", wf_number(total)},
-                    {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
+    return page_format_text(page, TEXT_UPDATES_WENT, {"done", wf_number(arrived)},
+                            {"total", wf_number(total)},
+                            {"left", ops_unless_zero(page, (int64_t)(total - arrived))});
 }
 
 static bool push(struct page *page, const struct missed *missed)

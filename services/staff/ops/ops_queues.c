@@ -64,10 +64,11 @@ void ops_queues_alarm(struct page *page, const struct wf_health *health)
     }
     if (!count)
         return;
-    wf_say_list(&list, names, count);
-    const char *headline = count == WF_QUEUE_COUNT - WF_QUEUE_APPLICATIONS
-                               ? TEXT_ALL_HALTED
-                               : page_say(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
+    wf_format_list(&list, names, count);
+    const char *headline =
+        count == WF_QUEUE_COUNT - WF_QUEUE_APPLICATIONS
+            ? TEXT_ALL_HALTED
+            : page_format_text(page, TEXT_HALTED, {"queues", wf_buffer_string(&list)});
     wf_buffer_fini(&list);
     if (!staff_is_at_ops(page))
         staff_alarm(page, headline, TEXT_HALTED_MEANS, NULL);
@@ -97,7 +98,7 @@ static void serve_change(struct page *page, const struct wf_queue_row *queue,
                          const struct change *change)
 {
     if (page->web.is_post) {
-        const char *logged = page_say(page, change->logged, {"queue", queue->name});
+        const char *logged = page_format_text(page, change->logged, {"queue", queue->name});
         staff_record(page, &(struct staff_record_entry){.what = logged,
                                                         .reason = change->mode == MODE(RUNNING)
                                                                       ? NULL

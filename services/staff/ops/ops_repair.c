@@ -106,8 +106,8 @@ static const char *try_cause(struct page *page, json_t *model)
     }
     if (!wf_number_in(model, "total"))
         return NULL;
-    return page_say(page, TEXT_WOULD_GO, {"done", wf_number(wf_number_in(model, "passes"))},
-                    {"total", wf_number(wf_number_in(model, "total"))});
+    return page_format_text(page, TEXT_WOULD_GO, {"done", wf_number(wf_number_in(model, "passes"))},
+                            {"total", wf_number(wf_number_in(model, "total"))});
 }
 
 void ops_dead_trial(struct page *page)
@@ -149,10 +149,10 @@ static const char *retry_checked(struct page *page)
     }
     if (gone == (int64_t)total)
         return TEXT_CAUSE_GONE;
-    return page_say(page, TEXT_WENT_THROUGH, {"done", wf_number(done)}, {"total", wf_number(total)},
-                    {"followed", ops_unless_zero(page, followed)},
-                    {"stuck", ops_unless_zero(page, stuck)}, {"gone", ops_unless_zero(page, gone)},
-                    {"unanswered", ops_unless_zero(page, unanswered)});
+    return page_format_text(
+        page, TEXT_WENT_THROUGH, {"done", wf_number(done)}, {"total", wf_number(total)},
+        {"followed", ops_unless_zero(page, followed)}, {"stuck", ops_unless_zero(page, stuck)},
+        {"gone", ops_unless_zero(page, gone)}, {"unanswered", ops_unless_zero(page, unanswered)});
 }
 
 /* The reason may name the person whose record it is.  The form says which, because the letters are gone afterward. */

@@ -5,8 +5,8 @@ const char *ops_moment(struct page *page, wf_time time)
 {
     if (!time)
         return "";
-    return page_say(page, TEXT_MOMENT, {"date", staff_day_of(page, time)},
-                    {"time", staff_clock(page, time)});
+    return page_format_text(page, TEXT_MOMENT, {"date", staff_day_of(page, time)},
+                            {"time", staff_clock(page, time)});
 }
 
 json_t *ops_with_code(const char *sentence)
@@ -40,8 +40,8 @@ void ops_add_weeks(struct page *page, json_t *counts, json_t *model)
         wf_date date = 0;
         json_t *week = ops_add_row(model, "weeks");
         wf_put_text(week, "monday", wf_date_parse(monday, &date) ? staff_day(page, date) : "");
-        wf_put_said(week, "about", json_integer_value(count) ? TEXT_AT_LEAST : TEXT_A_FEW,
-                    {"count", wf_number(json_integer_value(count))});
+        wf_put_formatted(week, "about", json_integer_value(count) ? TEXT_AT_LEAST : TEXT_A_FEW,
+                         {"count", wf_number(json_integer_value(count))});
         wf_put_flag(model, "any_weeks", true);
     }
 }

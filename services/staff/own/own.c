@@ -79,7 +79,7 @@ static void enter_record_on(struct page *page, const char *account, const char *
         wf_append(people, json_pack("{s:O}", "id", id));
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = page_say(page, what, {"number", first ? first : ""}),
+                     .what = page_format_text(page, what, {"number", first ? first : ""}),
                      .about = page_format(page, "account/%s", account),
                      .people = people,
                      .reason = strcmp(account, page->account) == 0 ? NULL : staff_reason(page)});
@@ -97,8 +97,8 @@ static bool tie_typed(struct page *page, const char *account)
     bool is_done = json_array_size(ids) > 0;
     enter_record_on(page, account, TEXT_RECORD_TIED, ids);
     for (size_t i = 0; i < json_array_size(ids); i++)
-        is_done &= staff_say_whose(page, account, ACCOUNT_ACT(TIE),
-                                   json_string_value(json_array_get(ids, i)), i);
+        is_done &= staff_send_account_act(page, account, ACCOUNT_ACT(TIE),
+                                          json_string_value(json_array_get(ids, i)), i);
     return is_done;
 }
 
@@ -113,7 +113,7 @@ static bool deny(struct page *page, const json_t *model)
         !is_listed(model, "others", id))
         page_problem(page, NULL, TEXT_NO_QUESTION);
     enter_record(page, page->account, TEXT_RECORD_DENIED, id);
-    return staff_say_whose(page, page->account, ACCOUNT_ACT(UNTIE), id, 0);
+    return staff_send_account_act(page, page->account, ACCOUNT_ACT(UNTIE), id, 0);
 }
 
 static bool finish(struct page *page, const json_t *model)
@@ -121,7 +121,7 @@ static bool finish(struct page *page, const json_t *model)
     if (wf_flag_in(model, "has_namesakes"))
         page_problem(page, NULL, TEXT_QUESTION_OPEN);
     enter_record(page, page->account, TEXT_RECORD_ANSWERED, "");
-    return staff_say_whose(page, page->account, ACCOUNT_ACT(ANSWER), "", 0);
+    return staff_send_account_act(page, page->account, ACCOUNT_ACT(ANSWER), "", 0);
 }
 
 static void my_records(struct page *page)
@@ -164,7 +164,7 @@ static bool correct(struct page *page, const json_t *model)
         !is_listed(model, "waiting", id))
         page_problem(page, "untie", TEXT_NOT_TIED);
     enter_record(page, page->id, TEXT_RECORD_UNTIED, id);
-    return staff_say_whose(page, page->id, ACCOUNT_ACT(UNTIE), id, 0);
+    return staff_send_account_act(page, page->id, ACCOUNT_ACT(UNTIE), id, 0);
 }
 
 static void records_of(struct page *page)
@@ -197,10 +197,11 @@ static void settle(struct page *page, const json_t *questions)
     }
     staff_record(page,
                  &(struct staff_record_entry){
-                     .what = page_say(page, is_other ? TEXT_RECORD_CONFIRMED : TEXT_RECORD_TIED,
-                                      {"number", id}),
+                     .what = page_format_text(
+                         page, is_other ? TEXT_RECORD_CONFIRMED : TEXT_RECORD_TIED, {"number", id}),
                      .about = page_format(page, "account/%s", account)});
-    if (staff_say_whose(page, account, is_other ? ACCOUNT_ACT(UNTIE) : ACCOUNT_ACT(TIE), id, 0))
+    if (staff_send_account_act(page, account, is_other ? ACCOUNT_ACT(UNTIE) : ACCOUNT_ACT(TIE), id,
+                               0))
         page_done(page, staff_url(page, "/namesakes"),
                   is_other ? TEXT_CONFIRMED : TEXT_TIED_THEIRS);
 }
@@ -264,10 +265,10 @@ static bool waits_for_coordinator(struct page *page, const char *person)
 static void add_served(struct page *page, const char *person)
 {
     const char *url = staff_url(page, "/people/%s", person), *name = staff_name(page, person);
-    staff_beside(page,
-                 &(struct staff_beside){.side = STAFF_OTHERS,
-                                        .url = url,
-                                        .label = page_say(page, TEXT_RECORD_OF, {"name", name})});
+    staff_beside(page, &(struct staff_beside){
+                           .side = STAFF_OTHERS,
+                           .url = url,
+                           .label = page_format_text(page, TEXT_RECORD_OF, {"name", name})});
 }
 
 static void add_questions(struct page *page, const json_t *own)
@@ -279,8 +280,8 @@ static void add_questions(struct page *page, const json_t *own)
                    &(struct staff_todo){
                        .key = page_format(page, "namesake/%s/%s", wf_text_in(question, "account"),
                                           wf_text_in(question, "id")),
-                       .title = page_say(page, TEXT_TODO_CONFIRM,
-                                         {"name", wf_text_in(question, "colleague")}),
+                       .title = page_format_text(page, TEXT_TODO_CONFIRM,
+                                                 {"name", wf_text_in(question, "colleague")}),
                        .detail = TEXT_TODO_CONFIRM_MORE,
                        .url = staff_url(page, "/namesakes"),
                        .button = TEXT_DO_ANSWER});

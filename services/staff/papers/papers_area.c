@@ -74,13 +74,13 @@ static void today(struct page *page)
                                                   .url = staff_url(page, "/papers"),
                                                   .figure = wf_number(count_of(list, "open"))});
     else if (wf_number_in(list, "members") < wf_number_in(list, "quorum"))
-        staff_beside(page,
-                     &(struct staff_beside){
-                         .side = STAFF_FIRST_STEPS,
-                         .label = TEXT_STEP_COMMITTEE,
-                         .url = staff_url(page, "/staff"),
-                         .figure = page_say(page, TEXT_STEP_COMMITTEE_WHY,
-                                            {"quorum", wf_number(wf_number_in(list, "quorum"))})});
+        staff_beside(
+            page, &(struct staff_beside){.side = STAFF_FIRST_STEPS,
+                                         .label = TEXT_STEP_COMMITTEE,
+                                         .url = staff_url(page, "/staff"),
+                                         .figure = page_format_text(
+                                             page, TEXT_STEP_COMMITTEE_WHY,
+                                             {"quorum", wf_number(wf_number_in(list, "quorum"))})});
 }
 
 static const struct staff_route routes[] = {

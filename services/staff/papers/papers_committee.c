@@ -42,7 +42,7 @@ static bool vote(struct page *page, const json_t *criteria)
         scores[i].criterion = (char *)wf_text_in(criterion, "id");
         scores[i].points = (int32_t)number_field(
             page, scores[i].criterion, POINTS_MAX,
-            page_say(page, TEXT_NO_POINTS, {"criterion", wf_text_in(criterion, "title")}));
+            page_format_text(page, TEXT_NO_POINTS, {"criterion", wf_text_in(criterion, "title")}));
     }
     if (proposes)
         voted.reason = (char *)page_required(page, "reason", REASON_MAX, TEXT_NO_GROUNDS);

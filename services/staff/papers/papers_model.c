@@ -39,8 +39,9 @@ static void describe(struct page *page, json_t *paper, const json_t *names)
         wf_put_flag(paper, page_format(page, "is_%s", kind), true);
     }
     (void)json_object_set(paper, "seats", staff_sorted(page, seats, "name"));
-    wf_put_said(paper, "paper", TEXT_PAPER_NAME,
-                {"name", page_format(page, "%.*s", NAME_LETTERS, wf_text_in(paper, "handle"))});
+    wf_put_formatted(
+        paper, "paper", TEXT_PAPER_NAME,
+        {"name", page_format(page, "%.*s", NAME_LETTERS, wf_text_in(paper, "handle"))});
     wf_put_text(paper, "category", wf_label("category", wf_text_in(paper, "category"), ""));
 }
 

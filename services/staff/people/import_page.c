@@ -53,9 +53,9 @@ void import_sample(struct page *page)
     struct wf_sheet *sheet = wf_sheet_create(kind->label);
     people_sheet_row(sheet, kind->headings);
     people_sheet_row(
-        sheet,
-        page_say(page, kind->sample, {"today", staff_iso(page, page->today)},
-                 {"year", page_format(page, "%d", (int)wf_date_to_civil(page->today).year)}));
+        sheet, page_format_text(
+                   page, kind->sample, {"today", staff_iso(page, page->today)},
+                   {"year", page_format(page, "%d", (int)wf_date_to_civil(page->today).year)}));
     people_download(page, page_format(page, "sample-%s", import_kind_name(kind_of(page))), &sheet);
 }
 
@@ -120,7 +120,7 @@ static void add_what_is_unused(struct page *page, struct trial *trial, json_t *m
         wf_append(remark->change ? assumed : remarks,
                   json_pack("{s:i s:s* s:b s:s s:s}", "place", (int)i, "change", remark->change,
                             "is_of_columns", g_strcmp0(remark->change, IMPORT_BY_COLUMNS) == 0,
-                            "text", import_remark_said(&trial->list, remark), "death",
+                            "text", import_format_remark(&trial->list, remark), "death",
                             remark->died ? staff_url(page, "/people/%s/death", remark->died) : ""));
     }
     json_t *part = page_keep(
@@ -167,8 +167,8 @@ static void show_columns(struct page *page, struct trial *trial)
         page_problem(page, "other_headings", TEXT_CHOOSE_HEADINGS);
     else if (missing < IMPORT_COLUMN_COUNT)
         page_problem(page, page_format(page, "column-%s", import_column_meaning(missing)),
-                     page_say(page, TEXT_CHOOSE_COLUMN,
-                              {"column", column_label(missing, trial->answers.kind)}));
+                     page_format_text(page, TEXT_CHOOSE_COLUMN,
+                                      {"column", column_label(missing, trial->answers.kind)}));
     wf_put_flag(model, "narrow", true);
     page_show(page, "people_columns.html", TEXT_COLUMNS_TITLE, model);
 }
@@ -257,8 +257,9 @@ static void show_imported(struct page *page, struct trial *trial, const char *un
         return;
     }
     if (trial->work.results)
-        staff_record_result(page, page_say(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
-                                           {"rows", rows_counted(page, trial->list.rows->len)}));
+        staff_record_result(page,
+                            page_format_text(page, TEXT_ROWS_IN, {"count", wf_number(imported)},
+                                             {"rows", rows_counted(page, trial->list.rows->len)}));
     json_t *model = form_model(page, trial);
     wf_put_flag(model, "is_imported", !page_has_problems(page));
     wf_put_text(model, "import", trial->import_id);
@@ -280,7 +281,8 @@ void import_page(struct page *page)
     if (page_is_waiting(page))
         return;
     if (trial && !trial->table)
-        page_problem(page, "file", page_say(page, TEXT_UNREADABLE, {"why", trial->error.text}));
+        page_problem(page, "file",
+                     page_format_text(page, TEXT_UNREADABLE, {"why", trial->error.text}));
     if (!trial || !trial->table)
         show_start(page);
     else if (!trial->list.rows || trial->step == TRIAL_COLUMNS)

@@ -101,7 +101,7 @@ static const char *ask(const struct asking *asking)
             continue;
         for (size_t k = 0; k < G_N_ELEMENTS(choices[i].options); k++)
             offer(asking, choices[i].options[k].name, choices[i].options[k].value);
-        return page_say(asking->page, choices[i].about, {"row", number});
+        return page_format_text(asking->page, choices[i].about, {"row", number});
     }
     const char *about = g_str_has_prefix(code, "person-") ? "person"
                         : strcmp(code, "which-fee") == 0  ? "fee"
@@ -141,8 +141,9 @@ static const char *why_not_taken(const struct asking *asking, const char *about,
         return TEXT_ANSWER_REFUSED;
     if (import_day_read(answer, IMPORT_DATES_UNKNOWN, &day, &other) != IMPORT_DAY_EITHER)
         return TEXT_ANSWER_NO_DAY;
-    return page_say(asking->page, TEXT_ANSWER_TWO_DAYS, {"first", staff_day(asking->page, day)},
-                    {"second", staff_day(asking->page, other)});
+    return page_format_text(asking->page, TEXT_ANSWER_TWO_DAYS,
+                            {"first", staff_day(asking->page, day)},
+                            {"second", staff_day(asking->page, other)});
 }
 
 static bool was_asked(struct page *page, const char *about)

@@ -125,7 +125,7 @@ static void add_unanswered(struct page *page, const char *id, const json_t *hist
     if (count == 0 || at == 0)
         return;
     const char *title = page_format(page, "%s", wf_counted(count, TEXT_TODO_ROW, TEXT_TODO_ROWS));
-    const char *detail = page_say(
+    const char *detail = page_format_text(
         page, TEXT_TODO_ROWS_DETAIL, {"kind", people_list_label(wf_text_in(history, "kind"))},
         {"day", staff_day(page, staff_date_of(page, at))}, {"time", staff_clock(page, at)});
     staff_todo(page, &(struct staff_todo){.key = page_format(page, "unanswered/%s", id),
@@ -154,11 +154,11 @@ void people_imports_today(struct page *page, json_t *held)
         if (count == 0)
             continue;
         /* An import without a bulk act has no time of day, so the line identifies it by its ID. */
-        const char *detail =
-            page_say(page, begun ? TEXT_TODO_IMPORT_AT : TEXT_TODO_IMPORT_NAMED,
-                     {"day", staff_day(page, begun ? staff_date_of(page, begun) : on)},
-                     {"which", begun ? staff_clock(page, begun) : id},
-                     {"endorsements", wf_counted(count, TEXT_ONE_ENDORSEMENT, TEXT_ENDORSEMENTS)});
+        const char *detail = page_format_text(
+            page, begun ? TEXT_TODO_IMPORT_AT : TEXT_TODO_IMPORT_NAMED,
+            {"day", staff_day(page, begun ? staff_date_of(page, begun) : on)},
+            {"which", begun ? staff_clock(page, begun) : id},
+            {"endorsements", wf_counted(count, TEXT_ONE_ENDORSEMENT, TEXT_ENDORSEMENTS)});
         staff_todo(page, &(struct staff_todo){
                              .key = page_format(page, "import/%s", id),
                              .title = TEXT_TODO_IMPORT,
@@ -267,11 +267,11 @@ static const char *name_of(struct page *page, const struct taking *taking, const
     const char *applicant = wf_text_in(taking->plan.applicants, id);
     if (json_object_get(taking->plan.applications, id)) {
         const char *whose = applicant[0] ? staff_name(page, applicant) : "";
-        return page_say(page, whose[0] ? TEXT_APPLICANT : TEXT_APPLICATION_NUMBER, {"id", id},
-                        {"name", whose});
+        return page_format_text(page, whose[0] ? TEXT_APPLICANT : TEXT_APPLICATION_NUMBER,
+                                {"id", id}, {"name", whose});
     }
     const char *name = staff_name(page, id);
-    return name[0] ? name : page_say(page, TEXT_PERSON_NUMBER, {"id", id});
+    return name[0] ? name : page_format_text(page, TEXT_PERSON_NUMBER, {"id", id});
 }
 
 /* `ids` has people and applications as its keys, at least one. */
@@ -284,7 +284,7 @@ static const char *counted(struct page *page, const struct taking *taking, json_
         files += json_object_get(taking->plan.applications, json_object_iter_key(at)) != NULL;
     if (files == 0)
         return people_counted(page, all);
-    return page_say(
+    return page_format_text(
         page, files == all ? "{{applications}}" : TEXT_PEOPLE_AND_APPLICATIONS,
         {"people", people_counted(page, all - files)},
         {"applications", wf_counted(files, TEXT_ONE_APPLICATION, TEXT_SOME_APPLICATIONS)});
@@ -443,10 +443,10 @@ static const char *with_lapses(struct page *page, const struct taking *taking, c
             g_string_append_printf(names, "%s%s", names->len ? "; " : "",
                                    name_of(page, taking, json_object_iter_key(at)));
     }
-    return count == 0
-               ? said
-               : page_say(page, count > NAMED ? TEXT_MANY_LAPSED : TEXT_SOME_LAPSED, {"said", said},
-                          {"names", names->str}, {"count", wf_number(count)});
+    return count == 0 ? said
+                      : page_format_text(page, count > NAMED ? TEXT_MANY_LAPSED : TEXT_SOME_LAPSED,
+                                         {"said", said}, {"names", names->str},
+                                         {"count", wf_number(count)});
 }
 
 static void show_result(struct page *page, const struct taking *taking)
@@ -470,13 +470,13 @@ static void show_result(struct page *page, const struct taking *taking)
     }
     const char *said = json_object_size(stays) ? kept : TEXT_IS_ENDED;
     if (json_object_size(done))
-        said = page_say(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
-                        {"people", counted(page, taking, done)});
+        said = page_format_text(page, taking->is_undo ? TEXT_IS_UNDONE : TEXT_IS_RELEASED,
+                                {"people", counted(page, taking, done)});
     else if (!taking->is_undo)
         said = TEXT_RELEASED_FOR_NONE;
     if (!taking->is_undo && json_object_size(taking->plan.kept)) {
-        const char *rest = page_say(page, TEXT_OTHERS_WAIT,
-                                    {"people", counted(page, taking, staying(page, taking))});
+        const char *rest = page_format_text(
+            page, TEXT_OTHERS_WAIT, {"people", counted(page, taking, staying(page, taking))});
         said = json_object_size(done) ? page_format(page, "%s %s", said, rest) : rest;
     }
     page_done(page,

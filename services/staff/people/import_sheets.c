@@ -15,7 +15,7 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
         wf_policy_edition(trial->answers.policy, trial->answers.today);
     const char *locale = trial->answers.policy->locale;
     bool is_range = trial->answers.kind == IMPORT_HOURS && row->until != row->on;
-    const char *reading = import_say(
+    const char *reading = import_format_text(
         &trial->list,
         is_range                       ? TEXT_READ_HOURS_RANGE
         : row->leave_until             ? TEXT_READ_ON_LEAVE
@@ -31,7 +31,8 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
         {"hours", wf_hundredths(row->hundredths, TEXT_HOUR, TEXT_HOURS)});
     if (trial->answers.kind != IMPORT_HOURS || !row->title[0])
         return reading;
-    return import_say(&trial->list, TEXT_READ_TITLED, {"reading", reading}, {"title", row->title});
+    return import_format_text(&trial->list, TEXT_READ_TITLED, {"reading", reading},
+                              {"title", row->title});
 }
 
 /* Comments become a column, so that the leftovers ask about them again. */

@@ -97,10 +97,10 @@ void inactive_today(struct page *page, const json_t *summary)
         branding.inactive_list != WF_INACTIVE_LIST_UNDECIDED)
         return;
     const char *people = people_counted(page, people_count(summary, "inactive-registry"));
-    staff_todo(page, &(struct staff_todo){
-                         .key = "inactive-registry",
-                         .title = TEXT_TODO_INACTIVE,
-                         .detail = page_say(page, TEXT_TODO_INACTIVE_DETAIL, {"people", people}),
-                         .url = staff_url(page, "/inactive-registry"),
-                         .button = TEXT_SEE_NAMES});
+    staff_todo(page, &(struct staff_todo){.key = "inactive-registry",
+                                          .title = TEXT_TODO_INACTIVE,
+                                          .detail = page_format_text(
+                                              page, TEXT_TODO_INACTIVE_DETAIL, {"people", people}),
+                                          .url = staff_url(page, "/inactive-registry"),
+                                          .button = TEXT_SEE_NAMES});
 }

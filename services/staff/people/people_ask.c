@@ -294,7 +294,7 @@ const char *people_supervisor(struct page *page, const char *typed, const char *
 {
     struct import_source source = people_source(page);
     const char *similar = NULL, *id = import_ask_supervisor(&source, typed, problem, &similar);
-    *problem = page_say(page, *problem, {"name", similar});
+    *problem = page_format_text(page, *problem, {"name", similar});
     return id;
 }
 

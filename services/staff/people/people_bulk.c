@@ -198,7 +198,7 @@ void people_bulk_page(struct page *page)
             page_problem(page, NULL, TEXT_NONE_WENT);
         add_check(page, &bulk);
     } else {
-        const char *result = page_say(page, bulk.form.done, {"people", whom(page, done)});
+        const char *result = page_format_text(page, bulk.form.done, {"people", whom(page, done)});
         /* Renewals shows held reminders by itself, with their Undo. */
         bool is_held =
             wf_flag_in(facts, "is_remind") && !wf_flag_in(json_array_get(done, 0), "isUrgent");

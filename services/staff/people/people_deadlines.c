@@ -72,11 +72,11 @@ static void add_imports(struct page *page, const json_t *summary)
                                                   .url = staff_url(page, "/import"),
                                                   .date = people_int(first, "undoUntil")});
     if (people_int(summary, "undoEnded") != 0)
-        staff_beside(page,
-                     &(struct staff_beside){
-                         .side = STAFF_CHANGED,
-                         .label = page_say(page, TEXT_UNDO_ENDED,
-                                           {"date", people_day(page, summary, "undoEnded")})});
+        staff_beside(
+            page, &(struct staff_beside){
+                      .side = STAFF_CHANGED,
+                      .label = page_format_text(page, TEXT_UNDO_ENDED,
+                                                {"date", people_day(page, summary, "undoEnded")})});
 }
 
 /* Applicants count as people too, so an association without any people is new and gets the first

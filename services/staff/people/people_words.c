@@ -39,7 +39,7 @@ const char *people_counted(struct page *page, int64_t count)
 const char *people_name(struct page *page, const json_t *person)
 {
     const char *name = wf_text_in(person, "name");
-    return name[0] ? name : page_say(page, TEXT_NAMELESS, {"id", wf_text_in(person, "id")});
+    return name[0] ? name : page_format_text(page, TEXT_NAMELESS, {"id", wf_text_in(person, "id")});
 }
 
 const char *people_title(struct page *page, const json_t *endorsement)
@@ -166,7 +166,8 @@ const char *people_list_title(struct page *page, const char *list)
                                             {"completed", TEXT_JUST_RENEWED},
                                             {NULL, NULL}};
     const char *title = staff_look_up(lists, list);
-    return title ? page_say(page, title, {"year", page_format(page, "%d", (int)people_year(page))})
+    return title ? page_format_text(page, title,
+                                    {"year", page_format(page, "%d", (int)people_year(page))})
                  : people_deadline_title(list);
 }
 

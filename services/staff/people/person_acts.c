@@ -72,9 +72,9 @@ static void read_parts(struct staff_form *form, const struct staff_row *row)
         !(strcmp(form->row->name, "renewal") == 0 && paper_has_entries(page)))
         page_problem(page, "parts", TEXT_CHOOSE_PARTS);
     else if (page_field(page, "request")[0] && payment_return_file(person_of(form))[0])
-        page_problem(
-            page, "parts",
-            page_say(page, TEXT_APPLICATION_OPEN, {"file", payment_return_file(person_of(form))}));
+        page_problem(page, "parts",
+                     page_format_text(page, TEXT_APPLICATION_OPEN,
+                                      {"file", payment_return_file(person_of(form))}));
 }
 
 static void read_result(struct staff_form *form, const struct staff_row *row)
@@ -222,7 +222,8 @@ static bool send_sanction(struct staff_form *form, struct page_call call)
             lifted = people_day(page, one, "liftedOn");
     }
     if (lifted[0])
-        page_problem(page, "on", page_say(page, TEXT_SANCTION_LIFTED_BEFORE, {"lifted", lifted}));
+        page_problem(page, "on",
+                     page_format_text(page, TEXT_SANCTION_LIFTED_BEFORE, {"lifted", lifted}));
     return true;
 }
 
@@ -282,10 +283,10 @@ static const char *entry_words(struct page *page, const json_t *person)
     if (!entry)
         return TEXT_ENTRY_UNKNOWN;
     if (is_payment)
-        return page_say(page, TEXT_ENTRY_PAYMENT,
-                        {"amount", staff_money(page, wf_number_in(entry, "amount"))},
-                        {"day", people_day(page, entry, "on")});
-    return page_say(
+        return page_format_text(page, TEXT_ENTRY_PAYMENT,
+                                {"amount", staff_money(page, wf_number_in(entry, "amount"))},
+                                {"day", people_day(page, entry, "on")});
+    return page_format_text(
         page, TEXT_ENTRY_HOURS,
         {"amount", wf_hundredths(people_int(entry, "training") + people_int(entry, "rsc"),
                                  TEXT_HOUR, TEXT_HOURS)},
@@ -438,10 +439,10 @@ void person_act_page(struct page *page)
         page_not_found(page);
     } else if (carry_out(&form)) {
         page_done(page, staff_url(page, "/people/%s", wf_text_in(person, "id")),
-                  page_say(page, form.done, {"entry", entry_words(page, person)},
-                           {"returned", people_day(page, person, "returnedOn")}));
+                  page_format_text(page, form.done, {"entry", entry_words(page, person)},
+                                   {"returned", people_day(page, person, "returnedOn")}));
     } else {
-        wf_put_said(form.facts, "lead", form.row->hint, {"name", people_name(page, person)});
+        wf_put_formatted(form.facts, "lead", form.row->hint, {"name", people_name(page, person)});
         wf_put_text(form.facts, "version",
                     wf_text_in(json_object_get(person, "signature"), "version"));
         wf_put_flag(form.facts, "undoes_change",

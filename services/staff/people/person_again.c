@@ -22,10 +22,10 @@ static const char *describe_payment(struct page *page, const struct import_row *
 {
     const char *application = wf_text_in(one, "application");
     int64_t amount = wf_number_in(one, "amount"), kind = wf_number_in(one, "kind");
-    const char *said =
-        page_say(page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
-                 {"amount", staff_money(page, amount)}, {"date", people_day(page, one, "on")},
-                 {"fee", import_fee_name(kind)}, {"application", application});
+    const char *said = page_format_text(
+        page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
+        {"amount", staff_money(page, amount)}, {"date", people_day(page, one, "on")},
+        {"fee", import_fee_name(kind)}, {"application", application});
     if (wf_flag_in(one, "isClose"))
         return page_format(page, "%s. %s", said, TEXT_ALIKE_CLOSE);
     if (amount != row->hundredths)
@@ -34,8 +34,8 @@ static const char *describe_payment(struct page *page, const struct import_row *
     if (!kind || !row->whose.fee_kind || kind == row->whose.fee_kind)
         return said;
     return page_format(page, "%s. %s", said,
-                       page_say(page, TEXT_ALIKE_OTHER_FEE, {"kept", import_fee_name(kind)},
-                                {"entered", import_fee_name(row->whose.fee_kind)}));
+                       page_format_text(page, TEXT_ALIKE_OTHER_FEE, {"kept", import_fee_name(kind)},
+                                        {"entered", import_fee_name(row->whose.fee_kind)}));
 }
 
 static const char *describe(struct page *page, bool is_payment, const struct import_row *row,
@@ -45,7 +45,7 @@ static const char *describe(struct page *page, bool is_payment, const struct imp
     int64_t amount = wf_number_in(one, "amount");
     if (is_payment)
         return describe_payment(page, row, one);
-    return page_say(
+    return page_format_text(
         page, people_int(one, "until") > people_int(one, "on") ? TEXT_ALIKE_DAYS : TEXT_ALIKE_DAY,
         {"kind",
          import_topic_name(row->topic < IMPORT_SUPERVISION ? IMPORT_TRAINING : IMPORT_SUPERVISION)},
@@ -111,9 +111,10 @@ static void read_again(struct staff_form *form, const struct staff_row *field)
     (void)g_strlcpy(row.whose.entry, wf_text_in(data, field->name), sizeof row.whose.entry);
     wf_date registered = people_int(form->facts, "registered_on");
     if (is_payment && row.on && row.whose.application && import_is_long_before(row.on, registered))
-        people_ask_sure(form, "paid_early", "early", staff_iso(form->page, row.on),
-                        page_say(form->page, TEXT_PAID_EARLY,
-                                 {"date", people_day(form->page, form->facts, "registered_on")}));
+        people_ask_sure(
+            form, "paid_early", "early", staff_iso(form->page, row.on),
+            page_format_text(form->page, TEXT_PAID_EARLY,
+                             {"date", people_day(form->page, form->facts, "registered_on")}));
     if (!page_has_problems(form->page) && row.hundredths > 0)
         people_ask_again(form, is_payment, &row);
 }
@@ -150,9 +151,9 @@ static void read_died_early(struct staff_form *form, const struct staff_row *fie
     const char *answer = wf_text_in(form->data, field->name);
     wf_date endorsed = (wf_date)MAX_IN(one, held, people_int(one, "endorsedOn"));
     if (endorsed && staff_date_in(form->data, field->name, endorsed) < endorsed)
-        people_ask_sure(
-            form, "died_early", "early", answer,
-            page_say(form->page, TEXT_DIED_EARLY, {"date", staff_day(form->page, endorsed)}));
+        people_ask_sure(form, "died_early", "early", answer,
+                        page_format_text(form->page, TEXT_DIED_EARLY,
+                                         {"date", staff_day(form->page, endorsed)}));
 }
 
 const struct staff_field died_early_field = {.read = read_died_early};

@@ -87,15 +87,17 @@ static const char *amount_of(struct page *page, const char *code, const json_t *
     const char *unit = wf_text_in(need, "unit");
     int64_t have = wf_number_in(need, "have"), needed = wf_number_in(need, "needed");
     if (strcmp(unit, "minor-units") == 0)
-        return page_say(page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
-                        {"amount", staff_money(page, have < needed ? needed - have : have)});
+        return page_format_text(
+            page, have < needed ? TEXT_TO_PAY : TEXT_PAID,
+            {"amount", staff_money(page, have < needed ? needed - have : have)});
     have = MIN(have, needed);
     if (strcmp(unit, "months") == 0)
-        return page_say(page, TEXT_HAVE, {"have", wf_number(have)}, {"needed", wf_number(needed)});
+        return page_format_text(page, TEXT_HAVE, {"have", wf_number(have)},
+                                {"needed", wf_number(needed)});
     if (strcmp(unit, "yes") == 0)
         return strcmp(code, "rsc") == 0 ? TEXT_NAMES_PROVIDER : "";
-    return page_say(page, TEXT_HAVE, {"have", wf_hundredths(have, "", "")},
-                    {"needed", wf_hundredths(needed, TEXT_HOUR, TEXT_HOURS)});
+    return page_format_text(page, TEXT_HAVE, {"have", wf_hundredths(have, "", "")},
+                            {"needed", wf_hundredths(needed, TEXT_HOUR, TEXT_HOURS)});
 }
 
 static json_t *needs_model(struct page *page, const json_t *person)
@@ -199,7 +201,7 @@ static const char *waiting_for(struct page *page, const json_t *person)
         return TEXT_UNRELEASED;
     if (!is_plainly_owed(person))
         return wf_text_in(person, "waiting");
-    return page_say(
+    return page_format_text(
         page, due < page->today ? TEXT_WAS_DUE : TEXT_IS_DUE, {"due", staff_day(page, due)},
         {"late", people_int(person, "lastDay") > due ? people_day(page, person, "lastDay") : ""});
 }
@@ -327,10 +329,11 @@ static void add_card(struct page *page, json_t *model, const json_t *person)
     int64_t met = SUM_IN(need, needs, wf_flag_in(need, "is_met"));
     bool has_open = wf_flag_in(person, "waitsForLetter") || json_object_get(person, "signature");
     if (is_plainly_owed(person)) {
-        heading = page_say(page, due < page->today ? TEXT_CARD_WAS_DUE : TEXT_CARD_DUE,
-                           {"due", staff_day(page, due)});
+        heading = page_format_text(page, due < page->today ? TEXT_CARD_WAS_DUE : TEXT_CARD_DUE,
+                                   {"due", staff_day(page, due)});
         lead = people_int(person, "lastDay") > due
-                   ? page_say(page, TEXT_CARD_LATE, {"late", people_day(page, person, "lastDay")})
+                   ? page_format_text(page, TEXT_CARD_LATE,
+                                      {"late", people_day(page, person, "lastDay")})
                    : "";
         if (due > page->today)
             wf_put_text(model, "days_left",
@@ -422,13 +425,13 @@ static const char *line_of(struct page *page, int kind, const json_t *person, co
 {
     const json_t *is =
         page_keep(page, (kind == HOURS ? people_hours_model : payment_model)(page, person, entry));
-    return page_say(page,
-                    kind == PAYMENTS             ? TEXT_JOIN_PAYMENT
-                    : wf_text_in(is, "until")[0] ? TEXT_JOIN_SPAN
-                                                 : TEXT_JOIN_HOURS,
-                    {"amount", wf_text_in(is, "amount")}, {"day", wf_text_in(is, "day")},
-                    {"label", wf_text_in(is, "label")}, {"from", wf_text_in(is, "from")},
-                    {"until", wf_text_in(is, "until")});
+    return page_format_text(page,
+                            kind == PAYMENTS             ? TEXT_JOIN_PAYMENT
+                            : wf_text_in(is, "until")[0] ? TEXT_JOIN_SPAN
+                                                         : TEXT_JOIN_HOURS,
+                            {"amount", wf_text_in(is, "amount")}, {"day", wf_text_in(is, "day")},
+                            {"label", wf_text_in(is, "label")}, {"from", wf_text_in(is, "from")},
+                            {"until", wf_text_in(is, "until")});
 }
 
 /* The entries of `one` and `other` (may be NULL) that `joined` lacks.  A join can change IDs, so words are compared. */

@@ -47,7 +47,7 @@ static const char *purpose(struct page *page, const json_t *payment)
     if (people_int(payment, "kind") == FEE(REINSTATEMENT))
         return TEXT_FOR_RETURN;
     return people_int(payment, "due") != 0
-               ? page_say(page, TEXT_FOR_RENEWAL, {"due", people_day(page, payment, "due")})
+               ? page_format_text(page, TEXT_FOR_RENEWAL, {"due", people_day(page, payment, "due")})
                : "";
 }
 
@@ -61,8 +61,8 @@ static const char *place_among_alike(struct page *page, const json_t *person, co
                  wf_number_in(one, "amount") == wf_number_in(payment, "amount");
         place = one == payment ? count : place;
     }
-    return count > 1 ? page_say(page, TEXT_PLACE, {"place", page_format(page, "%d", place)},
-                                {"count", page_format(page, "%d", count)})
+    return count > 1 ? page_format_text(page, TEXT_PLACE, {"place", page_format(page, "%d", place)},
+                                        {"count", page_format(page, "%d", count)})
                      : "";
 }
 
@@ -165,22 +165,23 @@ static json_t *choices_of(struct page *page, const json_t *person)
     if (!return_of(person) || !(missed || debt > 0 || returns_on_file(person)))
         return choices;
     if (missed)
-        add_choice(choices,
-                   page_format(page, "renewal-%s", staff_iso(page, people_int(missed, "dueOn"))),
-                   page_say(page, TEXT_FOR_RENEWAL, {"due", people_day(page, missed, "dueOn")}),
-                   page_say(page, TEXT_IS_OWED,
-                            {"amount", staff_money(page, wf_number_in(person, "missedOwed"))},
-                            {"until", people_day(page, person, "missedUntil")}),
-                   !is_return);
+        add_choice(
+            choices, page_format(page, "renewal-%s", staff_iso(page, people_int(missed, "dueOn"))),
+            page_format_text(page, TEXT_FOR_RENEWAL, {"due", people_day(page, missed, "dueOn")}),
+            page_format_text(page, TEXT_IS_OWED,
+                             {"amount", staff_money(page, wf_number_in(person, "missedOwed"))},
+                             {"until", people_day(page, person, "missedUntil")}),
+            !is_return);
     else
         add_choice(choices, "before", TEXT_FOR_OTHER,
-                   page_say(page, TEXT_IS_OTHER, {"debt", payment_money(page, debt)}), !is_return);
+                   page_format_text(page, TEXT_IS_OTHER, {"debt", payment_money(page, debt)}),
+                   !is_return);
     add_choice(choices, "reinstatement", TEXT_FOR_RETURN,
                returns_on_file(person)
                    ? TEXT_IS_ON_FILE
-                   : page_say(page, TEXT_IS_OWED,
-                              {"amount", staff_money(page, expected(page, person, true))},
-                              {"until", ""}),
+                   : page_format_text(page, TEXT_IS_OWED,
+                                      {"amount", staff_money(page, expected(page, person, true))},
+                                      {"until", ""}),
                is_return);
     return choices;
 }
@@ -189,15 +190,15 @@ static const char *outlook(struct page *page, const json_t *person, int64_t owed
 {
     const char *amount = payment_money(page, owed);
     if (is_likely_return(page, person))
-        return page_say(page, TEXT_OWES_RETURN, {"amount", amount});
+        return page_format_text(page, TEXT_OWES_RETURN, {"amount", amount});
     if (owed == 0)
         return people_int(person, "due") != 0 ? TEXT_OWES_NOTHING : TEXT_OWES_NO_RENEWAL;
     if (is_just_missed(page, person) || payment_sum(person, "owedMinor") > 0)
-        return page_say(
+        return page_format_text(
             page, TEXT_IS_OWED, {"amount", amount},
             {"until", is_just_missed(page, person) ? people_day(page, person, "missedUntil") : ""});
-    return page_say(page, TEXT_OWES_LATER, {"amount", amount},
-                    {"due", people_day(page, person, "due")});
+    return page_format_text(page, TEXT_OWES_LATER, {"amount", amount},
+                            {"due", people_day(page, person, "due")});
 }
 
 /* A transfer takes no payments along, so whoever records it must know of those for the next renewal. */
@@ -258,8 +259,8 @@ static void ask_meant(struct staff_form *form, const json_t *person, wf_date on)
         wf_put_flag(form->data, "forEarlier", true);
     if (!is_answered)
         page_problem(page, "meant",
-                     page_say(page, TEXT_MAY_BE_EARLIER,
-                              {"until", people_day(page, person, "earlierUntil")}));
+                     page_format_text(page, TEXT_MAY_BE_EARLIER,
+                                      {"until", people_day(page, person, "earlierUntil")}));
 }
 
 static void ask_amount(struct staff_form *form, int64_t owed)
@@ -269,9 +270,9 @@ static void ask_amount(struct staff_form *form, int64_t owed)
     if (!import_is_far_above(amount - wf_number_in(form->data, "setAsideMinor"), owed))
         return;
     people_ask_sure(form, "much", "much", wf_hundredths(amount, "", ""),
-                    page_say(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
-                             {"amount", staff_money(page, amount)},
-                             {"owed", staff_money(page, owed)}));
+                    page_format_text(page, owed > 0 ? TEXT_FAR_ABOVE : TEXT_FAR_ABOVE_ANY,
+                                     {"amount", staff_money(page, amount)},
+                                     {"owed", staff_money(page, owed)}));
     wf_put_text(json_object_get(form->facts, "much"), "sum", staff_money(page, amount));
 }
 
@@ -377,12 +378,12 @@ const char *payment_effect(struct page *page, const json_t *before)
     bool is_active = people_int(after, "due") != 0;
     /* Past its last day, a renewal is off the account, so what was paid toward it looks like a credit. */
     if (until[0] && missed < wf_number_in(before, "missedOwed"))
-        return page_say(page, TEXT_EFFECT_MISSED, {"owed", payment_money(page, missed)});
+        return page_format_text(page, TEXT_EFFECT_MISSED, {"owed", payment_money(page, missed)});
     bool is_too_late = missed > 0 && credit > payment_sum(before, "creditMinor");
-    return page_say(page, TEXT_EFFECT, {"completed", completed(before, after)},
-                    {"owed", payment_money(page, owed)},
-                    {"paid", after && owed + credit + missed == 0 ? TEXT_NOTHING_MORE : ""},
-                    {"credit", payment_money(page, is_active ? credit : 0)},
-                    {"unused", payment_money(page, is_active ? 0 : credit)},
-                    {"until", is_too_late ? until : ""});
+    return page_format_text(page, TEXT_EFFECT, {"completed", completed(before, after)},
+                            {"owed", payment_money(page, owed)},
+                            {"paid", after && owed + credit + missed == 0 ? TEXT_NOTHING_MORE : ""},
+                            {"credit", payment_money(page, is_active ? credit : 0)},
+                            {"unused", payment_money(page, is_active ? 0 : credit)},
+                            {"until", is_too_late ? until : ""});
 }

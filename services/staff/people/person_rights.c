@@ -2,7 +2,7 @@
 #include "people.h"
 #include "person_payment.h"
 
-#include "wf_held_page.h"
+#include "wf_own_data_page.h"
 
 #include "rights_texts.def"
 
@@ -19,8 +19,8 @@ static const json_t *gather(struct page *page, const json_t **person, bool is_co
         page_done(page, staff_url(page, "/people/%s", wf_text_in(*person, "joinedTo")), NULL);
     if (!*person || json_object_get(*person, "joinedTo"))
         return NULL;
-    json_t *held = wf_held_gather(&(struct wf_held_source){
-        ask, page, page->book, page->policy, page->id, is_copy ? wf_held_read_rating : NULL});
+    json_t *held = wf_own_data_gather(&(struct wf_own_data_source){
+        ask, page, page->book, page->policy, page->id, is_copy ? wf_own_data_read_rating : NULL});
     return held ? page_keep(page, held) : NULL;
 }
 
@@ -46,7 +46,7 @@ void person_copy_download(struct page *page)
     const json_t *person = NULL, *held = gather(page, &person, true);
     if (!held)
         return;
-    struct wf_held_file file = wf_held_file(page, held, people_name(page, person));
+    struct wf_own_data_file file = wf_own_data_file(page, held, people_name(page, person));
     staff_record(page,
                  &(struct staff_record_entry){.what = TEXT_RECORD_COPY, .about = about(page)});
     staff_download(page, file.name, file.type, wf_bytes_of(file.text));
@@ -87,7 +87,7 @@ void person_erase_page(struct page *page)
     if (!others)
         return;
     json_t *model = people_row_model(page, person);
-    (void)json_object_update_new(model, wf_held_erasure(held));
+    (void)json_object_update_new(model, wf_own_data_erasure(held));
     wf_put(model, "others", people_row_models(page, others));
     wf_put_flag(model, "is_incomplete", is_incomplete);
     int64_t left = payment_sum(person, "creditMinor") + payment_sum(person, "surplusMinor");
@@ -117,16 +117,16 @@ void person_erasures_today(struct page *page)
         json_object_get(people_view(page, WF_MESSAGE_PEOPLE_READ, "erasures", NULL), "rows");
     FOR_EACH_IN (row, rows) {
         wf_time at = wf_number_in(row, "erasesAt");
-        staff_todo(page,
-                   &(struct staff_todo){
-                       .key = page_format(page, "erasure/%s", wf_text_in(row, "id")),
-                       .title = page_say(page, TEXT_TODO_ERASURE, {"name", people_name(page, row)},
-                                         {"time", staff_clock(page, at)}),
-                       .detail = TEXT_TODO_ERASURE_DETAIL,
-                       .url = staff_url(page, "/people/%s", wf_text_in(row, "id")),
-                       .button = TEXT_TODO_OPEN,
-                       .person = wf_text_in(row, "id"),
-                       .name = people_name(page, row),
-                       .due = staff_date_of(page, at)});
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "erasure/%s", wf_text_in(row, "id")),
+                             .title = page_format_text(page, TEXT_TODO_ERASURE,
+                                                       {"name", people_name(page, row)},
+                                                       {"time", staff_clock(page, at)}),
+                             .detail = TEXT_TODO_ERASURE_DETAIL,
+                             .url = staff_url(page, "/people/%s", wf_text_in(row, "id")),
+                             .button = TEXT_TODO_OPEN,
+                             .person = wf_text_in(row, "id"),
+                             .name = people_name(page, row),
+                             .due = staff_date_of(page, at)});
     }
 }

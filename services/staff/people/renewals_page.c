@@ -40,8 +40,8 @@ static json_t *next_dates(struct page *page, const json_t *summary, bool with_re
     add_date(page, dates, TEXT_DUE, common_due(summary));
     if (last_day > due && people_int(cycle, "lateFee") > 0)
         add_date(page, dates,
-                 page_say(page, TEXT_LATE_FEE,
-                          {"amount", staff_money(page, people_int(cycle, "lateFee"))}),
+                 page_format_text(page, TEXT_LATE_FEE,
+                                  {"amount", staff_money(page, people_int(cycle, "lateFee"))}),
                  due + 1);
     add_date(page, dates, TEXT_NAMES_LEAVE, listed_until + 1);
     if (last_day > listed_until)
@@ -72,7 +72,7 @@ static void add_summary(struct page *page, json_t *model, const json_t *summary)
     int64_t owing = people_count(summary, "owing"), held = people_count(summary, "held");
     int64_t begun = people_count(summary, "missing") + people_count(summary, "more-time");
     const int64_t shares[] = {people_count(summary, "complete"), begun, owing - begun};
-    wf_put_said(
+    wf_put_formatted(
         model, "stamp", due < page->today ? TEXT_STAMP_PASSED : TEXT_STAMP,
         {"people", wf_counted(people_count(summary, "endorsed"), TEXT_PERSON_IS, TEXT_PEOPLE_ARE)},
         {"date", due ? staff_day(page, due) : ""});
@@ -170,16 +170,16 @@ static void todo_doubles(struct page *page, const json_t *pairs)
     FOR_EACH_IN (pair, pairs) {
         const char *url = staff_url(page, "/people/%s/join?other=%s", wf_text_in(pair, "id"),
                                     wf_text_in(pair, "other"));
-        staff_todo(page,
-                   &(struct staff_todo){
-                       .key = page_format(page, "twice/%s", wf_text_in(pair, "other")),
-                       .title = page_say(page, TEXT_TODO_TWICE, {"name", people_name(page, pair)}),
-                       .detail = TEXT_TODO_TWICE_DETAIL,
-                       .url = staff_url(page, "/people/%s", wf_text_in(pair, "id")),
-                       .button = TEXT_COMPARE,
-                       .person = wf_text_in(pair, "id"),
-                       .name = people_name(page, pair),
-                       .button_url = url});
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "twice/%s", wf_text_in(pair, "other")),
+                             .title = page_format_text(page, TEXT_TODO_TWICE,
+                                                       {"name", people_name(page, pair)}),
+                             .detail = TEXT_TODO_TWICE_DETAIL,
+                             .url = staff_url(page, "/people/%s", wf_text_in(pair, "id")),
+                             .button = TEXT_COMPARE,
+                             .person = wf_text_in(pair, "id"),
+                             .name = people_name(page, pair),
+                             .button_url = url});
     }
 }
 

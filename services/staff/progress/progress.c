@@ -26,8 +26,8 @@ static json_t *noted_row(struct page *page, const json_t *item)
                        : applicant[0]  ? staff_name(page, applicant)
                                        : "";
     if (is_application)
-        name = page_say(page, name[0] ? TEXT_NOTED_APPLICANT : TEXT_NOTED_APPLICATION, {"id", id},
-                        {"name", name});
+        name = page_format_text(page, name[0] ? TEXT_NOTED_APPLICANT : TEXT_NOTED_APPLICATION,
+                                {"id", id}, {"name", name});
     return json_pack(
         "{s:s s:s* s:s s:s}", "row",
         wf_number_in(item, "row") ? wf_number(wf_number_in(item, "row")) : "", "url",
@@ -115,9 +115,10 @@ static void show_progress(struct page *page)
                   json_object_get(bulk, "done"), "items", json_object_get(bulk, "items"), "how_far",
                   staff_how_far(page, bulk), "is_undo", staff_is(bulk, "kind", IMPORT_UNDO));
     wf_put_text(model, "begun",
-                page_say(page, TEXT_BEGUN_BY,
-                         {"name", staff_actor_name(page, wf_text_in(bulk, "actor"))},
-                         {"date", staff_day_of(page, begun)}, {"time", staff_clock(page, begun)}));
+                page_format_text(page, TEXT_BEGUN_BY,
+                                 {"name", staff_actor_name(page, wf_text_in(bulk, "actor"))},
+                                 {"date", staff_day_of(page, begun)},
+                                 {"time", staff_clock(page, begun)}));
     wf_put_text(model, "went", wf_number(wf_number_in(bulk, "items") - refused));
     /* An Undo has an item for each entry, and its result counts people. */
     wf_put_flag(model, "has_items",
@@ -155,10 +156,11 @@ void progress_today(struct page *page)
         if (is_done && (!wf_number_in(bulk, "refused") || !may_be_unseen(bulk) ||
                         page->web.now - begun > TOLD_DAYS * WF_DAY))
             continue;
-        const char *said = is_done ? page_say(page, TEXT_SOME_FAILED,
-                                              {"count", wf_number(wf_number_in(bulk, "refused"))},
-                                              {"all", wf_number(wf_number_in(bulk, "items"))})
-                                   : staff_how_far(page, bulk);
+        const char *said =
+            is_done ? page_format_text(page, TEXT_SOME_FAILED,
+                                       {"count", wf_number(wf_number_in(bulk, "refused"))},
+                                       {"all", wf_number(wf_number_in(bulk, "items"))})
+                    : staff_how_far(page, bulk);
         staff_todo(page,
                    &(struct staff_todo){
                        .key = page_format(page, "bulk/%s/%d", wf_text_in(bulk, "id"), is_done),

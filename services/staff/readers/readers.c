@@ -26,7 +26,8 @@ const char *readers_qualification(struct page *page, const json_t *qualification
     /* A qualification holds for both age lines. */
     name += g_str_has_prefix(name, "Infant ") ? strlen("Infant ") : 0;
     const char *form = wf_text_in(qualification, "form");
-    return form[0] ? page_say(page, TEXT_ONE_FORM, {"category", name}, {"form", form}) : name;
+    return form[0] ? page_format_text(page, TEXT_ONE_FORM, {"category", name}, {"form", form})
+                   : name;
 }
 
 static void put_day(struct page *page, json_t *row, const char *name, const char *member)
@@ -156,13 +157,13 @@ static void name_silent_readers(struct page *page)
     json_object_foreach(names, id, value)
     {
         const char *name = json_string_length(value) ? json_string_value(value) : TEXT_NAMELESS;
-        staff_todo(page,
-                   &(struct staff_todo){.key = page_format(page, "readers/unopened/%s/%d", id,
-                                                           (int)wf_number_in(silent, id)),
-                                        .title = page_say(page, TEXT_TODO_UNOPENED, {"name", name}),
-                                        .detail = TEXT_MEANS_UNOPENED,
-                                        .url = staff_url(page, "/readers/%s", id),
-                                        .button = TEXT_SEE_READER});
+        staff_todo(page, &(struct staff_todo){
+                             .key = page_format(page, "readers/unopened/%s/%d", id,
+                                                (int)wf_number_in(silent, id)),
+                             .title = page_format_text(page, TEXT_TODO_UNOPENED, {"name", name}),
+                             .detail = TEXT_MEANS_UNOPENED,
+                             .url = staff_url(page, "/readers/%s", id),
+                             .button = TEXT_SEE_READER});
     }
 }
 
@@ -178,13 +179,13 @@ static void today(struct page *page)
     for (size_t i = 0; i < G_N_ELEMENTS(statuses); i++) {
         int count = (int)wf_number_in(counts, statuses[i].code);
         if (count && statuses[i].todo)
-            staff_todo(page,
-                       &(struct staff_todo){
-                           .key = page_format(page, "readers/%s/%d", statuses[i].code, count),
-                           .title = page_say(page, statuses[i].todo, {"count", wf_number(count)}),
-                           .detail = statuses[i].meaning,
-                           .url = staff_url(page, "/readers?status=%s", statuses[i].code),
-                           .button = TEXT_SEE});
+            staff_todo(page, &(struct staff_todo){
+                                 .key = page_format(page, "readers/%s/%d", statuses[i].code, count),
+                                 .title = page_format_text(page, statuses[i].todo,
+                                                           {"count", wf_number(count)}),
+                                 .detail = statuses[i].meaning,
+                                 .url = staff_url(page, "/readers?status=%s", statuses[i].code),
+                                 .button = TEXT_SEE});
     }
 }
 

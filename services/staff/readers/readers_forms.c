@@ -106,8 +106,9 @@ void readers_invite(struct page *page)
         wf_put(data, "terms", read_terms(page, choices));
         page_mac(page, page_format(page, "reader/%s", page->web.form_id), record);
         if (tell_record(page, WF_MESSAGE_READER_INVITED, record, data))
-            page_done(page, staff_url(page, "/readers"),
-                      page_say(page, TEXT_DONE_INVITED, {"name", page_field(page, "name")}));
+            page_done(
+                page, staff_url(page, "/readers"),
+                page_format_text(page, TEXT_DONE_INVITED, {"name", page_field(page, "name")}));
     }
     show_terms(page, TEXT_INVITE, model, choices);
 }

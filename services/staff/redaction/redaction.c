@@ -2,7 +2,7 @@
  * See services/intake/exam/paper/SPEC.md, "The registrar's check, and who is told". */
 #include "staff_page.h"
 #include "wf_check.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "redaction_texts.def"
 
@@ -151,7 +151,8 @@ static const char *counted(struct page *page, const json_t *tally, const char *o
                            const char *many)
 {
     int count = (int)wf_number_in(tally, "count");
-    return count == 1 ? one : page_say(page, many, {"count", page_format(page, "%d", count)});
+    return count == 1 ? one
+                      : page_format_text(page, many, {"count", page_format(page, "%d", count)});
 }
 
 static void today(struct page *page)

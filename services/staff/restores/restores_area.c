@@ -48,15 +48,15 @@ static void today(struct page *page)
         if (wf_number_in(notice, "settled") & role_of(page))
             continue;
         staff_todo(page,
-                   &(struct staff_todo){
-                       .key = "restore",
-                       .title = TEXT_LINE,
-                       .detail = page_say(page, TEXT_LINE_DETAIL,
-                                          {"since", moment(page, wf_number_in(notice, "since"))}),
-                       .url = staff_url(page, "/restores/%s", id_of(page, notice)),
-                       .button = TEXT_SEE,
-                       .since = wf_number_in(notice, "at"),
-                       .has_ended = true});
+                   &(struct staff_todo){.key = "restore",
+                                        .title = TEXT_LINE,
+                                        .detail = page_format_text(
+                                            page, TEXT_LINE_DETAIL,
+                                            {"since", moment(page, wf_number_in(notice, "since"))}),
+                                        .url = staff_url(page, "/restores/%s", id_of(page, notice)),
+                                        .button = TEXT_SEE,
+                                        .since = wf_number_in(notice, "at"),
+                                        .has_ended = true});
     }
 }
 

@@ -24,7 +24,7 @@ static const char *format_cycle(struct page *page, struct value value)
 {
     int32_t years = value.edition->cycle_years;
     return years == 1 ? TEXT_EVERY_YEAR
-                      : page_say(page, TEXT_EVERY_YEARS, {"years", wf_number(years)});
+                      : page_format_text(page, TEXT_EVERY_YEARS, {"years", wf_number(years)});
 }
 
 /* A list may begin with "none", which has no label. */
@@ -38,7 +38,7 @@ static const char *format_degrees(struct page *page, struct value value)
         if (words)
             degrees = page_format(page, "%s%s%s", degrees, count++ ? ", " : "", words);
     }
-    return count > 1 ? page_say(page, TEXT_ONE_OF, {"degrees", degrees}) : degrees;
+    return count > 1 ? page_format_text(page, TEXT_ONE_OF, {"degrees", degrees}) : degrees;
 }
 
 /* "12-31" as "December 31": a date of a leap year, without the year. */
@@ -166,11 +166,11 @@ static json_t *changes_model(struct reading *reading, const struct rule *rule, i
             continue;
         const char *day = staff_day(page, period->day), *change = NULL;
         if (rule->basis == BY_DAY)
-            change = page_say(page, TEXT_FROM_DAY, {"day", day}, {"value", value});
+            change = page_format_text(page, TEXT_FROM_DAY, {"day", day}, {"value", value});
         else if (i == 0)
-            change = page_say(page, TEXT_NEW_WITH_RENEWAL, {"day", day}, {"value", before});
+            change = page_format_text(page, TEXT_NEW_WITH_RENEWAL, {"day", day}, {"value", before});
         else
-            change = page_say(page, TEXT_FROM_RENEWAL, {"day", day}, {"value", value});
+            change = page_format_text(page, TEXT_FROM_RENEWAL, {"day", day}, {"value", value});
         wf_append(changes, json_pack("{s:s}", "change", change));
         before = value;
     }

@@ -1,6 +1,6 @@
 #include "samples.h"
 
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "samples_texts.def"
 
@@ -19,11 +19,12 @@ static void add_notice(struct page *page)
     const char *names = samples_in_use(page);
     bool is_registrar = page->role == STAFF_REGISTRAR;
     if (names[0])
-        staff_beside(page, &(struct staff_beside){
-                               .side = STAFF_SAMPLES,
-                               .label = page_say(page, TEXT_SAMPLES_IN_USE, {"names", names}),
-                               .url = is_registrar ? NULL : staff_url(page, "/materials"),
-                               .figure = is_registrar ? TEXT_SAMPLES_CHIEF_READER : NULL});
+        staff_beside(page,
+                     &(struct staff_beside){
+                         .side = STAFF_SAMPLES,
+                         .label = page_format_text(page, TEXT_SAMPLES_IN_USE, {"names", names}),
+                         .url = is_registrar ? NULL : staff_url(page, "/materials"),
+                         .figure = is_registrar ? TEXT_SAMPLES_CHIEF_READER : NULL});
 }
 
 static const struct staff_route no_routes[] = {{0}};

@@ -105,9 +105,9 @@ static bool act(struct staff_bulk *bulk)
         staff_record_also(page, wf_text_in(json_array_get(rows, i), "association"));
     const char *on = count ? wf_text_in(form->data, "sittingOn") : wf_text_in(form->facts, "on");
     const char *url = on[0] ? staff_url(page, "/sittings/%s", on) : "";
-    const char *done =
-        page_say(page, form->done,
-                 {"count", wf_counted((int64_t)count, TEXT_EXAMINEE_ONE, TEXT_EXAMINEE_MANY)});
+    const char *done = page_format_text(
+        page, form->done,
+        {"count", wf_counted((int64_t)count, TEXT_EXAMINEE_ONE, TEXT_EXAMINEE_MANY)});
     if (count == json_object_size(bulk->chosen)) {
         page_done(page, url, done);
         return true;
@@ -148,9 +148,10 @@ static void serve(struct page *page, const char *name, const char *view, const c
     }
     offer(&bulk.form, rows);
     wf_put_text(facts, "lead", bulk.form.row->hint);
-    wf_put_text(facts, "sitting",
-                on[0] ? page_say(page, TEXT_SITTING, {"date", staff_day(page, sittings_date(on))})
-                      : "");
+    wf_put_text(
+        facts, "sitting",
+        on[0] ? page_format_text(page, TEXT_SITTING, {"date", staff_day(page, sittings_date(on))})
+              : "");
     wf_put_flag(facts, "narrow", false);
     staff_form_show(&bulk.form, "sittings_many.html");
 }

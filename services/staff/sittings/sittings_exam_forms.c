@@ -83,8 +83,8 @@ static void note_opened_forms(struct staff_form *form)
         if (wf_text_in(menu, "chosen")[0] && count++ == 0)
             label = wf_text_in(menu, "chosen");
     }
-    form->reason = page_say(page, TEXT_FORMS_OPENED, {"date", staff_day(page, on)},
-                            {"form", count == 1 ? label : ""});
+    form->reason = page_format_text(page, TEXT_FORMS_OPENED, {"date", staff_day(page, on)},
+                                    {"form", count == 1 ? label : ""});
 }
 
 /* In a form for many, the facts are no examinee, and each row has its own choice. */

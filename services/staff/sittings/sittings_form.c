@@ -66,7 +66,7 @@ static void read_score(struct staff_form *form, const struct staff_row *row)
     gint64 score = 0;
     if (typed[0] && !g_ascii_string_to_signed(typed, 10, 0, max, &score, NULL))
         page_problem(form->page, row->name,
-                     page_say(form->page, TEXT_NO_SCORE, {"most", wf_number(max)}));
+                     page_format_text(form->page, TEXT_NO_SCORE, {"most", wf_number(max)}));
     wf_put_number(form->data, row->name, score);
     wf_put_number(form->facts, "new_score", score);
 }
@@ -196,9 +196,9 @@ void sittings_form(struct page *page)
             return;
         }
     }
-    wf_put_said(examinee, "lead", form.row->hint,
-                {"questions", wf_number(wf_number_in(examinee, "questions"))},
-                {"earliest", wf_text_in(examinee, "earliest_day")},
-                {"last", wf_text_in(examinee, "last_day")});
+    wf_put_formatted(examinee, "lead", form.row->hint,
+                     {"questions", wf_number(wf_number_in(examinee, "questions"))},
+                     {"earliest", wf_text_in(examinee, "earliest_day")},
+                     {"last", wf_text_in(examinee, "last_day")});
     staff_form_show(&form, "sittings_form.html");
 }

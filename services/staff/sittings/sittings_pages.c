@@ -38,16 +38,17 @@ static const char *part_words(struct page *page, const json_t *row, bool is_one)
                        : !wf_flag_in(row, is_one ? "satOne" : "satTwo") ? TEXT_PART_EARLIER
                        : max                                            ? TEXT_PART_SCORED
                                                                         : TEXT_PART_UNSAT;
-    return page_say(page, text, {"result", wf_label("examinee", result, "")},
-                    {"score", wf_hundredths(score, "", "")}, {"most", wf_number(max)});
+    return page_format_text(page, text, {"result", wf_label("examinee", result, "")},
+                            {"score", wf_hundredths(score, "", "")}, {"most", wf_number(max)});
 }
 
 /* It never says who doubts the scoring, or what is done about it. */
 static void add_doubt(struct page *page, json_t *row)
 {
     const char *stage = wf_text_in(row, "stage");
-    wf_put_text(row, "second_part",
-                page_say(page, TEXT_PART_IN_DOUBT, {"result", wf_text_in(row, "second_part")}));
+    wf_put_text(
+        row, "second_part",
+        page_format_text(page, TEXT_PART_IN_DOUBT, {"result", wf_text_in(row, "second_part")}));
     if (strcmp(stage, "scoring") != 0 && strcmp(stage, "not-passed") != 0)
         return;
     wf_put_text(row, "stage_name", TEXT_IN_DOUBT);
@@ -134,7 +135,8 @@ void sittings_one(struct page *page)
         return;
     add_stages(list);
     wf_put_text(list, "on", page->id);
-    wf_put_text(list, "heading", page_say(page, TEXT_SITTING, {"date", staff_day(page, on)}));
+    wf_put_text(list, "heading",
+                page_format_text(page, TEXT_SITTING, {"date", staff_day(page, on)}));
     wf_put_text(list, "only", wf_label("examinee", page_field(page, "stage"), ""));
     wf_put_text(list, "advice", wf_label("examinee-next", page_field(page, "stage"), ""));
     wf_put_flag(list, "has_begun", on <= page->today);

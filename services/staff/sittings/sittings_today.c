@@ -24,7 +24,7 @@ static void add_sitting(struct page *page, const json_t *sitting)
 {
     const json_t *stages = json_object_get(sitting, "stages");
     const char *on = wf_text_in(sitting, "on"), *url = staff_url(page, "/sittings/%s", on);
-    const char *name = page_say(page, TEXT_SITTING, {"date", wf_text_in(sitting, "day")});
+    const char *name = page_format_text(page, TEXT_SITTING, {"date", wf_text_in(sitting, "day")});
     int64_t scored = wf_number_in(stages, "scoring") + wf_number_in(stages, "appeal");
     for (const struct line *line = lines; line < lines + G_N_ELEMENTS(lines); line++) {
         int64_t count = wf_number_in(stages, line->stage);
@@ -38,7 +38,7 @@ static void add_sitting(struct page *page, const json_t *sitting)
                 page,
                 &(struct staff_todo){
                     .key = page_format(page, "sitting-%s/%s/%d", line->stage, on, (int)count),
-                    .title = page_say(page, line->title, {"count", examinees(page, count)}),
+                    .title = page_format_text(page, line->title, {"count", examinees(page, count)}),
                     .detail = page_format(page, "%s. %s", name,
                                           wf_label("examinee-next", line->stage, "")),
                     .url = list,
@@ -64,15 +64,16 @@ static void add_waiting(struct page *page, const json_t *waiting)
     int64_t count = wf_number_in(waiting, "total"),
             retakes = wf_number_in(json_object_get(waiting, "stages"), "retake");
     if (count > 0)
-        staff_todo(page, &(struct staff_todo){
-                             .key = page_format(page, "examinees/%d/%d", (int)count, (int)retakes),
-                             .title = wf_counted(count, TEXT_WAITS_ONE, TEXT_WAITS_MANY),
-                             .detail = page_say(page, TEXT_WAITS_MORE,
-                                                {"retakes", retakes ? wf_number(retakes) : ""}),
-                             .url = url,
-                             .button = TEXT_DO_SCHEDULE,
-                             .button_url = url,
-                             .due = (wf_date)wf_number_in(waiting, "firstDue")});
+        staff_todo(page,
+                   &(struct staff_todo){
+                       .key = page_format(page, "examinees/%d/%d", (int)count, (int)retakes),
+                       .title = wf_counted(count, TEXT_WAITS_ONE, TEXT_WAITS_MANY),
+                       .detail = page_format_text(page, TEXT_WAITS_MORE,
+                                                  {"retakes", retakes ? wf_number(retakes) : ""}),
+                       .url = url,
+                       .button = TEXT_DO_SCHEDULE,
+                       .button_url = url,
+                       .due = (wf_date)wf_number_in(waiting, "firstDue")});
 }
 
 void sittings_today(struct page *page)

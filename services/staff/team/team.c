@@ -139,8 +139,9 @@ static const char *person_field(struct page *page, const char *account, unsigned
     if (person[0] && !wf_id_is_valid(person))
         page_problem(page, "person", TEXT_BAD_PERSON);
     else if (other)
-        page_problem(page, "person",
-                     page_say(page, TEXT_PERSON_TAKEN, {"name", wf_text_in(other, "name")}));
+        page_problem(
+            page, "person",
+            page_format_text(page, TEXT_PERSON_TAKEN, {"name", wf_text_in(other, "name")}));
     return person;
 }
 
@@ -159,22 +160,22 @@ static void invite(struct page *page)
     if (act.role == STAFF_COORDINATOR && staff_is_at_ops(page))
         act.association = (char *)association_without_coordinator(page, account);
     act.person = (char *)person_field(page, account, act.role);
-    staff_record(page,
-                 &(struct staff_record_entry){
-                     .what = page_say(page, TEXT_RECORD_GRANTED, {"role", wf_role_words(act.role)}),
-                     .about = page_format(page, "account/%s", account),
-                     .reason = staff_reason(page),
-                     .association = act.association});
+    staff_record(page, &(struct staff_record_entry){
+                           .what = page_format_text(page, TEXT_RECORD_GRANTED,
+                                                    {"role", wf_role_words(act.role)}),
+                           .about = page_format(page, "account/%s", account),
+                           .reason = staff_reason(page),
+                           .association = act.association});
     const struct page_answer *answer = staff_account_act(page, account, &act);
     const char *has_role = act.person[0] ? TEXT_HAS_ROLE_TIED : TEXT_HAS_ROLE;
     if (answer->is_unchanged)
         staff_record_result(page, has_role);
     if (answer->is_ok &&
         (!answer->is_unchanged || !act.person[0] ||
-         staff_say_whose(page, account, ACCOUNT_ACT(TIE), act.person, ACCOUNT_ACT(TIE))))
+         staff_send_account_act(page, account, ACCOUNT_ACT(TIE), act.person, ACCOUNT_ACT(TIE))))
         page_done(page, staff_url(page, "/staff"),
                   answer->is_unchanged ? has_role
-                                       : page_say(page, TEXT_INVITED, {"name", act.name}));
+                                       : page_format_text(page, TEXT_INVITED, {"name", act.name}));
     else
         show_invitation(page);
 }
@@ -237,16 +238,17 @@ static void change(struct page *page)
     bool ends = strcmp(page_field(page, "role"), "none") == 0;
     unsigned old = wf_role_of(page->second_id),
              role = ends ? old : role_field(page, roles_here(page) & ~old);
-    staff_record(page,
-                 &(struct staff_record_entry){
-                     .what = page_say(page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
-                                      {"old", wf_role_words(old)}, {"role", wf_role_words(role)}),
-                     .about = page_format(page, "account/%s", page->id),
-                     .reason = staff_reason(page)});
+    staff_record(page, &(struct staff_record_entry){
+                           .what = page_format_text(
+                               page, ends ? TEXT_RECORD_ENDED : TEXT_RECORD_CHANGED,
+                               {"old", wf_role_words(old)}, {"role", wf_role_words(role)}),
+                           .about = page_format(page, "account/%s", page->id),
+                           .reason = staff_reason(page)});
     if (replace_role(page, old, ends ? 0 : role))
         page_done(page, staff_url(page, "/staff"),
-                  page_say(page, ends ? TEXT_ENDED : TEXT_CHANGED,
-                           {"name", wf_text_in(member, "name")}, {"role", wf_role_words(role)}));
+                  page_format_text(page, ends ? TEXT_ENDED : TEXT_CHANGED,
+                                   {"name", wf_text_in(member, "name")},
+                                   {"role", wf_role_words(role)}));
     else
         show_change(page);
 }
@@ -319,14 +321,14 @@ static void today(struct page *page)
         const char *account = wf_text_in(member, "account");
         unsigned role = (unsigned)wf_number_in(member, "role");
         if (wf_flag_in(member, "hasDied"))
-            staff_todo(page,
-                       &(struct staff_todo){.key = page_format(page, "died/%s/%u", account, role),
-                                            .title = page_say(page, TEXT_TODO_DIED,
-                                                              {"name", wf_text_in(member, "name")},
-                                                              {"role", staff_role_name(role)}),
-                                            .detail = TEXT_TODO_DIED_MORE,
-                                            .url = staff_url(page, "/staff"),
-                                            .button = TEXT_DO_END});
+            staff_todo(page, &(struct staff_todo){
+                                 .key = page_format(page, "died/%s/%u", account, role),
+                                 .title = page_format_text(page, TEXT_TODO_DIED,
+                                                           {"name", wf_text_in(member, "name")},
+                                                           {"role", staff_role_name(role)}),
+                                 .detail = TEXT_TODO_DIED_MORE,
+                                 .url = staff_url(page, "/staff"),
+                                 .button = TEXT_DO_END});
     }
 }
 

@@ -160,9 +160,9 @@ static void show(struct timeline *timeline)
     json_t *model = timeline->model, *rows = staff_sorted(page, timeline->rows, "at");
     json_auto_t *offered = json_object();
     const char *title = !json_array_size(rows) ? TEXT_TIMELINE_FIND
-                        : file_of(timeline)
-                            ? page_say(page, TEXT_TIMELINE_OF_FILE, {"file", file_of(timeline)})
-                            : TEXT_TIMELINE_OF_PERSON;
+                        : file_of(timeline)    ? page_format_text(page, TEXT_TIMELINE_OF_FILE,
+                                                                  {"file", file_of(timeline)})
+                                               : TEXT_TIMELINE_OF_PERSON;
     FOR_EACH_IN (row, rows) {
         wf_put_text(row, "began", ops_moment(page, wf_number_in(row, "at")));
         wf_put_text(row, "ended_on", ops_moment(page, wf_number_in(row, "ended")));

@@ -114,7 +114,7 @@ static void set_aside(struct page *page)
         page_problem(page, "until", TEXT_BAD_DAY);
     if (mark(page, until))
         page_done_undo(page, staff_url(page, "/today"),
-                       page_say(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}),
+                       page_format_text(page, TEXT_SET_ASIDE, {"date", staff_day(page, until)}),
                        staff_url(page, "/today/%s/back", page->id));
     else
         show_aside(page);

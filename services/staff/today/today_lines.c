@@ -136,10 +136,11 @@ void staff_deadline(struct page *page, const struct staff_deadline *deadline, co
     }
     wf_date last = (wf_date)wf_number_in(found, "last");
     if (deadline->detail && last > day)
-        todo.detail = page_format(page, "%s %s",
-                                  page_say(page, TEXT_DAYS_DIFFER, {"first", staff_day(page, day)},
-                                           {"last", staff_day(page, last)}),
-                                  deadline->detail);
+        todo.detail =
+            page_format(page, "%s %s",
+                        page_format_text(page, TEXT_DAYS_DIFFER, {"first", staff_day(page, day)},
+                                         {"last", staff_day(page, last)}),
+                        deadline->detail);
     if (deadline->is_past)
         todo.since = wf_policy_midnight(page->book, page->policy, day + 1);
     else
@@ -174,10 +175,10 @@ static bool read_area(struct page *page, size_t area)
     page->web.run.failure_reason = page->web.run.loading = NULL;
     if (!json_array_size(visit->run.alarms))
         staff_alarm(page, TEXT_INCOMPLETE,
-                    loading ? page_say(page, TEXT_PART_LOADING, {"progress", loading})
-                            : page_say(page, TEXT_PART_UNREAD,
-                                       {"date", last ? staff_day_of(page, last) : ""},
-                                       {"time", staff_clock(page, last)}),
+                    loading ? page_format_text(page, TEXT_PART_LOADING, {"progress", loading})
+                            : page_format_text(page, TEXT_PART_UNREAD,
+                                               {"date", last ? staff_day_of(page, last) : ""},
+                                               {"time", staff_clock(page, last)}),
                     NULL);
     return false;
 }

@@ -28,7 +28,7 @@ static wf_date day_to_tell(struct page *page)
     while ((day + EPOCH_WEEKDAY) % 7 >= WORKING_DAYS ||
            page->web.now < hour_of(page, day, FIRST_HOUR))
         day--;
-    bool was_missed = visit_of(page)->server->told_before < hour_of(page, day, LAST_HOUR);
+    bool was_missed = visit_of(page)->server->notified_before < hour_of(page, day, LAST_HOUR);
     return was_missed || page->web.now < hour_of(page, day, LAST_HOUR + 1) ? day : WF_NO_DATE;
 }
 
@@ -93,7 +93,7 @@ static void list_team(struct page *page, unsigned roles)
 {
     const json_t *team = staff_team(page, roles, true);
     FOR_EACH_IN (member, team) {
-        wf_append(visit_of(page)->server->to_tell,
+        wf_append(visit_of(page)->server->to_notify,
                   json_pack("{s:s, s:s}", "account", wf_text_in(member, "account"), "association",
                             wf_text_in(member, "association")));
     }
@@ -133,25 +133,25 @@ static void begin(struct staff_server *server, page_f *work, const char *associa
 void staff_daily_turn(struct staff_server *server)
 {
     wf_time now = wf_worker_now(server->site.worker);
-    while (json_array_size(server->to_tell) && !is_at_it(server)) {
-        const json_t *next = json_array_get(server->to_tell, 0);
+    while (json_array_size(server->to_notify) && !is_at_it(server)) {
+        const json_t *next = json_array_get(server->to_notify, 0);
         const char *place = wf_text_in(next, "association");
         begin(server, strcmp(place, STAFF_OPS) == 0 ? tell_operations : tell_member, place,
               wf_text_in(next, "account"));
-        json_array_remove(server->to_tell, 0);
+        json_array_remove(server->to_notify, 0);
     }
-    if (!server->told_at) /* at the start, the owners may not be there yet */
-        server->told_at = server->alerted_at = now;
+    if (!server->notified_at) /* at the start, the owners may not be there yet */
+        server->notified_at = server->alerted_at = now;
     if (ABS(now - server->alerted_at) >= alert_every && !is_at_it(server)) {
         server->alerted_at = now;
         begin(server, list_operations, STAFF_OPS, "");
     }
-    wf_time hours = now / WF_HOUR - server->told_at / WF_HOUR;
+    wf_time hours = now / WF_HOUR - server->notified_at / WF_HOUR;
     if ((!hours && (!server->retell_at || now < server->retell_at)) || is_at_it(server))
         return;
     if (hours) {
-        server->told_before = server->retell_at ? server->told_before : server->told_at;
-        server->told_at = now;
+        server->notified_before = server->retell_at ? server->notified_before : server->notified_at;
+        server->notified_at = now;
     }
     /* After a gap, the owners' timers may still be catching up. */
     server->retell_at = hours > 1 ? now + 10 * WF_SECOND : 0;

@@ -144,7 +144,7 @@ static void need(struct exam_world *world, int at)
     event->token_count = paper->token_count;
     for (int32_t i = 0; i < paper->token_count; i++)
         event->tokens[i] = pool_token_of(&paper->tokens[i]);
-    for (int32_t place = 1; place <= EXAM_PLACES && !over && !paper_is_in_recount(paper); place++) {
+    for (int32_t place = 1; place <= EXAM_SLOTS && !over && !paper_is_in_recount(paper); place++) {
         int32_t seat = paper_seat_at(paper, place);
         bool wanted = reading && !paper->paused && paper->seat_count < PAPER_SEATS_MAX &&
                       (place < 3 || (paper->third && !paper->third_lost));
@@ -214,10 +214,10 @@ static void after_paper(struct exam_world *world, int at, const struct paper_eve
 
 static void tell_pool(struct exam_world *world, int at, const struct seat_effects *done)
 {
-    static const enum pool_told kinds[] = {[SEAT_CALIBRATION_OPENED] = POOL_TOLD_OPENED,
-                                           [SEAT_CALIBRATION_GONE] = POOL_TOLD_GONE,
-                                           [SEAT_CALIBRATION_WITHIN] = POOL_TOLD_WITHIN,
-                                           [SEAT_CALIBRATION_OUTSIDE] = POOL_TOLD_OUTSIDE};
+    static const enum pool_notice kinds[] = {[SEAT_CALIBRATION_OPENED] = POOL_NOTICE_OPENED,
+                                             [SEAT_CALIBRATION_GONE] = POOL_NOTICE_GONE,
+                                             [SEAT_CALIBRATION_WITHIN] = POOL_NOTICE_WITHIN,
+                                             [SEAT_CALIBRATION_OUTSIDE] = POOL_NOTICE_OUTSIDE};
     const struct seat *seat = &world->seats[at];
     if (done->calibration == SEAT_CALIBRATION_NOTHING)
         return;
@@ -263,17 +263,16 @@ static bool is_cause(const char *why)
 static void after_seat(struct exam_world *world, int at, const struct seat_event *event,
                        const struct seat_effects *done)
 {
-    static const enum paper_event_kind kinds[] = {[SEAT_TOLD_IT_OPENED] = PAPER_EVENT_OPENED,
-                                                  [SEAT_TOLD_IT_SUBMITTED] = PAPER_EVENT_SUBMITTED,
-                                                  [SEAT_TOLD_IT_GONE] = PAPER_EVENT_GONE,
-                                                  [SEAT_TOLD_IT_KNOWN] = PAPER_EVENT_KNOWN,
-                                                  [SEAT_TOLD_IT_QUESTIONED] =
-                                                      PAPER_EVENT_QUESTIONED,
-                                                  [SEAT_TOLD_IT_ASKED] = PAPER_EVENT_ASKED,
-                                                  [SEAT_TOLD_IT_ALLOWED] = PAPER_EVENT_ALLOWED,
-                                                  [SEAT_TOLD_IT_KEPT] = PAPER_EVENT_KEPT,
-                                                  [SEAT_TOLD_IT_RESCORE] = PAPER_EVENT_RESCORE,
-                                                  [SEAT_TOLD_IT_UNSEEN] = PAPER_EVENT_UNSEEN};
+    static const enum paper_event_kind kinds[] = {[SEAT_NOTICE_OPENED] = PAPER_EVENT_OPENED,
+                                                  [SEAT_NOTICE_SUBMITTED] = PAPER_EVENT_SUBMITTED,
+                                                  [SEAT_NOTICE_GONE] = PAPER_EVENT_GONE,
+                                                  [SEAT_NOTICE_KNOWN] = PAPER_EVENT_KNOWN,
+                                                  [SEAT_NOTICE_QUESTIONED] = PAPER_EVENT_QUESTIONED,
+                                                  [SEAT_NOTICE_ASKED] = PAPER_EVENT_ASKED,
+                                                  [SEAT_NOTICE_ALLOWED] = PAPER_EVENT_ALLOWED,
+                                                  [SEAT_NOTICE_KEPT] = PAPER_EVENT_KEPT,
+                                                  [SEAT_NOTICE_RESCORE] = PAPER_EVENT_RESCORE,
+                                                  [SEAT_NOTICE_UNSEEN] = PAPER_EVENT_UNSEEN};
     const struct seat *seat = &world->seats[at];
     follow_desk(&world->texts[at], event, done->desk);
     if ((event->kind == SEAT_EVENT_CLOSE || event->kind == SEAT_EVENT_ASIDE) &&
@@ -282,7 +281,7 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
     if (done->pool != SEAT_POOL_NOTHING)
         ask_pool(world, at, done->pool);
     tell_pool(world, at, done);
-    if (done->told == SEAT_TOLD_NOTHING)
+    if (done->told == SEAT_NOTICE_NOTHING)
         return;
     struct paper_event *told = exam_world_event(WORLD_PAPER);
     told->kind = kinds[done->told];
@@ -313,7 +312,7 @@ static void after_pool(struct exam_world *world, const struct pool_event *event,
         chosen->kind = PAPER_EVENT_CHOSEN;
         chosen->choice = paper->choice;
         chosen->round = paper->round;
-        for (int32_t place = 0; place < EXAM_PLACES; place++) {
+        for (int32_t place = 0; place < EXAM_SLOTS; place++) {
             if (!done->changed[at][place])
                 continue;
             struct paper_slot *slot = &chosen->slots[chosen->slot_count++];
@@ -382,7 +381,7 @@ static struct wf_verdict give_once(struct exam_world *world, enum world_kind to,
     if (verdict.step == WF_APPLIED) {
         take_over(to, after, state);
         const char *broken = NULL; /* a good step must not wipe out an earlier finding */
-        if (!machine->holds(state, &broken))
+        if (!machine->is_valid(state, &broken))
             world->broken = broken ? broken : "an invariant";
         if (to == WORLD_PAPER)
             after_paper(world, at, event, effects);

@@ -59,7 +59,7 @@ static struct wf_bytes pack_card(struct wf_pool *pool, const struct pool_event *
 static struct wf_bytes pack_needs(struct wf_pool *pool, const struct pool_event *event)
 {
     Endorse__V1__PaperNeeds needs = ENDORSE__V1__PAPER_NEEDS__INIT;
-    Endorse__V1__PaperSlot slots[EXAM_PLACES], *rows[EXAM_PLACES];
+    Endorse__V1__PaperSlot slots[EXAM_SLOTS], *rows[EXAM_SLOTS];
     for (int32_t i = 0; i < event->wish_count; i++) {
         endorse__v1__paper_slot__init(&slots[i]);
         slots[i].place = (uint32_t)event->wishes[i].place;
@@ -89,16 +89,16 @@ static struct wf_bytes pack_needs(struct wf_pool *pool, const struct pool_event 
 static struct wf_bytes pack_told(struct wf_pool *pool, const struct pool_event *event)
 {
     Endorse__V1__ReaderTold told = ENDORSE__V1__READER_TOLD__INIT;
-    bool is_judged = event->told == POOL_TOLD_WITHIN || event->told == POOL_TOLD_OUTSIDE;
+    bool is_judged = event->told == POOL_NOTICE_WITHIN || event->told == POOL_NOTICE_OUTSIDE;
     told.kind = is_judged ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION
-                : event->told == POOL_TOLD_OPENED
+                : event->told == POOL_NOTICE_OPENED
                     ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OPENED
                     : ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_GONE;
     if (event->kind == POOL_EVENT_OVERDUE)
         told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE;
     if (event->kind == POOL_EVENT_DECLINED)
         told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_DECLINED;
-    told.within = event->told == POOL_TOLD_WITHIN;
+    told.within = event->told == POOL_NOTICE_WITHIN;
     told.reader = (char *)(uintptr_t)event->reader;
     told.handle = (char *)(uintptr_t)event->handle;
     return wf_pool_pack(pool, &told.base);

@@ -306,7 +306,7 @@ static void tell_effect(const struct application_effect *effect, char *text, siz
     };
     int32_t place = effect->index + 1;
     switch (effect->kind) {
-    case APPLICATION_TELL:
+    case APPLICATION_SEND_OUTCOME:
         if (effect->outcome == INTAKE_OUTCOME_EVENT_REFUSED)
             (void)snprintf(text, size, "tell %s %s", effect->event,
                            application_reasons[effect->reason].code);

@@ -461,8 +461,8 @@ static void verb_answer(const struct words *words, struct application_event *eve
 {
     event->kind = APPLICATION_EVENT_GRANT_ANSWERED;
     if (words->count > 1 && strcmp(words->word[1], "held") == 0) {
-        (void)wf_date_parse("2011-03-25", &event->is.answer.held_since);
-        (void)wf_date_parse("2028-12-31", &event->is.answer.held_until);
+        (void)wf_date_parse("2011-03-25", &event->is.answer.endorsed_since);
+        (void)wf_date_parse("2028-12-31", &event->is.answer.endorsed_until);
     } else {
         fill_sanction(words, &event->is.answer.stopped_by);
     }

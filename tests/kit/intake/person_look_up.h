@@ -11,7 +11,7 @@
 static inline struct person_associations person_test_serves(const char *actor)
 {
     struct person_associations list = {0};
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     if (wf_staff_association(actor, place)[0])
         person_associations_add(&list, place);
     else if (strcmp(actor, "portal/B") == 0)

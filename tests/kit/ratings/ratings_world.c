@@ -75,8 +75,8 @@ static void see_plan(struct ratings_world *world)
 static void see_story(struct ratings_world *world, const struct ratings_event *event)
 {
     struct wf_buffer told = {0};
-    ratings_say_event(event, "en-US", &told);
-    ratings_say_waiting(&world->service.policy, &world->state, &told);
+    ratings_format_event(event, "en-US", &told);
+    ratings_format_waiting(&world->service.policy, &world->state, &told);
     ratings_show(&world->state, &told);
     see(world, told.data, told.length);
     wf_buffer_fini(&told);
@@ -173,7 +173,7 @@ static struct wf_verdict step(struct ratings_world *world, enum wf_message messa
     WF_ASSERT(!planned);
     note_line(world, message, now, kept);
     if (applied) {
-        WF_ASSERT(ratings_hold(&after, &broken));
+        WF_ASSERT(ratings_are_valid(&after, &broken));
         see_plan(world);
         commit(world, &after);
         load(world);

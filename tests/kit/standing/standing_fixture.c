@@ -142,7 +142,7 @@ struct wf_verdict step(const struct standing_event *event, wf_time now)
     struct wf_verdict verdict = standing_step(&policy, &state, event, now, &after, &effects);
     if (verdict.step == WF_APPLIED) {
         const char *broken = NULL;
-        ck_assert_msg(standing_holds(&after, &broken), "%s", broken);
+        ck_assert_msg(standing_is_valid(&after, &broken), "%s", broken);
         state = after;
         stepped_at = now;
         if (on_step != NULL)

@@ -635,7 +635,8 @@ static const char *const reasons[STANDING_REASON_COUNT] = {
 static void tell_kept(struct telling *telling)
 {
     if (effects.told)
-        tell(telling, effects.told_unchanged ? "unchanged " : "short ", reasons[effects.told], "");
+        tell(telling, effects.reported_unchanged ? "unchanged " : "short ", reasons[effects.told],
+             "");
 }
 
 static void tell_effects(struct telling *telling)

@@ -227,8 +227,8 @@ static void say_state(struct told *told, struct aggregate *aggregate, const void
                       aggregate->address.kind, aggregate->address.id);
     if (deadline != WF_NEVER)
         wf_time_format(deadline, due);
-    if (machine->say_waiting) {
-        machine->say_waiting(told->program->policy, state, &json);
+    if (machine->format_waiting) {
+        machine->format_waiting(told->program->policy, state, &json);
         (void)snprintf(waits, sizeof waits, "%s", wf_buffer_string(&json));
         wf_buffer_clear(&json);
     }
@@ -353,7 +353,7 @@ static void decide(struct told *told, struct aggregate *aggregate, struct wf_wor
     say_verdict(told, aggregate, verdict);
     check_layout(machine, after);
     if (applied || verdict.step == WF_REFUSED) {
-        ck_assert_msg(!applied || machine->holds(after, &broken), "%s", broken);
+        ck_assert_msg(!applied || machine->is_valid(after, &broken), "%s", broken);
         struct wf_plan *plan = wf_plan_begin(&told->pool, inner, aggregate->entity, told->now);
         ck_assert_msg(machine->plan(told->program->context, before, event, verdict,
                                     applied ? after : NULL, applied ? effects : NULL, plan,

@@ -118,8 +118,8 @@ static void add_story(struct trial *trial, const char *field, const char *value)
     struct wf_error error = {0};
     struct wf_buffer story = {0};
     g_autofree void *event = decode(trial, &error);
-    if (error.code == WF_OK && trial->handler->machine->say_event)
-        trial->handler->machine->say_event(event, "en-US", &story);
+    if (error.code == WF_OK && trial->handler->machine->format_event)
+        trial->handler->machine->format_event(event, "en-US", &story);
     if (!strstr(trial->stories->str, wf_buffer_string(&story)))
         g_string_append_printf(trial->stories, " %s%s%s: %s\n", field, *value ? " " : "", value,
                                wf_buffer_string(&story));

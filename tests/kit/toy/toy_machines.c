@@ -116,7 +116,7 @@ static wf_time next_deadline(const void *policy, const void *state)
     return due ? due : WF_NEVER;
 }
 
-static bool holds(const void *state, const char **broken)
+static bool is_valid(const void *state, const char **broken)
 {
     *broken = "nothing is broken";
     return !((const struct toy_state *)state)->broken;
@@ -243,9 +243,9 @@ static void show(const void *state, struct wf_buffer *json)
     {                                                                                              \
         .kind = name, .state_size = sizeof(struct toy_state),                                      \
         .event_size = sizeof(struct toy_event), .effects_size = sizeof(struct toy_effects),        \
-        .one_shot = once, .step = its_step, .next_deadline = next_deadline, .holds = holds,        \
+        .one_shot = once, .step = its_step, .next_deadline = next_deadline, .is_valid = is_valid,  \
         .reasons = reasons, .reason_count = 2, .read = toy_read, .write = toy_write, .plan = plan, \
-        .say_event = describe, .say_waiting = waiting, .show = show                                \
+        .format_event = describe, .format_waiting = waiting, .show = show                          \
     }
 
 const struct wf_machine toy_application = TOY_MACHINE("application", application_step, false);

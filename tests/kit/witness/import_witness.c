@@ -25,13 +25,14 @@ static json_t *row_json(const struct import_row *of)
     json_t *json = json_object();
     TEXT(why), TEXT(note), TEXT(meant_for), TEXT(payer);
     NUMBER(sibling), NUMBER(same_as), NUMBER(namesakes[0]), NUMBER(asked_with), NUMBER(is_apart),
-        NUMBER(is_said_new), NUMBER(category), NUMBER(age_line), NUMBER(endorsed), NUMBER(until),
-        NUMBER(standing), NUMBER(member_until), NUMBER(joined.first), NUMBER(joined.last),
-        NUMBER(joined.is_of_term), NUMBER(purpose), NUMBER(fate), NUMBER(paid_back_in),
-        NUMBER(says_back), NUMBER(on), NUMBER(hundredths), NUMBER(times.from), NUMBER(times.to),
-        NUMBER(topic), NUMBER(says_died), NUMBER(says_lapsed), NUMBER(is_there), NUMBER(is_known),
-        NUMBER(is_endorsed), NUMBER(is_held), NUMBER(is_outdated), NUMBER(has_ended),
-        NUMBER(is_left_out), NUMBER(questions);
+        NUMBER(is_answered_new), NUMBER(category), NUMBER(age_line), NUMBER(endorsed),
+        NUMBER(until), NUMBER(standing), NUMBER(member_until), NUMBER(joined.first),
+        NUMBER(joined.last), NUMBER(joined.is_of_term), NUMBER(purpose), NUMBER(fate),
+        NUMBER(paid_back_in), NUMBER(mentions_refund), NUMBER(on), NUMBER(hundredths),
+        NUMBER(times.from), NUMBER(times.to), NUMBER(topic), NUMBER(mentions_death),
+        NUMBER(is_marked_lapsed), NUMBER(is_there), NUMBER(is_known), NUMBER(is_endorsed),
+        NUMBER(is_held), NUMBER(is_outdated), NUMBER(has_ended), NUMBER(is_left_out),
+        NUMBER(questions);
     return json;
 }
 
@@ -60,7 +61,8 @@ void tell_and_free(struct import_list *list)
             witness_result(
                 "asks", question_json(&g_array_index(list->questions, struct import_question, i)));
         for (guint i = 0; i < list->remarks->len; i++)
-            witness_view("remarks", json_string(import_remark_said(list, list->remarks->pdata[i])));
+            witness_view("remarks",
+                         json_string(import_format_remark(list, list->remarks->pdata[i])));
     }
     real_free(list);
 }

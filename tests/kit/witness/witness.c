@@ -216,8 +216,8 @@ static void tell_views(const struct step *step)
 {
     const struct wf_machine *machine = step->of.machine;
     struct wf_buffer text = {0};
-    if (machine->say_waiting)
-        machine->say_waiting(step->policy, step->after, &text);
+    if (machine->format_waiting)
+        machine->format_waiting(step->policy, step->after, &text);
     tell_text("waits", &text);
     if (machine->show)
         machine->show(step->after, &text);
@@ -236,8 +236,8 @@ static void say_title(const struct step *step, struct wf_buffer *title)
     wf_time_format(step->now, when);
     wf_buffer_format(title, "%.16s ", when);
     size_t length = title->length;
-    if (machine->say_event)
-        machine->say_event(step->event, "en-US", title);
+    if (machine->format_event)
+        machine->format_event(step->event, "en-US", title);
     if (title->length == length)
         wf_buffer_format(title, "The %s steps.", machine->kind);
     wf_time due = step->after ? machine->next_deadline(step->policy, step->after) : WF_NEVER;

@@ -444,8 +444,8 @@ static void take_zone(const struct import_reading *reading, struct import_row *r
         return;
     zone = import_short(reading->list, zone, 40);
     (void)import_confirm(reading, row, "zone-unknown",
-                         import_say(reading->list, "zone {{zone}}", {"zone", zone}),
-                         import_say(reading->list, TEXT_UNKNOWN_ZONE, {"zone", zone}));
+                         import_format_text(reading->list, "zone {{zone}}", {"zone", zone}),
+                         import_format_text(reading->list, TEXT_UNKNOWN_ZONE, {"zone", zone}));
 }
 
 /* Asks which day a bare serial number means in a workbook that counts from 1904. It may have been
@@ -457,15 +457,16 @@ static void take_epoch(const struct import_reading *reading, struct import_row *
     if (text[strspn(text, "0123456789")] ||
         !wf_table_sheet(reading->table, wf_table_chosen(reading->table))->has_1904)
         return;
-    const char *answer = import_choose(
-        reading, row,
-        &(struct import_question){
-            .code = "no-such-day",
-            .about = "dates as numbers",
-            .text = import_say(reading->list, TEXT_WHICH_DATE, {"column", what}, {"text", text},
-                               {"first", wf_day(import_locale_of(reading), *day)},
-                               {"second", wf_day(import_locale_of(reading), *day + DAYS_TO_1904)}),
-            .choices = {{"earlier", TEXT_EARLIER_DAY}, {"later", TEXT_LATER_DAY}}});
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "no-such-day",
+                          .about = "dates as numbers",
+                          .text = import_format_text(
+                              reading->list, TEXT_WHICH_DATE, {"column", what}, {"text", text},
+                              {"first", wf_day(import_locale_of(reading), *day)},
+                              {"second", wf_day(import_locale_of(reading), *day + DAYS_TO_1904)}),
+                          .choices = {{"earlier", TEXT_EARLIER_DAY}, {"later", TEXT_LATER_DAY}}});
     if (g_strcmp0(answer, "later") == 0)
         *day += DAYS_TO_1904;
 }
@@ -490,8 +491,8 @@ static bool read_part_of_day(const struct import_reading *reading, struct import
             .code = "no-such-day",
             .about = import_shape(reading, import_heading(reading, column),
                                   months > 1 ? "year" : "month"),
-            .text = import_say(reading->list, months > 1 ? TEXT_ONLY_YEAR : TEXT_ONLY_MONTH,
-                               {"column", date_name(reading, column)}, {"text", text}),
+            .text = import_format_text(reading->list, months > 1 ? TEXT_ONLY_YEAR : TEXT_ONLY_MONTH,
+                                       {"column", date_name(reading, column)}, {"text", text}),
             .choices = {{"first-day", TEXT_FIRST_DAY},
                         {"last-day", TEXT_LAST_DAY},
                         {is_start(column) ? IMPORT_UNKNOWN_DAY : NULL, TEXT_NO_DAY}}});
@@ -545,10 +546,10 @@ static const char *read_cell(const struct import_reading *reading, struct import
     case IMPORT_DAY_EITHER:
         import_list_ask(reading->list, row, "month-or-day-first",
                         "--dates month-first (or day-first)",
-                        import_say(reading->list, TEXT_WHICH_DATE, {"column", what},
-                                   {"text", meant ? meant : text},
-                                   {"first", wf_day(import_locale_of(reading), *day)},
-                                   {"second", wf_day(import_locale_of(reading), other)}));
+                        import_format_text(reading->list, TEXT_WHICH_DATE, {"column", what},
+                                           {"text", meant ? meant : text},
+                                           {"first", wf_day(import_locale_of(reading), *day)},
+                                           {"second", wf_day(import_locale_of(reading), other)}));
         break;
     case IMPORT_DAY_NONE:
         *day = is_end ? reading->answers->until : 0;
@@ -556,17 +557,18 @@ static const char *read_cell(const struct import_reading *reading, struct import
             import_ask_cell(
                 reading, row, column, "day-missing",
                 is_end ? "--renewed-until YYYY-MM-DD" : import_correct_or_skip(reading, row),
-                import_say(reading->list, is_start(column) ? TEXT_NO_START : TEXT_NO_DATE,
-                           {"column", what}));
+                import_format_text(reading->list, is_start(column) ? TEXT_NO_START : TEXT_NO_DATE,
+                                   {"column", what}));
         break;
     case IMPORT_DAY_WRONG:
         if (read_part_of_day(reading, row, column, day))
             break;
         import_ask_cell(reading, row, column, "no-such-day", import_correct_or_skip(reading, row),
-                        is_for_all ? TEXT_WHICH_MEETING_DAY
-                                   : import_say(reading->list,
-                                                is_start(column) ? TEXT_BAD_START : TEXT_BAD_DATE,
-                                                {"column", what}, {"text", text}));
+                        is_for_all
+                            ? TEXT_WHICH_MEETING_DAY
+                            : import_format_text(reading->list,
+                                                 is_start(column) ? TEXT_BAD_START : TEXT_BAD_DATE,
+                                                 {"column", what}, {"text", text}));
         if (about)
             import_ask_for_all(reading, NULL, about, "YYYY-MM-DD\"");
         break;
@@ -597,18 +599,19 @@ void import_day_cell(const struct import_reading *reading, struct import_row *ro
     if (row->questions != before || row->is_left_out)
         return;
     if (*day < FIRST_DAY || (is_due && *day > latest_due(answers))) {
-        import_ask_cell(reading, row, column, "day-implausible",
-                        import_correct_or_skip(reading, row),
-                        import_say(reading->list, *day < FIRST_DAY ? TEXT_TOO_EARLY : TEXT_TOO_FAR,
-                                   {"column", date_name(reading, column)},
-                                   {"date", wf_day(import_locale_of(reading), *day)}));
+        import_ask_cell(
+            reading, row, column, "day-implausible", import_correct_or_skip(reading, row),
+            import_format_text(reading->list, *day < FIRST_DAY ? TEXT_TOO_EARLY : TEXT_TOO_FAR,
+                               {"column", date_name(reading, column)},
+                               {"date", wf_day(import_locale_of(reading), *day)}));
     } else if (is_membership && !about &&
                *day > wf_date_add_months(answers->today, 12 * IMPORT_YEARS_AHEAD)) {
         char until[WF_DATE_TEXT];
         wf_date_format(*day, until);
-        (void)import_confirm(reading, row, "day-implausible",
-                             import_say(reading->list, "member through {{date}}", {"date", until}),
-                             import_say(reading->list, TEXT_LONG_MEMBERSHIP,
-                                        {"date", wf_day(import_locale_of(reading), *day)}));
+        (void)import_confirm(
+            reading, row, "day-implausible",
+            import_format_text(reading->list, "member through {{date}}", {"date", until}),
+            import_format_text(reading->list, TEXT_LONG_MEMBERSHIP,
+                               {"date", wf_day(import_locale_of(reading), *day)}));
     }
 }

@@ -263,8 +263,9 @@ void import_names_survey(struct import_reading *reading)
         example = !example && sure ? import_short(reading->list, name, 80) : example;
     }
     if (example)
-        (void)import_assume(reading, 0, "name-order", "all names",
-                            import_say(reading->list, TEXT_IS_LAST_FIRST, {"name", example}));
+        (void)import_assume(
+            reading, 0, "name-order", "all names",
+            import_format_text(reading->list, TEXT_IS_LAST_FIRST, {"name", example}));
     reading->is_last_first =
         sure * 2 > names || import_has_any(heading, "last first|last name first");
 }
@@ -405,7 +406,7 @@ static void judge_registry_name(const struct import_reading *reading, struct imp
                                                                                : NULL;
     if (doubt)
         (void)import_confirm(reading, row, "name-invalid", name,
-                             import_say(reading->list, doubt, {"name", name}));
+                             import_format_text(reading->list, doubt, {"name", name}));
     for (struct word word = last_word(name, strlen(name)); word.start > name + bare;
          word = last_word(name, (size_t)(word.start - name))) {
         if (is_known(&word))
@@ -413,9 +414,10 @@ static void judge_registry_name(const struct import_reading *reading, struct imp
         const char *text = import_short(
             reading->list,
             g_string_chunk_insert_len(reading->list->texts, word.start, (gssize)word.length), 80);
-        (void)import_confirm(reading, row, "name-invalid",
-                             import_say(reading->list, "letters {{text}}", {"text", text}),
-                             import_say(reading->list, TEXT_UNKNOWN_LETTERS, {"text", text}));
+        (void)import_confirm(
+            reading, row, "name-invalid",
+            import_format_text(reading->list, "letters {{text}}", {"text", text}),
+            import_format_text(reading->list, TEXT_UNKNOWN_LETTERS, {"text", text}));
     }
 }
 
@@ -430,8 +432,9 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
     if (!comma || strchr(row->name, '\n'))
         return;
     if (*separate_first(reading, row->place)) { /* the columns say which name is which */
-        (void)import_confirm(reading, row, "name-invalid", row->name,
-                             import_say(reading->list, TEXT_MORE_THAN_NAME, {"name", row->name}));
+        (void)import_confirm(
+            reading, row, "name-invalid", row->name,
+            import_format_text(reading->list, TEXT_MORE_THAN_NAME, {"name", row->name}));
         return;
     }
     g_autofree char *turned = turn(row->name, comma);
@@ -440,8 +443,8 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
         &(struct import_question){
             .code = "name-order",
             .about = row->name,
-            .text =
-                import_say(reading->list, TEXT_WHICH_ORDER, {"text", row->name}, {"name", turned}),
+            .text = import_format_text(reading->list, TEXT_WHICH_ORDER, {"text", row->name},
+                                       {"name", turned}),
             .choices = {{"last-first", TEXT_LAST_FIRST}, {"as-written", TEXT_AS_WRITTEN}}});
 }
 
@@ -455,9 +458,9 @@ const char *import_filled(const struct import_reading *reading, const struct imp
     if (!*text || (words[1] && !import_rank(words, "na|none|no|noemail|unknown|tbd|pending|new|0")))
         return text;
     import_remark(reading->list, row->number,
-                  import_say(reading->list, TEXT_UNUSED_PART,
-                             {"column", import_heading(reading, column)},
-                             {"text", import_short(reading->list, text, 80)}));
+                  import_format_text(reading->list, TEXT_UNUSED_PART,
+                                     {"column", import_heading(reading, column)},
+                                     {"text", import_short(reading->list, text, 80)}));
     return "";
 }
 
@@ -543,10 +546,11 @@ void import_id_judge(const struct import_reading *reading, struct import_row *ro
         reading, row,
         &(struct import_question){
             .code = "id-shared",
-            .about = import_say(reading->list, "ID {{id}}", {"id", id}),
-            .text = import_say(reading->list, TEXT_SHARED_ID, {"id", id},
-                               {"first", import_short(reading->list, holders->names[0], 120)},
-                               {"second", import_short(reading->list, holders->names[1], 120)}),
+            .about = import_format_text(reading->list, "ID {{id}}", {"id", id}),
+            .text =
+                import_format_text(reading->list, TEXT_SHARED_ID, {"id", id},
+                                   {"first", import_short(reading->list, holders->names[0], 120)},
+                                   {"second", import_short(reading->list, holders->names[1], 120)}),
             .choices = {{"two", TEXT_DIFFERENT_PEOPLE}, {"one", TEXT_FIRST_NAME_STAYS}}});
     if (g_strcmp0(answer, "one") == 0)
         row->name = holders->names[0];

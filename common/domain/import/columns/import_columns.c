@@ -332,7 +332,8 @@ static bool find_by_cells(const struct wf_table *table, const struct import_answ
     for (size_t place = 0; place < wf_table_cells(table, list->header); place++) {
         const char *heading = wf_table_cell(table, list->header, place);
         if (by_answer(heading, answers).score || by_words(heading, answers->kind, false).score ||
-            import_heading_says_other(heading, answers->kind) || !holds(table, list, place, column))
+            import_heading_rules_out_guess(heading, answers->kind) ||
+            !holds(table, list, place, column))
             continue;
         found = place;
         count++;
@@ -341,12 +342,12 @@ static bool find_by_cells(const struct wf_table *table, const struct import_answ
         return false;
     list->columns[column] = (int32_t)found;
     if (!answers->places || answers->places[column] == (int32_t)found)
-        import_remark(
-            list, 0,
-            import_say(list, TEXT_BY_CELLS, {"column", import_column_title(table, list, found)},
-                       {"meaning", column == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE
-                                   : column == IMPORT_UNTIL  ? TEXT_MEMBERSHIP_DATE
-                                                             : import_column_meaning(column)}))
+        import_remark(list, 0,
+                      import_format_text(
+                          list, TEXT_BY_CELLS, {"column", import_column_title(table, list, found)},
+                          {"meaning", column == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE
+                                      : column == IMPORT_UNTIL  ? TEXT_MEMBERSHIP_DATE
+                                                                : import_column_meaning(column)}))
             ->change = IMPORT_BY_COLUMNS;
     return true;
 }
@@ -455,9 +456,9 @@ int import_columns_find(struct wf_table *table, const struct import_answers *ans
     if (result || missing == IMPORT_COLUMN_COUNT)
         return -result;
     const char *meaning = import_column_meaning(missing);
-    return wf_fail(error, WF_INVALID, "%s",
-                   import_say(list,
-                              list->undecided >> missing & 1 ? TEXT_TWO_COLUMNS : TEXT_NO_COLUMN,
-                              {"column", missing == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE : meaning},
-                              {"meaning", meaning}));
+    return wf_fail(
+        error, WF_INVALID, "%s",
+        import_format_text(list, list->undecided >> missing & 1 ? TEXT_TWO_COLUMNS : TEXT_NO_COLUMN,
+                           {"column", missing == IMPORT_ENDORSED ? TEXT_ENDORSED_DATE : meaning},
+                           {"meaning", meaning}));
 }

@@ -43,7 +43,8 @@ struct import_remark *import_assume(const struct import_reading *reading, unsign
 
 void import_quote(struct import_list *list, struct import_remark *remark, const char *text)
 {
-    const char *quoted = import_say(list, "\"{{text}}\"", {"text", import_short(list, text, 200)});
+    const char *quoted =
+        import_format_text(list, "\"{{text}}\"", {"text", import_short(list, text, 200)});
     if (!strstr(remark->quotes->str, quoted))
         g_string_append_printf(remark->quotes, "%s%s", remark->quotes->len ? ", " : "", quoted);
 }
@@ -62,16 +63,16 @@ char *import_rows_named(const GArray *numbers)
     return g_string_free(text, FALSE);
 }
 
-const char *import_remark_said(struct import_list *list, const struct import_remark *remark)
+const char *import_format_remark(struct import_list *list, const struct import_remark *remark)
 {
     g_autofree char *rows = import_rows_named(remark->rows);
     if (remark->quotes->len)
-        return import_say(list, "{{text}} {{quotes}}.", {"text", remark->text},
-                          {"quotes", remark->quotes->str});
+        return import_format_text(list, "{{text}} {{quotes}}.", {"text", remark->text},
+                                  {"quotes", remark->quotes->str});
     if (!*rows)
         return remark->text;
-    return import_say(list, remark->rows->len > 1 ? TEXT_ABOUT_ROWS : TEXT_ABOUT_ROW,
-                      {"rows", rows}, {"text", remark->text});
+    return import_format_text(list, remark->rows->len > 1 ? TEXT_ABOUT_ROWS : TEXT_ABOUT_ROW,
+                              {"rows", rows}, {"text", remark->text});
 }
 
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
@@ -84,9 +85,9 @@ const char *import_column_title(const struct wf_table *table, struct import_list
         is_repeated = g_ascii_strcasecmp(heading, wf_table_cell(table, list->header, before)) == 0;
     if (*heading && !is_repeated)
         return import_short(list, heading, 80);
-    return import_say(list, *heading ? TEXT_HEADING_AGAIN : TEXT_NO_HEADING,
-                      {"heading", import_short(list, heading, 80)},
-                      {"letter", letters + (place < 26)});
+    return import_format_text(list, *heading ? TEXT_HEADING_AGAIN : TEXT_NO_HEADING,
+                              {"heading", import_short(list, heading, 80)},
+                              {"letter", letters + (place < 26)});
 }
 
 void import_remark_sheets(const struct wf_table *table, struct import_list *list)
@@ -94,15 +95,15 @@ void import_remark_sheets(const struct wf_table *table, struct import_list *list
     for (size_t i = 0; i < wf_table_sheets(table); i++) {
         const struct wf_table_sheet *sheet = wf_table_sheet(table, i);
         if (i != wf_table_chosen(table) && sheet->fault)
-            import_remark(
-                list, 0,
-                import_say(list, TEXT_SHEET_FAULT, {"sheet", sheet->name}, {"why", sheet->fault}));
+            import_remark(list, 0,
+                          import_format_text(list, TEXT_SHEET_FAULT, {"sheet", sheet->name},
+                                             {"why", sheet->fault}));
         else if (i != wf_table_chosen(table) && sheet->rows)
-            import_remark(
-                list, 0,
-                import_say(list, sheet->is_hidden ? TEXT_UNUSED_HIDDEN_SHEET : TEXT_UNUSED_SHEET,
-                           {"sheet", sheet->name},
-                           {"read", wf_table_sheet(table, wf_table_chosen(table))->name}));
+            import_remark(list, 0,
+                          import_format_text(
+                              list, sheet->is_hidden ? TEXT_UNUSED_HIDDEN_SHEET : TEXT_UNUSED_SHEET,
+                              {"sheet", sheet->name},
+                              {"read", wf_table_sheet(table, wf_table_chosen(table))->name}));
     }
 }
 
@@ -150,10 +151,11 @@ static void remark_colors(const struct wf_table *table, struct import_list *list
         return;
     g_autofree char *named = import_rows_named(g_array_set_size(rows, MIN(count, ROWS_NAMED)));
     import_remark(list, 0,
-                  import_say(list, TEXT_UNUSED_COLORS, {"count", wf_counted(count, "row", "rows")},
-                             {"rows", count > ROWS_NAMED
-                                          ? import_say(list, TEXT_AND_MORE_ROWS, {"rows", named})
-                                          : named}));
+                  import_format_text(
+                      list, TEXT_UNUSED_COLORS, {"count", wf_counted(count, "row", "rows")},
+                      {"rows", count > ROWS_NAMED
+                                   ? import_format_text(list, TEXT_AND_MORE_ROWS, {"rows", named})
+                                   : named}));
 }
 
 void import_remark_comments_and_colors(const struct import_reading *reading)

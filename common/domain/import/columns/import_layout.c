@@ -133,9 +133,9 @@ void import_remember(const struct import_reading *reading, const struct import_q
         return;
     wf_put_text(list->layout, key, answer);
     if (label && import_recall(reading, question))
-        (void)import_assume(
-            reading, 0, question->code, question->about,
-            import_say(list, TEXT_AS_LAST_TIME, {"question", question->text}, {"answer", label}));
+        (void)import_assume(reading, 0, question->code, question->about,
+                            import_format_text(list, TEXT_AS_LAST_TIME,
+                                               {"question", question->text}, {"answer", label}));
 }
 
 /* What does not fit is left out, and is then asked again. */

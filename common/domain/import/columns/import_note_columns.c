@@ -186,10 +186,10 @@ static void ask(const struct import_reading *reading, struct import_row *row, co
     struct import_question question = {
         .code = NOTE,
         .about = about,
-        .text = import_say(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
+        .text = import_format_text(reading->list, TEXT_NOTE_UNCLEAR, {"seen", seen}),
         .choices = {{"import", TEXT_NOTE_HARMLESS}, {WHOLE_COLUMN, TEXT_NOTES_HARMLESS}}};
     if (is_alone && !answer) {
-        question.text = import_say(reading->list, TEXT_MAY_WE_LIST, {"seen", seen});
+        question.text = import_format_text(reading->list, TEXT_MAY_WE_LIST, {"seen", seen});
         question.choices[0].value = TEXT_AS_LISTABLE;
         question.choices[1] = (struct wf_value){0};
     }
@@ -224,7 +224,7 @@ static bool is_unclear(const struct import_reading *reading, struct import_row *
     enum import_kind kind = reading->answers->kind;
     if (says_nothing(text))
         return false;
-    import_add_note(reading->list, row, import_column_says(reading, heading, text));
+    import_add_note(reading->list, row, import_format_column_quote(reading, heading, text));
     return !import_has_warning_word(text, kind) &&
            !(is_note && import_status_agrees(text, row, kind)) &&
            !(kind == IMPORT_PAYMENTS && is_purpose(reading, row, heading, text, is_note));
@@ -234,7 +234,7 @@ static void ask_about(const struct import_reading *reading, struct import_row *r
                       const char *heading, const char *text)
 {
     ask(reading, row, heading, import_form(reading, heading, text),
-        import_column_says(reading, heading, text), is_of_listing(reading, text));
+        import_format_column_quote(reading, heading, text), is_of_listing(reading, text));
 }
 
 static void judge(const struct import_reading *reading, struct import_row *row, const char *heading,
@@ -269,7 +269,7 @@ void import_note_read(const struct import_reading *reading, struct import_row *r
                 g_strcmp0(import_answer_for(reading, NOTE, all.about), "each") == 0
             ? NULL
             : import_assume(reading, row->number, "notes", heading,
-                            import_say(list, TEXT_SKIPPED_NOTES, {"column", heading}));
+                            import_format_text(list, TEXT_SKIPPED_NOTES, {"column", heading}));
     if (!skipped) {
         ask_about(reading, row, heading, text);
         return;
@@ -364,16 +364,17 @@ static bool asks_each(const struct import_reading *reading, struct import_row *r
     const struct import_question question = {
         .code = "column-unclear",
         .about = import_shape(reading, heading, "words"),
-        .text = import_say(reading->list, TEXT_UNKNOWN_COLUMN,
-                           {"seen", import_column_says(reading, heading, text)}),
-        .choices = {
-            {"import", import_say(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
-            {"each", TEXT_ASK_EACH}}};
+        .text = import_format_text(reading->list, TEXT_UNKNOWN_COLUMN,
+                                   {"seen", import_format_column_quote(reading, heading, text)}),
+        .choices = {{"import",
+                     import_format_text(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
+                    {"each", TEXT_ASK_EACH}}};
     struct import_remark *skipped =
         import_needs_question(heading, reading->answers->kind)
             ? NULL
-            : import_assume(reading, row->number, question.code, question.about,
-                            import_say(reading->list, TEXT_SKIPPED_COLUMN, {"column", heading}));
+            : import_assume(
+                  reading, row->number, question.code, question.about,
+                  import_format_text(reading->list, TEXT_SKIPPED_COLUMN, {"column", heading}));
     if (skipped && skipped->quotes->len < QUOTED_BYTES)
         import_quote(reading->list, skipped, text);
     return !skipped && g_strcmp0(import_choose(reading, row, &question), "each") == 0;
@@ -385,7 +386,7 @@ void import_mark_read(const struct import_reading *reading, struct import_row *r
     enum import_kind kind = reading->answers->kind;
     if (kind >= IMPORT_PAYMENTS || import_needs_question(heading, kind) ||
         is_answered(reading, heading, about) || asks_each(reading, row, heading, text))
-        ask(reading, row, heading, about, import_column_says(reading, heading, text),
+        ask(reading, row, heading, about, import_format_column_quote(reading, heading, text),
             is_of_listing(reading, about));
 }
 
@@ -416,13 +417,13 @@ static bool judge_quantity(const struct import_reading *reading, struct import_r
     bool is_plain = strpbrk(text, "123456789") ? import_hundredths(text) == 100
                                                : reading->answers->kind == IMPORT_PAYMENTS;
     if (!row->is_left_out && !is_plain)
-        (void)import_confirm(reading, row, "quantity-unclear", import_form(reading, heading, text),
-                             import_say(reading->list,
-                                        reading->answers->kind == IMPORT_HOURS
-                                            ? TEXT_SEVERAL_SESSIONS
-                                            : TEXT_SEVERAL_ITEMS,
-                                        {"column", import_heading(reading, IMPORT_AMOUNT)},
-                                        {"seen", import_column_says(reading, heading, text)}));
+        (void)import_confirm(
+            reading, row, "quantity-unclear", import_form(reading, heading, text),
+            import_format_text(reading->list,
+                               reading->answers->kind == IMPORT_HOURS ? TEXT_SEVERAL_SESSIONS
+                                                                      : TEXT_SEVERAL_ITEMS,
+                               {"column", import_heading(reading, IMPORT_AMOUNT)},
+                               {"seen", import_format_column_quote(reading, heading, text)}));
     return true;
 }
 
@@ -457,15 +458,16 @@ static bool judge_second(const struct import_reading *reading, struct import_row
                         "total|duration|in|attended|completed|earned") &&
         import_duration(text, import_has_any(column, "minutes")) == row->hundredths)
         return true; /* the row's own hours again */
-    const char *seen = import_column_says(reading, heading, text),
+    const char *seen = import_format_column_quote(reading, heading, text),
                *used = import_heading(reading, IMPORT_AMOUNT);
     if (!row->is_left_out &&
         import_confirm(reading, row, "second-amount",
-                       import_say(reading->list, "without {{column}}", {"column", heading}),
-                       import_say(reading->list, is_hours ? TEXT_SECOND_HOURS : TEXT_SECOND_FEE,
-                                  {"seen", seen}, {"column", used})))
+                       import_format_text(reading->list, "without {{column}}", {"column", heading}),
+                       import_format_text(reading->list,
+                                          is_hours ? TEXT_SECOND_HOURS : TEXT_SECOND_FEE,
+                                          {"seen", seen}, {"column", used})))
         import_add_note(reading->list, row,
-                        import_say(reading->list, TEXT_SECOND_UNUSED, {"seen", seen}));
+                        import_format_text(reading->list, TEXT_SECOND_UNUSED, {"seen", seen}));
     return true;
 }
 
@@ -578,7 +580,7 @@ static void judge_reference(const struct import_reading *reading, struct import_
         import_note_judge(reading, row, heading, text);
         return;
     }
-    import_add_note(reading->list, row, import_column_says(reading, heading, text));
+    import_add_note(reading->list, row, import_format_column_quote(reading, heading, text));
     ask_about(reading, row, heading, text);
 }
 

@@ -98,8 +98,8 @@ bool import_line_needs_question(const struct import_reading *reading, const char
 static struct import_remark *assume(const struct import_reading *reading, const char *title,
                                     const char *text)
 {
-    const char *about = import_say(reading->list, "under {{heading}}",
-                                   {"heading", import_short(reading->list, title, 200)});
+    const char *about = import_format_text(reading->list, "under {{heading}}",
+                                           {"heading", import_short(reading->list, title, 200)});
     bool asks = reading->answers->kind == IMPORT_PAYMENTS
                     ? !import_title_is_harmless(reading, title)
                     : import_line_needs_question(reading, title);
@@ -110,7 +110,7 @@ const char *import_sheet_name_read(const struct import_reading *reading, const c
 {
     if (import_title_is_harmless(reading, name))
         return NULL;
-    const char *text = import_say(reading->list, TEXT_IS_SHEET, {"sheet", name});
+    const char *text = import_format_text(reading->list, TEXT_IS_SHEET, {"sheet", name});
     return import_is_outdated(name) || !assume(reading, name, text) ? name : NULL;
 }
 
@@ -144,6 +144,7 @@ const char *import_title_read(const struct import_reading *reading)
             import_remark(list, wf_table_row_number(reading->table, row), TEXT_ABOVE_PEOPLE);
     }
     const char *title = odd->len || list->is_of_meeting ? odd->str : all->str,
-               *text = import_say(list, TEXT_IS_TITLE, {"text", import_short(list, all->str, 400)});
+               *text = import_format_text(list, TEXT_IS_TITLE,
+                                          {"text", import_short(list, all->str, 400)});
     return *title && !assume(reading, title, text) ? import_short(list, title, 200) : NULL;
 }

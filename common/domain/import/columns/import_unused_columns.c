@@ -81,7 +81,7 @@ static bool is_other_address(const char *words)
                                   "assistant|advisor|reviewer|sponsor|spouse|partner|parent"));
 }
 
-bool import_heading_says_other(const char *heading, enum import_kind kind)
+bool import_heading_rules_out_guess(const char *heading, enum import_kind kind)
 {
     g_autofree char *words = import_words(heading);
     return has_harmless_words(heading, words) || is_other_address(words) ||
@@ -198,7 +198,7 @@ static void take_answer(struct import_reading *reading, size_t place, const char
         return;
     reading->preferred[rival] = place + 1;
     import_remember(reading, &question, "use",
-                    import_say(reading->list, TEXT_USE_COLUMN, {"column", heading}));
+                    import_format_text(reading->list, TEXT_USE_COLUMN, {"column", heading}));
 }
 
 /* The workspace's own downloads say how far each renewal is, which follows from the record. */
@@ -251,22 +251,23 @@ static void ask_which(const struct import_reading *reading, struct import_row *r
     const char *heading = import_column_title(reading->table, reading->list, place),
                *used = preferred ? import_column_title(reading->table, reading->list, preferred - 1)
                                  : import_heading(reading, rival),
-               *seen = import_column_says(reading, heading,
-                                          wf_table_cell(reading->table, row->place, place));
+               *seen = import_format_column_quote(reading, heading,
+                                                  wf_table_cell(reading->table, row->place, place));
     (void)import_choose(
         reading, row,
         &(struct import_question){
             .code = "column-unclear",
             .about = about_of(reading, heading, form),
-            .text = import_say(reading->list,
-                               !*used        ? TEXT_WHETHER_COLUMN
-                               : form == DAY ? TEXT_WHICH_DAY_COLUMN
-                                             : TEXT_WHICH_COLUMN,
-                               {"seen", seen}, {"used", used}),
+            .text = import_format_text(reading->list,
+                                       !*used        ? TEXT_WHETHER_COLUMN
+                                       : form == DAY ? TEXT_WHICH_DAY_COLUMN
+                                                     : TEXT_WHICH_COLUMN,
+                                       {"seen", seen}, {"used", used}),
             .choices = {
-                {"import", import_say(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
+                {"import",
+                 import_format_text(reading->list, TEXT_COLUMN_HARMLESS, {"column", heading})},
                 {preferred ? NULL : "use",
-                 import_say(reading->list, TEXT_USE_COLUMN, {"column", heading})}}});
+                 import_format_text(reading->list, TEXT_USE_COLUMN, {"column", heading})}}});
 }
 
 static bool stands_out(const struct import_unused *column, enum import_kind kind, enum form form,

@@ -127,9 +127,9 @@ static bool is_number_taken(const struct import_row *row, const json_t *found)
 
 static bool may_need_mark(const struct import_row *row, const json_t *found)
 {
-    if (row->is_said_new && row->given_id[0])
+    if (row->is_answered_new && row->given_id[0])
         return is_number_taken(row, found);
-    return row->is_said_new && !row->is_apart && row->mark && import_is_name_only(row);
+    return row->is_answered_new && !row->is_apart && row->mark && import_is_name_only(row);
 }
 
 /* Gives a separate ID to each row that was answered as "another person" but whose name or ID would
@@ -302,9 +302,9 @@ static void take_supervisor(struct import_list *list, struct import_row *row, co
     (void)g_strlcpy(row->provider_id, wf_text_in(found, "id"), sizeof row->provider_id);
     if (row->provider_id[0])
         return;
-    import_list_ask(
-        list, row, "supervisor-unknown", TEXT_CORRECT_CELL,
-        import_say(list, wf_text_in(found, "problem"), {"name", wf_text_in(found, "similar")}));
+    import_list_ask(list, row, "supervisor-unknown", TEXT_CORRECT_CELL,
+                    import_format_text(list, wf_text_in(found, "problem"),
+                                       {"name", wf_text_in(found, "similar")}));
     import_list_about(list, IMPORT_PROVIDER, row->provider);
 }
 
@@ -329,15 +329,16 @@ static void judge_parts(const struct import_answers *answers, struct import_list
         for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
             const json_t *one = json_object_iter_value(at);
             const char *email = wf_text_in(one, "email");
-            g_string_append_printf(near, "%s%s", near->len ? "; " : "",
-                                   import_say(list, TEXT_PERSON_AT,
-                                              {"name", wf_text_in(one, "name")},
-                                              {"email", email[0] ? email : TEXT_NO_ADDRESS}));
+            g_string_append_printf(
+                near, "%s%s", near->len ? "; " : "",
+                import_format_text(list, TEXT_PERSON_AT, {"name", wf_text_in(one, "name")},
+                                   {"email", email[0] ? email : TEXT_NO_ADDRESS}));
         }
-        fault = import_say(list, match.is_there ? TEXT_PART_TWICE : TEXT_PART_UNKNOWN,
-                           {"name", row->name[0] ? row->name : row->email});
+        fault = import_format_text(list, match.is_there ? TEXT_PART_TWICE : TEXT_PART_UNKNOWN,
+                                   {"name", row->name[0] ? row->name : row->email});
         if (near->len && !match.is_there)
-            fault = import_say(list, TEXT_KNOWN_ARE, {"question", fault}, {"people", near->str});
+            fault = import_format_text(list, TEXT_KNOWN_ARE, {"question", fault},
+                                       {"people", near->str});
     }
     for (guint i = first; fault && i < end; i++) {
         import_row_at(list, i)->name = import_row_at(list, i)->payer;
@@ -357,17 +358,18 @@ static void take_person(const struct import_source *source, const struct import_
     if (match.asks_address && row->is_there && wf_text_in(person, "name")[0] &&
         !has_name(row, person))
         import_add_note(list, row,
-                        row->whose.hint = import_say(list, TEXT_NAME_NOT_TAKEN,
-                                                     {"name", wf_text_in(person, "name")}));
+                        row->whose.hint = import_format_text(list, TEXT_NAME_NOT_TAKEN,
+                                                             {"name", wf_text_in(person, "name")}));
     /* What is on record stays.  A missing address is added, also after an import that was cut short. */
     row->is_known |= row->is_there &&
                      (answers->kind != IMPORT_ENDORSEMENTS || !wf_flag_in(found, "isIncomplete"));
     bool is_stranger = !is_no_one && !row->is_there && row->questions == questions;
     if (is_stranger && answers->kind == IMPORT_PAYMENTS && answers->is_on_page && row->hundredths)
-        import_ask_whom_for(list, row,
-                            import_say(list, TEXT_PAYER_UNKNOWN,
-                                       {"amount", wf_money(import_locale(source), source->currency,
-                                                           row->hundredths)}));
+        import_ask_whom_for(
+            list, row,
+            import_format_text(
+                list, TEXT_PAYER_UNKNOWN,
+                {"amount", wf_money(import_locale(source), source->currency, row->hundredths)}));
     else if (answers->kind != IMPORT_ENDORSEMENTS && (is_no_one || is_stranger))
         import_leave_out(row, TEXT_OUT_STRANGER);
 }
@@ -484,12 +486,12 @@ static void judge_endorsement(const struct import_source *source, struct import_
             return;
         if (strcmp(row->why, TEXT_OUT_KNOWN) == 0 && until)
             row->whose.hint =
-                import_say(list, TEXT_HAS_DAYS,
-                           {"date", wf_flag_in(one, "isStartAssumed")
-                                        ? TEXT_SOME_DAY
-                                        : wf_day(import_locale(source),
-                                                 (wf_date)wf_number_in(one, "endorsedOn"))},
-                           {"until", wf_day(import_locale(source), until)});
+                import_format_text(list, TEXT_HAS_DAYS,
+                                   {"date", wf_flag_in(one, "isStartAssumed")
+                                                ? TEXT_SOME_DAY
+                                                : wf_day(import_locale(source),
+                                                         (wf_date)wf_number_in(one, "endorsedOn"))},
+                                   {"until", wf_day(import_locale(source), until)});
     }
     if (policy && row->standing == IMPORT_EMERITUS && !wf_policy_edition(policy, today)->emeritus)
         import_leave_out(row, TEXT_OUT_NO_EMERITUS);
@@ -542,7 +544,7 @@ static void judge_addition(const struct import_source *source, const struct impo
     if (g_strcmp0(answer, "skip") == 0)
         import_leave_out(row, TEXT_OUT_CORRECTION);
     else if (g_strcmp0(answer, "take") != 0)
-        row->whose.doubt = import_say(
+        row->whose.doubt = import_format_text(
             list, TEXT_MAY_BE_CORRECTION, {"person", import_row_person(list, row)},
             {"endorsement", import_title(source, answers, dropped)},
             {"date", wf_day(import_locale(source), (wf_date)wf_number_in(dropped, "endorsedOn"))});
@@ -587,9 +589,9 @@ static void note_ending(const struct import_source *source, const struct import_
     }
     if (row->whose.has_died)
         row->whose.ending =
-            import_say(list, TEXT_AFTER_DEATH, {"person", import_row_person(list, row)});
+            import_format_text(list, TEXT_AFTER_DEATH, {"person", import_row_person(list, row)});
     else if (last)
-        row->whose.ending = import_say(
+        row->whose.ending = import_format_text(
             list, wf_flag_in(last, "isUndated") ? TEXT_AFTER_UNDATED_ENDING : TEXT_AFTER_ENDING,
             {"person", import_row_person(list, row)}, {"ended", ending_of(row, last)},
             {"date", wf_day(import_locale(source), (wf_date)wf_number_in(last, "since"))},
@@ -612,10 +614,11 @@ static void note_standing(const struct import_source *source, const struct impor
         row->whose.has_active |= is_active;
         g_string_append_printf(
             titles, "%s%s", i ? ", " : "",
-            is_active ? title : import_say(list, TEXT_HAS_ENDED, {"endorsement", title}));
+            is_active ? title : import_format_text(list, TEXT_HAS_ENDED, {"endorsement", title}));
     }
     if (titles->len && answers->kind == IMPORT_ENDORSEMENTS)
-        row->whose.has = import_say(list, TEXT_HAS_ENDORSEMENTS, {"endorsements", titles->str});
+        row->whose.has =
+            import_format_text(list, TEXT_HAS_ENDORSEMENTS, {"endorsements", titles->str});
     if (!row->whose.has)
         row->whose.has = "";
     row->is_endorsed = titles->len > 0;
@@ -724,7 +727,8 @@ void import_add_notes(struct import_list *list)
             import_remark(list, row->number, TEXT_STAYS_UNLISTED);
         import_add_note(list, row, row->is_unlisted ? TEXT_COMES_UNLISTED : "");
         if (row->is_left_out && row->whose.takes_address && !row->whose.hint)
-            row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
+            row->whose.hint =
+                import_format_text(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
         import_add_note(list, row,
                         differs        ? TEXT_ENDORSEMENT_ENDED
                         : row->is_held ? TEXT_ENDORSEMENT_HERE

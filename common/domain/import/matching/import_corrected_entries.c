@@ -51,8 +51,9 @@ const char *import_with_refund(const struct import_source *source, struct import
     int64_t refunded = wf_number_in(entry, "refunded");
     if (!refunded)
         return question;
-    return import_say(list, TEXT_WITH_REFUND, {"question", question},
-                      {"amount", wf_money(import_locale(source), source->currency, refunded)});
+    return import_format_text(
+        list, TEXT_WITH_REFUND, {"question", question},
+        {"amount", wf_money(import_locale(source), source->currency, refunded)});
 }
 
 static void tell(const struct searching *at, struct import_row *row, const char *person,
@@ -61,10 +62,10 @@ static void tell(const struct searching *at, struct import_row *row, const char 
     const char *locale = import_locale(at->source), *application = wf_text_in(entry, "application");
     int64_t amount = wf_number_in(entry, "amount");
     bool is_hours = at->kind == IMPORT_HOURS;
-    const char *way =
-        import_say(at->list, application[0] ? TEXT_REMOVE_ON_APPLICATION : TEXT_REMOVE_ON_PAGE,
-                   {"application", application});
-    row->whose.corrects = import_say(
+    const char *way = import_format_text(
+        at->list, application[0] ? TEXT_REMOVE_ON_APPLICATION : TEXT_REMOVE_ON_PAGE,
+        {"application", application});
+    row->whose.corrects = import_format_text(
         at->list, is_hours ? TEXT_CORRECTS_HOURS : TEXT_CORRECTS_PAYMENT, {"person", person},
         {"amount", is_hours ? wf_hundredths(amount, "hour", "hours")
                             : wf_money(locale, at->source->currency, amount)},
@@ -150,8 +151,8 @@ static void find_in_list(const struct searching *at, const GPtrArray *rows)
         else if (!row->whose.corrects && other->number != row->number &&
                  (other->on != row->on || strcmp(other->id, row->id) != 0))
             row->whose.corrects =
-                import_say(at->list, TEXT_CORRECTS_ROW, {"row", wf_number(other->number)},
-                           {"reference", import_short(at->list, row->title, 80)});
+                import_format_text(at->list, TEXT_CORRECTS_ROW, {"row", wf_number(other->number)},
+                                   {"reference", import_short(at->list, row->title, 80)});
     }
 }
 

@@ -11,11 +11,12 @@ static void tell_death(struct import_list *list, const struct import_row *row, c
 {
     guint before = list->remarks->len;
     const char *email = wf_text_in(person, "email");
-    import_remark(
-        list, row->number,
-        import_say(list, TEXT_MAY_HAVE_DIED,
-                   {"person", import_say(list, TEXT_PERSON_AT, {"name", wf_text_in(person, "name")},
-                                         {"email", email[0] ? email : TEXT_NO_ADDRESS})}));
+    import_remark(list, row->number,
+                  import_format_text(
+                      list, TEXT_MAY_HAVE_DIED,
+                      {"person", import_format_text(
+                                     list, TEXT_PERSON_AT, {"name", wf_text_in(person, "name")},
+                                     {"email", email[0] ? email : TEXT_NO_ADDRESS})}));
     if (list->remarks->len == before)
         return;
     struct import_remark *remark = g_ptr_array_steal_index(list->remarks, before);
@@ -32,7 +33,7 @@ bool import_judge_deaths(const struct import_source *source, struct import_list 
     json_t *named = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
-        if (!row->says_died)
+        if (!row->mentions_death)
             continue;
         g_ptr_array_add(rows, row);
         wf_append(named, import_row_json(row, row->given_id));

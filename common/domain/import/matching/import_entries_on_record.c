@@ -138,10 +138,11 @@ static const char *was_member(const struct comparing *at, struct import_row *row
         &(struct import_reading){.list = at->list, .meanings = at->meanings}, row,
         &(struct import_question){
             .code = "member-in-time",
-            .about = import_say(at->list, "row {{row}} member by {{date}}",
-                                {"row", wf_number(row->number)}, {"date", iso}),
-            .text = import_say(at->list, TEXT_WAS_MEMBER,
-                               {"person", import_row_person(at->list, row)}, {"date", day(at, by)}),
+            .about = import_format_text(at->list, "row {{row}} member by {{date}}",
+                                        {"row", wf_number(row->number)}, {"date", iso}),
+            .text = import_format_text(at->list, TEXT_WAS_MEMBER,
+                                       {"person", import_row_person(at->list, row)},
+                                       {"date", day(at, by)}),
             .choices = {{"no", TEXT_MEMBER_LATER},
                         {"yes", row->whose.missed.lacks_no_more ? TEXT_MEMBER_ENDS_LAPSE
                                                                 : TEXT_MEMBER_IN_TIME}}});
@@ -159,7 +160,7 @@ static void judge_missed(const struct comparing *at, struct import_row *row)
     if (g_strcmp0(answer, "no") == 0) {
         row->whose.bought = row->joined.first > by ? MIN(row->joined.first, today) : today;
         import_add_note(at->list, row,
-                        import_say(at->list, TEXT_LAPSE_STAYS, {"date", day(at, by)}));
+                        import_format_text(at->list, TEXT_LAPSE_STAYS, {"date", day(at, by)}));
     } else if (answer) {
         import_add_note(at->list, row,
                         missed->lacks_no_more ? TEXT_LAPSE_ENDS : TEXT_COUNTS_FOR_MISSED);
@@ -173,9 +174,9 @@ static void compare_membership(const struct comparing *at, struct import_row *ro
     wf_date until = membership_of(at, row);
     if (at->answers->kind != IMPORT_MEMBERSHIPS) {
         row->whose.takes_membership = until > kept;
-        const char *note =
-            import_say(at->list, until > kept ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
-                       {"date", day(at, MAX(until, kept))});
+        const char *note = import_format_text(
+            at->list, until > kept ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
+            {"date", day(at, MAX(until, kept))});
         if (until != kept)
             import_add_note(at->list, row, note);
         if (until < kept)
@@ -189,8 +190,9 @@ static void compare_membership(const struct comparing *at, struct import_row *ro
     else if (until < kept)
         row->whose.shortens_membership = confirm_not_duplicate(
             at, row,
-            import_say(at->list, TEXT_LASTS_LONGER, {"person", import_row_person(at->list, row)},
-                       {"date", day(at, kept)}, {"earlier", day(at, until)}),
+            import_format_text(at->list, TEXT_LASTS_LONGER,
+                               {"person", import_row_person(at->list, row)},
+                               {"date", day(at, kept)}, {"earlier", day(at, until)}),
             false);
 }
 
@@ -212,8 +214,8 @@ static void compare_memberships(const struct comparing *at)
             else if (!row->whose.shortens_membership)
                 import_share(at->list, row, IMPORT_SHARES_MEMBERSHIP);
         } else if (at->answers->kind == IMPORT_MEMBERSHIPS) {
-            import_leave_out(
-                row, import_say(at->list, TEXT_OUT_LATER_ROW, {"row", wf_number(best->number)}));
+            import_leave_out(row, import_format_text(at->list, TEXT_OUT_LATER_ROW,
+                                                     {"row", wf_number(best->number)}));
         }
     }
 }
@@ -224,12 +226,12 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
         struct import_row *row = rows->pdata[i];
         wf_date endorsed = row->whose.replaces.endorsed, until = row->whose.replaces.until;
         if (row->whose.replaces.import && (endorsed != row->endorsed || until != row->until))
-            import_add_note(
-                at->list, row,
-                import_say(at->list, until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
-                           {"date", row->whose.replaces.is_start_assumed ? TEXT_SOME_DAY
-                                                                         : day(at, endorsed)},
-                           {"until", day(at, until)}));
+            import_add_note(at->list, row,
+                            import_format_text(
+                                at->list, until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
+                                {"date", row->whose.replaces.is_start_assumed ? TEXT_SOME_DAY
+                                                                              : day(at, endorsed)},
+                                {"until", day(at, until)}));
     }
 }
 
@@ -252,10 +254,10 @@ static void judge_sanctions(const struct comparing *at)
             continue;
         const struct import_question question = {
             .code = "status-unclear",
-            .about = import_say(at->list, "row {{row}} after a sanction",
-                                {"row", wf_number(row->number)}),
-            .text = import_say(at->list, TEXT_WAS_SANCTIONED,
-                               {"person", import_row_person(at->list, row)}),
+            .about = import_format_text(at->list, "row {{row}} after a sanction",
+                                        {"row", wf_number(row->number)}),
+            .text = import_format_text(at->list, TEXT_WAS_SANCTIONED,
+                                       {"person", import_row_person(at->list, row)}),
             .choices = {{"lapsed", TEXT_AWAITS_RETURN}, {"active", TEXT_SKIPS_RETURN}}};
         const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
         if (wf_flag_in(found, "isSanctioned") && !row->whose.has_died)
@@ -276,8 +278,8 @@ static void ask_endings(const struct comparing *at, const GPtrArray *ready)
         struct import_row *row = ready->pdata[i];
         if (row->whose.ending && !row->whose.doubt && import_has_part(row, IMPORT_PART_FACT))
             (void)is_confirmed(at, row, "status-unclear",
-                               import_say(at->list, "row {{row}} after an ending",
-                                          {"row", wf_number(row->number)}),
+                               import_format_text(at->list, "row {{row}} after an ending",
+                                                  {"row", wf_number(row->number)}),
                                row->whose.ending);
     }
 }
@@ -294,9 +296,9 @@ static const char *compare_contact(const struct comparing *at, struct import_row
         return "";
     if (earlier[0] || !wf_text_is_clean(text, strlen(text), max)) {
         import_add_note(at->list, row,
-                        import_say(at->list,
-                                   earlier[0] ? TEXT_CONTACT_OTHER_ROW : TEXT_CONTACT_UNFIT,
-                                   {"what", what}));
+                        import_format_text(at->list,
+                                           earlier[0] ? TEXT_CONTACT_OTHER_ROW : TEXT_CONTACT_UNFIT,
+                                           {"what", what}));
         return "";
     }
     wf_put_text(at->own, key, text);
@@ -304,8 +306,9 @@ static const char *compare_contact(const struct comparing *at, struct import_row
         return "";
     row->whose.takes_contact = true;
     import_add_note(at->list, row,
-                    import_say(at->list, kept[0] ? TEXT_CONTACT_REPLACED : TEXT_CONTACT_TAKEN,
-                               {"what", what}, {"text", text}, {"old", kept}));
+                    import_format_text(at->list,
+                                       kept[0] ? TEXT_CONTACT_REPLACED : TEXT_CONTACT_TAKEN,
+                                       {"what", what}, {"text", text}, {"old", kept}));
     return text;
 }
 
@@ -623,11 +626,11 @@ static const char *question_about(const struct comparing *at, const struct impor
                : its > row->hundredths             ? TEXT_MAY_BE_PART
                : application[0]                    ? TEXT_MAY_BE_FEE
                                                    : TEXT_MAY_BE_PAID;
-    return import_say(at->list, text, {"person", import_row_person(at->list, row)},
-                      {"amount", amount(at, more ? row->hundredths : its)},
-                      {"date", day(at, wf_number_in(other, "on"))},
-                      {"count", wf_number((int64_t)more + 1)}, {"application", application},
-                      {"fee", import_fee_name(wf_number_in(other, "kind"))});
+    return import_format_text(at->list, text, {"person", import_row_person(at->list, row)},
+                              {"amount", amount(at, more ? row->hundredths : its)},
+                              {"date", day(at, wf_number_in(other, "on"))},
+                              {"count", wf_number((int64_t)more + 1)}, {"application", application},
+                              {"fee", import_fee_name(wf_number_in(other, "kind"))});
 }
 
 /* ---- what the ID of an entry does not say: its supervisor, or its fee ---- */
@@ -686,13 +689,14 @@ static const char *difference_from(const struct comparing *at, const struct impo
     const char *name = wf_text_in(entry, "providerName");
     if (!name[0])
         name = wf_text_in(entry, "provider")[0] ? TEXT_SOMEONE_ELSE : TEXT_NOT_NAMED;
-    return import_say(at->list, row->topic ? TEXT_OTHER_SUPERVISOR : TEXT_OTHER_FEE,
-                      {"person", import_row_person(at->list, row)},
-                      {"amount", amount(at, wf_number_in(entry, "amount"))},
-                      {"date", day(at, wf_number_in(entry, "on"))},
-                      {"kept", row->topic ? name : import_fee_name(wf_number_in(entry, "kind"))},
-                      {"listed", row->topic ? (row->provider_id[0] ? row->provider : TEXT_NOT_NAMED)
-                                            : listed_fee(row)});
+    return import_format_text(
+        at->list, row->topic ? TEXT_OTHER_SUPERVISOR : TEXT_OTHER_FEE,
+        {"person", import_row_person(at->list, row)},
+        {"amount", amount(at, wf_number_in(entry, "amount"))},
+        {"date", day(at, wf_number_in(entry, "on"))},
+        {"kept", row->topic ? name : import_fee_name(wf_number_in(entry, "kind"))},
+        {"listed",
+         row->topic ? (row->provider_id[0] ? row->provider : TEXT_NOT_NAMED) : listed_fee(row)});
 }
 
 /* Adds to the question that the row and the entry name different fees. They may still be one
@@ -702,9 +706,9 @@ static const char *with_fees(const struct comparing *at, const struct import_row
 {
     if (at->answers->kind != IMPORT_PAYMENTS || !has_other_details(row, entry))
         return question;
-    return import_say(at->list, TEXT_FEES_DIFFER, {"question", question},
-                      {"kept", import_fee_name(wf_number_in(entry, "kind"))},
-                      {"listed", listed_fee(row)});
+    return import_format_text(at->list, TEXT_FEES_DIFFER, {"question", question},
+                              {"kept", import_fee_name(wf_number_in(entry, "kind"))},
+                              {"listed", listed_fee(row)});
 }
 
 /* A row gets only one answer, so this adds its other possible duplicates to the question: a
@@ -713,12 +717,12 @@ static const char *with_other_doubts(const struct comparing *at, const struct im
                                      const char *question, const json_t *removed)
 {
     if (removed)
-        question = import_say(at->list, TEXT_OR_REMOVED, {"question", question},
-                              {"amount", amount(at, wf_number_in(removed, "amount"))},
-                              {"date", day(at, wf_number_in(removed, "on"))});
+        question = import_format_text(at->list, TEXT_OR_REMOVED, {"question", question},
+                                      {"amount", amount(at, wf_number_in(removed, "amount"))},
+                                      {"date", day(at, wf_number_in(removed, "on"))});
     if (row->whose.repeats)
-        question = import_say(at->list, TEXT_OR_REPEAT, {"question", question},
-                              {"row", wf_number(row->whose.repeats)});
+        question = import_format_text(at->list, TEXT_OR_REPEAT, {"question", question},
+                                      {"row", wf_number(row->whose.repeats)});
     return question;
 }
 
@@ -785,8 +789,8 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
     if (!other)
         return confirm_not_duplicate(
             at, row,
-            import_say(at->list, row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
-                       {"row", wf_number(row->whose.repeats)}),
+            import_format_text(at->list, row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
+                               {"row", wf_number(row->whose.repeats)}),
             false);
     const char *question = kept && row->whose.corrects
                                ? row->whose.corrects
@@ -813,9 +817,9 @@ static void compare_hours(const struct comparing *at, struct import_row *row, co
     if (!compare_entry(at, row, found, NULL))
         return;
     if (wf_text_in(found, "providerName")[0])
-        import_add_note(
-            at->list, row,
-            import_say(at->list, TEXT_SUPERVISED_BY, {"name", wf_text_in(found, "providerName")}));
+        import_add_note(at->list, row,
+                        import_format_text(at->list, TEXT_SUPERVISED_BY,
+                                           {"name", wf_text_in(found, "providerName")}));
     if (row->until < row->whose.hours_from)
         import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
     if (wf_flag_in(found, "isApplying") &&
@@ -845,8 +849,8 @@ static const char *fee_label(const struct comparing *at, const json_t *fee)
     const char *name = import_fee_name(wf_number_in(fee, "kind"));
     if (!json_object_get(fee, "application"))
         return name;
-    return import_say(at->list, TEXT_FEE_OF_APPLICATION, {"fee", name},
-                      {"endorsement", import_title(at->source, at->answers, fee)});
+    return import_format_text(at->list, TEXT_FEE_OF_APPLICATION, {"fee", name},
+                              {"endorsement", import_title(at->source, at->answers, fee)});
 }
 
 /* A new array of the fees that the row may pay. If a reinstatement requires an application, its fee
@@ -929,15 +933,16 @@ static void ask_fee(const struct comparing *at, struct import_row *row, const js
         int64_t owed = wf_number_in(fee, "owed");
         g_string_append_printf(option, "%s%s", fee_value(at, fee), i ? ", " : " (or ");
         import_offer(at->list, row, fee_value(at, fee),
-                     owed > 0 ? import_say(at->list, TEXT_FEE_OWED, {"fee", fee_label(at, fee)},
-                                           {"amount", amount(at, owed)})
-                              : fee_label(at, fee));
+                     owed > 0
+                         ? import_format_text(at->list, TEXT_FEE_OWED, {"fee", fee_label(at, fee)},
+                                              {"amount", amount(at, owed)})
+                         : fee_label(at, fee));
     }
     import_offer(at->list, row, "skip", TEXT_NO_FEE);
     import_list_ask(at->list, row, "which-fee", g_string_append(option, "skip)")->str,
-                    import_say(at->list, fee_question(row, fees),
-                               {"person", import_row_person(at->list, row)},
-                               {"amount", amount(at, row->hundredths)}));
+                    import_format_text(at->list, fee_question(row, fees),
+                                       {"person", import_row_person(at->list, row)},
+                                       {"amount", amount(at, row->hundredths)}));
 }
 
 /* Prepares a question if the payment may be for an earlier renewal that the account never charged,
@@ -953,7 +958,7 @@ static void judge_earlier(const struct comparing *at, struct import_row *row,
     g_autofree char *about = g_strdup_printf("paid in %.7s, due %s", on, due);
     row->whose.doubt_about = g_string_chunk_insert_const(at->list->texts, about);
     row->whose.renewal_doubt =
-        import_say(at->list, TEXT_MAY_BE_EARLIER, {"date", day(at, row->on)});
+        import_format_text(at->list, TEXT_MAY_BE_EARLIER, {"date", day(at, row->on)});
 }
 
 /* ---- an amount that does not fit ---- */
@@ -975,22 +980,23 @@ static void judge_day(const struct comparing *at, struct import_row *row, const 
     if (import_is_long_before(row->on, registered))
         (void)is_confirmed(
             at, row, "paid-early",
-            import_say(at->list, "row {{row}} paid early", {"row", wf_number(row->number)}),
-            import_say(at->list, TEXT_PAID_EARLY, {"date", day(at, row->on)},
-                       {"registered", day(at, registered)}));
+            import_format_text(at->list, "row {{row}} paid early", {"row", wf_number(row->number)}),
+            import_format_text(at->list, TEXT_PAID_EARLY, {"date", day(at, row->on)},
+                               {"registered", day(at, registered)}));
 }
 
 /* Asks about an amount far above the debt. Rows with the same amount and debt share the answer. */
 static void judge_amount(const struct comparing *at, struct import_row *row, int64_t owed)
 {
     if (!row->has_more_than_fee && import_is_far_above(for_fees(row), owed))
-        (void)is_confirmed(
-            at, row, "amount-high",
-            import_say(at->list, "{{amount}} for {{owed}}",
-                       {"amount", wf_hundredths(row->hundredths, "", "")},
-                       {"owed", wf_hundredths(owed, "", "")}),
-            import_say(at->list, owed > 0 ? TEXT_FAR_TOO_MUCH : TEXT_MUCH_FOR_NOTHING,
-                       {"amount", amount(at, row->hundredths)}, {"owed", amount(at, owed)}));
+        (void)is_confirmed(at, row, "amount-high",
+                           import_format_text(at->list, "{{amount}} for {{owed}}",
+                                              {"amount", wf_hundredths(row->hundredths, "", "")},
+                                              {"owed", wf_hundredths(owed, "", "")}),
+                           import_format_text(at->list,
+                                              owed > 0 ? TEXT_FAR_TOO_MUCH : TEXT_MUCH_FOR_NOTHING,
+                                              {"amount", amount(at, row->hundredths)},
+                                              {"owed", amount(at, owed)}));
 }
 
 /* The rest of a reinstatement fee counts for the other fees of its application. */
@@ -1013,7 +1019,7 @@ static void note_balance(const struct import_source *source, struct import_list 
 {
     if (balance <= 0)
         return;
-    row->whose.balance = import_say(
+    row->whose.balance = import_format_text(
         list, text, {"amount", wf_money(import_locale(source), source->currency, balance)});
     import_add_note(list, row, row->whose.balance);
 }
@@ -1027,9 +1033,9 @@ static int64_t set_rest_aside(const struct import_source *source, struct import_
     row->set_aside += does ? (int32_t)extra : 0;
     if (row->set_aside)
         import_add_note(list, row,
-                        import_say(list, TEXT_SETS_ASIDE,
-                                   {"amount", wf_money(import_locale(source), source->currency,
-                                                       row->set_aside)}));
+                        import_format_text(list, TEXT_SETS_ASIDE,
+                                           {"amount", wf_money(import_locale(source),
+                                                               source->currency, row->set_aside)}));
     return does ? extra : 0;
 }
 
@@ -1084,8 +1090,9 @@ static void ask_cents(const struct comparing *at, const json_t *standings)
     const struct import_question question = {
         .code = "unit-unclear",
         .about = IMPORT_AMOUNTS_UNIT,
-        .text = import_say(at->list, TEXT_MAY_BE_CENTS, {"amount", amount(at, example->hundredths)},
-                           {"owed", amount(at, example->hundredths / 100)}),
+        .text = import_format_text(at->list, TEXT_MAY_BE_CENTS,
+                                   {"amount", amount(at, example->hundredths)},
+                                   {"owed", amount(at, example->hundredths / 100)}),
         .choices = {{"cents", TEXT_IN_CENTS}, {"dollars", TEXT_IN_DOLLARS}}};
     for (guint i = 0; i < at->rows->len; i++)
         (void)import_choose(&reading, at->rows->pdata[i], &question);
@@ -1114,8 +1121,9 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
                 g_string_chunk_insert_const(at->list->texts, wf_text_in(fee, "application"));
         wf_put_flag(at->paid, fee_value(at, fee), true);
         if (row->whose.fee_kind != FEE(RENEWAL) && row->whose.fee_kind != FEE(LATE))
-            import_add_note(at->list, row,
-                            import_say(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
+            import_add_note(
+                at->list, row,
+                import_format_text(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
         else
             judge_earlier(at, row, standing);
         judge_day(at, row, fee);
@@ -1228,10 +1236,10 @@ static bool is_no_repeat(const struct import_reading *reading, GHashTable *on_re
     int64_t before = wf_number_in(tried, "paidBefore");
     return before == 0 || row->hundredths < before || row->whose.renewal_doubt ||
            import_indexed_answer(on_record, row->number) ||
-           import_confirm(
-               reading, row, "paid-twice",
-               import_say(reading->list, "row {{row}} paid twice", {"row", wf_number(row->number)}),
-               TEXT_MAY_BE_TWICE);
+           import_confirm(reading, row, "paid-twice",
+                          import_format_text(reading->list, "row {{row}} paid twice",
+                                             {"row", wf_number(row->number)}),
+                          TEXT_MAY_BE_TWICE);
 }
 
 bool import_judge_fees(const struct import_source *source, const struct import_answers *answers,
@@ -1268,7 +1276,7 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
         int64_t spared = wf_number_in(repeated, row->id),
                 credit = wf_number_in(tried, "credit") - spared;
         if (!wf_flag_in(tried, "isTaken"))
-            import_leave_out(row, why[0] ? import_say(list, TEXT_OUT_REFUSED, {"why", why})
+            import_leave_out(row, why[0] ? import_format_text(list, TEXT_OUT_REFUSED, {"why", why})
                                          : TEXT_OUT_HERE);
         else if (!is_no_repeat(&reading, on_record, row, tried))
             wf_put_number(repeated, row->id, spared + row->hundredths);
@@ -1280,17 +1288,18 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
             note_balance(source, list, row, TEXT_LEAVES_OWED, wf_number_in(tried, "owed"));
         wf_date due = (wf_date)wf_number_in(tried, "due");
         if (due && !row->whose.balance)
-            row->whose.pays =
-                import_say(list, TEXT_PAYS_RENEWAL, {"due", wf_day(import_locale(source), due)});
+            row->whose.pays = import_format_text(list, TEXT_PAYS_RENEWAL,
+                                                 {"due", wf_day(import_locale(source), due)});
     }
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         const char *paid = wf_money(import_locale(source), source->currency, row->hundredths);
         if (row->whose.balance && !row->is_left_out)
-            import_remark(list, row->number,
-                          import_say(list, TEXT_PAID_AND,
-                                     {"name", row->whose.name ? row->whose.name : row->name},
-                                     {"amount", paid}, {"balance", row->whose.balance}));
+            import_remark(
+                list, row->number,
+                import_format_text(list, TEXT_PAID_AND,
+                                   {"name", row->whose.name ? row->whose.name : row->name},
+                                   {"amount", paid}, {"balance", row->whose.balance}));
     }
     return all != NULL;
 }

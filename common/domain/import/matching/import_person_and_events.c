@@ -52,7 +52,8 @@ void import_share(struct import_list *list, struct import_row *row, const char *
 static const char *say_person(struct import_list *list, const char *text, const char *name,
                               const char *email)
 {
-    return import_say(list, text, {"name", name}, {"email", email[0] ? email : TEXT_NO_ADDRESS});
+    return import_format_text(list, text, {"name", name},
+                              {"email", email[0] ? email : TEXT_NO_ADDRESS});
 }
 
 const char *import_row_person(struct import_list *list, const struct import_row *row)
@@ -69,16 +70,19 @@ static bool has_other_address(const struct import_row *row, const char *email)
 const char *import_row_record(struct import_list *list, const struct import_row *row)
 {
     if (row->whose.new_with)
-        return import_say(list, TEXT_GOES_WITH_ROW, {"row", wf_number(row->whose.new_with)});
+        return import_format_text(list, TEXT_GOES_WITH_ROW,
+                                  {"row", wf_number(row->whose.new_with)});
     if (!row->is_there)
         return say_person(list, TEXT_GOES_TO_NEW, "", row->email);
-    const char *text = import_say(list, TEXT_GOES_TO, {"person", import_row_person(list, row)});
+    const char *text =
+        import_format_text(list, TEXT_GOES_TO, {"person", import_row_person(list, row)});
     if (row->whose.email && has_other_address(row, row->whose.email))
         text = joined(list, text, " ",
-                      import_say(list,
-                                 import_has_part(row, IMPORT_PART_ADDRESS) ? TEXT_ADDRESS_TAKEN
-                                                                           : TEXT_ADDRESS_NOT_TAKEN,
-                                 {"email", row->email}));
+                      import_format_text(list,
+                                         import_has_part(row, IMPORT_PART_ADDRESS)
+                                             ? TEXT_ADDRESS_TAKEN
+                                             : TEXT_ADDRESS_NOT_TAKEN,
+                                         {"email", row->email}));
     if (row->whose.name && strcmp(row->whose.name, row->id) == 0)
         text = joined(list, text, " ", TEXT_NAMELESS);
     return joined(list, text, " ", row->whose.has);
@@ -113,8 +117,9 @@ static void ask_about_stranger(struct import_list *list, struct import_row *row,
 {
     g_autofree char *option = g_strdup_printf("--person %u=new", row->number);
     import_list_ask(list, row, "person-known", option,
-                    import_say(list, match->has_email ? TEXT_STRANGER_ALIKE : TEXT_STRANGER_NAMED,
-                               {"id", match->similar}, {"whose", match->whose}));
+                    import_format_text(list,
+                                       match->has_email ? TEXT_STRANGER_ALIKE : TEXT_STRANGER_NAMED,
+                                       {"id", match->similar}, {"whose", match->whose}));
 }
 
 static const char *name_of(const char *id, const json_t *person)
@@ -137,10 +142,11 @@ static const char *offer_person(struct import_list *list, struct import_row *row
     const char *detail = wf_text_in(person, "detail"),
                *shown = email[0] || !detail[0]
                             ? email
-                            : import_say(list, TEXT_NO_ADDRESS_BUT,
-                                         {"detail", import_short(list, detail, 80)});
+                            : import_format_text(list, TEXT_NO_ADDRESS_BUT,
+                                                 {"detail", import_short(list, detail, 80)});
     if (wf_flag_in(person, "hasDied"))
-        shown = import_say(list, TEXT_AND_DEAD, {"email", shown[0] ? shown : TEXT_NO_ADDRESS});
+        shown =
+            import_format_text(list, TEXT_AND_DEAD, {"email", shown[0] ? shown : TEXT_NO_ADDRESS});
     import_offer(
         list, row, id,
         say_person(list,
@@ -193,8 +199,8 @@ static void ask_who(struct import_list *list, struct import_row *row,
     if (match->is_id_taken)
         question = TEXT_KNOWN_ID;
     import_list_ask(list, row, "person-known", option->str,
-                    import_say(list, TEXT_KNOWN_ARE, {"question", question},
-                               {"people", offer_people(list, row, answers, matches)}));
+                    import_format_text(list, TEXT_KNOWN_ARE, {"question", question},
+                                       {"people", offer_people(list, row, answers, matches)}));
 }
 
 /* The row's ID has found the record, and its address is not the record's. */
@@ -217,8 +223,9 @@ static void ask_about_address(struct import_list *list, struct import_row *row,
         "--person %u=%s (or %u=%s%s, or %u=new)", row->number, row->id, row->number,
         is_anothers ? match->similar : row->id, is_anothers ? "" : WITH_ADDRESS, row->number);
     import_list_ask(list, row, "person-known", option,
-                    import_say(list, is_anothers ? TEXT_ADDRESS_OF_ANOTHER : TEXT_OTHER_ADDRESS,
-                               {"person", person}, {"other", other}));
+                    import_format_text(list,
+                                       is_anothers ? TEXT_ADDRESS_OF_ANOTHER : TEXT_OTHER_ADDRESS,
+                                       {"person", person}, {"other", other}));
 }
 
 static void note_record(struct import_list *list, struct import_row *row, const json_t *found)
@@ -256,7 +263,7 @@ void import_person_decide(struct import_list *list, struct import_row *row,
             return;
         (void)offer_people(list, row, answers, json_object_get(match->found, "matches"));
         import_list_ask(list, row, "person-unknown", TEXT_OTHER_ID,
-                        import_say(list, TEXT_NO_PERSON, {"id", answer}));
+                        import_format_text(list, TEXT_NO_PERSON, {"id", answer}));
         return;
     }
     /* The ID comes from the list or from an earlier import of this row.  Sending it again changes nothing. */
@@ -298,8 +305,9 @@ const char *import_row_note(struct import_list *list, const struct import_row *r
 {
     if (!*row->given_id || strcmp(row->given_id, row->id) == 0 || !row->category)
         return row->note ? row->note : "";
-    return joined(list, row->note, " ",
-                  import_say(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id}));
+    return joined(
+        list, row->note, " ",
+        import_format_text(list, TEXT_OTHER_NUMBER, {"number", row->given_id}, {"id", row->id}));
 }
 
 static void free_rows(void *rows)
@@ -322,19 +330,20 @@ void import_judge_overlaps(struct import_list *list)
         for (guint k = 0; k < earlier->len && !row->is_left_out; k++) {
             const struct import_row *other = earlier->pdata[k];
             if (other->on <= row->until && row->on <= other->until)
-                import_leave_out(
-                    row, import_say(list, TEXT_OUT_OVERLAPS, {"row", wf_number(other->number)}));
+                import_leave_out(row, import_format_text(list, TEXT_OUT_OVERLAPS,
+                                                         {"row", wf_number(other->number)}));
         }
         if (!row->is_left_out)
             g_ptr_array_add(earlier, row);
     }
 }
 
-void import_say_left_behind(struct import_list *list, struct import_row *row, const char *way_back)
+void import_format_left_behind(struct import_list *list, struct import_row *row,
+                               const char *way_back)
 {
-    g_autofree char *why =
-        g_strconcat(row->why, g_str_has_suffix(row->why, ".") ? " " : ". ",
-                    import_say(list, TEXT_LEFT_BEHIND, {"id", row->id}), " ", way_back, NULL);
+    g_autofree char *why = g_strconcat(row->why, g_str_has_suffix(row->why, ".") ? " " : ". ",
+                                       import_format_text(list, TEXT_LEFT_BEHIND, {"id", row->id}),
+                                       " ", way_back, NULL);
     row->why = g_string_chunk_insert(list->texts, why);
 }
 

@@ -62,7 +62,8 @@ const char *import_row_note(struct import_list *list, const struct import_row *r
 /* Leaves out supervision whose days overlap those of an earlier row, which the person's record would refuse. */
 void import_judge_overlaps(struct import_list *list);
 /* Adds to the reason of a refused row that its new person stays on record, and `way_back`. */
-void import_say_left_behind(struct import_list *list, struct import_row *row, const char *way_back);
+void import_format_left_behind(struct import_list *list, struct import_row *row,
+                               const char *way_back);
 
 /* The faults of a form for hours, in the order of its fields. */
 enum import_hours_fault {

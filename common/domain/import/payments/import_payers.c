@@ -9,14 +9,14 @@
 
 const char *import_whom_for_key(struct import_list *list, const struct import_row *row)
 {
-    return import_say(list, "row {{row}} for", {"row", wf_number(row->number)});
+    return import_format_text(list, "row {{row}} for", {"row", wf_number(row->number)});
 }
 
 void import_ask_whom_for(struct import_list *list, struct import_row *row, const char *seen)
 {
     row->is_unplaced = true;
     import_list_ask(list, row, IMPORT_PAYMENT_FOR, "",
-                    import_say(list, TEXT_WHOM_FOR, {"seen", seen}));
+                    import_format_text(list, TEXT_WHOM_FOR, {"seen", seen}));
     import_ask_for_all(&(struct import_reading){.list = list}, NULL, import_whom_for_key(list, row),
                        "NAME AMOUNT, NAME AMOUNT\"");
 }
@@ -35,7 +35,7 @@ static struct import_row part_of(struct import_list *list, struct import_row row
     row.given_id = "";
     row.has_more_than_fee |= row.set_aside > 0; /* The list does not say whose dues they are. */
     row.set_aside = 0;
-    import_add_note(list, &row, import_say(list, TEXT_PAID_BY, {"payer", row.payer}));
+    import_add_note(list, &row, import_format_text(list, TEXT_PAID_BY, {"payer", row.payer}));
     return row;
 }
 
@@ -81,9 +81,10 @@ void import_payments_split(const struct import_reading *reading)
         if (answer && add_parts(list, list->rows, row, answer))
             continue;
         if (answer)
-            import_ask_whom_for(list, row,
-                                import_say(list, TEXT_PARTS_DIFFER,
-                                           {"amount", wf_hundredths(row->hundredths, "", "")}));
+            import_ask_whom_for(
+                list, row,
+                import_format_text(list, TEXT_PARTS_DIFFER,
+                                   {"amount", wf_hundredths(row->hundredths, "", "")}));
         g_array_append_val(list->rows, *row);
     }
 }

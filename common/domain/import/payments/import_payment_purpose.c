@@ -140,7 +140,8 @@ static void ask_whose(const struct import_reading *reading, struct import_row *r
         g_regex_match_simple("\\p{Lu}\\pL+(,|;| &|,? and) \\p{Lu}\\pL+ \\p{Lu}", text, 0, 0)) {
         if (!import_answer_for(reading, IMPORT_PAYMENT_FOR,
                                import_whom_for_key(reading->list, row)))
-            import_ask_whom_for(reading->list, row, import_column_says(reading, heading, text));
+            import_ask_whom_for(reading->list, row,
+                                import_format_column_quote(reading, heading, text));
         return;
     }
     row->meant_for = name;
@@ -152,12 +153,14 @@ static void ask_whose(const struct import_reading *reading, struct import_row *r
         reading, row,
         &(struct import_question){
             .code = "payment-whose",
-            .about = import_say(reading->list, "whose {{form}}",
-                                {"form", import_form(reading, heading, text)}),
-            .text = import_say(reading->list, TEXT_WHOSE_PAYMENT,
-                               {"seen", import_column_says(reading, heading, text)}),
-            .choices = {{"named", import_say(reading->list, TEXT_FOR_NAMED, {"name", name})},
-                        {"payer", TEXT_FOR_PAYER}}});
+            .about = import_format_text(reading->list, "whose {{form}}",
+                                        {"form", import_form(reading, heading, text)}),
+            .text =
+                import_format_text(reading->list, TEXT_WHOSE_PAYMENT,
+                                   {"seen", import_format_column_quote(reading, heading, text)}),
+            .choices = {
+                {"named", import_format_text(reading->list, TEXT_FOR_NAMED, {"name", name})},
+                {"payer", TEXT_FOR_PAYER}}});
     if (g_strcmp0(answer, "named") == 0) {
         row->name = name;
         row->email = row->given_id = "";
@@ -206,8 +209,8 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
         is_answered = meant && !g_str_has_prefix(meant, "import");
     unsigned named = fees_in(words, &row->purpose);
     if (named == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
-        import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE,
-                                         {"text", import_short(reading->list, text, 200)}));
+        import_leave_out(row, import_format_text(reading->list, TEXT_OTHER_PURPOSE,
+                                                 {"text", import_short(reading->list, text, 200)}));
         return false;
     }
     struct rest rest = rest_of(reading, row, text, named > 0);
@@ -221,8 +224,8 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
         &(struct import_question){
             .code = "purpose-unclear",
             .about = about,
-            .text = import_say(reading->list, TEXT_WHICH_FEE,
-                               {"text", import_short(reading->list, text, 200)}),
+            .text = import_format_text(reading->list, TEXT_WHICH_FEE,
+                                       {"text", import_short(reading->list, text, 200)}),
             .choices = {
                 {"renewal", import_has_any(words, "late") ? TEXT_FOR_BOTH : TEXT_FOR_RENEWAL},
                 {"late", TEXT_FOR_LATE},

@@ -108,7 +108,7 @@ int32_t import_size_of(const struct import_reading *reading, const struct import
     return size_of(reading, import_amount_cell(reading, row));
 }
 
-bool import_is_placed(const struct import_reading *reading, const struct import_row *row)
+bool import_is_matched_refund(const struct import_reading *reading, const struct import_row *row)
 {
     return payback_of(reading, row->title) ||
            (is_negative(import_amount_cell(reading, row)) && *reference_of(reading, row->place));
@@ -172,13 +172,14 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
         return false;
     row->paid_back_in = is_negative(import_amount_cell(reading, row)) ? 0 : own->row;
     if (row->hundredths && own->refunded >= row->hundredths)
-        import_leave_out(
-            row, import_say(reading->list, TEXT_PAID_BACK_IN, {"row", wf_number(own->row)}));
+        import_leave_out(row, import_format_text(reading->list, TEXT_PAID_BACK_IN,
+                                                 {"row", wf_number(own->row)}));
     else
         (void)import_confirm(
             reading, row, "payment-returned",
-            import_say(reading->list, "row {{row}} returned", {"row", wf_number(row->number)}),
-            import_say(reading->list, TEXT_PARTLY_PAID_BACK, {"row", wf_number(own->row)}));
+            import_format_text(reading->list, "row {{row}} returned",
+                               {"row", wf_number(row->number)}),
+            import_format_text(reading->list, TEXT_PARTLY_PAID_BACK, {"row", wf_number(own->row)}));
     return true;
 }
 
@@ -197,13 +198,13 @@ static bool read_refund(const struct import_reading *reading, struct import_row 
     if (!*text || strcmp(text, "-") == 0 || is_zero(text) ||
         import_rank(words, "no|n|false|none|na"))
         return false;
-    const char *seen = import_say(reading->list, TEXT_COLUMN_SAYS, {"column", heading},
-                                  {"text", import_short(reading->list, text, 200)});
+    const char *seen = import_format_text(reading->list, TEXT_COLUMN_SAYS, {"column", heading},
+                                          {"text", import_short(reading->list, text, 200)});
     if ((back && back >= row->hundredths) || import_rank(words, "yes|y|true|refunded"))
         import_leave_out(row, seen);
     else
         (void)import_confirm(reading, row, "refund-unclear", import_form(reading, heading, text),
-                             import_say(reading->list, TEXT_PART_REFUND, {"seen", seen}));
+                             import_format_text(reading->list, TEXT_PART_REFUND, {"seen", seen}));
     return true;
 }
 
@@ -219,26 +220,27 @@ static void read_set_aside(const struct import_reading *reading, struct import_r
         import_note_judge(reading, row, heading, text);
         return;
     }
-    const char *answer =
-        import_choose(reading, row,
-                      &(struct import_question){
-                          .code = "dues-unclear",
-                          .about = import_shape(reading, heading, "amounts"),
-                          .text = import_say(reading->list, TEXT_ARE_DUES_IN, {"dues", heading},
-                                             {"amount", import_heading(reading, IMPORT_AMOUNT)}),
-                          .choices = {{"included", TEXT_DUES_ARE_IN},
-                                      {"added", TEXT_DUES_ARE_ADDED},
-                                      {"separate", TEXT_DUES_ARE_APART}}});
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "dues-unclear",
+            .about = import_shape(reading, heading, "amounts"),
+            .text = import_format_text(reading->list, TEXT_ARE_DUES_IN, {"dues", heading},
+                                       {"amount", import_heading(reading, IMPORT_AMOUNT)}),
+            .choices = {{"included", TEXT_DUES_ARE_IN},
+                        {"added", TEXT_DUES_ARE_ADDED},
+                        {"separate", TEXT_DUES_ARE_APART}}});
     if (g_strcmp0(answer, "added") == 0)
         row->hundredths += dues;
     else if (g_strcmp0(answer, "included") != 0)
         return;
     if (dues == row->hundredths)
-        import_leave_out(row, import_say(reading->list, TEXT_OTHER_PURPOSE, {"text", heading}));
+        import_leave_out(row,
+                         import_format_text(reading->list, TEXT_OTHER_PURPOSE, {"text", heading}));
     else if (dues > row->hundredths)
         import_ask_cell(reading, row, IMPORT_SET_ASIDE, "number-invalid", TEXT_CORRECT_CELL,
-                        import_say(reading->list, TEXT_BAD_DUES,
-                                   {"text", import_short(reading->list, text, 200)}));
+                        import_format_text(reading->list, TEXT_BAD_DUES,
+                                           {"text", import_short(reading->list, text, 200)}));
     else
         row->set_aside = dues;
 }
@@ -286,9 +288,9 @@ static void read_currency(const struct import_reading *reading, struct import_ro
     const char *text = import_cell(reading, row->place, IMPORT_CURRENCY);
     if (!*text || strcmp(text, "$") == 0 || g_ascii_strcasecmp(text, currency_of(reading)) == 0)
         return;
-    const char *seen = import_say(reading->list, TEXT_OTHER_CURRENCY,
-                                  {"text", import_short(reading->list, text, 40)},
-                                  {"currency", currency_of(reading)});
+    const char *seen = import_format_text(reading->list, TEXT_OTHER_CURRENCY,
+                                          {"text", import_short(reading->list, text, 40)},
+                                          {"currency", currency_of(reading)});
     if (strlen(text) == 3 && !strchr(text, '$'))
         import_leave_out(row, seen);
     else
@@ -339,13 +341,13 @@ static void judge_debit(const struct import_reading *reading, struct import_row 
                *text = wf_table_cell(reading->table, row->place, (size_t)place);
     (void)import_choose(
         reading, row,
-        &(struct import_question){
-            .code = "status-unclear",
-            .scope = "debit",
-            .about = import_form(reading, heading, text),
-            .text = import_say(reading->list, TEXT_MAY_BE_DEBIT,
-                               {"seen", import_column_says(reading, heading, text)}),
-            .choices = {{"import", TEXT_DO_IMPORT}}});
+        &(struct import_question){.code = "status-unclear",
+                                  .scope = "debit",
+                                  .about = import_form(reading, heading, text),
+                                  .text = import_format_text(
+                                      reading->list, TEXT_MAY_BE_DEBIT,
+                                      {"seen", import_format_column_quote(reading, heading, text)}),
+                                  .choices = {{"import", TEXT_DO_IMPORT}}});
 }
 
 void import_payment_read(struct import_reading *reading, struct import_row *row)
@@ -356,8 +358,8 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
         import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
     else if (!row->hundredths)
         import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
-                        import_say(reading->list, TEXT_BAD_NUMBER,
-                                   {"text", import_short(reading->list, text, 200)}));
+                        import_format_text(reading->list, TEXT_BAD_NUMBER,
+                                           {"text", import_short(reading->list, text, 200)}));
     read_currency(reading, row);
     read_method(reading, row);
     bool is_refunded = read_refund(reading, row), is_fee = import_purpose_read(reading, row);
@@ -374,7 +376,8 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
     } else if (is_fee && is_negative(text)) {
         row->fate = IMPORT_PAID_BACK;
         read_receiver(reading, row);
-    } else if (is_fee && (row->is_left_out || row->questions) && (is_refunded || row->says_back)) {
+    } else if (is_fee && (row->is_left_out || row->questions) &&
+               (is_refunded || row->mentions_refund)) {
         row->fate = IMPORT_RETURNED;
     }
     if (asks_for_money(reading, row))

@@ -153,8 +153,8 @@ static void ask(const struct import_reading *reading, struct import_row *paid,
     paid->paid_back_in = back->number;
     (void)import_confirm(
         reading, paid, "payment-returned",
-        import_say(reading->list, "row {{row}} returned", {"row", wf_number(paid->number)}),
-        import_say(reading->list, TEXT_MAY_BE_BACK, {"row", wf_number(back->number)}));
+        import_format_text(reading->list, "row {{row}} returned", {"row", wf_number(paid->number)}),
+        import_format_text(reading->list, TEXT_MAY_BE_BACK, {"row", wf_number(back->number)}));
 }
 
 /* Whether `back` surely cancels `paid`: a later row with the same reference and amount, and just
@@ -181,7 +181,7 @@ static bool may_undo(const struct import_reading *reading, const struct import_r
 
 static bool goes_back(const struct import_row *row)
 {
-    return row->says_back && (row->is_left_out || row->questions);
+    return row->mentions_refund && (row->is_left_out || row->questions);
 }
 
 /* Asks about earlier payments with the same amount, last name, and initial: "B. Sample". */
@@ -226,8 +226,8 @@ static void judge_row(const struct import_reading *reading, GHashTable *index,
         is_placed |= is_theirs;
         if (is_theirs && !paid->paid_back_in && is_certain(reading, paid, back)) {
             paid->paid_back_in = back->number;
-            import_leave_out(paid, import_say(reading->list, TEXT_PAID_BACK_IN,
-                                              {"row", wf_number(back->number)}));
+            import_leave_out(paid, import_format_text(reading->list, TEXT_PAID_BACK_IN,
+                                                      {"row", wf_number(back->number)}));
         }
         ask(reading, paid, back);
     }
@@ -278,7 +278,7 @@ void import_paybacks_judge(const struct import_reading *reading)
     }
     for (guint i = 0; i < returns->len; i++) {
         const struct import_row *row = returns->pdata[i];
-        if (!import_is_placed(reading, row))
+        if (!import_is_matched_refund(reading, row))
             judge_row(reading, index, row, true);
     }
     for (guint i = 0; i < others->len; i++)

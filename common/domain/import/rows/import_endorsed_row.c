@@ -17,13 +17,14 @@
 static void judge_contact(const struct import_reading *reading, struct import_row *row)
 {
     if (*row->given_id && !wf_id_is_valid(row->given_id))
-        import_ask_cell(reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT_CELL,
-                        import_say(reading->list, TEXT_BAD_ID,
-                                   {"text", import_short(reading->list, row->given_id, 200)}));
+        import_ask_cell(
+            reading, row, IMPORT_ID, "id-invalid", TEXT_CORRECT_CELL,
+            import_format_text(reading->list, TEXT_BAD_ID,
+                               {"text", import_short(reading->list, row->given_id, 200)}));
     if (*row->email && !wf_email_is_valid(row->email))
         import_ask_cell(reading, row, IMPORT_EMAIL, "email-invalid", TEXT_CORRECT_CELL,
-                        import_say(reading->list, TEXT_BAD_EMAIL,
-                                   {"text", import_short(reading->list, row->email, 200)}));
+                        import_format_text(reading->list, TEXT_BAD_EMAIL,
+                                           {"text", import_short(reading->list, row->email, 200)}));
 }
 
 /* Asks whether two names with one email address are one person, unless both rows have IDs. */
@@ -51,8 +52,8 @@ static void judge_address(struct import_reading *reading, struct import_row *row
         row->name = name;
     else
         import_list_ask(reading->list, row, "address-shared", "--shared-address one (or two)",
-                        import_say(reading->list, TEXT_SHARED,
-                                   {"name", import_short(reading->list, name, 200)}));
+                        import_format_text(reading->list, TEXT_SHARED,
+                                           {"name", import_short(reading->list, name, 200)}));
 }
 
 /* ---- endorsements ---- */
@@ -69,10 +70,10 @@ static void ask_endorsement(const struct import_reading *reading, struct import_
     const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
     g_autoptr(GString) all = g_string_new(NULL);
     size_t count = 0;
-    import_ask_cell(reading, row, column, "endorsement-unknown",
-                    import_correct_or_skip(reading, row),
-                    *text ? import_say(reading->list, TEXT_WHICH_ENDORSEMENT, {"text", text})
-                          : TEXT_NO_ENDORSEMENT);
+    import_ask_cell(
+        reading, row, column, "endorsement-unknown", import_correct_or_skip(reading, row),
+        *text ? import_format_text(reading->list, TEXT_WHICH_ENDORSEMENT, {"text", text})
+              : TEXT_NO_ENDORSEMENT);
     for (size_t i = 0; i < named->count; i++) {
         for (int32_t ages = 1; ages < WF_AGE_LINES && named->all[i].category > 0; ages++) {
             if (named->all[i].age_line & ages)
@@ -86,8 +87,8 @@ static void ask_endorsement(const struct import_reading *reading, struct import_
         import_ask_for_all(reading, import_column_meaning(column), text,
                            "IFA\" (or IFS, IMHS, ...)");
     if (count > 1)
-        question->choices[0] =
-            (struct wf_value){both, import_say(reading->list, TEXT_ALL_OF, {"endorsements", both})};
+        question->choices[0] = (struct wf_value){
+            both, import_format_text(reading->list, TEXT_ALL_OF, {"endorsements", both})};
 }
 
 /* Leaves `named` empty if the cell is in question. */
@@ -131,8 +132,9 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
     if (*cell && (!listed || (row->age_line && row->age_line != listed))) {
         if (!row->age_line || listed)
             import_ask_cell(reading, row, IMPORT_AGE_LINE, "ages-unclear", TEXT_CORRECT_CELL,
-                            import_say(reading->list, listed ? TEXT_OTHER_AGES : TEXT_WHICH_AGES,
-                                       {"text", import_short(reading->list, cell, 80)}));
+                            import_format_text(reading->list,
+                                               listed ? TEXT_OTHER_AGES : TEXT_WHICH_AGES,
+                                               {"text", import_short(reading->list, cell, 80)}));
         return;
     }
     const int32_t others[] = {listed, import_ages_read(import_heading(reading, column)),
@@ -140,11 +142,11 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
     for (size_t i = 0; i < G_N_ELEMENTS(others) && !row->age_line; i++)
         row->age_line = others[i];
     if (!row->age_line && row->category > 0)
-        import_list_ask(
-            reading->list, row, "which-ages", "--ages infant (or early-childhood)",
-            import_say(reading->list, TEXT_WHICH_AGES,
-                       {"text", import_short(reading->list,
-                                             import_cell(reading, row->place, column), 200)}));
+        import_list_ask(reading->list, row, "which-ages", "--ages infant (or early-childhood)",
+                        import_format_text(
+                            reading->list, TEXT_WHICH_AGES,
+                            {"text", import_short(reading->list,
+                                                  import_cell(reading, row->place, column), 200)}));
 }
 
 /* Asks which kind of Mentor a row means. If the cell names nothing else (`is_alone`), the answer
@@ -153,27 +155,27 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
                        enum import_column column, bool is_alone)
 {
     const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
-    const char *said = import_say(reading->list, TEXT_WHICH_MENTOR, {"text", text});
+    const char *said = import_format_text(reading->list, TEXT_WHICH_MENTOR, {"text", text});
     if (is_alone) {
-        import_ask_cell(reading, row, column, "which-mentor",
-                        import_say(reading->list,
-                                   "--read \"{{column}}/{{text}}=IMHM-C\" (or -P, -RF)",
-                                   {"column", import_column_meaning(column)}, {"text", text}),
-                        said);
+        import_ask_cell(
+            reading, row, column, "which-mentor",
+            import_format_text(reading->list, "--read \"{{column}}/{{text}}=IMHM-C\" (or -P, -RF)",
+                               {"column", import_column_meaning(column)}, {"text", text}),
+            said);
         return;
     }
     const char *answer = import_choose(
         reading, row,
-        &(struct import_question){.code = "which-mentor",
-                                  .scope = import_say(reading->list, "{{column}} {{ages}}",
-                                                      {"column", import_column_meaning(column)},
-                                                      {"ages", wf_age_line_code(row->age_line)}),
-                                  .about = import_say(reading->list, "row {{row}} mentor",
-                                                      {"row", wf_number(row->number)}),
-                                  .text = said,
-                                  .choices = {{"MHM_C", TEXT_CLINICAL},
-                                              {"MHM_P", TEXT_POLICY},
-                                              {"MHM_RF", TEXT_RESEARCH}}});
+        &(struct import_question){
+            .code = "which-mentor",
+            .scope = import_format_text(reading->list, "{{column}} {{ages}}",
+                                        {"column", import_column_meaning(column)},
+                                        {"ages", wf_age_line_code(row->age_line)}),
+            .about = import_format_text(reading->list, "row {{row}} mentor",
+                                        {"row", wf_number(row->number)}),
+            .text = said,
+            .choices = {
+                {"MHM_C", TEXT_CLINICAL}, {"MHM_P", TEXT_POLICY}, {"MHM_RF", TEXT_RESEARCH}}});
     row->category = answer ? wf_category_find(answer) : row->category;
 }
 
@@ -233,9 +235,9 @@ static bool work_out_until(const struct import_reading *reading, struct import_r
         &(struct import_question){
             .code = "day-missing",
             .about = "last renewed",
-            .text = import_say(reading->list, TEXT_ONLY_RENEWED,
-                               {"date", wf_day(import_locale_of(reading), renewed)},
-                               {"until", wf_day(import_locale_of(reading), row->until)}),
+            .text = import_format_text(reading->list, TEXT_ONLY_RENEWED,
+                                       {"date", wf_day(import_locale_of(reading), renewed)},
+                                       {"until", wf_day(import_locale_of(reading), row->until)}),
             .choices = {{"rules", TEXT_BY_RULES}, {"no", TEXT_NOT_BY_RULES}}});
     return g_strcmp0(answer, "no") != 0;
 }
@@ -256,17 +258,18 @@ static void check_until(const struct import_reading *reading, struct import_row 
         reading, row,
         &(struct import_question){
             .code = "column-unclear",
-            .about = import_say(list, "renewed until {{listed}} or {{ruled}}", {"listed", listed},
-                                {"ruled", ruled}),
-            .text = import_say(list, TEXT_RENEWED_DIFFERS,
-                               {"listed", wf_day(import_locale_of(reading), row->until)},
-                               {"date", wf_day(import_locale_of(reading), renewed)},
-                               {"until", wf_day(import_locale_of(reading), lasts.min)}),
-            .choices = {
-                {"listed", import_say(list, TEXT_RENEWED_THROUGH,
-                                      {"date", wf_day(import_locale_of(reading), row->until)})},
-                {"rules", import_say(list, TEXT_RENEWED_THROUGH,
-                                     {"date", wf_day(import_locale_of(reading), lasts.min)})}}});
+            .about = import_format_text(list, "renewed until {{listed}} or {{ruled}}",
+                                        {"listed", listed}, {"ruled", ruled}),
+            .text = import_format_text(list, TEXT_RENEWED_DIFFERS,
+                                       {"listed", wf_day(import_locale_of(reading), row->until)},
+                                       {"date", wf_day(import_locale_of(reading), renewed)},
+                                       {"until", wf_day(import_locale_of(reading), lasts.min)}),
+            .choices = {{"listed", import_format_text(
+                                       list, TEXT_RENEWED_THROUGH,
+                                       {"date", wf_day(import_locale_of(reading), row->until)})},
+                        {"rules", import_format_text(
+                                      list, TEXT_RENEWED_THROUGH,
+                                      {"date", wf_day(import_locale_of(reading), lasts.min)})}}});
     if (g_strcmp0(answer, "rules") == 0)
         row->until = lasts.min;
 }
@@ -344,8 +347,8 @@ static bool ask_if_over(const struct import_reading *reading, struct import_row 
     if ((answers->passed && !import_answer_for(reading, question.code, question.about)) ||
         wf_policy_grace_end(edition, row->until) >= answers->today)
         return false;
-    question.text =
-        import_say(reading->list, is_recent ? TEXT_JUST_PASSED : TEXT_TOO_LATE, {"date", until});
+    question.text = import_format_text(reading->list, is_recent ? TEXT_JUST_PASSED : TEXT_TOO_LATE,
+                                       {"date", until});
     const char *answer = import_choose(reading, row, &question);
     row->is_renewing = g_strcmp0(answer, "renewing") == 0;
     if (answer && !row->is_renewing)
@@ -366,18 +369,18 @@ static void judge_days(const struct import_reading *reading, struct import_row *
         import_ask_cell(reading, row, source->endorsed, "day-implausible", leave, TEXT_IN_FUTURE);
     else if (row->until != 0 && row->until <= row->endorsed)
         import_ask_cell(reading, row, source->until, "days-reversed", leave,
-                        import_say(reading->list, TEXT_REVERSED, {"date", until}));
-    else if (row->says_lapsed && row->standing == IMPORT_LAPSED &&
+                        import_format_text(reading->list, TEXT_REVERSED, {"date", until}));
+    else if (row->is_marked_lapsed && row->standing == IMPORT_LAPSED &&
              row->until >= reading->answers->today && has_until)
         (void)import_confirm(reading, row, "status-unclear", "lapsed before its date",
-                             import_say(reading->list, TEXT_LAPSED_EARLY, {"date", until}));
+                             import_format_text(reading->list, TEXT_LAPSED_EARLY, {"date", until}));
     else if (has_passed && ask_if_over(reading, row, until))
         return;
     else if (has_passed && reading->answers->passed == IMPORT_PASSED_LEAVE)
         import_leave_out(row, TEXT_OUT_PASSED);
     else if (has_passed && !reading->answers->passed)
         import_list_ask(reading->list, row, "day-passed", "--passed import (or leave-out)",
-                        import_say(reading->list, TEXT_PASSED, {"date", until}));
+                        import_format_text(reading->list, TEXT_PASSED, {"date", until}));
 }
 
 /* Checks a renewal date that is not one of the association's due dates. In a cycle of several years
@@ -406,10 +409,10 @@ static void judge_cycle(const struct import_reading *reading, struct import_row 
     else
         (void)import_confirm(
             reading, row, "day-implausible",
-            import_say(reading->list, "due within a cycle, {{date}}", {"date", until}),
-            import_say(reading->list, TEXT_WITHIN_CYCLE,
-                       {"date", wf_day(import_locale_of(reading), row->until)},
-                       {"due", wf_day(import_locale_of(reading), due)}));
+            import_format_text(reading->list, "due within a cycle, {{date}}", {"date", until}),
+            import_format_text(reading->list, TEXT_WITHIN_CYCLE,
+                               {"date", wf_day(import_locale_of(reading), row->until)},
+                               {"due", wf_day(import_locale_of(reading), due)}));
 }
 
 /* Asks about a category that the association does not offer. It can be held and renewed, but no one
@@ -426,10 +429,11 @@ static void judge_offered(const struct import_reading *reading, struct import_ro
     /* One name may serve both age lines, and the other may be offered. */
     if (strcmp(wf_category_title(edition, row->category, ENDORSE__V1__AGE_LINE__IMH),
                wf_category_title(edition, row->category, ENDORSE__V1__AGE_LINE__ECMH)) == 0)
-        title = import_say(reading->list, "{{title}} ({{ages}}-E)", {"title", title},
-                           {"ages", wf_age_line_code(row->age_line)});
-    (void)import_confirm(reading, row, "category-not-offered", title,
-                         import_say(reading->list, TEXT_NOT_OFFERED, {"endorsement", title}));
+        title = import_format_text(reading->list, "{{title}} ({{ages}}-E)", {"title", title},
+                                   {"ages", wf_age_line_code(row->age_line)});
+    (void)import_confirm(
+        reading, row, "category-not-offered", title,
+        import_format_text(reading->list, TEXT_NOT_OFFERED, {"endorsement", title}));
 }
 
 /* ---- a leave, and a break ---- */
@@ -458,8 +462,8 @@ static void read_leave(const struct import_reading *reading, struct import_row *
         import_ask_cell(
             reading, row, IMPORT_LEAVE_UNTIL, is_given ? "day-implausible" : "day-missing",
             import_correct_or_skip(reading, row),
-            import_say(reading->list, is_given ? TEXT_LEAVE_UNFIT : TEXT_WHICH_LEAVE_END,
-                       {"latest", wf_day(import_locale_of(reading), latest)}));
+            import_format_text(reading->list, is_given ? TEXT_LEAVE_UNFIT : TEXT_WHICH_LEAVE_END,
+                               {"latest", wf_day(import_locale_of(reading), latest)}));
 }
 
 static void read_reinstated(const struct import_reading *reading, struct import_row *row)

@@ -75,17 +75,17 @@ static void judge_title(const struct import_reading *reading, struct import_row 
         return;
     const char *kind = import_topic_name(row->topic),
                *title = import_short(reading->list, row->title, 200),
-               *about = import_say(reading->list, "{{kind}} titled {{title}}", {"kind", kind},
-                                   {"title", title}),
+               *about = import_format_text(reading->list, "{{kind}} titled {{title}}",
+                                           {"kind", kind}, {"title", title}),
                *meant = import_answer_for(reading, "topic-unclear", about);
     if (g_strcmp0(meant, IMPORT_LEAVE_OUT) == 0)
         import_leave_out(row, TEXT_OUT_ASKED);
     else if (meant && import_topic_read(meant))
         row->topic = import_topic_read(meant);
     else
-        ask_topic(
-            reading, row, "topic-unclear", NULL, about,
-            import_say(reading->list, TEXT_TITLE_NAMES_KIND, {"kind", kind}, {"title", title}));
+        ask_topic(reading, row, "topic-unclear", NULL, about,
+                  import_format_text(reading->list, TEXT_TITLE_NAMES_KIND, {"kind", kind},
+                                     {"title", title}));
 }
 
 /* An attendance list has no column for the kind, so one answer is for all rows with the same title.  An answer for
@@ -106,7 +106,7 @@ static void read_topic(const struct import_reading *reading, struct import_row *
         import_leave_out(row, TEXT_OUT_ASKED);
     if (!row->topic)
         ask_topic(reading, row, "topic-unknown", scope, about,
-                  import_say(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
+                  import_format_text(reading->list, TEXT_BAD_TOPIC, {"text", shown}));
     else if (*text || !import_answer_for(reading, scope, about))
         judge_title(reading, row);
     if (row->topic >= IMPORT_SUPERVISION)
@@ -129,13 +129,13 @@ static void read_point(const struct import_reading *reading, struct import_row *
              reading, &(struct import_question){.code = "unit-unclear", .about = about}) &&
          (part % 5 != 0 || part % 25 == 0)))
         return;
-    const char *answer =
-        import_choose(reading, row,
-                      &(struct import_question){
-                          .code = "unit-unclear",
-                          .about = about,
-                          .text = import_say(reading->list, TEXT_WHICH_POINT, {"text", text}),
-                          .choices = {{"decimal", TEXT_AS_DECIMAL}, {"minutes", TEXT_AS_MINUTES}}});
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "unit-unclear",
+            .about = about,
+            .text = import_format_text(reading->list, TEXT_WHICH_POINT, {"text", text}),
+            .choices = {{"decimal", TEXT_AS_DECIMAL}, {"minutes", TEXT_AS_MINUTES}}});
     if (g_strcmp0(answer, "minutes") == 0)
         row->hundredths += (part * 100 + 30) / 60 - part;
 }
@@ -150,13 +150,13 @@ static void read_unit(const struct import_reading *reading, struct import_row *r
         read_point(reading, row, text);
     if (!is_units || text[strspn(text, "0123456789.,/ ")])
         return;
-    const char *answer =
-        import_choose(reading, row,
-                      &(struct import_question){
-                          .code = "unit-unclear",
-                          .about = "hours per unit",
-                          .text = import_say(reading->list, TEXT_WHICH_UNIT, {"column", heading}),
-                          .choices = {{"1", TEXT_ONE_HOUR}, {"10", TEXT_TEN_HOURS}}});
+    const char *answer = import_choose(
+        reading, row,
+        &(struct import_question){
+            .code = "unit-unclear",
+            .about = "hours per unit",
+            .text = import_format_text(reading->list, TEXT_WHICH_UNIT, {"column", heading}),
+            .choices = {{"1", TEXT_ONE_HOUR}, {"10", TEXT_TEN_HOURS}}});
     if (g_strcmp0(answer, "10") == 0)
         row->hundredths *= 10;
 }
@@ -168,8 +168,8 @@ static void read_hours(const struct import_reading *reading, struct import_row *
     row->hundredths = import_duration(text, import_has_any(heading, "minutes|min|mins"));
     if (!row->hundredths)
         import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
-                        import_say(reading->list, TEXT_BAD_NUMBER,
-                                   {"text", import_short(reading->list, text, 200)}));
+                        import_format_text(reading->list, TEXT_BAD_NUMBER,
+                                           {"text", import_short(reading->list, text, 200)}));
     else
         read_unit(reading, row, heading, text);
     read_topic(reading, row);
@@ -205,9 +205,10 @@ static void judge_total(const struct import_reading *reading, struct import_row 
             !import_has_any(words, IMPORT_TOTALS))
             continue;
         const char *heading = import_column_title(reading->table, reading->list, i);
-        (void)import_confirm(reading, row, "total-unclear", import_form(reading, heading, text),
-                             import_say(reading->list, TEXT_MAY_BE_TOTAL,
-                                        {"seen", import_column_says(reading, heading, text)}));
+        (void)import_confirm(
+            reading, row, "total-unclear", import_form(reading, heading, text),
+            import_format_text(reading->list, TEXT_MAY_BE_TOTAL,
+                               {"seen", import_format_column_quote(reading, heading, text)}));
     }
 }
 

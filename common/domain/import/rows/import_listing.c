@@ -97,8 +97,9 @@ static void read_column(const struct import_reading *reading, struct import_row 
         const struct import_question question = {
             .code = "listing-unclear",
             .about = about,
-            .text = import_say(reading->list, TEXT_MAY_WE_LIST,
-                               {"seen", import_column_says(reading, heading, text)}),
+            .text =
+                import_format_text(reading->list, TEXT_MAY_WE_LIST,
+                                   {"seen", import_format_column_quote(reading, heading, text)}),
             .choices = {{IMPORT_AS_UNLISTED, TEXT_AS_UNLISTED}, {"listed", TEXT_AS_LISTABLE}}};
         import_listing_take(reading, row, about, import_choose(reading, row, &question));
     }

@@ -153,7 +153,7 @@ static struct person *find_tied(const struct sorting *at, const struct line *lin
 
 static const char *about_row(struct import_list *list, const struct import_row *row)
 {
-    return import_say(list, "row {{row}} person", {"row", wf_number(row->number)});
+    return import_format_text(list, "row {{row}} person", {"row", wf_number(row->number)});
 }
 
 /* The person whom an answer names, or NULL. Without an answer, the candidates go to `namesakes`. */
@@ -238,7 +238,7 @@ static void ask_twice(struct import_list *list, struct import_row *row, unsigned
         g_strdup_printf("--leave-out %u (or %u)", MAX(row->number, other), MIN(row->number, other));
     row->same_as = other;
     import_list_ask(list, row, "twice", leave,
-                    import_say(list, TEXT_TWICE, {"row", wf_number(other)}));
+                    import_format_text(list, TEXT_TWICE, {"row", wf_number(other)}));
 }
 
 /* Handles one endorsement listed twice. An exact repeat is left out. If the rows differ, either may
@@ -302,7 +302,7 @@ static struct person *sort_line(const struct sorting *at, struct import_row *row
 static void unite(struct import_list *list, struct import_row *row, const struct person *person)
 {
     if (!person->id[0] && row->email[0] && g_ascii_strcasecmp(row->email, person->email) != 0) {
-        row->whose.hint = import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
+        row->whose.hint = import_format_text(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
         import_add_note(list, row, row->whose.hint);
     }
     if (!person->id[0] || !row->email[0])
@@ -361,7 +361,7 @@ void import_namesakes_judge(const struct import_reading *reading)
         struct import_row *row = import_row_at(list, i);
         if (whose->pdata[i])
             unite(list, row, whose->pdata[i]);
-        row->is_said_new = g_strcmp0(import_indexed_answer(said, row->number), "new") == 0;
+        row->is_answered_new = g_strcmp0(import_indexed_answer(said, row->number), "new") == 0;
     }
     share_listings(list, whose);
     g_array_sort(list->questions, by_row);
@@ -373,13 +373,13 @@ void import_ask_namesakes(struct import_list *list, struct import_row *row)
     struct import_question question = {
         .code = "name-shared",
         .about = about_row(list, &asked),
-        .text = import_say(list, TEXT_SHARED_NAME, {"row", wf_number(row->namesakes[0])})};
+        .text = import_format_text(list, TEXT_SHARED_NAME, {"row", wf_number(row->namesakes[0])})};
     size_t count = 0;
     for (; count < IMPORT_NAMESAKES_MAX && row->namesakes[count]; count++) {
         const char *number =
             g_string_chunk_insert_const(list->texts, wf_number(row->namesakes[count]));
         question.choices[count] =
-            (struct wf_value){number, import_say(list, TEXT_SAME_AS_ROW, {"row", number})};
+            (struct wf_value){number, import_format_text(list, TEXT_SAME_AS_ROW, {"row", number})};
     }
     question.choices[count] = (struct wf_value){"new", TEXT_NOT_SAME_AS_ROW};
     g_autoptr(GHashTable) none = g_hash_table_new(NULL, NULL);
@@ -401,7 +401,8 @@ void import_note_same_records(struct import_list *list)
         row->whose.new_with = first->number;
         if (!first->email[0] || g_ascii_strcasecmp(row->email, first->email) == 0)
             continue;
-        import_add_note(list, row, import_say(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email}));
+        import_add_note(list, row,
+                        import_format_text(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email}));
         row->email = first->email;
     }
 }

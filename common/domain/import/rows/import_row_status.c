@@ -260,10 +260,11 @@ void import_take_standing(const struct import_reading *reading, struct import_ro
 static void offer_death_or_sanction(const struct import_reading *reading,
                                     const struct import_row *row, struct import_question *question)
 {
-    if (row->says_died) {
+    if (row->mentions_death) {
         offer(question, "deceased", TEXT_AS_DECEASED);
     } else if (names_sanction(question->text)) {
-        question->text = import_say(reading->list, TEXT_MAY_BE_SANCTION, {"seen", question->text});
+        question->text =
+            import_format_text(reading->list, TEXT_MAY_BE_SANCTION, {"seen", question->text});
         offer(question, "sanctioned", TEXT_AS_SANCTIONED);
     }
 }
@@ -311,8 +312,8 @@ static void ask_title(const struct import_reading *reading, struct import_row *r
         return;
     title = import_short(reading->list, title, 200);
     ask_with(reading, row, scope,
-             import_say(reading->list, "under {{heading}}", {"heading", title}),
-             import_say(reading->list, text, {"text", title}), TEXT_AS_LISTED);
+             import_format_text(reading->list, "under {{heading}}", {"heading", title}),
+             import_format_text(reading->list, text, {"text", title}), TEXT_AS_LISTED);
 }
 
 /* Applies a status: takes it, leaves the row out, or asks. A "lapsed" membership needs no question
@@ -328,13 +329,13 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
     if (verdict == ON_LEAVE && import_leave_months(reading) == 0)
         verdict = UNSURE;
     bool contradicts =
-        reading->is_said_active || (row->standing && (int)row->standing != (int)verdict);
+        reading->is_marked_active || (row->standing && (int)row->standing != (int)verdict);
     if (verdict == FINE ||
         (verdict == LAPSED && kind == IMPORT_MEMBERSHIPS && row->until < reading->answers->today))
         return;
-    row->says_lapsed |= verdict == LAPSED && !contradicts;
+    row->is_marked_lapsed |= verdict == LAPSED && !contradicts;
     if (verdict == OUT && kind == IMPORT_ENDORSEMENTS && names_sanction(text))
-        import_leave_out(row, import_say(reading->list, TEXT_OUT_SANCTION, {"seen", seen}));
+        import_leave_out(row, import_format_text(reading->list, TEXT_OUT_SANCTION, {"seen", seen}));
     else if (verdict == OUT)
         import_leave_out(row, seen);
     else if (verdict != UNSURE && kind == IMPORT_ENDORSEMENTS && !contradicts)
@@ -343,18 +344,19 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
         ask(reading, row, about, seen);
 }
 
-const char *import_column_says(const struct import_reading *reading, const char *heading,
-                               const char *text)
+const char *import_format_column_quote(const struct import_reading *reading, const char *heading,
+                                       const char *text)
 {
-    return import_say(reading->list, *text ? TEXT_COLUMN_SAYS : TEXT_COLUMN_EMPTY,
-                      {"column", heading}, {"text", import_short(reading->list, text, 200)});
+    return import_format_text(reading->list, *text ? TEXT_COLUMN_SAYS : TEXT_COLUMN_EMPTY,
+                              {"column", heading},
+                              {"text", import_short(reading->list, text, 200)});
 }
 
 void import_status_judge(const struct import_reading *reading, struct import_row *row,
                          const char *heading, const char *text)
 {
     judge(reading, row, text, import_form(reading, heading, text),
-          import_column_says(reading, heading, text));
+          import_format_column_quote(reading, heading, text));
 }
 
 /* "Paid" may hold a day, or the amount again. */
@@ -369,7 +371,7 @@ static bool is_receipt(const struct import_reading *reading, const struct import
 
 static void read_columns(struct import_reading *reading, struct import_row *row)
 {
-    reading->is_said_active = false;
+    reading->is_marked_active = false;
     for (size_t i = 0; i < G_N_ELEMENTS(status_columns); i++) {
         enum import_column column = status_columns[i];
         const char *text = import_cell(reading, row->place, column);
@@ -377,7 +379,7 @@ static void read_columns(struct import_reading *reading, struct import_row *row)
             (column == IMPORT_PAID && is_receipt(reading, row, text)))
             continue;
         import_status_judge(reading, row, import_heading(reading, column), text);
-        reading->is_said_active |= verdict_of(text, reading->answers->kind) == FINE;
+        reading->is_marked_active |= verdict_of(text, reading->answers->kind) == FINE;
     }
 }
 
@@ -439,8 +441,8 @@ static void watch_cells(const struct import_reading *reading, struct import_row 
         const char *about = import_form(reading, heading, text);
         if ((int32_t)place ==
             reading->list->columns[IMPORT_PURPOSE]) /* its fee is another question */
-            about = import_say(reading->list, "status {{form}}", {"form", about});
-        ask(reading, row, about, import_column_says(reading, heading, text));
+            about = import_format_text(reading->list, "status {{form}}", {"form", about});
+        ask(reading, row, about, import_format_column_quote(reading, heading, text));
     }
 }
 
@@ -452,7 +454,7 @@ static void read_comment(const struct import_reading *reading, struct import_row
     if (!row->is_left_out &&
         (is_alarming(row, reading->answers->kind, WORDS, text) || strstr(text, "†")))
         ask(reading, row, import_form(reading, IMPORT_COMMENT, text),
-            import_column_says(reading, IMPORT_COMMENT, text));
+            import_format_column_quote(reading, IMPORT_COMMENT, text));
 }
 
 /* A star or a dagger after a name is a mark, and may well be a status. */
@@ -483,7 +485,7 @@ static bool names_death(const char *text)
 
 /* Whether the row may say that the person has died. Names, titles, and topics are not searched: a
  * name can be Rip, and a training can be about death. */
-static bool says_died(const struct import_reading *reading, const struct import_row *row)
+static bool mentions_death(const struct import_reading *reading, const struct import_row *row)
 {
     const int32_t *at = reading->list->columns;
     bool does = names_death(reading->addition) || names_death(reading->section) ||
@@ -504,7 +506,7 @@ static bool says_died(const struct import_reading *reading, const struct import_
 
 void import_status_read(struct import_reading *reading, struct import_row *row)
 {
-    row->says_died = says_died(reading, row);
+    row->mentions_death = mentions_death(reading, row);
     read_mark(reading, row, WF_TABLE_HIDDEN);
     read_mark(reading, row, WF_TABLE_STRUCK);
     read_columns(reading, row);
@@ -515,8 +517,8 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
     if (reading->section) {
         const char *heading = import_short(reading->list, reading->section, 200);
         judge(reading, row, heading,
-              import_say(reading->list, "under {{heading}}", {"heading", heading}),
-              import_say(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
+              import_format_text(reading->list, "under {{heading}}", {"heading", heading}),
+              import_format_text(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
     }
     if (reading->sheet != reading->section)
         ask_title(reading, row, "whole-list", reading->sheet, TEXT_ON_SHEET);
@@ -541,11 +543,12 @@ void import_line_judge(const struct import_reading *reading, unsigned number, co
         const char *title = import_cell(reading, row->place, IMPORT_TITLE);
         is_placed |= row->is_left_out && *title && g_str_match_string(title, text, FALSE);
         is_placed |= is_named || row->paid_back_in == number || row->number > number;
-        row->says_died |= is_named && names_death(text);
+        row->mentions_death |= is_named && names_death(text);
         if (is_named && !row->is_left_out && row->paid_back_in != number)
-            ask_with(reading, row, "footnote", import_form(reading, bare, text),
-                     import_say(list, TEXT_HAS_LINE, {"text", import_short(list, text, 200)}),
-                     TEXT_AS_LISTED);
+            ask_with(
+                reading, row, "footnote", import_form(reading, bare, text),
+                import_format_text(list, TEXT_HAS_LINE, {"text", import_short(list, text, 200)}),
+                TEXT_AS_LISTED);
     }
     for (guint i = 0; is_weighty && !is_placed && i < list->rows->len; i++)
         if (!import_row_at(list, i)->is_left_out)

@@ -87,16 +87,17 @@ void import_times_read(const struct import_reading *reading, struct import_row *
         reading, row,
         &(struct import_question){
             .code = "hours-above-times",
-            .about = import_say(list, "{{listed}} minutes in {{time}}",
-                                {"listed", wf_number(listed)}, {"time", wf_number(minutes)}),
-            .text = import_say(list, TEXT_ABOVE_TIMES, {"hours", hours}, {"time", time}),
-            .choices = {
-                {"import", import_say(list, TEXT_HOURS_RIGHT, {"hours", hours})},
-                {minutes ? "times" : NULL, import_say(list, TEXT_TIMES_RIGHT, {"time", time})}}});
+            .about =
+                import_format_text(list, "{{listed}} minutes in {{time}}",
+                                   {"listed", wf_number(listed)}, {"time", wf_number(minutes)}),
+            .text = import_format_text(list, TEXT_ABOVE_TIMES, {"hours", hours}, {"time", time}),
+            .choices = {{"import", import_format_text(list, TEXT_HOURS_RIGHT, {"hours", hours})},
+                        {minutes ? "times" : NULL,
+                         import_format_text(list, TEXT_TIMES_RIGHT, {"time", time})}}});
     if (g_strcmp0(answer, "times") != 0)
         return;
     row->hundredths = (int32_t)wf_hundredths_of_minutes(minutes);
-    import_add_note(list, row, import_say(list, TEXT_BY_TIMES, {"time", time}));
+    import_add_note(list, row, import_format_text(list, TEXT_BY_TIMES, {"time", time}));
 }
 
 /* ---- rows of one person at one time ---- */
@@ -127,24 +128,25 @@ static void judge_overlap(const struct import_reading *reading, struct import_ro
                           const struct import_row *before)
 {
     struct import_list *list = reading->list;
-    const char *answer = import_choose(
-        reading, row,
-        &(struct import_question){
-            .code = "times-overlap",
-            .about = "overlapping times",
-            .text = import_say(list, TEXT_TIMES_OVERLAP, {"row", wf_number(before->number)}),
-            .choices = {{"once", TEXT_COUNT_ONCE}, {"each", TEXT_COUNT_EACH}}});
+    const char *answer =
+        import_choose(reading, row,
+                      &(struct import_question){
+                          .code = "times-overlap",
+                          .about = "overlapping times",
+                          .text = import_format_text(list, TEXT_TIMES_OVERLAP,
+                                                     {"row", wf_number(before->number)}),
+                          .choices = {{"once", TEXT_COUNT_ONCE}, {"each", TEXT_COUNT_EACH}}});
     if (g_strcmp0(answer, "once") != 0)
         return;
     int32_t rest = (int32_t)wf_hundredths_of_minutes(MAX(end_of(row) - end_of(before), 0));
     if (rest == 0) {
-        import_leave_out(row,
-                         import_say(list, TEXT_OUT_COUNTED, {"row", wf_number(before->number)}));
+        import_leave_out(
+            row, import_format_text(list, TEXT_OUT_COUNTED, {"row", wf_number(before->number)}));
     } else if (rest < row->hundredths) {
         row->hundredths = rest;
         import_add_note(list, row,
-                        import_say(list, TEXT_ONLY_REST, {"time", hours_in(list, rest)},
-                                   {"row", wf_number(before->number)}));
+                        import_format_text(list, TEXT_ONLY_REST, {"time", hours_in(list, rest)},
+                                           {"row", wf_number(before->number)}));
     }
 }
 

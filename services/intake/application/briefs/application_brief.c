@@ -81,7 +81,7 @@ static void add_dates(struct read_brief *brief, const struct application_state *
     brief->added_at = state->added_at;
     brief->unreached_at = state->unreached_at;
     brief->followed_at =
-        MAX(MAX(state->nudged_at, state->nudge_at - APPLICATION_HOLD), state->noted_at);
+        MAX(MAX(state->nudged_at, state->nudge_at - APPLICATION_UNDO_WINDOW), state->noted_at);
 }
 
 /* Ratings matter only while the applicant can still name raters. */
@@ -120,7 +120,7 @@ static void add_payments(struct read_brief *brief, const struct application_stat
         brief->payments[i].on = fee->paid_on;
         struct wf_payment money = application_fee_money(fee);
         struct wf_cash_lines lines = wf_cash_lines_of(&money);
-        brief->payments[i].minor = (int32_t)MIN(wf_payment_held(&money), INT32_MAX);
+        brief->payments[i].minor = (int32_t)MIN(wf_payment_net(&money), INT32_MAX);
         (void)g_strlcpy(brief->payments[i].currency, fee->currency, sizeof fee->currency);
         brief->cash_first_on = (wf_date)wf_earlier(brief->cash_first_on, lines.first_on);
         brief->cash_last_on = MAX(brief->cash_last_on, lines.last_on);
@@ -390,52 +390,52 @@ static bool needs_rater_follow_up(const struct read_asked *asked, const struct r
            !answered_at(brief);
 }
 
-static struct read_place place_of_draft(const struct read_asked *asked,
-                                        const struct read_brief *brief)
+static struct read_progress place_of_draft(const struct read_asked *asked,
+                                           const struct read_brief *brief)
 {
     bool is_first = brief->state == APPLICATION_REGISTERED;
     const char *rater = brief->awaited > 0 && brief->needs.ratings ? brief->rater : NULL;
     const char *stage = is_first ? "ratings" : "information";
     wf_date due = brief->answer_by ? brief->answer_by : last_day(asked, brief);
     if (brief->unreached_at > brief->added_at)
-        return (struct read_place){stage, "untold", "me", NULL, brief->unreached_at, due};
+        return (struct read_progress){stage, "untold", "me", NULL, brief->unreached_at, due};
     if (brief->trouble && needs_rater_follow_up(asked, brief) && !brief->by_applicant)
-        return (struct read_place){stage,
-                                   brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
-                                   "me",
-                                   brief->troubled,
-                                   brief->troubled_since,
-                                   due};
+        return (struct read_progress){stage,
+                                      brief->trouble == RATING_IS_SILENT ? "silent" : "unreached",
+                                      "me",
+                                      brief->troubled,
+                                      brief->troubled_since,
+                                      due};
     if (is_first && !rater)
         stage = "filling";
     for (int32_t i = 0; i < brief->question_count; i++) {
         const struct read_question *question = read_question_at(asked, brief, i);
         if (question)
-            return (struct read_place){
+            return (struct read_progress){
                 stage,        question->is_rater ? "endorsed-rater" : "provider",
                 "me",         question->person,
                 brief->since, due};
     }
     if (brief->needs_consent)
-        return (struct read_place){stage, "consent", "me", NULL, brief->since, due};
+        return (struct read_progress){stage, "consent", "me", NULL, brief->since, due};
     if (rater && !brief->needs.applicant)
-        return (struct read_place){stage, "rater", "rater", rater, brief->awaited_since, due};
+        return (struct read_progress){stage, "rater", "rater", rater, brief->awaited_since, due};
     wf_time since =
         is_first ? MIN(brief->since, start_of(asked, brief->registered_on + 1) - 1) : brief->since;
     if (brief->by_hand && (is_first || brief->state == APPLICATION_EMERGING) &&
         !brief->needs.ratings && !brief->needs.applicant)
-        return (struct read_place){stage, "ready", "me", NULL, since, due};
+        return (struct read_progress){stage, "ready", "me", NULL, since, due};
     if (is_first)
-        return (struct read_place){stage,
-                                   brief->by_hand ? "paper" : "applicant",
-                                   brief->by_hand ? "me" : "applicant",
-                                   rater,
-                                   since,
-                                   due};
+        return (struct read_progress){stage,
+                                      brief->by_hand ? "paper" : "applicant",
+                                      brief->by_hand ? "me" : "applicant",
+                                      rater,
+                                      since,
+                                      due};
     if (answered_at(brief))
-        return (struct read_place){stage, "answered", "me", NULL, answered_at(brief), 0};
+        return (struct read_progress){stage, "answered", "me", NULL, answered_at(brief), 0};
     bool is_late = brief->answer_by && brief->answer_by < asked->today;
-    return (struct read_place){
+    return (struct read_progress){
         stage, is_late ? "late-answer" : "applicant", is_late ? "me" : "applicant", rater, since,
         due};
 }
@@ -463,10 +463,11 @@ bool read_can_go_on(const struct read_asked *asked, const struct read_brief *bri
 
 enum { SLOW_REVIEW_DAYS = 90 }; /* assumed */
 
-static struct read_place place_with(const struct read_asked *asked, const struct read_brief *brief,
-                                    const struct read_reviewer *reviewer)
+static struct read_progress place_with(const struct read_asked *asked,
+                                       const struct read_brief *brief,
+                                       const struct read_reviewer *reviewer)
 {
-    struct read_place place = {"review", "", "me", reviewer->id, brief->since, reviewer->due};
+    struct read_progress place = {"review", "", "me", reviewer->id, brief->since, reviewer->due};
     /* A portal's reviewers have no due date here. */
     if (!reviewer->due && asked->now - brief->since > SLOW_REVIEW_DAYS * WF_DAY)
         place.wait = "slow-review";
@@ -479,8 +480,8 @@ static struct read_place place_with(const struct read_asked *asked, const struct
     return place;
 }
 
-static struct read_place place_in_review(const struct read_asked *asked,
-                                         const struct read_brief *brief)
+static struct read_progress place_in_review(const struct read_asked *asked,
+                                            const struct read_brief *brief)
 {
     const struct wf_edition *edition =
         application_review_edition(asked->association, &brief->tally, brief->submitted_on);
@@ -488,11 +489,12 @@ static struct read_place place_in_review(const struct read_asked *asked,
     bool has_enough = has_enough_reviews(edition, brief);
     int32_t coming = 0;
     if (brief->due)
-        return (struct read_place){"review", "window",     "reviewer",
-                                   NULL,     brief->since, last_day(asked, brief) + 1};
+        return (struct read_progress){"review", "window",     "reviewer",
+                                      NULL,     brief->since, last_day(asked, brief) + 1};
     if (has_enough && brief->tally.awaited == 0) {
         wf_time last = brief->tally.decided > 0 ? start_of(asked, brief->tally.last) : 0;
-        return (struct read_place){"decision", "decision", "me", NULL, MAX(brief->since, last), 0};
+        return (struct read_progress){"decision", "decision", "me", NULL, MAX(brief->since, last),
+                                      0};
     }
     FOR_EACH (reviewer, reviewers, brief) {
         if (reviewer->decision != DECIDES_NOTHING || reviewer->has_left ||
@@ -506,16 +508,16 @@ static struct read_place place_in_review(const struct read_asked *asked,
     bool lacks_one = !first || (!has_enough && brief->tally.decided + coming < edition->reviewers);
     /* In sequential mode, a reviewer who can no longer review blocks the later ones. */
     if (gone && (lacks_one || (edition->review_mode != WF_REVIEW_PARALLEL && gone < first)))
-        return (struct read_place){"review", "gone", "me", gone->id, brief->since, 0};
+        return (struct read_progress){"review", "gone", "me", gone->id, brief->since, 0};
     if (lacks_one)
-        return (struct read_place){"review", "assignment", "me", NULL, brief->since, 0};
+        return (struct read_progress){"review", "assignment", "me", NULL, brief->since, 0};
     return place_with(asked, brief, first);
 }
 
 /* An exam step is the coordinator's if it is overdue, or if no registrar or portal would take
  * it. */
-static struct read_place place_in_exam(const struct read_asked *asked,
-                                       const struct read_brief *brief)
+static struct read_progress place_in_exam(const struct read_asked *asked,
+                                          const struct read_brief *brief)
 {
     const struct read_exam *kept = read_exam_of(brief);
     const struct application_exam *exam = &kept->exam;
@@ -523,74 +525,75 @@ static struct read_place place_in_exam(const struct read_asked *asked,
     wf_date late = asked->today - EXAM_LATE_DAYS,
             owed_on = exam->owed_on ? exam->owed_on : exam->sitting_on;
     if (exam_parts_lapsed(exam))
-        return (struct read_place){
+        return (struct read_progress){
             "exam", "exam-lapsed", "me", NULL, start_of(asked, exam->sitting_on), 0};
     if (exam->are_essays_lost)
-        return (struct read_place){"exam", "exam-lost", "me", NULL, brief->since, 0};
+        return (struct read_progress){"exam", "exam-lost", "me", NULL, brief->since, 0};
     if ((exam->owed_on || (exam_is_under_way(exam) && exam_parts_owed(exam))) &&
         owed_on < asked->today)
-        return (struct read_place){
+        return (struct read_progress){
             "exam", "exam-results",           is_alone || owed_on <= late ? "me" : "exam",
             NULL,   start_of(asked, owed_on), 0};
     if (exam->ready_on && (is_alone || exam->ready_on <= late))
-        return (struct read_place){"exam", "exam-held", "me", NULL, start_of(asked, exam->ready_on),
-                                   0};
+        return (struct read_progress){
+            "exam", "exam-held", "me", NULL, start_of(asked, exam->ready_on), 0};
     if (exam_is_appealed(exam))
-        return (struct read_place){"exam",
-                                   "appeal",
-                                   "exam",
-                                   NULL,
-                                   exam->appealed_on ? start_of(asked, exam->appealed_on)
-                                                     : brief->since,
-                                   0};
+        return (struct read_progress){"exam",
+                                      "appeal",
+                                      "exam",
+                                      NULL,
+                                      exam->appealed_on ? start_of(asked, exam->appealed_on)
+                                                        : brief->since,
+                                      0};
     if (exam->retake_parts ? is_alone || exam->retake_on <= late
                            : is_alone && exam->step == EXAM_ELIGIBLE)
-        return (struct read_place){
+        return (struct read_progress){
             "exam", "exam-office", "me",
             NULL,   brief->since,  exam->retake_parts ? exam->retake_on : last_day(asked, brief)};
     if (brief->is_scored)
-        return (struct read_place){"exam",
-                                   "scoring",
-                                   "exam",
-                                   NULL,
-                                   brief->essays_on ? start_of(asked, brief->essays_on)
-                                                    : brief->since,
-                                   0};
-    return (struct read_place){"exam",       brief->exam_step == EXAM_FAILED ? "retake" : "sitting",
-                               "exam",       NULL,
-                               brief->since, last_day(asked, brief)};
+        return (struct read_progress){"exam",
+                                      "scoring",
+                                      "exam",
+                                      NULL,
+                                      brief->essays_on ? start_of(asked, brief->essays_on)
+                                                       : brief->since,
+                                      0};
+    return (struct read_progress){
+        "exam",       brief->exam_step == EXAM_FAILED ? "retake" : "sitting",
+        "exam",       NULL,
+        brief->since, last_day(asked, brief)};
 }
 
-static struct read_place place_by_state(const struct read_asked *asked,
-                                        const struct read_brief *brief)
+static struct read_progress place_by_state(const struct read_asked *asked,
+                                           const struct read_brief *brief)
 {
     if (brief->is_held)
-        return (struct read_place){"decision", "held", "", NULL, brief->since, 0};
+        return (struct read_progress){"decision", "held", "", NULL, brief->since, 0};
     if (application_is_draft(brief->state))
         return place_of_draft(asked, brief);
     if (application_is_with_reviewers(brief->state))
         return place_in_review(asked, brief);
     if (brief->state != APPLICATION_EXAM_ELIGIBLE)
-        return (struct read_place){
+        return (struct read_progress){
             "closed", application_state_name(brief->state), "", NULL, brief->since, 0};
     return place_in_exam(asked, brief);
 }
 
-static struct read_place place_by_bar(const struct read_asked *asked,
-                                      const struct read_brief *brief)
+static struct read_progress place_by_bar(const struct read_asked *asked,
+                                         const struct read_brief *brief)
 {
-    struct read_place place = place_by_state(asked, brief);
+    struct read_progress place = place_by_state(asked, brief);
     if (brief->is_mistaken)
-        return (struct read_place){place.stage, "mistaken", "me", NULL, place.since, 0};
+        return (struct read_progress){place.stage, "mistaken", "me", NULL, place.since, 0};
     /* A message must not hide that a review waits for the coordinator.  The file shows both. */
     bool is_review_stuck =
         application_is_with_reviewers(brief->state) && strcmp(place.side, "me") == 0;
     if (brief->noticed_at && !brief->is_held && !is_review_stuck)
-        return (struct read_place){place.stage, "notice", "me", NULL, brief->noticed_at, 0};
+        return (struct read_progress){place.stage, "notice", "me", NULL, brief->noticed_at, 0};
     if (brief->bar == SANCTION_NONE || brief->is_held)
         return place;
     if (brief->bar == BAR_NOT_NEEDED)
-        return (struct read_place){place.stage, "not-needed", "me", NULL, place.since, 0};
+        return (struct read_progress){place.stage, "not-needed", "me", NULL, place.since, 0};
     bool is_in_force = brief->bar == SANCTION_IN_FORCE;
     place.wait = is_in_force ? "sanction" : "statement";
     place.side = is_in_force || brief->by_hand ? "me" : "applicant";
@@ -600,9 +603,10 @@ static struct read_place place_by_bar(const struct read_asked *asked,
 
 /* A wait for the applicant that has no deadline becomes the coordinator's after ANSWER_DAYS or
  * DRAFT_DAYS, because nothing else would end it. */
-struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief)
+struct read_progress read_progress_of(const struct read_asked *asked,
+                                      const struct read_brief *brief)
 {
-    struct read_place place = place_by_bar(asked, brief);
+    struct read_progress place = place_by_bar(asked, brief);
     bool is_statement = strcmp(place.wait, "statement") == 0;
     bool has_deadline =
         brief->answer_by || brief->is_answer_held || (brief->due && brief->due != WF_NEVER);

@@ -141,7 +141,7 @@ wf_time read_end_of(const struct read_asked *asked, const struct read_brief *bri
                     enum read_end kind, bool is_past);
 
 /* Where an application stands today.  The texts are codes; services/staff/files has their words. */
-struct read_place {
+struct read_progress {
     const char *stage;
     const char *wait;   /* what for */
     const char *side;   /* who can move it: "me", "applicant", "rater", "reviewer", "exam", or "" */
@@ -150,7 +150,8 @@ struct read_place {
     wf_date due; /* 0: none */
 };
 /* The argument `reviewers` lists who may still review in the workspace. */
-struct read_place read_place_of(const struct read_asked *asked, const struct read_brief *brief);
+struct read_progress read_progress_of(const struct read_asked *asked,
+                                      const struct read_brief *brief);
 /* Reviewers are still awaited, and the reviews that are in let the coordinator go on without them. */
 bool read_can_go_on(const struct read_asked *asked, const struct read_brief *brief);
 int32_t read_ratings_needed(const struct read_asked *asked, const struct read_brief *brief);

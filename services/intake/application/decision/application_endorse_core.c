@@ -38,7 +38,7 @@ void application_endorse(struct application_work *work, wf_date on)
     const struct wf_edition *edition = application_edition(work, after->submitted_on);
     const struct wf_category_policy *category =
         edition ? application_category(work, edition) : NULL;
-    if (application_is_held_up(work))
+    if (application_is_barred(work))
         return; /* application_resume calls this again */
     after->decided_on = on;
     if (after->partial && category) {
@@ -63,10 +63,10 @@ void application_grant_again(struct application_work *work)
 static void announce(struct application_work *work)
 {
     const struct application_state *after = work->after;
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = after->emerging ? INTAKE_OUTCOME_EMERGING : INTAKE_OUTCOME_ENDORSED;
     memcpy(effect->event, after->grant.event, sizeof effect->event);
-    if (after->grant.held_since != 0)
+    if (after->grant.endorsed_since != 0)
         application_mail(work, APPLICATION_MAIL_HELD, after->decided_on);
     else if (after->emerging)
         application_mail(work, APPLICATION_MAIL_EMERGING, after->emerging_until);
@@ -103,8 +103,8 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
         (after->state != APPLICATION_ENDORSED && !after->emerging))
         return wf_ignored();
     after->grant.is_awaited = false;
-    after->grant.held_since = answer->held_since;
-    after->grant.held_until = answer->held_until;
+    after->grant.endorsed_since = answer->endorsed_since;
+    after->grant.endorsed_until = answer->endorsed_until;
     after->grant.is_unlisted = answer->is_unlisted;
     if (answer->stopped_by.state == SANCTION_NONE) {
         announce(work);
@@ -114,7 +114,7 @@ struct wf_verdict application_rule_grant_answered(struct application_work *work)
     if (answer->stopped_by.state == SANCTION_BEING_ASKED)
         return wf_applied(); /* the standing is erased; the applicant's record reports that */
     (void)application_take_sanction(work, &answer->stopped_by);
-    application_hold_resumption(work); /* the sanction may already be lifted */
+    application_delay_resumption(work); /* the sanction may already be lifted */
     return wf_applied();
 }
 
@@ -125,11 +125,11 @@ bool application_emerging_over(struct application_work *work)
     struct application_state *after = work->after;
     if (!after->emerging || !application_is_over(after, after->emerging_ends, work->now))
         return false;
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = INTAKE_OUTCOME_EMERGING_ENDED;
     effect->from = after->state;
     effect->day = after->emerging_until;
-    if (after->grant.held_since == 0) { /* otherwise they were already endorsed, and stay so */
+    if (after->grant.endorsed_since == 0) { /* otherwise they were already endorsed, and stay so */
         (void)application_push(work, APPLICATION_ARCHIVE);
         application_mail(work, APPLICATION_MAIL_EMERGING_ENDED, after->emerging_until);
     }

@@ -17,6 +17,6 @@ void application_judged(const void *policy, const void *state, wf_time now, stru
         application->removed_on || !application_judge_on(policy, application, on, now, &list))
         return;
     json_auto_t *object = json_object();
-    requirements_tell(object, application, &list, REQUIREMENTS_ALL_BYTES);
+    requirements_put_outcome(object, application, &list, REQUIREMENTS_ALL_BYTES);
     wf_json_dump(object, json);
 }

@@ -157,7 +157,7 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
          * later. */
         bool grants = effect->outcome == INTAKE_OUTCOME_ENDORSED ||
                       effect->outcome == INTAKE_OUTCOME_EMERGING;
-        if (effect->kind != (grants ? APPLICATION_GRANT : APPLICATION_TELL))
+        if (effect->kind != (grants ? APPLICATION_GRANT : APPLICATION_SEND_OUTCOME))
             continue;
         if (effect->reason == APPLICATION_REASON_INCOMPLETE)
             record_submission(plan, policy, after, effect->day, "refused");

@@ -22,8 +22,8 @@ bool application_is_coordinators(const struct intake_policy *policy,
             state->is_stopped || application_advice(edition, &tally) != DECIDES_NOTHING);
 }
 
-bool application_is_reviewers_turn(const struct intake_policy *policy,
-                                   const struct application_state *state, int32_t place)
+bool application_awaits_reviewer(const struct intake_policy *policy,
+                                 const struct application_state *state, int32_t place)
 {
     const struct application_reviewer *reviewer = &state->reviewers[place];
     if (state->state != APPLICATION_UNDER_REVIEW || place >= state->reviewer_count ||
@@ -52,7 +52,7 @@ static struct wf_verdict hold(struct application_work *work, enum application_pe
     forget_pending(work->after);
     work->after->overtaken_at = 0;
     pending->kind = (int32_t)kind;
-    pending->until = work->now + APPLICATION_HOLD;
+    pending->until = work->now + APPLICATION_UNDO_WINDOW;
     if (kind == PENDING_RECALL &&
         (work->after->state == APPLICATION_ENDORSED || work->after->state == APPLICATION_EMERGING))
         pending->look = LOOK_OWED;
@@ -180,7 +180,7 @@ static enum application_reason_id may_review(struct application_work *work, int3
     if (is_stale(work))
         return APPLICATION_REASON_MOVED_ON;
     if (after->reviewers[place].decision == DECIDES_NOTHING &&
-        !application_is_reviewers_turn(work->policy, after, place))
+        !application_awaits_reviewer(work->policy, after, place))
         return APPLICATION_REASON_EARLIER_FIRST;
     return APPLICATION_REASON_NONE;
 }
@@ -211,7 +211,7 @@ static void contradict_held_review(struct application_work *work)
     struct application_state *after = work->after;
     application_count_held_review(after);
     if (!after->split)
-        application_tell(work, INTAKE_OUTCOME_REVIEW_SPLIT, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_SPLIT, 0);
     after->split = after->is_stopped = true;
 }
 
@@ -288,8 +288,8 @@ struct wf_verdict application_rule_undo(struct application_work *work)
         return stop_resumption(work);
     forget_pending(after);
     if (after->state == APPLICATION_UNDER_REVIEW)
-        application_resolve(work);     /* a portal may have reported decisions meanwhile */
-    application_hold_resumption(work); /* or a sanction may have ended */
+        application_resolve(work);      /* a portal may have reported decisions meanwhile */
+    application_delay_resumption(work); /* or a sanction may have ended */
     return wf_applied();
 }
 

@@ -102,7 +102,7 @@ static void restore_essays(const struct application_state *state, struct applica
     exam->max = last->max;
     exam->appeals = last->appeals;
     exam->appealed_on = last->is_appealed ? last->appealed_on : 0;
-    exam->is_two_untold = last->untold & EXAM_NEWS_FIRST;
+    exam->is_two_unreleased = last->untold & EXAM_NEWS_FIRST;
     exam->is_doubted = last->is_doubted;
     application_recall_feedback(state, exam);
 }
@@ -124,11 +124,11 @@ bool application_has_failed_reading(const struct application_exam *exam,
                                     const struct application_attempts *attempts, int32_t earlier)
 {
     /* A refusal of an appeal must not reveal a result that is not released yet. */
-    bool is_told = exam_is_finished(exam) || !(exam_parts_in(exam) & EXAM_TWO);
+    bool is_notified = exam_is_finished(exam) || !(exam_parts_in(exam) & EXAM_TWO);
     if (!earlier)
-        return is_told && exam->part_two == EXAM_NOT_PASSED && exam->resolution;
+        return is_notified && exam->part_two == EXAM_NOT_PASSED && exam->resolution;
     const struct application_attempt *attempt = &attempts->list[earlier - 1];
-    return !(is_told && exam->part_two == EXAM_PASSED) && attempt->id[0] &&
+    return !(is_notified && exam->part_two == EXAM_PASSED) && attempt->id[0] &&
            attempt->part_two == EXAM_NOT_PASSED && !(attempt_parts_open(attempt) & EXAM_TWO) &&
            (attempt->paper[0] || attempt->essays[0]) &&
            application_essays_holder(exam, attempts, earlier) == earlier;
@@ -203,7 +203,7 @@ void application_restore_attempt(struct application_state *state)
     if (exam->part_two == EXAM_PASSED && !has_two)
         spared |= last->parts & EXAM_TWO;
     exam->hold = EXAM_NOT_HELD;
-    exam->was_absent = exam->is_one_untold = false;
+    exam->was_absent = exam->is_one_unreleased = false;
     exam->attempt = last->number;
     exam->spared = last->spared | spared;
     exam->parts = last->is_lapsed ? 0 : last->parts & ~spared;

@@ -43,7 +43,7 @@ static void forget_scores(struct application_exam *exam)
 {
     exam->appeals = exam->appealed_on = 0;
     exam->resolution = exam->lost_resolutions = 0;
-    exam->is_doubted = exam->is_two_untold = exam->are_essays_lost = false;
+    exam->is_doubted = exam->is_two_unreleased = exam->are_essays_lost = false;
     exam->resolved_on = WF_NO_DATE;
     exam->criterion_count = exam->comment_count = 0;
     memset(exam->criteria, 0, sizeof exam->criteria);
@@ -151,7 +151,7 @@ static struct wf_verdict correct_form(struct application_work *work)
     enum application_reason_id reason = choose_form(work, exam->sitting_form);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    application_tell(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
     return wf_applied();
 }
 
@@ -278,7 +278,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     exam->sitting_on = wish->on;
     exam->venue = venue;
     memcpy(exam->sitting_form, form, sizeof form);
-    application_tell(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
     if (is_news)
         application_mail(work,
                          moves && !keeps_day ? APPLICATION_MAIL_EXAM_MOVED
@@ -317,8 +317,8 @@ static void date_result(struct application_work *work)
 
 static void tell_result(struct application_work *work)
 {
-    work->after->exam.is_two_untold = false;
-    application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
+    work->after->exam.is_two_unreleased = false;
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
     application_mail(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work));
 }
 
@@ -450,7 +450,7 @@ static void release_earlier(struct application_work *work, int32_t earlier)
                (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED)) {
         return;
     }
-    application_tell(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
     application_mail_about(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
                            is_answer ? EXAM_NEWS_APPEAL : 0);
     tag_effects_with_attempt(work, first, earlier);
@@ -504,7 +504,7 @@ static void reopen_parts(struct application_work *work, int32_t parts)
     if (parts & EXAM_ONE) {
         exam->part_one = EXAM_OPEN;
         exam->correct = exam->items = 0;
-        exam->is_one_untold = false;
+        exam->is_one_unreleased = false;
     }
     if (parts & EXAM_TWO) {
         if (exam->paper[0])
@@ -765,9 +765,9 @@ struct wf_verdict application_rule_exam_hold(struct application_work *work)
     if (exam->hold > hold)
         return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
     exam->hold = wish->is_held ? hold : EXAM_NOT_HELD;
-    if (!exam->hold && exam->is_one_untold) {
-        exam->is_one_untold = false;
-        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+    if (!exam->hold && exam->is_one_unreleased) {
+        exam->is_one_unreleased = false;
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART, 0);
     }
     decide(work);
     return wf_applied();
@@ -838,9 +838,9 @@ static struct wf_verdict amend_score(struct application_work *work)
     if (exam->correct == work->event->is.part.correct)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     exam->correct = work->event->is.part.correct;
-    exam->is_one_untold = exam->hold != EXAM_NOT_HELD;
+    exam->is_one_unreleased = exam->hold != EXAM_NOT_HELD;
     if (!exam->hold)
-        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART, 0);
     return wf_applied();
 }
 
@@ -867,7 +867,7 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
         return application_refuse(reason);
     take_late(work, EXAM_ONE);
     /* Otherwise a portal could guess a held score, since resending it answers "known". */
-    if (exam->is_one_untold && exam->hold == EXAM_HELD_BY_OFFICE && !application_by_staff(work))
+    if (exam->is_one_unreleased && exam->hold == EXAM_HELD_BY_OFFICE && !application_by_staff(work))
         return application_refuse(APPLICATION_REASON_HELD_BY_OFFICE);
     if (exam->part_one != EXAM_OPEN)
         return part->correct == exam->correct
@@ -878,9 +878,9 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     exam->correct = part->correct;
     exam->items = part->items;
     begin_scoring(work);
-    exam->is_one_untold = exam->hold != EXAM_NOT_HELD;
+    exam->is_one_unreleased = exam->hold != EXAM_NOT_HELD;
     if (!exam->hold)
-        application_tell(work, INTAKE_OUTCOME_EXAM_PART, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART, 0);
     decide(work);
     return wf_applied();
 }
@@ -964,7 +964,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
         begin_scoring(work);
     }
     application_push(work, APPLICATION_PAPER);
-    application_tell(work, INTAKE_OUTCOME_EXAM_IN_REVIEW, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_IN_REVIEW, 0);
     return wf_applied();
 }
 
@@ -1043,7 +1043,7 @@ static wf_date carry_score(struct application_work *work, const struct applicati
     exam->sat_one = attempt->number;
     exam->correct = attempt->correct;
     exam->items = attempt->items;
-    exam->is_one_untold = false;
+    exam->is_one_unreleased = false;
     return drop_passed_part(work, EXAM_ONE);
 }
 
@@ -1110,7 +1110,7 @@ static void settle(struct application_work *work)
         /* An earlier pass replaces even a held pass, or the letters would reveal the held
          * result. */
         if (attempt_passes(attempt) & EXAM_ONE &&
-            (exam->part_one != EXAM_PASSED || exam->is_one_untold))
+            (exam->part_one != EXAM_PASSED || exam->is_one_unreleased))
             tell_carried(work, carry_score(work, attempt));
         if (i < after->attempts.count && exam->step != EXAM_OVER)
             settle_essays(work, attempt);
@@ -1135,8 +1135,8 @@ static bool take_result(struct application_work *work, struct application_exam *
     if (!result->resolution)
         return true;
     if (!exam->resolution)
-        exam->is_two_untold = true;
-    bool is_out = exam->resolution && !exam->is_two_untold;
+        exam->is_two_unreleased = true;
+    bool is_out = exam->resolution && !exam->is_two_unreleased;
     exam->resolution = exam->lost_resolutions + result->resolution;
     exam->appealed_on = 0;
     exam->resolved_on = application_today(work);
@@ -1253,7 +1253,7 @@ void application_resume_exam(struct application_work *work)
     }
     if (exam_is_appealed(exam) && !exam->appealed_on)
         exam->appealed_on = application_today(work);
-    exam->is_doubted &= exam->part_two == EXAM_NOT_PASSED || exam->is_two_untold;
+    exam->is_doubted &= exam->part_two == EXAM_NOT_PASSED || exam->is_two_unreleased;
     exam->is_paper_gone = exam->paper[0];
     exam->are_essays_lost |= was_unscored || exam_is_unsettled(exam);
     for (int32_t i = 0; i < work->after->attempts.count; i++) {
@@ -1410,7 +1410,7 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     if (wish->sitting_on < exam_first_retake_day(exam))
         exam->admitted_from = wish->sitting_on;
     exam->retake_parts |= 1 << wish->part;
-    application_tell(work, INTAKE_OUTCOME_EXAM_RETAKE, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RETAKE, 0);
     if (is_news)
         application_mail(work, APPLICATION_MAIL_EXAM_RETAKE, wish->sitting_on);
     return wf_applied();
@@ -1467,7 +1467,7 @@ static enum application_reason_id open_appeal(struct application_work *work,
     int32_t first = work->effects->count;
     if (!exam->is_paper_gone)
         application_push(work, APPLICATION_PAPER_APPEAL)->index = kind;
-    application_tell(work, INTAKE_OUTCOME_EXAM_APPEAL, kind);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_APPEAL, kind);
     application_mail_about(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work), kind);
     tag_effects_with_attempt(work, first, earlier);
     return APPLICATION_REASON_NONE;

@@ -11,7 +11,7 @@ static enum result_state result_of(const struct application_state *state, const 
 {
     const struct application_exam *exam = &state->exam;
     if (exam->resolution && strcmp(exam->paper, paper) == 0)
-        return exam->is_two_untold ? RESULT_UNRELEASED : RESULT_RELEASED;
+        return exam->is_two_unreleased ? RESULT_UNRELEASED : RESULT_RELEASED;
     for (int32_t i = 0; i < state->attempts.count; i++) {
         const struct application_attempt *attempt = &state->attempts.list[i];
         if (strcmp(attempt->essays, paper) == 0 || strcmp(attempt->paper, paper) == 0)

@@ -12,11 +12,11 @@
 #include "wf_category_names.h"
 #include "wf_exam_form.h"
 #include "wf_fees.h"
+#include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_locale.h"
 #include "wf_renewal_hours.h"
 #include "wf_renewal_rules.h"
-#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -136,12 +136,12 @@ static void put_state(struct draft *draft)
 static void say_missing(struct draft *draft, const struct requirement_list *list, bool is_reported,
                         bool is_coming)
 {
-    requirements_say_missing(draft->state, list, &draft->text);
+    requirements_format_missing(draft->state, list, &draft->text);
     if (is_coming)
         wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_RATERS));
     if (is_reported)
         wf_buffer_text(next_item(draft), wf_in(list->locale, TEXT_AWAITS_CONFIRMATION));
-    requirements_say_uncounted(draft->state, list, &draft->text);
+    requirements_format_uncounted(draft->state, list, &draft->text);
 }
 
 static void put_missing(struct draft *draft)
@@ -296,14 +296,14 @@ static void put_reminder(struct draft *draft, const struct application_effect *e
  * say what "another-reason" stands for. */
 static bool put_reasons(struct draft *draft, bool has_words)
 {
-    json_t *codes = application_told_reasons(draft->policy, draft->state, NULL);
+    json_t *codes = application_sent_reasons(draft->policy, draft->state, NULL);
     bool has_ratings = false;
     for (size_t i = 0; i < json_array_size(codes); i++) {
         const char *code = json_string_value(json_array_get(codes, i));
         if (strcmp(code, REASON_RATING) == 0)
             has_ratings = true;
         else if (!has_words || strcmp(code, "another-reason") != 0)
-            application_say_reason(code, next_item(draft));
+            application_format_reason(code, next_item(draft));
     }
     json_decref(codes);
     put_text(draft, "reasons");
@@ -336,7 +336,7 @@ static void put_sent_back(struct draft *draft)
     static const char *const names[APPLICATION_VOICES] = {"sealed-words", "sealed-words-2",
                                                           "sealed-words-3", "sealed-words-4"};
     const char *words[APPLICATION_VOICES];
-    int32_t voices = application_words_told(draft->state, words);
+    int32_t voices = application_words_sent(draft->state, words);
     /* A coordinator's decision always has words, though a preview gets them only later. */
     if (put_reasons(draft, voices > 0 || draft->state->ruling.decision != DECIDES_NOTHING))
         wf_buffer_text(&draft->text,
@@ -458,10 +458,10 @@ static void say_part(struct draft *draft, const char *locale, const char *text, 
 {
     const struct application_exam *exam = &draft->exam;
     struct wf_buffer *out = &draft->text;
-    wf_say(out, wf_in(locale, text),
-           {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
-           {"score", wf_hundredths(score, "", "")}, {"most", max ? wf_number(max) : ""},
-           {"mark", max && mark ? wf_number(mark) : ""});
+    wf_format_text(out, wf_in(locale, text),
+                   {"result", wf_in(locale, part == EXAM_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED)},
+                   {"score", wf_hundredths(score, "", "")}, {"most", max ? wf_number(max) : ""},
+                   {"mark", max && mark ? wf_number(mark) : ""});
     if (!max && part != EXAM_PASSED && !application_exam_is_recorded(exam))
         wf_buffer_format(out, " %s",
                          wf_in(locale, exam->missed ? TEXT_PART_MISSED : TEXT_PART_ABSENT));
@@ -476,9 +476,10 @@ static void put_parts(struct draft *draft, const char *name, const char *locale,
     if ((exam->score_hundredths >= percent * exam->max) != (exam->part_two == EXAM_PASSED))
         percent = 0;
     if (draft->earlier) {
-        wf_say(&draft->text, wf_in(locale, TEXT_OF_EARLIER),
-               {"date", wf_day(locale ? locale : application_locale(draft->policy, draft->state),
-                               exam->sitting_on)});
+        wf_format_text(
+            &draft->text, wf_in(locale, TEXT_OF_EARLIER),
+            {"date", wf_day(locale ? locale : application_locale(draft->policy, draft->state),
+                            exam->sitting_on)});
         wf_buffer_text(&draft->text, "\n");
     }
     if (is_appeal)
@@ -504,10 +505,10 @@ static void put_criteria(struct draft *draft, const char *name, const char *loca
     for (int32_t i = 0; i < exam->criterion_count; i++) {
         const struct application_criterion *criterion = &exam->criteria[i];
         int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
-        wf_say(next_item(draft), wf_in(locale, TEXT_CRITERION),
-               {"title", place >= 0 ? form->criteria[place].title : criterion->id},
-               {"score", wf_hundredths(criterion->hundredths, "", "")},
-               {"most", wf_number(criterion->max)});
+        wf_format_text(next_item(draft), wf_in(locale, TEXT_CRITERION),
+                       {"title", place >= 0 ? form->criteria[place].title : criterion->id},
+                       {"score", wf_hundredths(criterion->hundredths, "", "")},
+                       {"most", wf_number(criterion->max)});
     }
     put_text(draft, name);
 }
@@ -552,11 +553,11 @@ static void put_retake(struct draft *draft, const char *next, const char *notice
 {
     const struct application_exam *exam = &draft->exam;
     const struct wf_edition *edition = edition_on(draft, draft->today);
-    wf_say(&draft->text,
-           wf_in(locale, exam->part_one == EXAM_PASSED   ? TEXT_RETAKE_TWO
-                         : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
-                                                         : TEXT_RETAKE_BOTH),
-           {"date", wf_day(locale, exam->retake_from)});
+    wf_format_text(&draft->text,
+                   wf_in(locale, exam->part_one == EXAM_PASSED   ? TEXT_RETAKE_TWO
+                                 : exam->part_two == EXAM_PASSED ? TEXT_RETAKE_ONE
+                                                                 : TEXT_RETAKE_BOTH),
+                   {"date", wf_day(locale, exam->retake_from)});
     if (edition && abs(edition->exam_retake_wait_days - 365) < EXAM_EARLY_DAYS)
         wf_buffer_format(&draft->text, " %s", wf_in(locale, TEXT_RETAKE_NEXT_YEAR));
     put_text(draft, next);
@@ -798,9 +799,9 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_HELD:
         put_designation(draft);
         put_day(draft, "approved-on", effect->day);
-        put_day(draft, "endorsed-on", state->grant.held_since);
-        if (state->grant.held_until >= draft->today)
-            put_day(draft, "renew-by", state->grant.held_until);
+        put_day(draft, "endorsed-on", state->grant.endorsed_since);
+        if (state->grant.endorsed_until >= draft->today)
+            put_day(draft, "renew-by", state->grant.endorsed_until);
         break;
     case APPLICATION_MAIL_EMERGING:
         put_designation(draft);
@@ -849,7 +850,8 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_PAUSED:
         put(draft, "why",
-            state->told_bar == SANCTION_IN_FORCE ? TEXT_PAUSED_SANCTION : TEXT_PAUSED_STATEMENT);
+            state->notified_bar == SANCTION_IN_FORCE ? TEXT_PAUSED_SANCTION
+                                                     : TEXT_PAUSED_STATEMENT);
         break;
     case APPLICATION_MAIL_RESUMED:
         if (state->pending.kind == PENDING_RESUMPTION)
@@ -924,8 +926,8 @@ struct application_letter application_letter(const struct intake_policy *policy,
                           .today = application_day(policy, state, now),
                           .arguments = json_object()};
     put(&draft, "application", id);
-    application_say_category(edition_on(&draft, draft.today), registration->category,
-                             registration->age_line, &draft.text);
+    application_format_category(edition_on(&draft, draft.today), registration->category,
+                                registration->age_line, &draft.text);
     put_text(&draft, "category");
     wf_put(draft.arguments, "age-line", json_age_line(registration->age_line));
     put_arguments(&draft, effect);

@@ -94,7 +94,7 @@ void application_mail_about_rater(struct application_work *work, int32_t place)
     if (!application_is_draft(work->after->state))
         return;
     if (rater->state == RATING_IS_BOUNCED)
-        rater->tell_at = rater->is_told ? 0 : work->now + WF_HOUR;
+        rater->notify_at = rater->is_notified ? 0 : work->now + WF_HOUR;
     else if (rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_SILENT ||
              rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED ||
              rater->state == RATING_IS_CANCELLED) /* They were erased, or are someone else. */
@@ -108,12 +108,12 @@ static bool mail_about_unreached(struct application_work *work)
     for (int32_t i = 0; i < work->after->rater_count; i++) {
         struct application_rater *rater = &work->after->raters[i];
         if (rater->state != RATING_IS_BOUNCED || !application_is_draft(work->after->state))
-            rater->tell_at = 0;
-        if (rater->tell_at == 0 || work->now < rater->tell_at ||
+            rater->notify_at = 0;
+        if (rater->notify_at == 0 || work->now < rater->notify_at ||
             work->event->kind != APPLICATION_EVENT_TICK)
             continue;
-        rater->tell_at = 0;
-        rater->is_told = true;
+        rater->notify_at = 0;
+        rater->is_notified = true;
         push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, i);
         any = true;
     }
@@ -157,7 +157,7 @@ static void mail_if_transfer_inactive(struct application_work *work)
 {
     struct application_state *after = work->after;
     bool has_failed = false;
-    bool had_failed = work->before->form.event[0] && work->before->form.tell_by == 0;
+    bool had_failed = work->before->form.event[0] && work->before->form.notify_by == 0;
     if (!after->registration.transfer_from[0] || !after->member_known ||
         application_state_is_final(after->state) || !lacks_transfer(work, after))
         return;
@@ -615,6 +615,6 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     const char *name = work->event->is.mail.template_name;
     bool follows = strcmp(name, "application-ethics") == 0 || strcmp(name, "advisor-update") == 0;
     if (state != MAIL_IS_NO_ADDRESS || !follows)
-        application_tell(work, INTAKE_OUTCOME_MAIL_FAILED, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_MAIL_FAILED, 0);
     return wf_applied();
 }

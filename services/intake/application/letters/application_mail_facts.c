@@ -17,7 +17,7 @@ static void add_title(const struct intake_policy *policy, const struct applicati
     const struct application_registration *registration = &state->registration;
     const struct wf_association *association =
         wf_policy_association(policy->book, registration->association);
-    application_say_category(
+    application_format_category(
         association ? wf_policy_edition(association, application_day(policy, state, now)) : NULL,
         registration->category, registration->age_line, out);
 }

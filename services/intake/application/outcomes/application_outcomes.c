@@ -7,9 +7,9 @@
 #include "requirements_words.h"
 #include "wf_category_names.h"
 #include "wf_ethics.h"
+#include "wf_format_text.h"
 #include "wf_labels.h"
 #include "wf_list.h"
-#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 #include "endorse/v1/internal.pb-c.h"
@@ -57,7 +57,7 @@ static void list_versions(const struct wf_materials *book, const char *associati
                           char right[static RIGHT])
 {
     struct wf_buffer all = {0};
-    wf_ethics_say_versions(book, association, &all);
+    wf_ethics_format_versions(book, association, &all);
     if (snprintf(right, RIGHT, "%s", wf_buffer_string(&all)) >= RIGHT)
         *strrchr(right, ' ') = '\0'; /* A part of a version would mislead. */
     wf_buffer_fini(&all);
@@ -121,7 +121,7 @@ static void blame_field(const struct asking *asking, const struct application_ef
         wf_put(data, "right", json_string(right));
         struct wf_buffer text = {0};
         wf_buffer_format(&text, "%s ", application_reasons[effect->reason].text);
-        wf_say(&text, blame->text, {"field", field}, {"right", right});
+        wf_format_text(&text, blame->text, {"field", field}, {"right", right});
         wf_put(data, "text", json_string(wf_buffer_string(&text)));
         wf_buffer_fini(&text);
     }
@@ -141,7 +141,7 @@ static void name_missing(const struct asking *asking, wf_date day, json_t *data)
             wf_buffer_format(&missing, "%s%s", missing.length ? "; " : "",
                              wf_label("requirement", code, code));
     }
-    wf_say(&text, TEXT_MISSING_THAT_DAY, {"missing", wf_buffer_string(&missing)});
+    wf_format_text(&text, TEXT_MISSING_THAT_DAY, {"missing", wf_buffer_string(&missing)});
     if (missing.length)
         wf_put(data, "text", json_string(wf_buffer_string(&text)));
     wf_buffer_fini(&missing);
@@ -165,7 +165,7 @@ json_t *application_answer(const struct intake_policy *policy,
         !application_judge_on(policy, state, effect->day, now, &list))
         return data;
     wf_put(data, "edition", json_string(list.edition));
-    requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
+    requirements_put_outcome(data, state, &list, REQUIREMENTS_OUTCOME_BYTES);
     return data;
 }
 
@@ -227,7 +227,7 @@ static json_t *submission_accepted(const struct intake_policy *policy,
     struct requirement_list list;
     json_t *data = json_object();
     if (application_judge_on(policy, state, state->submitted_on, now, &list))
-        requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
+        requirements_put_outcome(data, state, &list, REQUIREMENTS_OUTCOME_BYTES);
     wf_put(data, "edition", json_string(state->edition));
     wf_put_number(data, "round", state->round);
     wf_put(data, "submittedOn", json_date(state->submitted_on));
@@ -297,7 +297,7 @@ bool application_waived_any(const struct application_state *state)
     return ANY(rater, raters, state, rater->waived && !rater->replaced);
 }
 
-json_t *application_told_reasons(const struct intake_policy *policy,
+json_t *application_sent_reasons(const struct intake_policy *policy,
                                  const struct application_state *state, bool *withheld)
 {
     static const char about_rating[] = "reference-";
@@ -327,7 +327,7 @@ static void say_reasons(json_t *data, const struct intake_policy *policy,
                         const struct application_state *state)
 {
     bool withheld = false;
-    wf_put(data, "reasons", application_told_reasons(policy, state, &withheld));
+    wf_put(data, "reasons", application_sent_reasons(policy, state, &withheld));
     if (withheld)
         wf_put_flag(data, "reasonsWithheld", true);
     if (state->ruling.decision != DECIDES_NOTHING)
@@ -347,7 +347,7 @@ static void say_what_is_short(json_t *data, const struct intake_policy *policy,
         !application_judge_on(policy, state, decided, now, &list) || requirements_met(&list))
         return;
     wf_put(data, "judgedBy", json_string(list.edition));
-    requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
+    requirements_put_outcome(data, state, &list, REQUIREMENTS_OUTCOME_BYTES);
 }
 
 static json_t *sent_back(const struct intake_policy *policy, const struct application_state *state,
@@ -435,7 +435,7 @@ static json_t *emerging(const struct intake_policy *policy, const struct applica
     wf_put(data, "endorsedOn", json_date(state->decided_on));
     wf_put(data, "emergingUntil", json_date(state->emerging_until));
     if (application_judge_on(policy, state, state->submitted_on, now, &list))
-        requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
+        requirements_put_outcome(data, state, &list, REQUIREMENTS_OUTCOME_BYTES);
     return data;
 }
 
@@ -493,7 +493,7 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
                              ? state->extension.until
                              : application_last_day(policy, state)));
     if (application_judge(policy, state, now, &list))
-        requirements_tell(data, state, &list, REQUIREMENTS_TOLD_BYTES);
+        requirements_put_outcome(data, state, &list, REQUIREMENTS_OUTCOME_BYTES);
     return data;
 }
 

@@ -28,7 +28,7 @@ json_t *application_decision_reasons(const struct application_state *state);
 /* The reasons that the applicant may see.  Codes about a rating ("reference-...") are disclosed
  * only after a deferral, if the policy allows it and the applicant waived no rating.  Otherwise
  * they become "reference-rating" and *withheld (may be NULL) is set. */
-json_t *application_told_reasons(const struct intake_policy *policy,
+json_t *application_sent_reasons(const struct intake_policy *policy,
                                  const struct application_state *state, bool *withheld);
 
 #endif

@@ -6,7 +6,7 @@
 #include "application_judge.h"
 #include "application_outcomes.h"
 #include "requirements_words.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <string.h>
 
@@ -69,9 +69,9 @@ static void tell_submission(const struct application_news *news)
         &application_reasons[application_state_is_final(news->after->state)
                                  ? APPLICATION_REASON_ENDED
                                  : APPLICATION_REASON_SUBMITTED];
-    if (is->tell_by != 0 && strcmp(is->event, news->outcomes->meta->message_id) == 0)
+    if (is->notify_by != 0 && strcmp(is->event, news->outcomes->meta->message_id) == 0)
         outcome_plan_pending(news->outcomes, NULL);
-    if (was->tell_by == 0 || has_its_answer(news, was->event))
+    if (was->notify_by == 0 || has_its_answer(news, was->event))
         return;
     const char *type = application_event_type(
         was->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED, 0);
@@ -137,11 +137,11 @@ static void tell_completion(const struct application_news *news)
     wf_put(data, "edition", json_string(list.edition));
     wf_put(data, "judgedOn", json_date(list.on));
     wf_put(data, "submitFrom", json_date(from));
-    requirements_tell(data, news->after, &list, REQUIREMENTS_TOLD_BYTES);
+    requirements_put_outcome(data, news->after, &list, REQUIREMENTS_OUTCOME_BYTES);
     tell(news, INTAKE_OUTCOME_FILE_COMPLETED, "", data);
 }
 
-void application_tell_news(const struct application_news *news)
+void application_send_news(const struct application_news *news)
 {
     tell_held_events(news);
     tell_submission(news);

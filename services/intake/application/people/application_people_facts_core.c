@@ -201,7 +201,7 @@ static bool trust_spans(struct application_work *work)
 {
     struct application_state *after = work->after;
     if (!after->registration.returning || after->trust == SPANS_TRUSTED ||
-        (after->trust == SPANS_OWN_GRANT && requirements_shows_held(after)))
+        (after->trust == SPANS_OWN_GRANT && requirements_shows_endorsed(after)))
         return false;
     after->trust = SPANS_TRUSTED;
     return true;
@@ -267,7 +267,7 @@ static struct wf_verdict reviewer_facts(struct application_work *work)
         work->after->reviewers[place].enrolled == known)
         return wf_ignored();
     work->after->reviewers[place].enrolled = known;
-    application_tell(work, INTAKE_OUTCOME_REVIEWER_CHECKED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_REVIEWER_CHECKED, place);
     if (work->after->state == APPLICATION_UNDER_REVIEW)
         application_resolve(work);
     return wf_applied();

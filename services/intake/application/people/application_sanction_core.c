@@ -45,7 +45,8 @@ static void send_welcome(struct application_work *work, bool is_late)
 /* The first letter asks for the fees, so it waits until the record has shown no sanction. */
 void application_welcome(struct application_work *work)
 {
-    if (requirements_bar(work->after) == SANCTION_NONE && work->after->told_bar == SANCTION_NONE)
+    if (requirements_bar(work->after) == SANCTION_NONE &&
+        work->after->notified_bar == SANCTION_NONE)
         send_welcome(work, false);
 }
 
@@ -57,16 +58,16 @@ static void begin_hold(struct application_work *work)
     if (pending->kind)
         return; /* this is tried again when that act ends */
     pending->kind = PENDING_RESUMPTION;
-    pending->until = work->now + APPLICATION_HOLD;
+    pending->until = work->now + APPLICATION_UNDO_WINDOW;
 }
 
-/* This lasts APPLICATION_HOLD, since the approval may come a few steps after the sanction ends. */
+/* This lasts APPLICATION_UNDO_WINDOW, since the approval may come a few steps after the sanction ends. */
 bool application_bar_just_ended(const struct application_work *work)
 {
-    return work->after->told_bar != SANCTION_NONE || work->now < work->after->free_from;
+    return work->after->notified_bar != SANCTION_NONE || work->now < work->after->free_from;
 }
 
-bool application_is_held_up(struct application_work *work)
+bool application_is_barred(struct application_work *work)
 {
     if (requirements_bar(work->after) != SANCTION_NONE)
         return true;
@@ -76,7 +77,7 @@ bool application_is_held_up(struct application_work *work)
     return true;
 }
 
-void application_hold_resumption(struct application_work *work)
+void application_delay_resumption(struct application_work *work)
 {
     if (requirements_bar(work->after) == SANCTION_NONE &&
         application_lacks_only_grant(work->policy, work->after))
@@ -118,9 +119,9 @@ static void go_on(struct application_work *work)
 {
     struct application_pending *pending = &work->after->pending;
     if (pending->ruling.decision == DECIDES_APPROVE)
-        pending->until = work->now + APPLICATION_HOLD;
+        pending->until = work->now + APPLICATION_UNDO_WINDOW;
     if (!application_is_draft(work->after->state) || work->after->form.event[0])
-        work->after->free_from = work->now + APPLICATION_HOLD;
+        work->after->free_from = work->now + APPLICATION_UNDO_WINDOW;
     application_resume(work);
     application_mail(work, APPLICATION_MAIL_RESUMED, WF_NO_DATE);
     send_welcome(work, true);
@@ -136,15 +137,15 @@ void application_apply_sanction_change(struct application_work *work)
     struct application_state *after = work->after;
     int32_t bar = requirements_bar(after);
     bool is_closed = after->state == APPLICATION_WITHDRAWN || after->state == APPLICATION_EXPIRED;
-    if (bar == after->told_bar || is_closed)
+    if (bar == after->notified_bar || is_closed)
         return;
-    if (sanction_in(bar) != sanction_in(after->told_bar))
-        application_tell(work, INTAKE_OUTCOME_SANCTION_CHANGED, sanction_in(bar));
+    if (sanction_in(bar) != sanction_in(after->notified_bar))
+        application_send_outcome(work, INTAKE_OUTCOME_SANCTION_CHANGED, sanction_in(bar));
     if (bar == BAR_NOT_NEEDED)
         set_aside(work);
     else if (bar != SANCTION_NONE)
         pause_for_sanction(work);
     else
         go_on(work);
-    after->told_bar = bar;
+    after->notified_bar = bar;
 }

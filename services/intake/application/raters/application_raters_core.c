@@ -31,13 +31,13 @@ bool application_is_opposed(const struct application_state *state)
 }
 
 /* Every link to the applicant's record carries this flag, so one link in a step is enough. */
-void application_tell_opposed(struct application_work *work)
+void application_send_opposed(struct application_work *work)
 {
-    bool is_told = application_is_opposed(work->before) == application_is_opposed(work->after);
+    bool is_notified = application_is_opposed(work->before) == application_is_opposed(work->after);
     for (int32_t i = 0; i < work->effects->count; i++)
-        is_told |= work->effects->list[i].kind == APPLICATION_LINK &&
-                   work->effects->list[i].role == ROLE_APPLICANT;
-    if (!is_told)
+        is_notified |= work->effects->list[i].kind == APPLICATION_LINK &&
+                       work->effects->list[i].role == ROLE_APPLICANT;
+    if (!is_notified)
         application_link(work, ROLE_APPLICANT, 0, application_state_is_final(work->after->state));
 }
 
@@ -100,7 +100,7 @@ void application_discount_duplicate_raters(struct application_work *work)
         if (rater->state != RATING_IS_COMPLETED)
             continue;
         application_require_recheck(after);
-        application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, i);
+        application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, i);
     }
 }
 
@@ -247,7 +247,7 @@ bool application_drop_rater(struct application_work *work, const char *person)
     } else {
         application_require_recheck(work->after);
     }
-    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, place);
     return true;
 }
 
@@ -260,7 +260,7 @@ bool application_lose_rater(struct application_work *work, const char *person)
     cancel(work, place, CANCEL_REPLACED);
     application_link(work, ROLE_RATER, place, true);
     application_mail_about_rater(work, place);
-    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, place);
     return true;
 }
 
@@ -330,7 +330,7 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
     if (edition && edition->rating_valid_days > 0)
         rater->valid_until = application_end_of(work, wish->until + edition->rating_valid_days);
     memcpy(rater->kept_by, wish->kept_by, sizeof rater->kept_by);
-    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, after->rater_count - 1);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, after->rater_count - 1);
     return wf_applied();
 }
 
@@ -338,7 +338,8 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
 struct wf_verdict application_rule_rating_late(struct application_work *work)
 {
     struct application_state *after = work->after;
-    bool is_held_up = after->pending.kind == PENDING_RESUMPTION || after->told_bar != SANCTION_NONE;
+    bool is_held_up =
+        after->pending.kind == PENDING_RESUMPTION || after->notified_bar != SANCTION_NONE;
     if (work->event->is.rater.yes || !is_held_up)
         return application_rule_staff_amends(work);
     int32_t count = after->rater_count;
@@ -389,7 +390,7 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
 static bool is_failure_known(const struct application_rater *rater,
                              const struct application_rating_report *report)
 {
-    return rater->is_told &&
+    return rater->is_notified &&
            (report->is_retry || report->state == RATING_IS_BOUNCED ||
             (report->state == RATING_IS_SILENT && application_rater_is_unreached(rater)));
 }
@@ -400,7 +401,7 @@ static bool says_nothing_new(const struct application_rater *rater,
     return rater->state == report->state && rater->valid_until == report->valid_until &&
            rater->not_enough_information == report->not_enough_information &&
            rater->recommended == report->recommended && rater->marked == report->marked &&
-           rater->is_told == is_failure_known(rater, report);
+           rater->is_notified == is_failure_known(rater, report);
 }
 
 /* A rating completed while its cancellation was on the way still counts.  Other reports about a canceled
@@ -417,7 +418,7 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
     bool has_moved = rater->state != report->state;
-    rater->is_told = is_failure_known(rater, report);
+    rater->is_notified = is_failure_known(rater, report);
     rater->had_bounced = report->state == RATING_IS_SILENT && application_rater_is_unreached(rater);
     rater->replaced = rater->closed = false;
     rater->state = report->state;
@@ -426,7 +427,7 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     rater->marked = report->marked;
     rater->at = report->at;
     rater->valid_until = report->valid_until;
-    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, place);
     if (has_moved)
         application_mail_about_rater(work, place);
     return wf_applied();
@@ -445,7 +446,7 @@ void application_ask_again(struct application_work *work)
         memcpy(rater, &after->raters[i], sizeof *rater);
         after->raters[i].closed = false;
         rater->request = (uint32_t)place + 1;
-        rater->closed = rater->replaced = rater->asked = rater->is_told = false;
+        rater->closed = rater->replaced = rater->asked = rater->is_notified = false;
         rater->state = RATING_IS_REQUESTED;
         rater->named_at = rater->at = work->now;
         application_link(work, ROLE_RATER, place, false);

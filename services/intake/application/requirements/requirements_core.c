@@ -4,7 +4,7 @@
 #include "application_judge.h"
 #include "wf_ethics.h"
 #include "wf_fees.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <string.h>
 

@@ -127,7 +127,7 @@ enum { BAR_NOT_NEEDED = 100 }; /* a return by someone who holds the endorsement.
  * BAR_NOT_NEEDED.  See SPEC.md, "Sanctions". */
 int32_t requirements_bar(const struct application_state *state);
 /* Whether the applicant's record shows the endorsement that they apply for, without an end. */
-bool requirements_shows_held(const struct application_state *state);
+bool requirements_shows_endorsed(const struct application_state *state);
 /* Whether the applicant held this endorsement here before, even if `returning` is not set. */
 bool requirements_is_return(const struct application_state *state);
 /* Whether the applicant held any endorsement here before, and the statement is not waived. */

@@ -19,14 +19,14 @@ static bool is_waived(const struct application_state *state, enum requirement_id
                strcmp(exception->requirement, requirement_row(id)->code) == 0);
 }
 
-bool requirements_shows_held(const struct application_state *state)
+bool requirements_shows_endorsed(const struct application_state *state)
 {
     return ANY(span, spans, state, is_applied_for(state, span) && span->until == WF_NO_DATE);
 }
 
 static bool is_not_needed(const struct application_state *state)
 {
-    return state->trust == SPANS_TRUSTED && requirements_shows_held(state) &&
+    return state->trust == SPANS_TRUSTED && requirements_shows_endorsed(state) &&
            !is_waived(state, REQUIREMENT_LAPSED);
 }
 

@@ -2,9 +2,9 @@
 
 #include "outcome_plan.h"
 #include "wf_category_names.h"
+#include "wf_format_text.h"
 #include "wf_language.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 
 #include "endorse/v1/events.pb-c.h"
 
@@ -117,7 +117,7 @@ const char *requirements_role_name(int32_t role)
     return role > 0 && role < RATER_ROLES ? names[role] : "";
 }
 
-void requirements_say_roles_in(uint16_t roles, const char *locale, struct wf_buffer *out)
+void requirements_format_roles_in(uint16_t roles, const char *locale, struct wf_buffer *out)
 {
     for (int32_t role = 1; role < RATER_ROLES; role++) {
         if (!(roles >> role & 1))
@@ -128,9 +128,9 @@ void requirements_say_roles_in(uint16_t roles, const char *locale, struct wf_buf
     }
 }
 
-void requirements_say_roles(uint16_t roles, struct wf_buffer *out)
+void requirements_format_roles(uint16_t roles, struct wf_buffer *out)
 {
-    requirements_say_roles_in(roles, NULL, out);
+    requirements_format_roles_in(roles, NULL, out);
 }
 
 struct unit {
@@ -169,11 +169,11 @@ static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requireme
             ? wf_money(list->locale, list->currency, wf_judged_short(rule))
             : wf_hundredths(wf_judged_short(rule) * unit->hundredths,
                             wf_in(list->locale, unit->one), wf_in(list->locale, unit->many));
-    requirements_say_roles_in(list->results[place].roles, list->locale, &roles);
-    wf_say(out, wf_in(list->locale, items[list->results[place].id]), {"short", lacking},
-           {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
-           {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
-           {"roles", wf_buffer_string(&roles)});
+    requirements_format_roles_in(list->results[place].roles, list->locale, &roles);
+    wf_format_text(out, wf_in(list->locale, items[list->results[place].id]), {"short", lacking},
+                   {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
+                   {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
+                   {"roles", wf_buffer_string(&roles)});
     if (list->results[place].is_hoped)
         wf_buffer_format(out, ", %s", wf_in(list->locale, TEXT_IS_HOPED));
     wf_buffer_fini(&roles);
@@ -188,8 +188,8 @@ static void list_roles(uint16_t roles, const char *locale, struct wf_buffer *out
     }
 }
 
-void requirements_say_missing(const struct application_state *state,
-                              const struct requirement_list *list, struct wf_buffer *out)
+void requirements_format_missing(const struct application_state *state,
+                                 const struct requirement_list *list, struct wf_buffer *out)
 {
     Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
     for (size_t i = 0; i < judgement->n_rules; i++) {
@@ -205,10 +205,10 @@ void requirements_say_missing(const struct application_state *state,
     wf_judgement_free(judgement);
 }
 
-void requirements_say_doubt(const struct application_state *state,
-                            const struct requirement_list *list,
-                            const struct requirement_doubt *doubt, const char *locale,
-                            struct wf_buffer *out)
+void requirements_format_doubt(const struct application_state *state,
+                               const struct requirement_list *list,
+                               const struct requirement_doubt *doubt, const char *locale,
+                               struct wf_buffer *out)
 {
     struct wf_buffer names = {0};
     const char *text = requirement_doubt_row(doubt->why)->text;
@@ -228,22 +228,23 @@ void requirements_say_doubt(const struct application_state *state,
         text = TEXT_CLAIM_DENIED;
     else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_NOT_ENDORSED && answer.until)
         text = TEXT_COVERED_PART;
-    wf_say(out, wf_in(locale, text), {"from", wf_day(locale, answer.from)},
-           {"until", wf_day(locale, answer.until)});
+    wf_format_text(out, wf_in(locale, text), {"from", wf_day(locale, answer.from)},
+                   {"until", wf_day(locale, answer.until)});
     if (doubt->until != 0 && !may_move) {
         wf_buffer_text(out, " ");
-        wf_say(out, wf_in(locale, TEXT_WOULD_DAYS), {"from", wf_day(locale, doubt->from)},
-               {"until", wf_day(locale, doubt->until)});
+        wf_format_text(out, wf_in(locale, TEXT_WOULD_DAYS), {"from", wf_day(locale, doubt->from)},
+                       {"until", wf_day(locale, doubt->until)});
     }
     /* An unconfirmed claim already names an accepted category, so the categories are not listed. */
     if (!doubt->providers || doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED)
         return;
-    wf_category_say_any(doubt->providers,
-                        doubt->providers->categories[list->category].rsc_provider_categories,
-                        wf_in(locale, TEXT_ROLE_OR), &names);
+    wf_category_format_any(doubt->providers,
+                           doubt->providers->categories[list->category].rsc_provider_categories,
+                           wf_in(locale, TEXT_ROLE_OR), &names);
     wf_buffer_text(out, " ");
-    wf_say(out, wf_in(locale, names.length ? TEXT_WOULD_PROVIDERS : TEXT_WOULD_ANY_PROVIDER),
-           {"categories", wf_buffer_string(&names)});
+    wf_format_text(out,
+                   wf_in(locale, names.length ? TEXT_WOULD_PROVIDERS : TEXT_WOULD_ANY_PROVIDER),
+                   {"categories", wf_buffer_string(&names)});
     wf_buffer_fini(&names);
 }
 
@@ -260,8 +261,8 @@ static bool lacks_hours(const struct requirement_list *list, enum application_en
     return kind == ENTRY_TRAINING ? training : kind == ENTRY_RSC && rsc;
 }
 
-void requirements_say_uncounted(const struct application_state *state,
-                                const struct requirement_list *list, struct wf_buffer *out)
+void requirements_format_uncounted(const struct application_state *state,
+                                   const struct requirement_list *list, struct wf_buffer *out)
 {
     bool is_said[REQUIREMENT_DOUBT_COUNT] = {[REQUIREMENT_DOUBT_AHEAD] = true};
     FOR_EACH (doubt, doubts, list) {
@@ -270,11 +271,11 @@ void requirements_say_uncounted(const struct application_state *state,
             !lacks_hours(list, state->entries[doubt->place].kind))
             continue;
         is_said[doubt->why] = true;
-        requirements_say_doubt(state, list, doubt, list->locale, &reason);
+        requirements_format_doubt(state, list, doubt, list->locale, &reason);
         wf_buffer_text(out, "\n- ");
         bool is_final = requirements_answer(state, doubt->place).is_given;
-        wf_say(out, wf_in(list->locale, is_final ? TEXT_LEFT_OUT : TEXT_NOT_COUNTED),
-               {"reason", wf_buffer_string(&reason)});
+        wf_format_text(out, wf_in(list->locale, is_final ? TEXT_LEFT_OUT : TEXT_NOT_COUNTED),
+                       {"reason", wf_buffer_string(&reason)});
         wf_buffer_fini(&reason);
     }
 }
@@ -292,7 +293,7 @@ static void say_result(const Endorse__V1__JudgedRule *rule, const struct require
         return;
     }
     say_lack(rule, list, place, &lack);
-    wf_say(out, wf_in(list->locale, TEXT_IS_MISSING), {"item", wf_buffer_string(&lack)});
+    wf_format_text(out, wf_in(list->locale, TEXT_IS_MISSING), {"item", wf_buffer_string(&lack)});
     wf_buffer_fini(&lack);
 }
 
@@ -376,15 +377,15 @@ static json_t *rules_json(const Endorse__V1__Judgement *judgement,
     return rules;
 }
 
-void requirements_tell(json_t *data, const struct application_state *state,
-                       const struct requirement_list *list, size_t budget)
+void requirements_put_outcome(json_t *data, const struct application_state *state,
+                              const struct requirement_list *list, size_t budget)
 {
     enum { DOUBT_BYTES = 200 }; /* roughly, without the ID */
     Endorse__V1__Judgement *judgement = requirements_judgement(state, list, "", "");
     json_t *doubts = json_array();
     for (size_t i = 0, spent = 0; i < judgement->n_doubts && spent + DOUBT_BYTES <= budget; i++) {
         struct wf_buffer text = {0};
-        requirements_say_doubt(state, list, &list->doubts[i], list->locale, &text);
+        requirements_format_doubt(state, list, &list->doubts[i], list->locale, &text);
         wf_append(doubts, wf_judged_doubt_json(judgement->doubts[i], wf_buffer_string(&text)));
         spent += text.length > DOUBT_BYTES ? text.length : DOUBT_BYTES;
         wf_buffer_fini(&text);

@@ -7,7 +7,7 @@
 static void answer(struct application_work *work, const struct application_early *step,
                    enum intake_outcome outcome, enum application_reason_id reason)
 {
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = outcome;
     effect->reason = reason;
     effect->about = step->kind;

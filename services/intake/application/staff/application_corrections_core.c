@@ -11,7 +11,7 @@
 
 void application_corrected_as(struct application_work *work, enum application_event_id about)
 {
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = INTAKE_OUTCOME_CORRECTED;
     effect->about = about;
 }
@@ -44,7 +44,7 @@ int64_t application_fee_counted(const struct application_fee *fee)
     struct wf_payment money = application_fee_money(fee);
     money.refunded_minor = fee->repaid_minor;
     money.refunds = (struct wf_refunds){0};
-    return wf_payment_held(&money);
+    return wf_payment_net(&money);
 }
 
 static int32_t find_fee(const struct application_state *state, const char *payment)

@@ -91,7 +91,7 @@ static void put_words_told(json_t *entry, const struct application_news *news)
         news->before->state == APPLICATION_UNDER_REVIEW &&
         after->ruling.decision == DECIDES_NOTHING &&
         (after->state == APPLICATION_MORE_INFORMATION || after->state == APPLICATION_DEFERRED);
-    int32_t count = is_sent_back ? application_words_told(after, words) : 0;
+    int32_t count = is_sent_back ? application_words_sent(after, words) : 0;
     if (count > 0)
         wf_put(entry, "told", json_array());
     for (int32_t i = 0; i < count; i++)

@@ -318,13 +318,13 @@ static void tell_act(const struct application_news *news, const struct applicati
                                                                 : 0));
 }
 
-void application_tell_of_staff(const struct application_news *news,
-                               const struct application_event *event)
+void application_notify_of_staff(const struct application_news *news,
+                                 const struct application_event *event)
 {
     tell_act(news, event);
     for (int32_t i = 0; i < news->after->reviewer_count; i++) {
-        bool was = application_is_reviewers_turn(news->policy, news->before, i),
-             is = application_is_reviewers_turn(news->policy, news->after, i);
+        bool was = application_awaits_reviewer(news->policy, news->before, i),
+             is = application_awaits_reviewer(news->policy, news->after, i);
         if (is && !was)
             application_note_review(news->outcomes->plan, news->after, i, false);
         else if (was && !is)

@@ -17,8 +17,8 @@ intake_seal_f application_seal_act;
 intake_decode_f application_decode_act;
 
 /* Tells the owning portal of staff's acts, and reviewers that it is their turn. */
-void application_tell_of_staff(const struct application_news *news,
-                               const struct application_event *event);
+void application_notify_of_staff(const struct application_news *news,
+                                 const struct application_event *event);
 void application_note_review(struct wf_plan *plan, const struct application_state *state,
                              int32_t place, bool is_reminder);
 

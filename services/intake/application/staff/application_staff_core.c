@@ -45,12 +45,12 @@ struct wf_verdict application_rule_discount(struct application_work *work)
         if (!work->after->raters[other].kept_by[0])
             return application_refuse(APPLICATION_REASON_RATER_TWICE);
         work->after->raters[other].replaced = work->after->raters[other].discounted = true;
-        application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, other);
+        application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, other);
     }
     rater->replaced = makes_way;
     rater->discounted = discounted;
     application_require_recheck(work->after);
-    application_tell(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);
     return wf_applied();
 }
 
@@ -113,7 +113,7 @@ struct application_reminded application_whom_to_remind(const struct intake_polic
             whom.raters |= 1u << i;
     }
     for (int32_t i = 0; i < state->reviewer_count; i++) {
-        if (state->reviewers[i].by_staff && application_is_reviewers_turn(policy, state, i))
+        if (state->reviewers[i].by_staff && application_awaits_reviewer(policy, state, i))
             whom.reviewers |= 1u << i;
     }
     bool is_quiet = state->registration.imported && state->round == 0;
@@ -178,7 +178,7 @@ struct wf_verdict application_rule_nudge(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REMINDED);
     if (!whom.applicant && !whom.raters && !whom.reviewers)
         return application_refuse(APPLICATION_REASON_NO_ONE_TO_REMIND);
-    after->nudge_at = work->now + APPLICATION_HOLD;
+    after->nudge_at = work->now + APPLICATION_UNDO_WINDOW;
     if (last != WF_NO_DATE && application_end_of(work, last) <= after->nudge_at)
         send_reminder(work); /* the deadline would pass during the hold */
     return wf_applied();
@@ -199,7 +199,7 @@ struct wf_verdict application_rule_advice(struct application_work *work)
     for (int32_t i = 0; after->advice_at == 0 && i < after->advice_count; i++)
         after->advice[i].is_news = false;
     memset(advice, 0, sizeof *advice);
-    after->advice_at = work->now + APPLICATION_HOLD;
+    after->advice_at = work->now + APPLICATION_UNDO_WINDOW;
     if (!words)
         return wf_applied();
     advice->digest = said->digest;
@@ -238,7 +238,7 @@ static void expire_advice(struct application_state *after)
 static void time_review(struct application_work *work, int32_t place)
 {
     struct application_reviewer *reviewer = &work->after->reviewers[place];
-    if (!reviewer->by_staff || !application_is_reviewers_turn(work->policy, work->after, place)) {
+    if (!reviewer->by_staff || !application_awaits_reviewer(work->policy, work->after, place)) {
         reviewer->due = 0;
         reviewer->remind_at = 0;
     } else if (reviewer->due == 0) {

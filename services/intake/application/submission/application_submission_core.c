@@ -332,7 +332,7 @@ static void accept(struct application_work *work, const struct requirement_list 
     bool is_reviewed = needs_decision(work);
     if (is_reviewed)
         await_review(work, form.on);
-    application_tell(work, INTAKE_OUTCOME_SUBMISSION_ACCEPTED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_SUBMISSION_ACCEPTED, 0);
     memcpy(work->effects->list[work->effects->count - 1].event, form.event, sizeof form.event);
     if (is_reviewed) {
         application_mail(work, APPLICATION_MAIL_SUBMITTED, form.on);
@@ -363,7 +363,7 @@ static void tell_of_form(struct application_work *work, enum intake_outcome outc
                          enum application_reason_id reason)
 {
     const struct application_form *form = &work->after->form;
-    struct application_effect *effect = application_push(work, APPLICATION_TELL);
+    struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
     effect->outcome = outcome;
     effect->reason = reason;
     effect->about = form->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED;
@@ -380,7 +380,7 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
     if (after->partial && waits && verdict.step == WF_APPLIED &&
         judge(work, after->submitted_on, &list))
         after->partial = !requirements_met(&list); /* what was missing may have come in */
-    bool is_late = form->tell_by != 0 && work->now >= form->tell_by;
+    bool is_late = form->notify_by != 0 && work->now >= form->notify_by;
     if (!form->event[0] || (verdict.step != WF_APPLIED && !is_late) ||
         !judge(work, form->on, &list))
         return verdict;
@@ -388,9 +388,9 @@ struct wf_verdict application_judge_form(struct application_work *work, struct w
         accept(work, &list);
         return wf_applied();
     }
-    if (form->tell_by == 0 || (!is_late && awaits_a_record(after)))
+    if (form->notify_by == 0 || (!is_late && awaits_a_record(after)))
         return verdict;
-    form->tell_by = 0;
+    form->notify_by = 0;
     tell_of_form(work, INTAKE_OUTCOME_EVENT_REFUSED, APPLICATION_REASON_INCOMPLETE);
     return wf_applied();
 }
@@ -430,12 +430,12 @@ struct wf_verdict application_rule_submission(struct application_work *work)
         return application_refuse(APPLICATION_REASON_ASSOCIATION_UNKNOWN);
     if (application_by_hand(work))
         return submit_by_hand(work, on);
-    if (after->form.tell_by != 0) /* the earlier submission has had no answer */
+    if (after->form.notify_by != 0) /* the earlier submission has had no answer */
         tell_of_form(work, INTAKE_OUTCOME_EVENT_UNCHANGED, APPLICATION_REASON_REPLACED);
     memset(&after->form, 0, sizeof after->form);
     after->form.on = on;
     after->form.amends = amends;
-    after->form.tell_by = work->now + ANSWERS_TAKE;
+    after->form.notify_by = work->now + ANSWERS_TAKE;
     memcpy(after->form.event, work->event->meta.message_id, sizeof after->form.event);
     return wf_applied(); /* application_judge_form follows */
 }

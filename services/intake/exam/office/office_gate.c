@@ -1,7 +1,7 @@
 #include "office.h"
 
 #include "reader_office.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"

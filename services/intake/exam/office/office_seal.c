@@ -37,7 +37,7 @@ void office_sign(const struct intake *intake, const struct wf_staff_request *req
     wf_address_format(&request->to, address);
     derive_keys(intake, seal.operator_, &keys);
     wf_operator_sign(keys.secret,
-                     &(struct wf_operator_place){.type = wf_message_row(request->message)->type,
+                     &(struct wf_operator_scope){.type = wf_message_row(request->message)->type,
                                                  .aggregate = address,
                                                  .key = request->key},
                      request->payload, signature);

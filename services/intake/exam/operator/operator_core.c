@@ -138,7 +138,7 @@ struct wf_verdict operator_step(const void *policy, const void *before, const vo
     return verdict;
 }
 
-bool operator_holds(const void *state, const char **broken)
+bool operator_is_valid(const void *state, const char **broken)
 {
     const struct operator_state *o = state;
     *broken = "an operator has a role";

@@ -47,7 +47,7 @@ struct operator_effects {
 
 struct wf_verdict operator_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
-bool operator_holds(const void *state, const char **broken);
+bool operator_is_valid(const void *state, const char **broken);
 /* Whether their roles let them check papers. */
 bool operator_redacts(const struct operator_state *state);
 /* Whether they are a redactor who can be sent a sign-in link.

@@ -5,8 +5,8 @@
 #include "outcome_plan.h"
 #include "wf_arena.h"
 #include "wf_config.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
-#include "wf_say.h"
 #include "wf_worker.h"
 
 #include "endorse/v1/exam.pb-c.h"
@@ -91,7 +91,7 @@ static int operator_plan(void *service, const void *before, const void *event,
 
 /* ---- words and the list ---- */
 
-static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct operator_event *told = event;
     (void)locale;
@@ -100,7 +100,7 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
                                                                : TEXT_ADDED);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy, (void)state;
     wf_buffer_text(out, TEXT_IDLE);
@@ -154,13 +154,13 @@ const struct wf_machine operator_machine = {
     .effects_size = sizeof(struct operator_effects),
     .step = operator_step,
     .next_deadline = intake_no_deadline,
-    .holds = operator_holds,
+    .is_valid = operator_is_valid,
     .reasons = operator_reasons,
     .reason_count = OPERATOR_REASON_COUNT,
     .read = operator_read,
     .write = operator_write,
     .plan = operator_plan,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = operator_show,
 };

@@ -400,7 +400,7 @@ static struct wf_verdict rule_result(struct work *work)
     after->passed = told->passed;
     after->score_hundredths = told->score_hundredths;
     after->max = told->max;
-    push(work, PAPER_TELL_RESULT, 0);
+    push(work, PAPER_SEND_RESULT, 0);
     if (after->state != PAPER_CHECKING)
         enter(work, PAPER_RESOLVED);
     return wf_applied();
@@ -413,7 +413,7 @@ static struct wf_verdict rule_waiting(struct work *work)
     memcpy(work->after->waiting, work->event->is.waiting, sizeof work->after->waiting);
     if (strcmp(work->after->waiting, "doubted") == 0 ||
         strcmp(work->after->waiting, "settled") == 0)
-        push(work, PAPER_TELL_DOUBT, 0);
+        push(work, PAPER_SEND_DOUBT, 0);
     return wf_applied();
 }
 
@@ -569,7 +569,7 @@ wf_time paper_next_deadline(const void *policy, const void *state)
     return paper->due == 0 ? WF_NEVER : paper->due;
 }
 
-bool paper_holds(const void *state, const char **broken)
+bool paper_is_valid(const void *state, const char **broken)
 {
     const struct paper_state *p = state;
     bool over = p->state == PAPER_NONE || p->state == PAPER_VOIDING || p->state == PAPER_VOID;

@@ -189,8 +189,8 @@ enum paper_effect_id {
     PAPER_SEAL,
     PAPER_REPLACE_TEXT,
     PAPER_CHANGE_TOKENS,
-    PAPER_TELL_RESULT,
-    PAPER_TELL_DOUBT,
+    PAPER_SEND_RESULT,
+    PAPER_SEND_DOUBT,
     PAPER_SEND_FEEDBACK,
     PAPER_SEND_APPEAL, /* index: kind */
     PAPER_SEND_HOLD,   /* index: 1 held, 0 no longer */
@@ -213,7 +213,7 @@ struct paper_effects {
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,
                              void *after, void *effects);
 wf_time paper_next_deadline(const void *policy, const void *state);
-bool paper_holds(const void *state, const char **broken);
+bool paper_is_valid(const void *state, const char **broken);
 const char *paper_state_name(int state);
 extern const struct wf_reason paper_reasons[PAPER_REASON_COUNT];
 

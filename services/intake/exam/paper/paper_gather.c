@@ -47,12 +47,12 @@ const void *paper_open_answers(const struct intake *intake, const char *handle,
 {
     struct wf_bytes sealed = {.data = state->answers.bytes, .length = state->answers.length};
     struct wf_buffer opened = {0};
-    char place[PAPER_PLACE];
+    char place[PAPER_SCOPE_MAX];
     uint8_t key[PAPER_KEY];
     const void *message = NULL;
     if (paper_key(wf_worker_store(intake->worker), intake->essay_key, handle, NULL, key, error) < 0)
         return NULL;
-    paper_place(place, handle, "answers");
+    paper_scope(place, handle, "answers");
     if (wf_unseal(key, place, sealed, &opened))
         message =
             wf_unpack(&endorse__v1__essay_submitted__descriptor, wf_buffer_bytes(&opened), arena);

@@ -3,9 +3,9 @@
 #include "paper_codec.h"
 #include "paper_gather.h"
 #include "paper_queue.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_messages.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -256,10 +256,10 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
     case PAPER_CHANGE_TOKENS:
         change_tokens(planning);
         break;
-    case PAPER_TELL_RESULT:
+    case PAPER_SEND_RESULT:
         tell_result(planning);
         break;
-    case PAPER_TELL_DOUBT:
+    case PAPER_SEND_DOUBT:
         tell_doubt(planning);
         break;
     case PAPER_SEND_FEEDBACK:
@@ -318,7 +318,7 @@ static int paper_plan(void *service, const void *before, const void *event,
 
 /* ---- words ---- */
 
-static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[PAPER_EVENT_COUNT] = {
 #define WF_CELLS(event, ...) TEXT_##event,
@@ -329,7 +329,7 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
     wf_buffer_text(out, texts[((const struct paper_event *)event)->kind]);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     static const char *const texts[PAPER_STATE_COUNT] = {
 #define PAPER_STATE(symbol, name) TEXT_IN_##symbol,
@@ -368,13 +368,13 @@ const struct wf_machine paper_machine = {
     .effects_size = sizeof(struct paper_effects),
     .step = paper_step,
     .next_deadline = paper_next_deadline,
-    .holds = paper_holds,
+    .is_valid = paper_is_valid,
     .reasons = paper_reasons,
     .reason_count = PAPER_REASON_COUNT,
     .read = paper_read,
     .write = paper_write,
     .plan = paper_plan,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = paper_show,
 };

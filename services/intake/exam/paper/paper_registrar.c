@@ -204,7 +204,7 @@ int paper_check_text_answer(void *service, struct wf_worker *worker,
 int paper_registrar_sign(struct intake *intake, const struct wf_event_meta *meta,
                          struct paper_signer *signer, struct wf_error *error)
 {
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
     (void)g_strlcpy(signer->id, wf_staff_account(meta->actor), sizeof signer->id);
     if (paper_load(intake, meta->self.id, paper, error))

@@ -360,7 +360,7 @@ wf_time reader_next_deadline(const void *policy, const void *state)
     return reader->due == 0 ? WF_NEVER : reader->due;
 }
 
-bool reader_holds(const void *state, const char **broken)
+bool reader_is_valid(const void *state, const char **broken)
 {
     const struct reader_state *r = state;
     bool bounded = r->token_count <= PAPER_TOKENS && r->avoid_count <= READER_AVOIDS &&

@@ -116,7 +116,7 @@ struct reader_state {
     int32_t token_count;
     struct reader_enrolment enrolment;
     struct paper_token tokens[PAPER_TOKENS];
-    char office[STAFF_PLACE_MAX + 1]; /* the inviting office; "": enrolled by a portal */
+    char office[STAFF_SCOPE_MAX + 1]; /* the inviting office; "": enrolled by a portal */
     wf_time invited_at;               /* when an unanswered invitation was sent; else 0 */
     wf_time answered_at;              /* when they last saved their details; 0: never */
     bool is_paused, has_ended, is_double, has_bounced;
@@ -139,7 +139,7 @@ struct reader_event {
             char person[WF_ID_MAX + 1];
             struct reader_enrolment enrolment;
             bool is_change, sets_active, sets_capacity; /* a change leaves the rest as it is */
-            char office[STAFF_PLACE_MAX + 1];
+            char office[STAFF_SCOPE_MAX + 1];
         } put;
         struct { /* ORDERED, DETAILS */
             enum reader_order order;
@@ -196,7 +196,7 @@ struct reader_effects {
 struct wf_verdict reader_step(const void *policy, const void *before, const void *event,
                               wf_time now, void *after, void *effects);
 wf_time reader_next_deadline(const void *policy, const void *state);
-bool reader_holds(const void *state, const char **broken);
+bool reader_is_valid(const void *state, const char **broken);
 const char *reader_state_name(int state);
 bool reader_gets_papers(const struct reader_state *state);
 extern const struct wf_reason reader_reasons[READER_REASON_COUNT];

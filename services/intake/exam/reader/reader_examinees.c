@@ -8,7 +8,7 @@
 #include "person_directory.h"
 #include "reader_roll.h"
 #include "reader_staff.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_staff.h"
 
 #include <string.h>

@@ -202,7 +202,7 @@ static int look(struct intake *intake, json_t *rows, struct wf_error *error)
         address_waits |= has_access(json_array_get(rows, i), OPERATOR_UNCONFIRMED);
     if (wf_store_end_walk(wf_worker_store(intake->worker), failed ? -1 : 0, error))
         return -1;
-    if (!intake->holds_door) /* another instance keeps these conditions */
+    if (!intake->owns_door) /* another instance keeps these conditions */
         return 0;
     wf_worker_condition(intake->worker, WF_CONDITION_DESK_ADDRESS_WAITS, address_waits ? "" : NULL);
     if (close_erased(intake, rows, error) || paper_queue_look(intake, error))

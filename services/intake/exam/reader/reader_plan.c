@@ -8,11 +8,11 @@
 #include "reader_people.h"
 #include "reader_roll.h"
 #include "reader_staff.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_log.h"
 #include "wf_messages.h"
 #include "wf_plan_mail.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -256,7 +256,7 @@ const struct wf_machine reader_machine = {
     .effects_size = sizeof(struct reader_effects),
     .step = reader_step,
     .next_deadline = reader_next_deadline,
-    .holds = reader_holds,
+    .is_valid = reader_is_valid,
     .reasons = reader_reasons,
     .reason_count = READER_REASON_COUNT,
     .read = reader_read,

@@ -7,8 +7,8 @@
 #include "reader_knows.h"
 #include "reader_roll.h"
 #include "wf_arena.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 

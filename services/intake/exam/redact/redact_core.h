@@ -60,7 +60,7 @@ struct redact_knowledge {
     bool proper;                   /* a spell checker lists it as a name */
     bool derived, slip;            /* unknown, but made from an ordinary word, or a typo of one */
     bool seen_lower, seen_capital; /* anywhere; and inside a sentence */
-    uint32_t first_place;
+    uint32_t first_index;
 };
 struct redact_token {
     uint32_t begin, end; /* bytes of the answer */

@@ -250,7 +250,7 @@ void redact_look_up(struct wf_bytes text, const char *terms, struct redact_token
             look_up_word(&lookup, token);
             (void)g_hash_table_insert(firsts, &token->word, token);
         }
-        token->is.first_place = (uint32_t)(first - cut->tokens);
+        token->is.first_index = (uint32_t)(first - cut->tokens);
         first->is.seen_lower |= !token->capital;
         first->is.seen_capital |= i > 0 && token->capital && !token->capitals && !token->opens &&
                                   !token->term_words && !token[-1].capital;
@@ -258,8 +258,8 @@ void redact_look_up(struct wf_bytes text, const char *terms, struct redact_token
     bool is_careless = false;
     for (uint32_t i = 0; i < cut->count; i++) {
         struct redact_token *token = &cut->tokens[i];
-        token->lists = cut->tokens[token->is.first_place].lists;
-        token->is = cut->tokens[token->is.first_place].is;
+        token->lists = cut->tokens[token->is.first_index].lists;
+        token->is = cut->tokens[token->is.first_index].is;
         if (i == 0 || token->new_line ||
             (token->sign == '.' && token->gap > REDACT_GAP_TIGHT && reading_opens(&in, i)))
             is_careless = !token->capital;

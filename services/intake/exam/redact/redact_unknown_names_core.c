@@ -171,7 +171,7 @@ static uint32_t end_of_initials(const struct reading *in, uint32_t at)
 static bool is_explained(const struct reading *in, uint32_t place)
 {
     const struct redact_word *letters = &reading_at(in, place)->word;
-    uint32_t first = reading_at(in, place)->is.first_place, at = first;
+    uint32_t first = reading_at(in, place)->is.first_index, at = first;
     if (reading_at(in, first)->sign != '(')
         return false;
     for (uint8_t left = letters->length; left > 0; left--) {

@@ -3,8 +3,8 @@
 #include "application_briefs.h"
 #include "application_exam.h"
 #include "own_case.h"
+#include "wf_format_text.h"
 #include "wf_locale.h"
-#include "wf_say.h"
 #include "wf_slice.h"
 
 #include "report_texts.def"
@@ -45,9 +45,9 @@ json_t *report_form_label(const struct intake *intake, const char *name)
                        : version == 1                     ? TEXT_FORM_PUBLISHED
                                                           : TEXT_FORM_REPUBLISHED;
     struct wf_buffer words = {0};
-    wf_say(&words, text, {"title", form->title}, {"name", name}, {"number", wf_number(version)},
-           {"owner", owner ? owner->id : TEXT_FORM_NETWORK},
-           {"date", wf_day(owner ? owner->locale : "", day)});
+    wf_format_text(&words, text, {"title", form->title}, {"name", name},
+                   {"number", wf_number(version)}, {"owner", owner ? owner->id : TEXT_FORM_NETWORK},
+                   {"date", wf_day(owner ? owner->locale : "", day)});
     if (is_spanish(form))
         wf_buffer_text(&words, TEXT_FORM_SPANISH);
     if (form->until)

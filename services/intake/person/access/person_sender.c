@@ -24,7 +24,7 @@ int person_check_refresh(struct intake *intake, struct wf_error *error)
 void person_served_by(const struct intake *intake, const char *actor,
                       struct person_associations *list)
 {
-    char code[STAFF_PLACE_MAX + 1];
+    char code[STAFF_SCOPE_MAX + 1];
     const struct portal_cards *cards = portal_cards_as_read(intake);
     list->count = 0;
     if (wf_actor_association(actor, code)[0])

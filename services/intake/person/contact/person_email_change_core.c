@@ -90,7 +90,7 @@ static void tell_replaced(struct person_work *work, const struct person_state *b
         memcpy(person_push(work, PERSON_PASS_FORMER, 0)->association, standing->association,
                sizeof standing->association);
     else if (may_be_written_to(before))
-        name_sender(work, work->after, person_push(work, PERSON_TELL_FORMER, 0)->association);
+        name_sender(work, work->after, person_push(work, PERSON_NOTIFY_FORMER, 0)->association);
 }
 
 /* An association that endorsed `ended` and also has `stays`, preferably still active; or "". */
@@ -113,7 +113,7 @@ static void tell_joined(struct person_work *work, const struct person_state *bef
     const struct person_state *said = &work->event->said;
     if (!may_be_written_to(said) || person_is_same_text(&said->email, &work->after->email))
         return;
-    char *association = person_push(work, PERSON_TELL_FORMER, 0)->association;
+    char *association = person_push(work, PERSON_NOTIFY_FORMER, 0)->association;
     /* Either record may have begun at an association that never had the other. */
     const char *both = association_of_both(before, said);
     memcpy(association, both, strlen(both));

@@ -93,7 +93,7 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
         wf_put_optional(entry, "note", event->is.remark.text);
     }
     for (int32_t i = 0; i < effects->count; i++) {
-        if (effects->list[i].kind == PERSON_TELL_FORMER)
+        if (effects->list[i].kind == PERSON_NOTIFY_FORMER)
             wf_put_optional(entry, "writer", effects->list[i].association);
     }
     wf_steps_put(plan, LOG, event->meta.self.id, member, LOG_STEPS, entry);

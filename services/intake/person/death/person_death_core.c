@@ -49,8 +49,8 @@ static void tell_death(struct person_work *work, const char *association)
     const struct person_state *after = work->after;
     if (person_has_standing_at(after, association, after->standing_count))
         person_pass_death(work, association);
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, association);
-    person_tell_links(work, PERSON_FACTS, LINKED_RATER, association);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, association);
+    person_notify_links(work, PERSON_FACTS, LINKED_RATER, association);
 }
 
 static void undo(struct person_work *work, const char *association)
@@ -59,7 +59,7 @@ static void undo(struct person_work *work, const char *association)
     for (int32_t i = 0; i < after->closed_count; i++) {
         if (strcmp(after->closed[i].association, association) != 0)
             continue;
-        struct person_effect *effect = person_push(work, PERSON_TELL_CLOSED, 0);
+        struct person_effect *effect = person_push(work, PERSON_NOTIFY_CLOSED, 0);
         memcpy(effect->portal, after->closed[i].application, sizeof effect->portal);
         memcpy(effect->association, association, strlen(association));
     }
@@ -105,6 +105,6 @@ struct wf_verdict person_rule_death(struct person_work *work)
     }
     tell_death(work, death->association);
     if (work->event->is.death.watcher[0])
-        person_push(work, PERSON_TELL_WATCHER, 0);
+        person_push(work, PERSON_NOTIFY_WATCHER, 0);
     return wf_applied();
 }

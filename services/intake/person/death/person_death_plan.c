@@ -53,7 +53,7 @@ int person_seal_death(void *service, const struct wf_event_meta *meta, struct wf
 void person_death_plan(const struct person_state *after, const struct person_event *event,
                        const struct person_effect *effect, struct wf_plan *plan)
 {
-    bool is_for_watcher = effect->kind == PERSON_TELL_WATCHER;
+    bool is_for_watcher = effect->kind == PERSON_NOTIFY_WATCHER;
     wf_date died_on = person_died_on(after, is_for_watcher ? NULL : effect->association);
     Endorse__V1__DeathRecorded death = ENDORSE__V1__DEATH_RECORDED__INIT;
     death.is_undone = died_on == WF_NO_DATE;

@@ -8,7 +8,7 @@
 
 /* wf_handler.seal: names the watcher that has the person's email address, if there is one. */
 intake_seal_f person_seal_death;
-/* Carries out PERSON_PASS_DEATH and PERSON_TELL_WATCHER. */
+/* Carries out PERSON_PASS_DEATH and PERSON_NOTIFY_WATCHER. */
 void person_death_plan(const struct person_state *after, const struct person_event *event,
                        const struct person_effect *effect, struct wf_plan *plan);
 

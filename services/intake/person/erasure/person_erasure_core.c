@@ -99,7 +99,7 @@ static void end_spans(struct person_work *work, const char *association)
 
 /* ---- everywhere ---- */
 
-void person_tell_standings(struct person_work *work, enum person_effect_id kind)
+void person_notify_standings(struct person_work *work, enum person_effect_id kind)
 {
     const struct person_state *after = work->after;
     for (int32_t i = 0; i < after->standing_count; i++) {
@@ -129,7 +129,7 @@ static void destroy_key(struct person_work *work, struct person_erasure *erasure
 struct wf_verdict person_erase_all(struct person_work *work)
 {
     struct person_state *after = work->after;
-    person_tell_standings(work, PERSON_ERASE_STANDING);
+    person_notify_standings(work, PERSON_ERASE_STANDING);
     after->state = PERSON_ERASED;
     FOR_EACH (one, erasures, after) {
         if (one->due != 0)
@@ -161,9 +161,9 @@ struct wf_verdict person_erase_all(struct person_work *work)
         person_drop_death(after, after->deaths[0].association);
     /* Their rating links stop working, their own applications end, and other applications get only
      * their periods. */
-    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, NULL);
-    person_tell_spans(work);
+    person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_REVIEWER, NULL);
+    person_send_spans(work);
     person_touch_papers(work);
     destroy_key(work, NULL);
     return wf_applied();
@@ -257,9 +257,9 @@ static void erase_at(struct person_work *work, struct person_erasure *erasure)
     person_drop_death(after, association);
     DROP_AT(after->opposed, after->opposed_count, association);
     DROP_AT(after->known.named, after->known.named_count, association);
-    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
-    person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, association);
-    person_tell_links(work, PERSON_TOUCHED, LINKED_PAPER, association);
+    person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
+    person_notify_links(work, PERSON_FACTS, LINKED_REVIEWER, association);
+    person_notify_links(work, PERSON_TOUCHED, LINKED_PAPER, association);
     destroy_key(work, erasure);
 }
 
@@ -304,7 +304,7 @@ static void hand_record_to_held_association(struct person_work *work,
     memset(after->region, 0, sizeof after->region);
     memset(after->country, 0, sizeof after->country);
     memset(after->language, 0, sizeof after->language);
-    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_associations(after, &others);
     if (others.count > 0)
         person_hand_over(work, others.ids[0]);
@@ -319,7 +319,7 @@ static struct wf_verdict erase_some(struct person_work *work,
         erase_at(work, note(work->after, here->ids[i]));
     hand_record_to_held_association(work, keeper_serves);
     release_keeper(work->after, here, keeper_serves);
-    person_tell_spans(work);
+    person_send_spans(work);
     return wf_applied();
 }
 
@@ -471,7 +471,7 @@ struct wf_verdict person_rule_schedule(struct person_work *work)
     if (!erasure)
         return person_refuse(PERSON_REASON_ERASURES_FULL);
     if (erasure->due == 0) {
-        erasure->due = work->now + PERSON_ERASURE_HOLD;
+        erasure->due = work->now + PERSON_ERASURE_UNDO_WINDOW;
         keep_served(erasure, &event->sender.keeper_serves);
     }
     return wf_applied();
@@ -506,13 +506,13 @@ struct wf_verdict person_rule_erasure_due(struct person_work *work)
 static void tell_once(struct person_work *work, const char *portal, int32_t place)
 {
     const struct person_state *after = work->after;
-    bool is_told = !person_is_portal(portal);
+    bool is_notified = !person_is_portal(portal);
     for (int32_t i = 0; i < work->effects->count; i++)
-        is_told |= strcmp(work->effects->list[i].portal, portal) == 0;
+        is_notified |= strcmp(work->effects->list[i].portal, portal) == 0;
     for (int32_t i = 0; i < after->erasure_count; i++) /* wait for the last key */
-        is_told |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
-    if (!is_told)
-        memcpy(person_push(work, PERSON_TELL_ERASED, place)->portal, portal, strlen(portal));
+        is_notified |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
+    if (!is_notified)
+        memcpy(person_push(work, PERSON_NOTIFY_ERASED, place)->portal, portal, strlen(portal));
 }
 
 static void tell_erased(struct person_work *work, int32_t place)

@@ -613,7 +613,7 @@ static int32_t spans_that_count(const struct person_work *work,
     return count;
 }
 
-struct wf_verdict person_rule_provider_told(struct person_work *work)
+struct wf_verdict person_rule_provider_notice(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *provider = work->event->is.told.provider;

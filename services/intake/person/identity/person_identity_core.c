@@ -23,7 +23,7 @@ void person_set_known_and_keeper(struct person_work *work)
     if (after->keeper[0] || !person_is_portal(event->meta.actor) || !person_may_keep(after, event))
         return;
     memcpy(after->keeper, event->meta.actor, sizeof after->keeper);
-    after->known.said_at = (struct person_times){0};
+    after->known.stated_at = (struct person_times){0};
     person_note_keeper(work);
 }
 
@@ -31,7 +31,7 @@ void person_set_known_and_keeper(struct person_work *work)
  * keeper's, has no time, or is of a kind that is not ordered. */
 static wf_time *newest_time(const struct person_work *work)
 {
-    struct person_times *times = &work->after->known.said_at;
+    struct person_times *times = &work->after->known.stated_at;
     wf_time *const of_kind[PERSON_EVENT_COUNT] = {[PERSON_EVENT_NAME] = &times->name,
                                                   [PERSON_EVENT_ADDRESS] = &times->address,
                                                   [PERSON_EVENT_RESIDENCE] = &times->residence,
@@ -96,7 +96,7 @@ void person_set_address(struct person_work *work, const struct person_sealed *em
         work->after->addressed_at = work->now;
     work->after->email = *email;
     if (is_new)
-        person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+        person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_touch_papers(work);
 }
 
@@ -129,7 +129,7 @@ struct wf_verdict person_rule_residence(struct person_work *work)
     person_set_known_and_keeper(work);
     memcpy(work->after->region, work->event->is.residence.region, sizeof work->after->region);
     memcpy(work->after->country, work->event->is.residence.country, sizeof work->after->country);
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     return wf_applied();
 }
 

@@ -163,8 +163,8 @@ static bool is_named(const ProtobufCBinaryData *name, const char *what)
     return name->len == strlen(what) && memcmp(name->data, what, name->len) == 0;
 }
 
-int person_seal_said(void *service, const struct wf_event_meta *meta, struct wf_bytes payload,
-                     struct wf_buffer *kept, struct wf_error *error)
+int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
+                            struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
 {
     /* Each stored field, and the place for which it is sealed. */
     static const char *const sealed[][2] = {

@@ -22,7 +22,7 @@ struct wf_verdict person_rule_join(struct person_work *work)
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
     FOR_EACH (one, others, after) {
         if (strcmp(one->id, other) == 0) {
-            person_push(work, PERSON_TELL_UNCHANGED, 0);
+            person_push(work, PERSON_NOTIFY_UNCHANGED, 0);
             return wf_applied();
         }
     }
@@ -186,11 +186,11 @@ static void take_keeper_and_hours(struct person_work *work, const struct person_
 static void tell_everybody(struct person_work *work)
 {
     const struct person_state *after = work->after;
-    person_tell_spans(work);
+    person_send_spans(work);
     FOR_EACH (enrolment, enrolments, after) {
         const char *association = enrolment->association;
         if (person_enrolment_at(after, association) == enrolment)
-            person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, association);
+            person_notify_links(work, PERSON_FACTS, LINKED_REVIEWER, association);
     }
     person_touch_papers(work);
 }
@@ -287,8 +287,8 @@ struct wf_verdict person_rule_end_in(struct person_work *work)
     }
     after->state = PERSON_JOINED;
     memcpy(after->joined, work->event->is.join.person, sizeof after->joined);
-    person_push(work, PERSON_SAY_ALL, 0);
-    person_tell_standings(work, PERSON_HAND_STANDING);
+    person_push(work, PERSON_SEND_ALL, 0);
+    person_notify_standings(work, PERSON_HAND_STANDING);
     person_forget_activities(work);
     return wf_applied();
 }
@@ -368,8 +368,8 @@ struct wf_verdict person_rule_mirror(struct person_work *work)
     copy(after, said);
     memcpy(after->joined_last, person_continues_as(said), sizeof after->joined_last);
     if (moved)
-        person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+        person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
     tell_everybody(work);
     return wf_applied();
 }

@@ -71,7 +71,7 @@ wf_time page_next_deadline(const void *policy, const void *state)
     return WF_NEVER;
 }
 
-bool page_holds(const void *state, const char **broken)
+bool page_state_is_valid(const void *state, const char **broken)
 {
     const struct page_state *page = state;
     *broken = "a page has at most 256 links, of a person";

@@ -47,6 +47,6 @@ struct page_effects {
 struct wf_verdict page_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects);
 wf_time page_next_deadline(const void *policy, const void *state);
-bool page_holds(const void *state, const char **broken);
+bool page_state_is_valid(const void *state, const char **broken);
 
 #endif

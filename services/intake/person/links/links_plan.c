@@ -6,9 +6,9 @@
 #include "person_plan.h"
 #include "record_collection.h"
 #include "wf_arena.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
 #include "wf_payload.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -116,21 +116,22 @@ static int plan_page(void *service, const void *before, const void *event,
     return 0;
 }
 
-static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     const struct page_event *told = event;
     (void)locale;
     if (told->link.application[0])
-        person_say_link(&told->link, told->ended, out);
+        person_format_link(&told->link, told->ended, out);
     else
-        wf_say(out, TEXT_PAGE_TOLD, {"person", told->person});
+        wf_format_text(out, TEXT_PAGE_TOLD, {"person", told->person});
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     const struct page_state *page = state;
     (void)policy;
-    wf_say(out, TEXT_PAGE_IDLE, {"person", page->person}, {"count", wf_number(page->link_count)});
+    wf_format_text(out, TEXT_PAGE_IDLE, {"person", page->person},
+                   {"count", wf_number(page->link_count)});
 }
 
 static void show(const void *state, struct wf_buffer *json)
@@ -150,11 +151,11 @@ const struct wf_machine page_machine = {
     .effects_size = sizeof(struct page_effects),
     .step = page_step,
     .next_deadline = page_next_deadline,
-    .holds = page_holds,
+    .is_valid = page_state_is_valid,
     .read = read_page,
     .write = write_page,
     .plan = plan_page,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = show,
 };

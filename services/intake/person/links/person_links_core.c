@@ -11,19 +11,19 @@ static void tell_pages(struct person_work *work, uint32_t roles, const char *ass
     if (!work->after->pages)
         return;
     for (int32_t i = 0; i < effects->count && !effect; i++) {
-        if (effects->list[i].kind == PERSON_TELL_PAGES &&
+        if (effects->list[i].kind == PERSON_NOTIFY_PAGES &&
             strcmp(effects->list[i].association, association) == 0)
             effect = &effects->list[i];
     }
     if (!effect) {
-        effect = person_push(work, PERSON_TELL_PAGES, 0);
+        effect = person_push(work, PERSON_NOTIFY_PAGES, 0);
         memcpy(effect->association, association, strlen(association));
     }
     effect->categories |= roles;
 }
 
-void person_tell_links(struct person_work *work, enum person_effect_id kind, int32_t role,
-                       const char *association)
+void person_notify_links(struct person_work *work, enum person_effect_id kind, int32_t role,
+                         const char *association)
 {
     if (role != LINKED_APPLICANT)
         tell_pages(work, kind == PERSON_ADDRESS_MOVED ? 1 : 1u << role,
@@ -37,18 +37,18 @@ void person_tell_links(struct person_work *work, enum person_effect_id kind, int
 
 void person_touch_papers(struct person_work *work)
 {
-    person_tell_links(work, PERSON_TOUCHED, LINKED_PAPER, NULL);
+    person_notify_links(work, PERSON_TOUCHED, LINKED_PAPER, NULL);
     if (work->after->reader[0])
         person_push(work, PERSON_TOUCH_READER, 0);
 }
 
-void person_tell_spans(struct person_work *work)
+void person_send_spans(struct person_work *work)
 {
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_RATER, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_PROVIDER, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_SUPERVISED, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_RECOGNIZED, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_RATER, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_PROVIDER, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_SUPERVISED, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_RECOGNIZED, NULL);
 }
 
 int32_t person_find_link(const struct person_link *links, int32_t count,
@@ -168,7 +168,7 @@ static void tell_joined(struct person_work *work, const struct person_link *link
     if (after->joined[0])
         person_push(work, PERSON_PASS_LINK, 0);
     else if (after->other_count > 0)
-        person_push(work, PERSON_SAY_OTHERS, 0);
+        person_push(work, PERSON_SEND_OTHERS, 0);
 }
 
 /* Notes an application of a joined record.  The application stays subscribed to that record. */
@@ -183,7 +183,7 @@ static struct wf_verdict take_passed_link(struct person_work *work, const struct
     }
     (void)person_note_opposed(after, link, work->event->is.linked.is_opposed);
     tell_joined(work, link);
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
     return wf_applied();
 }
 
@@ -201,7 +201,7 @@ struct wf_verdict person_rule_linked(struct person_work *work)
         work->event->is.linked.ended ? person_drop_link(work, link) : wf_ignored();
     is_news |= is_own && dropped.step == WF_APPLIED; /* a later application may wait for it */
     if (is_news)
-        person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
+        person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, link->association);
     if (is_news && work->event->is.linked.ended)
         tell_joined(work, link);
     if (work->event->is.linked.ended && dropped.step == WF_APPLIED)

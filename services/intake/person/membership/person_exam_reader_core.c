@@ -57,7 +57,7 @@ struct wf_verdict person_rule_invited(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_event *event = work->event;
-    char place[STAFF_PLACE_MAX + 1], home[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1], home[STAFF_SCOPE_MAX + 1];
     bool is_first = event->is.reader.size > 0;
     if (is_first ? after->state != PERSON_NONE
                  : !wf_office_serves(wf_staff_association(event->meta.actor, place),
@@ -69,7 +69,7 @@ struct wf_verdict person_rule_invited(struct person_work *work)
         memcpy(after->reader, event->is.reader.name, sizeof after->reader);
         memcpy(after->enroller, event->meta.actor, sizeof after->enroller);
     } else if (!person_is_same_text(&after->email, &event->is.reader.email)) {
-        person_push(work, PERSON_TELL_FORMER, 0);
+        person_push(work, PERSON_NOTIFY_FORMER, 0);
     }
     after->state = PERSON_KNOWN;
     after->name = event->is.reader.known_as;

@@ -256,7 +256,7 @@ struct wf_verdict person_rule_enrolled(struct person_work *work)
     if (place == after->enrolment_count)
         after->enrolment_count++;
     after->enrolments[place] = *enrolment;
-    person_tell_links(work, PERSON_FACTS, LINKED_REVIEWER, enrolment->association);
+    person_notify_links(work, PERSON_FACTS, LINKED_REVIEWER, enrolment->association);
     return wf_applied();
 }
 

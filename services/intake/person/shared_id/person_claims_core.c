@@ -37,11 +37,11 @@ static struct person_claim *claim_of(struct person_state *state, const char *por
 
 static void tell_applications(struct person_work *work)
 {
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_RATER, NULL);
-    person_tell_links(work, PERSON_FACTS, LINKED_PROVIDER, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_RATER, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_PROVIDER, NULL);
     if (work->after->other_count > 0)
-        person_push(work, PERSON_SAY_OTHERS, 0);
+        person_push(work, PERSON_SEND_OTHERS, 0);
 }
 
 void person_forget_replaced(struct person_state *state)
@@ -172,7 +172,7 @@ const struct person_sealed *person_compared_with(const struct person_state *stat
 
 static struct wf_verdict refuse_and_keep(struct person_work *work, enum person_reason_id reason)
 {
-    person_push(work, PERSON_TELL_REFUSED, (int32_t)reason);
+    person_push(work, PERSON_NOTIFY_REFUSED, (int32_t)reason);
     return wf_applied();
 }
 

@@ -48,7 +48,7 @@ void person_hold(struct person_work *work, const char *portal, const char *assoc
         return;
     hold->has_ended_links = true;
     hold->noticed_at = work->now;
-    person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
+    person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
 }
 
 void person_note_letter_during_hold(struct person_work *work, const char *association)
@@ -66,7 +66,7 @@ void person_end_hold(struct person_work *work, const char *association)
     if (place == known->hold_count)
         return;
     if (work->now >= known->holds[place].noticed_at)
-        person_tell_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
+        person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
     known->holds[place] = known->holds[--known->hold_count];
     memset(&known->holds[known->hold_count], 0, sizeof known->holds[0]);
 }

@@ -49,7 +49,7 @@ struct wf_verdict person_rule_recognized(struct person_work *work)
     if (is_undone)
         memset(&after->recognitions[after->recognition_count], 0, sizeof *told);
     if (is_undone || !told->as[0])
-        person_tell_spans(work);
+        person_send_spans(work);
     return wf_applied();
 }
 
@@ -72,10 +72,10 @@ struct wf_verdict person_take_linked(struct person_work *work)
         *span = event->is.told.spans[i];
         memcpy(span->linked_at, link->association, sizeof span->linked_at);
     }
-    person_tell_links(work, PERSON_FACTS, LINKED_RATER, link->association);
-    person_tell_links(work, PERSON_FACTS, LINKED_PROVIDER, link->association);
-    person_tell_links(work, PERSON_FACTS, LINKED_SUPERVISED, NULL);
+    person_notify_links(work, PERSON_FACTS, LINKED_RATER, link->association);
+    person_notify_links(work, PERSON_FACTS, LINKED_PROVIDER, link->association);
+    person_notify_links(work, PERSON_FACTS, LINKED_SUPERVISED, NULL);
     if (after->other_count > 0)
-        person_push(work, PERSON_SAY_OTHERS, 0);
+        person_push(work, PERSON_SEND_OTHERS, 0);
     return wf_applied();
 }

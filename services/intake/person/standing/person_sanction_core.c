@@ -29,7 +29,7 @@ struct person_sanction person_sanction_at(const struct person_state *state, cons
                                     .ended_on = WF_NO_DATE};
 }
 
-struct wf_verdict person_rule_sanction_told(struct person_work *work)
+struct wf_verdict person_rule_sanction_notice(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_sanction *told = &work->event->is.sanction;
@@ -40,6 +40,6 @@ struct wf_verdict person_rule_sanction_told(struct person_work *work)
         after->sanction_count++;
     after->sanctions[place] = *told;
     after->state = PERSON_KNOWN;
-    person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, told->association);
+    person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, told->association);
     return wf_applied();
 }

@@ -164,11 +164,11 @@ static void person_note_span(struct person_work *work, const struct person_stand
     if (standing->status == STANDING_WITHDRAWN) {
         if (!forget_span(after, standing))
             return;
-    } else if (work->event->held_from != 0) { /* an endorsement imported as ended */
-        (void)forget_span(after, standing);   /* from an earlier import, if any */
+    } else if (work->event->endorsed_from != 0) { /* an endorsement imported as ended */
+        (void)forget_span(after, standing);       /* from an earlier import, if any */
         begin_span(after, standing);
         span = &after->spans[after->span_count - 1];
-        span->from = work->event->held_from;
+        span->from = work->event->endorsed_from;
         span->until = standing->since - 1;
     } else if (active == (span != NULL) || standing->since == WF_NO_DATE) {
         return;
@@ -177,7 +177,7 @@ static void person_note_span(struct person_work *work, const struct person_stand
     } else if (!reopen_span(after, standing)) {
         begin_span(after, standing);
     }
-    person_tell_spans(work);
+    person_send_spans(work);
 }
 
 /* Moves the periods to the corrected endorsement, so hours that the person supervised count by
@@ -196,7 +196,7 @@ static void correct_spans(struct person_work *work, const struct person_standing
         if (span->from == mistake->from)
             span->from = mistake->corrected_from;
     }
-    person_tell_spans(work);
+    person_send_spans(work);
 }
 
 /* Finds a period that an association verified.  Returns span_count if there is none. */
@@ -229,7 +229,7 @@ struct wf_verdict person_rule_verified(struct person_work *work)
     if (place == after->span_count)
         after->span_count++;
     after->spans[place] = *verified;
-    person_tell_spans(work);
+    person_send_spans(work);
     return wf_applied();
 }
 
@@ -240,14 +240,14 @@ struct wf_verdict person_rule_verified_withdrawn(struct person_work *work)
     if (place == after->span_count)
         return person_refuse(PERSON_REASON_SPAN_UNKNOWN);
     person_drop_span(after, place);
-    person_tell_spans(work);
+    person_send_spans(work);
     return wf_applied();
 }
 
 /* ---- standings ---- */
 
-void person_tell_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
-                         const char *association)
+void person_notify_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
+                           const char *association)
 {
     struct person_state *after = work->after;
     bool told = false;
@@ -367,7 +367,7 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     struct person_state *after = work->after;
     const struct person_standing *standing = &work->event->is.standing;
     bool is_new = !person_has_standing_at(after, standing->association, after->standing_count);
-    bool has_new_cause = changes_only_cause(after, standing) && work->event->held_from == 0;
+    bool has_new_cause = changes_only_cause(after, standing) && work->event->endorsed_from == 0;
     enum person_reason_id reason =
         keep_standing(after, standing, work->event->mistake.category != 0);
     if (reason != PERSON_REASON_NONE)
@@ -380,8 +380,8 @@ struct wf_verdict person_rule_standing_changed(struct person_work *work)
     if (!person_is_erased_at(after, standing->association))
         person_note_span(work, standing);
     if (has_new_cause && !person_is_erased_at(after, standing->association))
-        person_tell_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
-    person_tell_portals(work, PERSON_TELL_STANDING, 0, standing->association);
+        person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);
+    person_notify_portals(work, PERSON_NOTIFY_STANDING, 0, standing->association);
     if (is_new && person_has_standing_at(after, standing->association, after->standing_count)) {
         person_pass_activities(work, standing->association);
         person_pass_membership(work, standing->association);
@@ -405,12 +405,12 @@ struct wf_verdict person_rule_standing_handed(struct person_work *work)
 /* Nothing changes here: the portal hears what renewal decided about its event. */
 struct wf_verdict person_rule_fact_refused(struct person_work *work)
 {
-    person_push(work, PERSON_TELL_REFUSAL, 0);
+    person_push(work, PERSON_NOTIFY_REFUSAL, 0);
     return wf_applied();
 }
 
 struct wf_verdict person_rule_noted(struct person_work *work)
 {
-    person_tell_portals(work, PERSON_TELL_NOTE, 0, work->event->is.note.association);
+    person_notify_portals(work, PERSON_NOTIFY_NOTE, 0, work->event->is.note.association);
     return wf_applied();
 }

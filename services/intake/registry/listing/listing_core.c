@@ -81,7 +81,7 @@ struct wf_verdict listing_step(const void *policy, const void *before, const voi
     return cells[work.event->kind][work.before->link_until ? LISTING_KNOWN : LISTING_NONE](&work);
 }
 
-bool listing_holds(const void *state, const char **broken)
+bool listing_is_valid(const void *state, const char **broken)
 {
     const struct listing *listing = state;
     *broken = "nothing is shown unless the person had a link";

@@ -43,7 +43,7 @@ struct listing_event {
 
 struct wf_verdict listing_step(const void *policy, const void *before, const void *event,
                                wf_time now, void *after, void *effects);
-bool listing_holds(const void *state, const char **broken);
+bool listing_is_valid(const void *state, const char **broken);
 extern const struct wf_reason listing_reasons[LISTING_REASON_COUNT];
 
 #endif

@@ -272,7 +272,7 @@ wf_time watcher_next_deadline(const void *policy, const void *state)
     return first;
 }
 
-bool watcher_holds(const void *state, const char **broken)
+bool watcher_is_valid(const void *state, const char **broken)
 {
     const struct watcher *watcher = state;
     *broken = "only a known watcher has an address and watches";

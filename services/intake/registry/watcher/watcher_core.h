@@ -72,7 +72,7 @@ struct watcher_effects {
 struct wf_verdict watcher_step(const void *policy, const void *before, const void *event,
                                wf_time now, void *after, void *effects);
 wf_time watcher_next_deadline(const void *policy, const void *state);
-bool watcher_holds(const void *state, const char **broken);
+bool watcher_is_valid(const void *state, const char **broken);
 /* The position of the watch with this number, or -1. */
 int32_t watcher_find(const struct watcher *watcher, uint32_t number);
 const char *watcher_state_name(int state);

@@ -3,9 +3,9 @@
 
 #include "intake.h"
 #include "wf_entry.h"
+#include "wf_format_text.h"
 #include "wf_log.h"
 #include "wf_plan_mail.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -129,7 +129,7 @@ const struct wf_machine watcher_machine = {
     .effects_size = sizeof(struct watcher_effects),
     .step = watcher_step,
     .next_deadline = watcher_next_deadline,
-    .holds = watcher_holds,
+    .is_valid = watcher_is_valid,
     .reasons = watcher_reasons,
     .reason_count = WATCHER_REASON_COUNT,
     .read = watcher_read,

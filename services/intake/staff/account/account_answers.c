@@ -47,7 +47,7 @@ static void add_today(json_t *answer, const struct account_state *account, const
             continue;
         wf_put_number(answer, "visit", grant->visit);
         wf_put_number(answer, "visitBefore", grant->visit_before);
-        wf_put_number(answer, "toldOn", grant->told_on);
+        wf_put_number(answer, "toldOn", grant->notified_on);
     }
 }
 
@@ -56,9 +56,9 @@ static void add_told(json_t *answer, const struct account_state *account)
 {
     FOR_EACH (grant, grants, account) {
         if (grant->role == STAFF_OPERATIONS)
-            wf_put_number(answer, "toldOn", grant->told_on);
+            wf_put_number(answer, "toldOn", grant->notified_on);
     }
-    for (int32_t i = 0; i < account->told_count; i++) {
+    for (int32_t i = 0; i < account->notified_count; i++) {
         if (strcmp(account->told[i].association, STAFF_OPS) == 0)
             wf_put_flag(answer, "wasTold", true);
     }

@@ -6,10 +6,10 @@
 #include "office.h"
 #include "outcome_plan.h"
 #include "reader_staff.h"
+#include "wf_format_text.h"
 #include "wf_health.h"
 #include "wf_log.h"
 #include "wf_plan_mail.h"
-#include "wf_say.h"
 
 #include "endorse/v1/internal.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
@@ -208,7 +208,7 @@ static int account_plan(void *service, const void *before, const void *event,
 {
     const struct account_event *act = event;
     struct outcome_plan outcomes = {.plan = plan, .meta = &act->meta};
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     if (verdict.step != WF_APPLIED)
         return 0;
     if (changes_team(act->kind))
@@ -261,7 +261,7 @@ const struct wf_machine account_machine = {
     .effects_size = sizeof(struct account_effects),
     .step = account_step,
     .next_deadline = account_next_deadline,
-    .holds = account_holds,
+    .is_valid = account_is_valid,
     .reasons = account_reasons,
     .reason_count = ACCOUNT_REASON_COUNT,
     .read = account_read,

@@ -69,14 +69,14 @@ static int add_witnesses(struct intake *intake, const struct wf_event_meta *meta
     bool opens_files =
         act->kind == KIND(GRANT) && !(act->role & (STAFF_REVIEWER | STAFF_ADVISOR | STAFF_BLIND)) &&
         wf_is_staff_of(meta->actor, act->association) && strcmp(act->association, STAFF_OPS) != 0;
-    char here[STAFF_PLACE_MAX + 1];
+    char here[STAFF_SCOPE_MAX + 1];
     struct own own;
     if (!denies && !opens_files)
         return 0;
     if (own_open(&own, intake, actor, wf_staff_association(meta->actor, here), error))
         return -1;
-    act->is_alone = denies && own_tell_of_denial(&own, act->person, ids);
-    act->is_concerned = opens_files && own_tell_of_role(&own, meta->self.id, ids);
+    act->is_alone = denies && own_notify_of_denial(&own, act->person, ids);
+    act->is_concerned = opens_files && own_notify_of_role(&own, meta->self.id, ids);
     own_close(&own);
     return 0;
 }
@@ -115,7 +115,7 @@ static int skip_deceased_recipients(struct intake *intake, const char *id,
 static int refuse_unblinding_change(struct intake *intake, const struct wf_event_meta *meta,
                                     const Endorse__V1__AccountAct *act, struct wf_error *error)
 {
-    char here[STAFF_PLACE_MAX + 1];
+    char here[STAFF_SCOPE_MAX + 1];
     struct own own;
     bool renames = act->kind == KIND(CHOOSE) && act->sealed_name.len;
     if ((!renames && act->kind != KIND(TIE)) ||

@@ -85,7 +85,7 @@ struct wf_verdict branding_step(const void *policy, const void *before, const vo
     return cells[work.event->kind][work.before->version ? BRANDING_OWN : BRANDING_STANDARD](&work);
 }
 
-bool branding_holds(const void *state, const char **broken)
+bool branding_is_valid(const void *state, const char **broken)
 {
     const struct wf_branding *branding = state;
     *broken = "what was set has a version";

@@ -33,6 +33,6 @@ struct branding_event {
 };
 struct wf_verdict branding_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
-bool branding_holds(const void *state, const char **broken);
+bool branding_is_valid(const void *state, const char **broken);
 
 #endif

@@ -4,7 +4,7 @@
 #include "intake.h"
 #include "wf_branding.h"
 #include "wf_fees.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <glib.h>
 #include <string.h>
@@ -114,7 +114,7 @@ static void say_fees(const void *event, const char *locale, struct wf_buffer *ou
     wf_buffer_text(out, texts[((const struct fees_event *)event)->kind]);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy, (void)state;
     wf_buffer_text(out, TEXT_BRANDING_IDLE);
@@ -147,14 +147,14 @@ const struct wf_machine branding_machine = {
     .event_size = sizeof(struct branding_event),
     .step = branding_step,
     .next_deadline = intake_no_deadline,
-    .holds = branding_holds,
+    .is_valid = branding_is_valid,
     .reasons = reasons,
     .reason_count = BRANDING_REASON_COUNT,
     .read = branding_read,
     .write = branding_write,
     .plan = branding_plan,
-    .say_event = say_branding,
-    .say_waiting = say_waiting,
+    .format_event = say_branding,
+    .format_waiting = format_waiting,
     .show = show_branding,
 };
 
@@ -164,14 +164,14 @@ const struct wf_machine wording_machine = {
     .event_size = sizeof(struct wording_event),
     .step = wording_step,
     .next_deadline = intake_no_deadline,
-    .holds = wording_holds,
+    .is_valid = wording_is_valid,
     .reasons = reasons,
     .reason_count = BRANDING_REASON_COUNT,
     .read = wording_read,
     .write = wording_write,
     .plan = wording_plan,
-    .say_event = say_wording,
-    .say_waiting = say_waiting,
+    .format_event = say_wording,
+    .format_waiting = format_waiting,
     .show = show_wording,
 };
 
@@ -181,13 +181,13 @@ const struct wf_machine fees_machine = {
     .event_size = sizeof(struct fees_event),
     .step = fees_step,
     .next_deadline = intake_no_deadline,
-    .holds = fees_holds,
+    .is_valid = fees_is_valid,
     .reasons = reasons,
     .reason_count = BRANDING_REASON_COUNT,
     .read = fees_read,
     .write = fees_write,
     .plan = fees_plan,
-    .say_event = say_fees,
-    .say_waiting = say_waiting,
+    .format_event = say_fees,
+    .format_waiting = format_waiting,
     .show = show_fees,
 };

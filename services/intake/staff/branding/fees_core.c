@@ -100,7 +100,7 @@ struct wf_verdict fees_step(const void *policy, const void *before, const void *
     return cells[work.event->kind][work.after->version ? BRANDING_OWN : BRANDING_STANDARD](&work);
 }
 
-bool fees_holds(const void *state, const char **broken)
+bool fees_is_valid(const void *state, const char **broken)
 {
     const struct fees_state *fees = state;
     *broken = "a change of fees begins after the day on which it was set";

@@ -47,6 +47,6 @@ struct fees_event {
 };
 struct wf_verdict fees_step(const void *policy, const void *before, const void *event, wf_time now,
                             void *after, void *effects);
-bool fees_holds(const void *state, const char **broken);
+bool fees_is_valid(const void *state, const char **broken);
 
 #endif

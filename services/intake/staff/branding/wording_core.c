@@ -70,7 +70,7 @@ struct wf_verdict wording_step(const void *policy, const void *before, const voi
     const struct wording_state *known = before;
     const struct work work = {event, now, after};
     const struct wf_event_meta *meta = &work.event->meta;
-    char association[STAFF_PLACE_MAX + 1];
+    char association[STAFF_SCOPE_MAX + 1];
     (void)policy;
     (void)effects;
     if (work.event->kind != WORDING_EVENT_TICK &&
@@ -87,7 +87,7 @@ struct wf_verdict wording_step(const void *policy, const void *before, const voi
     return verdict;
 }
 
-bool wording_holds(const void *state, const char **broken)
+bool wording_is_valid(const void *state, const char **broken)
 {
     const struct wording_state *wording = state;
     *broken = "texts are bounded, and none is newer than the whole";

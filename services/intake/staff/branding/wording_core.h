@@ -32,7 +32,7 @@ struct wording_event {
 };
 struct wf_verdict wording_step(const void *policy, const void *before, const void *event,
                                wf_time now, void *after, void *effects);
-bool wording_holds(const void *state, const char **broken);
+bool wording_is_valid(const void *state, const char **broken);
 bool wording_belongs_to(const char *id, const char *association);
 
 #endif

@@ -195,7 +195,7 @@ static int read_state(const struct wf_fields *fields, void *state, struct wf_err
                  : wf_fail(error, WF_BROKEN, "deeds has fields but no head");
 }
 
-static bool holds(const void *state, const char **broken)
+static bool is_valid(const void *state, const char **broken)
 {
     *broken = "the count is not negative";
     return ((const struct staff_log_state *)state)->count >= 0;
@@ -208,7 +208,7 @@ const struct wf_machine staff_log_machine = {
     .event_size = sizeof(struct staff_log_event),
     .step = step,
     .next_deadline = intake_no_deadline,
-    .holds = holds,
+    .is_valid = is_valid,
     .read = read_state,
     .write = write_state,
     .plan = staff_log_plan,

@@ -3,8 +3,8 @@
 
 #include "record_collection.h"
 #include "wf_arena.h"
+#include "wf_format_text.h"
 #include "wf_payload.h"
-#include "wf_say.h"
 #include "wf_seal.h"
 
 #include "endorse/v1/face.pb-c.h"

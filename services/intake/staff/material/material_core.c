@@ -102,7 +102,7 @@ struct wf_verdict material_step(const void *policy, const void *before, const vo
     return cells[work.event->kind][material_state_of(state)](&work);
 }
 
-bool material_holds(const void *state, const char **broken)
+bool material_is_valid(const void *state, const char **broken)
 {
     const struct material_state *material = state;
     *broken = "a published version has a text";

@@ -34,7 +34,7 @@ enum material_state_id {
 };
 struct material_state {
     uint32_t version;
-    char scope[STAFF_PLACE_MAX + 1]; /* an association, STAFF_OPS, or STAFF_NETWORK */
+    char scope[STAFF_SCOPE_MAX + 1]; /* an association, STAFF_OPS, or STAFF_NETWORK */
     char saved_by[WF_ID_MAX + 1];
     wf_time saved_at, since, until;
     struct material_content content;
@@ -57,6 +57,6 @@ struct material_event {
 };
 struct wf_verdict material_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
-bool material_holds(const void *state, const char **broken);
+bool material_is_valid(const void *state, const char **broken);
 
 #endif

@@ -5,9 +5,9 @@
 #include "wf_conf_folder.h"
 #include "wf_config.h"
 #include "wf_exam_scoring.h"
+#include "wf_format_text.h"
 #include "wf_materials.h"
 #include "wf_member.h"
-#include "wf_say.h"
 
 #include <glib.h>
 #include <string.h>
@@ -80,7 +80,7 @@ static json_t *kinds_json(unsigned kinds)
         else
             names[kind] = "";
     }
-    wf_say_list(&list, names, WF_MATERIAL_KINDS);
+    wf_format_list(&list, names, WF_MATERIAL_KINDS);
     json_t *answer = json_pack("{so ss}", "kinds", codes, "names", wf_buffer_string(&list));
     wf_buffer_fini(&list);
     return answer;
@@ -142,14 +142,15 @@ static void check_read_file(const struct survey *survey, const struct wf_materia
                      !wf_policy_association(survey->intake->policy.book, file->association);
     struct wf_buffer reason = {0};
     if (is_unused && (file->kind == WF_MATERIAL_ETHICS || file->kind == WF_MATERIAL_AGREEMENT))
-        wf_say(&reason, TEXT_NOTICE_MISNAMED, {"ending", wf_material_ending(file->kind)});
+        wf_format_text(&reason, TEXT_NOTICE_MISNAMED, {"ending", wf_material_ending(file->kind)});
     else if (is_unused)
-        wf_say(&reason, TEXT_NOTICE_NO_ASSOCIATION, {"association", file->association});
+        wf_format_text(&reason, TEXT_NOTICE_NO_ASSOCIATION, {"association", file->association});
     else if (!winner)
         wf_buffer_text(&reason, TEXT_NOTICE_NOT_NEEDED);
     else if (winner != file)
-        wf_say(&reason, TEXT_NOTICE_REPLACED,
-               {"other", winner->source.path ? winner->source.path : TEXT_NOTICE_PUBLISHED});
+        wf_format_text(
+            &reason, TEXT_NOTICE_REPLACED,
+            {"other", winner->source.path ? winner->source.path : TEXT_NOTICE_PUBLISHED});
     else if (file->poses_as_sample)
         wf_buffer_text(&reason, file->kind == WF_MATERIAL_COMPETENCIES ? TEXT_NOTICE_SAMPLES_DATE
                                                                        : TEXT_NOTICE_SAMPLES_NAME);
@@ -199,9 +200,10 @@ static void check_scoring(const struct survey *survey, const struct wf_exam_form
     struct wf_buffer reason = {0};
     if (!packs || wf_exam_scoring(form, packs, &scoring))
         return;
-    wf_say(&reason,
-           rule_pack_named(packs, form->rule_pack) ? TEXT_NOTICE_NO_PASS_MARK : TEXT_NOTICE_NO_PACK,
-           {"pack", form->rule_pack});
+    wf_format_text(&reason,
+                   rule_pack_named(packs, form->rule_pack) ? TEXT_NOTICE_NO_PASS_MARK
+                                                           : TEXT_NOTICE_NO_PACK,
+                   {"pack", form->rule_pack});
     add_file(survey, path ? path : form->name, wf_buffer_string(&reason), true);
     wf_buffer_fini(&reason);
 }

@@ -2,8 +2,8 @@
 #include "material.h"
 
 #include "wf_arena.h"
+#include "wf_format_text.h"
 #include "wf_json.h"
-#include "wf_say.h"
 
 #include "endorse/v1/face.pb-c.h"
 
@@ -72,7 +72,7 @@ static int material_plan(void *service, const void *before, const void *event,
     return 0;
 }
 
-static void say_event(const void *event, const char *locale, struct wf_buffer *out)
+static void format_event(const void *event, const char *locale, struct wf_buffer *out)
 {
     static const char *const texts[MATERIAL_EVENT_COUNT] = {
         [MATERIAL_EVENT_TICK] = "",
@@ -83,7 +83,7 @@ static void say_event(const void *event, const char *locale, struct wf_buffer *o
     wf_buffer_text(out, texts[((const struct material_event *)event)->kind]);
 }
 
-static void say_waiting(const void *policy, const void *state, struct wf_buffer *out)
+static void format_waiting(const void *policy, const void *state, struct wf_buffer *out)
 {
     (void)policy, (void)state;
     wf_buffer_text(out, TEXT_MATERIAL_IDLE);
@@ -106,13 +106,13 @@ const struct wf_machine material_machine = {
     .event_size = sizeof(struct material_event),
     .step = material_step,
     .next_deadline = intake_no_deadline,
-    .holds = material_holds,
+    .is_valid = material_is_valid,
     .reasons = reasons,
     .reason_count = MATERIAL_REASON_COUNT,
     .read = material_read,
     .write = material_write,
     .plan = material_plan,
-    .say_event = say_event,
-    .say_waiting = say_waiting,
+    .format_event = format_event,
+    .format_waiting = format_waiting,
     .show = show,
 };

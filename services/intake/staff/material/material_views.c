@@ -2,8 +2,8 @@
 #include "material.h"
 
 #include "material_notices.h"
+#include "wf_format_text.h"
 #include "wf_list.h"
-#include "wf_say.h"
 #include "wf_slice.h"
 #include "wf_views.h"
 

@@ -2,7 +2,7 @@
 #include "own_witness.h"
 
 #include "person_directory.h"
-#include "wf_say.h"
+#include "wf_format_text.h"
 #include "wf_views.h"
 
 #include "endorse/v1/staff.pb-c.h"

@@ -7,8 +7,8 @@
 #include "person_core.h"
 #include "person_directory.h"
 #include "staff_floor.h"
+#include "wf_format_text.h"
 #include "wf_named_field.h"
-#include "wf_say.h"
 #include "wf_views.h"
 
 #include "endorse/v1/internal.pb-c.h"
@@ -407,7 +407,7 @@ static void use_cached_closed_records(struct own *own, const char *actor)
 
 int own_admit(void *service, struct wf_staff_request *request, struct wf_error *error)
 {
-    char place[STAFF_PLACE_MAX + 1];
+    char place[STAFF_SCOPE_MAX + 1];
     struct own own;
     struct intake *intake = service;
     struct wf_clock *clock = wf_worker_clock(intake->worker);

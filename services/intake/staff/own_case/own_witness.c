@@ -85,7 +85,7 @@ static void add_operations(const struct own *own, GPtrArray *ids)
     }
 }
 
-bool own_tell_of_denial(const struct own *own, const char *person, GPtrArray *ids)
+bool own_notify_of_denial(const struct own *own, const char *person, GPtrArray *ids)
 {
     if (own_person(own, person) != OWN_NAMESAKE)
         return false;
@@ -114,7 +114,7 @@ static bool has_witness(const struct own *own, const char *invited)
     return false;
 }
 
-bool own_tell_of_role(struct own *own, const char *invited, GPtrArray *ids)
+bool own_notify_of_role(struct own *own, const char *invited, GPtrArray *ids)
 {
     g_autoptr(GPtrArray) closed = own_closed_records(own);
     bool has_case = false;
@@ -190,14 +190,14 @@ static int tell_condition(struct intake *intake, struct wf_error *error)
 wf_time own_turn(struct intake *intake, wf_time now)
 {
     struct wf_error error = {0};
-    if (!intake->holds_door && !person_earlier_names_are_read(intake))
+    if (!intake->owns_door && !person_earlier_names_are_read(intake))
         return WF_NEVER;
     if (now < intake->staff->own_look_at)
         return intake->staff->own_look_at;
     intake->staff->own_look_at = now + look_every;
     if (!wf_worker_is_busy(intake->worker) &&
         ((person_earlier_names_are_read(intake) && person_earlier_names_refresh(intake, &error)) ||
-         (intake->holds_door && tell_condition(intake, &error))) &&
+         (intake->owns_door && tell_condition(intake, &error))) &&
         error.code != WF_AGAIN)
         wf_log(WF_LOG_STORE_LOST, "cause=%s", error.text);
     return intake->staff->own_look_at;

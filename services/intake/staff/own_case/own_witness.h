@@ -12,9 +12,9 @@ bool own_may_confirm(const struct own *own, const struct account_member *member,
 GPtrArray *own_confirmers(const struct own *own, const char *person);
 /* Adds copies of the IDs to email when the asker says that a namesake's record is not theirs.
  * True: no colleague can confirm that. */
-bool own_tell_of_denial(const struct own *own, const char *person, GPtrArray *ids);
+bool own_notify_of_denial(const struct own *own, const char *person, GPtrArray *ids);
 /* Adds the IDs to email when the asker gives a role.  True: the asker has an own case here. */
-bool own_tell_of_role(struct own *own, const char *invited, GPtrArray *ids);
+bool own_notify_of_role(struct own *own, const char *invited, GPtrArray *ids);
 /* Keeps the condition up to date, and drops erased names.  Returns the monotonic time of its next turn. */
 wf_time own_turn(struct intake *intake, wf_time now);
 

@@ -55,7 +55,7 @@ struct wf_verdict restores_step(const void *policy, const void *before, const vo
     return wf_applied();
 }
 
-bool restores_holds(const void *state, const char **broken)
+bool restores_is_valid(const void *state, const char **broken)
 {
     *broken = "the notices are bounded";
     return ((const struct restores_state *)state)->count <= RESTORES_KEPT;

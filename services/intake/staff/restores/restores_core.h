@@ -32,6 +32,6 @@ struct restores_event {
 
 struct wf_verdict restores_step(const void *policy, const void *before, const void *event,
                                 wf_time now, void *after, void *effects);
-bool restores_holds(const void *state, const char **broken);
+bool restores_is_valid(const void *state, const char **broken);
 
 #endif

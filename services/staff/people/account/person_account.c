@@ -45,7 +45,7 @@ static void add_payments(struct page *page, json_t *model, const json_t *person)
         const char *number = wf_text_in(payment, "reference");
         json_t *shown = json_array_get(json_object_get(model, "payments"), i);
         wf_put_text(shown, "check_name",
-                    number[0] ? page_say(page, TEXT_ROW_CHECK, {"number", number}) : "");
+                    number[0] ? page_format_text(page, TEXT_ROW_CHECK, {"number", number}) : "");
         if (wf_number_in(payment, "left") > 0 && !json_object_get(model, "left_entry"))
             wf_put_text(model, "left_entry", wf_text_in(payment, "id"));
         if (i > 0)
@@ -82,10 +82,11 @@ static int64_t add_fee(struct page *page, json_t *rows, const json_t *fee, int64
             kept = wf_number_in(fee, "heldMinor"), aside_back = back - (paid - aside - kept),
             over = MAX(0, kept - cost);
     wf_date back_on = returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
-    (void)add_row(rows, on,
-                  page_say(page, TEXT_ROW_FILE_FEE,
-                           {"fee", wf_label("fee", wf_text_in(fee, "kind"), TEXT_ROW_PAYMENT)}),
-                  paid - over - aside, paid);
+    (void)add_row(
+        rows, on,
+        page_format_text(page, TEXT_ROW_FILE_FEE,
+                         {"fee", wf_label("fee", wf_text_in(fee, "kind"), TEXT_ROW_PAYMENT)}),
+        paid - over - aside, paid);
     if (aside > 0)
         (void)add_row(rows, on, TEXT_ROW_SET_ASIDE, aside, 0);
     if (over > 0)
@@ -127,8 +128,8 @@ static const char *signed_money(struct page *page, int64_t minor)
 static const char *balance_words(struct page *page, int64_t balance)
 {
     const char *amount = staff_money(page, ABS(balance));
-    return balance ? page_say(page, balance > 0 ? TEXT_BALANCE_OWED : TEXT_BALANCE_CREDIT,
-                              {"amount", amount})
+    return balance ? page_format_text(page, balance > 0 ? TEXT_BALANCE_OWED : TEXT_BALANCE_CREDIT,
+                                      {"amount", amount})
                    : amount;
 }
 

@@ -220,10 +220,11 @@ static void add_also(const struct line *line, const char *list, const char *word
 {
     struct page *page = line->page;
     bool is_one = json_object_size(line->people) == 1;
-    today_add_link(page, list,
-                   page_say(page, is_one ? TEXT_ALSO_ONE : TEXT_ALSO_SOME, {"words", words}),
-                   is_one ? staff_url(page, "/people/%s", first_of(line->people))
-                          : dated_url(line, "/renewals", list));
+    today_add_link(
+        page, list,
+        page_format_text(page, is_one ? TEXT_ALSO_ONE : TEXT_ALSO_SOME, {"words", words}),
+        is_one ? staff_url(page, "/people/%s", first_of(line->people))
+               : dated_url(line, "/renewals", list));
 }
 
 /* Below the last line, links to the other tasks and deadlines of its people, and to their reminders. */
@@ -236,10 +237,10 @@ static void add_links(const struct line *line)
             strcmp(task->list, line->list) != 0 ? json_object_size(those_on(line, task->list)) : 0;
         if (count > 0)
             add_also(line, task->list,
-                     page_say(page, task->title,
-                              {"people",
-                               is_one ? TEXT_PERSON_HAS
-                                      : wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)}));
+                     page_format_text(page, task->title,
+                                      {"people", is_one ? TEXT_PERSON_HAS
+                                                        : wf_counted(count, TEXT_PERSON_HAS,
+                                                                     TEXT_PEOPLE_HAVE)}));
     }
     for (const struct staff_deadline *one = people_deadlines; one->name; one++) {
         size_t count =
@@ -251,8 +252,8 @@ static void add_links(const struct line *line)
     if (count > 0 && page->role != STAFF_AUDITOR)
         today_add_link(page, NULL,
                        is_one ? TEXT_REMIND_ONE
-                              : page_say(page, TEXT_REMIND_SOME,
-                                         {"people", people_counted(page, (int64_t)count)}),
+                              : page_format_text(page, TEXT_REMIND_SOME,
+                                                 {"people", people_counted(page, (int64_t)count)}),
                        dated_url(line, "/renewals/remind", line->list));
 }
 
@@ -314,10 +315,10 @@ static void todo_list(const struct line *line, struct staff_todo todo)
         todo.detail = page_format(page, "%s %s", TEXT_TODO_SOME_LAPSED, todo.detail);
     if (person)
         name_the_one(page, line->list, person, &todo);
-    todo.title =
-        page_say(page, todo.title,
-                 {"people", todo.name ? page_say(page, TEXT_NAME_HAS, {"name", todo.name})
-                                      : wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
+    todo.title = page_format_text(
+        page, todo.title,
+        {"people", todo.name ? page_format_text(page, TEXT_NAME_HAS, {"name", todo.name})
+                             : wf_counted(count, TEXT_PERSON_HAS, TEXT_PEOPLE_HAVE)});
     /* The acts are on a person's page, and a list of several only leads there. */
     if (!todo.button_url)
         todo.button = TEXT_SEE_PEOPLE;
@@ -342,8 +343,8 @@ static void todo_each(const struct line *line, struct staff_todo todo)
         todo.person = wf_text_in(person, "id");
         todo.name = people_name(page, person);
         todo.key = page_format(page, "%s/%s", has_died ? "died" : "address", todo.person);
-        todo.title =
-            page_say(page, has_died ? TEXT_TODO_DEATH : TEXT_TODO_NO_ADDRESS, {"name", todo.name});
+        todo.title = page_format_text(page, has_died ? TEXT_TODO_DEATH : TEXT_TODO_NO_ADDRESS,
+                                      {"name", todo.name});
         todo.url = staff_url(page, "/people/%s", todo.person);
         struct line own = {page, line->sorting, line->list,
                            page_keep(page, json_pack("{s:b}", todo.person, true))};
@@ -362,9 +363,9 @@ static void describe_audits(struct page *page, const json_t *summary, struct sta
     int64_t short_ones = people_count(summary, "short"),
             failed = people_count(summary, "audit-failed");
     todo->key = failed ? page_format(page, "/%d", (int)failed) : ""; /* a failure is news */
-    todo->detail =
-        page_say(page, todo->detail, {"people", short_ones ? people_counted(page, short_ones) : ""},
-                 {"failed", failed ? people_counted(page, failed) : ""});
+    todo->detail = page_format_text(page, todo->detail,
+                                    {"people", short_ones ? people_counted(page, short_ones) : ""},
+                                    {"failed", failed ? people_counted(page, failed) : ""});
     todo->due = people_int(summary, "auditUntil");
 }
 
@@ -431,14 +432,14 @@ static void todo_owing(const struct line *line)
         due = 0; /* only people with more time are left, each with their own date */
     if (json_object_size(both(page, line->people, line->sorting->remindable)) == 0)
         return;
-    todo_list(line, (struct staff_todo){
-                        .title = TEXT_TODO_OWING,
-                        .detail = page_say(page, TEXT_TODO_OWING_DETAIL,
-                                           {"date", due ? staff_day(page, due) : ""},
-                                           {"reminded", people_day(page, summary, "remindedOn")}),
-                        .button = TEXT_REMIND_THEM,
-                        .button_url = url_of(line, "/renewals/remind", line->list),
-                        .due = due});
+    todo_list(line, (struct staff_todo){.title = TEXT_TODO_OWING,
+                                        .detail = page_format_text(
+                                            page, TEXT_TODO_OWING_DETAIL,
+                                            {"date", due ? staff_day(page, due) : ""},
+                                            {"reminded", people_day(page, summary, "remindedOn")}),
+                                        .button = TEXT_REMIND_THEM,
+                                        .button_url = url_of(line, "/renewals/remind", line->list),
+                                        .due = due});
 }
 
 void people_lines_today(struct page *page)

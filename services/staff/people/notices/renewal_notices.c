@@ -165,7 +165,7 @@ void renewal_notices_page(struct page *page)
         return;
     json_t *lines = lines_of(page, people);
     size_t saved = page->web.is_post ? save(page, lines) : 0;
-    const char *said = page_say(
+    const char *said = page_format_text(
         page, TEXT_NOTICES_SAVED,
         {"answers", wf_counted((int64_t)saved, TEXT_NOTICE_ANSWER_IS, TEXT_NOTICE_ANSWERS_ARE)});
     if (page_is_waiting(page))

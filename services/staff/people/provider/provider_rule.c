@@ -35,8 +35,9 @@ const char *provider_why_not(struct page *page, const json_t *renewer, const jso
             continue;
         if (qualifies(page, one, entry, answer->category, true))
             return is_early ? TEXT_WAITING_EARLY : TEXT_WAITING_LATE;
-        return page_say(page, answer->category ? TEXT_WAITING_CATEGORY : TEXT_WAITING_VETTED,
-                        {"endorsement", people_title(page, one)});
+        return page_format_text(page,
+                                answer->category ? TEXT_WAITING_CATEGORY : TEXT_WAITING_VETTED,
+                                {"endorsement", people_title(page, one)});
     }
     return NULL;
 }

@@ -202,7 +202,7 @@ static void add_decisions(struct page *page, struct workbook *book, const json_t
         ADD_ROW(book, DECISIONS, "[s ss i ss]", wf_text_in(file, "id"), APPLICANT(file),
                 staff_date_of(page, wf_number_in(entry, "at")),
                 files_name("decision", wf_number(wf_number_in(entry, "decision"))),
-                files_say_act(page, entry));
+                files_format_act(page, entry));
     }
 }
 

@@ -1,4 +1,4 @@
-/* wf_say.h - what people read: texts with {{placeholders}}, kept apart from the code that fills them.
+/* wf_format_text.h - what people read: texts with {{placeholders}}, kept apart from the code that fills them.
  * A text without a value for one of its placeholders loses the whole sentence that names it, so that
  * no one reads a hole.
  *
@@ -7,11 +7,11 @@
  *     WF_TEXT(DUE, "The renewal is due by {{due-date}}.")      whole sentences
  *     WF_PHRASE(MORE_HOURS, "{{hours}} of training")           a list item, a label, or a value of another text
  *
- *     wf_say(out, TEXT_DUE, {"due-date", wf_day(locale, due)});
+ *     wf_format_text(out, TEXT_DUE, {"due-date", wf_day(locale, due)});
  *
  * A text without placeholders is an ordinary string.  tests/lint/texts.py checks calls against their texts. */
-#ifndef WF_SAY_H
-#define WF_SAY_H
+#ifndef WF_FORMAT_TEXT_H
+#define WF_FORMAT_TEXT_H
 
 #include "wf_bytes.h"
 
@@ -29,11 +29,11 @@ struct wf_value {
 
 /* Appends the filled text. A line that loses all its sentences is dropped, with the empty line
  * after it. */
-void wf_say_values(struct wf_buffer *out, const char *text, const struct wf_value *values,
-                   size_t count);
-#define wf_say(out, text, ...)                                                                     \
-    wf_say_values(out, text, (const struct wf_value[]){__VA_ARGS__},                               \
-                  sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
+void wf_format_values(struct wf_buffer *out, const char *text, const struct wf_value *values,
+                      size_t count);
+#define wf_format_text(out, text, ...)                                                             \
+    wf_format_values(out, text, (const struct wf_value[]){__VA_ARGS__},                            \
+                     sizeof(const struct wf_value[]){__VA_ARGS__} / sizeof(struct wf_value))
 
 /* Figures as values; each lives until the end of the enclosing block.  Dates and money: wf_locale.h. */
 #define wf_number(number) wf_figure(100 * (int64_t)(number), "", "", (char[WF_FIGURE]){0})
@@ -46,7 +46,7 @@ const char *wf_figure(int64_t hundredths, const char *one, const char *many,
                       char text[static WF_FIGURE]);
 
 /* Appends "a", "a and b" or "a, b, and c"; empty parts are left out. */
-void wf_say_list(struct wf_buffer *out, const char *const *parts, size_t count);
+void wf_format_list(struct wf_buffer *out, const char *const *parts, size_t count);
 
 /* Finds the next "{{name}}" from `at`; *begin and *end are around it.  False: there is none, or it is
  * not closed or named properly (then *begin is where it begins, else NULL). */

@@ -1,15 +1,15 @@
-/* http_places.h - assigns connections to shares, and picks one to evict when a share is full.  Pure.
+/* http_slots.h - assigns connections to shares, and picks one to evict when a share is full.  Pure.
  * See services/gateway/SPEC-http.md, "Bounds". */
-#ifndef HTTP_PLACES_H
-#define HTTP_PLACES_H
+#ifndef HTTP_SLOTS_H
+#define HTTP_SLOTS_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-enum { HTTP_PLACES_MAX = 2048, HTTP_SHARES = 10 };
+enum { HTTP_SLOTS_MAX = 2048, HTTP_SHARES = 10 };
 
-struct http_places {
+struct http_slots {
     unsigned max[HTTP_SHARES]; /* places of each share */
     unsigned held[HTTP_SHARES];
     uint64_t turns;
@@ -19,15 +19,15 @@ struct http_places {
         uint8_t share;
         uint64_t client;
         uint64_t turn; /* order of arrival in the share */
-    } seats[HTTP_PLACES_MAX];
+    } seats[HTTP_SLOTS_MAX];
 };
 
 /* Moves a connection into a share.  Returns -1 if there is room, or else the connection to evict: the
  * longest-waiting evictable one of the client that has the most.  If none can be evicted, returns the
  * new connection itself. */
-int http_places_take(struct http_places *places, int number, unsigned share, uint64_t client);
-void http_places_leave(struct http_places *places, int number);
+int http_slots_take(struct http_slots *places, int number, unsigned share, uint64_t client);
+void http_slots_leave(struct http_slots *places, int number);
 /* Returns the connection that would be evicted, or -1. */
-int http_places_yield(const struct http_places *places, unsigned share);
+int http_slots_yield(const struct http_slots *places, unsigned share);
 
 #endif

@@ -1,8 +1,8 @@
-#include "wf_held_page.h"
+#include "wf_own_data_page.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
-json_t *wf_held_read_rating(void *context, const char *to, uint32_t request)
+json_t *wf_own_data_read_rating(void *context, const char *to, uint32_t request)
 {
     struct page *page = context;
     struct page_call call = {.message = WF_MESSAGE_RATINGS_READ,
@@ -24,17 +24,18 @@ json_t *wf_held_read_rating(void *context, const char *to, uint32_t request)
                      text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
 }
 
-struct wf_held_file wf_held_file(struct page *page, const json_t *held, const char *person_name)
+struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *held,
+                                         const char *person_name)
 {
     if (strcmp(page_field(page, "format"), "json") == 0) {
         char *json = json_dumps(held, JSON_INDENT(2));
         const char *text = page_format(page, "%s\n", json);
         free(json);
-        return (struct wf_held_file){"what-we-hold.json", "application/json", text};
+        return (struct wf_own_data_file){"what-we-hold.json", "application/json", text};
     }
     json_auto_t *model =
         json_pack("{s:s s:s s:o}", "name", person_name, "holder",
-                  wf_text_in(held, "associationName"), "sections", wf_held_sections(held));
-    return (struct wf_held_file){"what-we-hold.html", "text/html; charset=utf-8",
-                                 page_render(page, "held.html", model)};
+                  wf_text_in(held, "associationName"), "sections", wf_own_data_sections(held));
+    return (struct wf_own_data_file){"what-we-hold.html", "text/html; charset=utf-8",
+                                     page_render(page, "held.html", model)};
 }

@@ -1,8 +1,8 @@
-#include "http_places.h"
+#include "http_slots.h"
 
 #include <string.h>
 
-enum { TABLE = 2 * HTTP_PLACES_MAX };
+enum { TABLE = 2 * HTTP_SLOTS_MAX };
 
 struct tally {
     uint64_t client;
@@ -17,20 +17,20 @@ static struct tally *find(struct tally *tallies, uint64_t client)
     return &tallies[at];
 }
 
-int http_places_yield(const struct http_places *places, unsigned share)
+int http_slots_yield(const struct http_slots *places, unsigned share)
 {
     struct tally tallies[TABLE];
     int found = -1;
     unsigned max = 0;
     memset(tallies, 0, sizeof tallies);
-    for (int i = 0; i < HTTP_PLACES_MAX; i++) {
+    for (int i = 0; i < HTTP_SLOTS_MAX; i++) {
         if (!places->seats[i].taken || places->seats[i].share != share)
             continue;
         struct tally *tally = find(tallies, places->seats[i].client);
         tally->client = places->seats[i].client;
         tally->held++;
     }
-    for (int i = 0; i < HTTP_PLACES_MAX; i++) {
+    for (int i = 0; i < HTTP_SLOTS_MAX; i++) {
         const struct http_seat *seat = &places->seats[i];
         if (!seat->taken || seat->share != share || !seat->yields)
             continue;
@@ -43,18 +43,18 @@ int http_places_yield(const struct http_places *places, unsigned share)
     return found;
 }
 
-int http_places_take(struct http_places *places, int number, unsigned share, uint64_t client)
+int http_slots_take(struct http_slots *places, int number, unsigned share, uint64_t client)
 {
-    http_places_leave(places, number);
+    http_slots_leave(places, number);
     places->seats[number] = (struct http_seat){.taken = true,
                                                .yields = true,
                                                .share = (uint8_t)share,
                                                .client = client,
                                                .turn = ++places->turns};
-    return ++places->held[share] > places->max[share] ? http_places_yield(places, share) : -1;
+    return ++places->held[share] > places->max[share] ? http_slots_yield(places, share) : -1;
 }
 
-void http_places_leave(struct http_places *places, int number)
+void http_slots_leave(struct http_slots *places, int number)
 {
     if (places->seats[number].taken)
         places->held[places->seats[number].share]--;

@@ -1,4 +1,4 @@
-#include "wf_say.h"
+#include "wf_format_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -61,8 +61,8 @@ static bool fill_sentence(const char *at, const char *until, const struct wf_val
     return true;
 }
 
-void wf_say_values(struct wf_buffer *out, const char *text, const struct wf_value *values,
-                   size_t count)
+void wf_format_values(struct wf_buffer *out, const char *text, const struct wf_value *values,
+                      size_t count)
 {
     size_t begin = out->length;
     while (*text) {
@@ -82,7 +82,7 @@ void wf_say_values(struct wf_buffer *out, const char *text, const struct wf_valu
     }
 }
 
-void wf_say_list(struct wf_buffer *out, const char *const *parts, size_t count)
+void wf_format_list(struct wf_buffer *out, const char *const *parts, size_t count)
 {
     size_t said = 0, wanted = 0;
     for (size_t i = 0; i < count; i++)

@@ -1,22 +1,22 @@
 /* A person's copy in words.  Members are written by their names: one that ends in "On" is a date, "Hundredths" are
  * hours, and "Minor" is money. */
-#include "wf_held.h"
+#include "wf_own_data.h"
 
+#include "wf_format_text.h"
 #include "wf_labels.h"
 #include "wf_locale.h"
 #include "wf_member.h"
-#include "wf_say.h"
 
 #include <glib.h>
 
-#include "held_texts.def"
+#include "own_data_texts.def"
 
 static const struct label {
     const char *member, *words, *group;
 } labels[] = {
 #define HELD_LABEL(member, words) {member, words, NULL},
 #define HELD_CODE(member, words, group) {member, words, group},
-#include "held_labels.def"
+#include "own_data_labels.def"
 #undef HELD_LABEL
 #undef HELD_CODE
 };
@@ -118,7 +118,7 @@ static void add_each(const json_t *held, const char *title, const char *member, 
         add_section(held, title, json_array_get(parts, i), sections);
 }
 
-json_t *wf_held_sections(const json_t *held)
+json_t *wf_own_data_sections(const json_t *held)
 {
     json_t *sections = json_array();
     json_auto_t *acts = json_pack("{s:O}", "staffActs", json_object_get(held, "staffActs"));
@@ -142,13 +142,13 @@ static void add_counted(json_t *lines, const char *text, size_t count, const cha
 {
     struct wf_buffer line = {0};
     struct wf_value value = {"count", wf_counted(count, one, many)};
-    wf_say_values(&line, text, &value, 1);
+    wf_format_values(&line, text, &value, 1);
     if (count > 0)
         wf_append(lines, json_string(wf_buffer_string(&line)));
     wf_buffer_fini(&line);
 }
 
-json_t *wf_held_erasure(const json_t *held)
+json_t *wf_own_data_erasure(const json_t *held)
 {
     const json_t *renewals = json_object_get(held, "renewals"),
                  *applications = json_object_get(held, "applications");

@@ -39,7 +39,7 @@ static void add_note(const struct application_showing *at, json_t *notes, const 
 }
 
 /* The log is newest first.  No one outside may learn of a decision that is held or was undone. */
-json_t *read_held_notes(const struct application_showing *at)
+json_t *read_own_data_notes(const struct application_showing *at)
 {
     const json_t *log = json_object_get(at->steps, "log");
     json_t *notes = json_array();
@@ -61,7 +61,7 @@ json_t *read_held_notes(const struct application_showing *at)
     return notes;
 }
 
-json_t *read_held_emails(const struct application_showing *at)
+json_t *read_own_data_emails(const struct application_showing *at)
 {
     const json_t *log = json_object_get(at->steps, "log");
     json_t *emails = json_array();

@@ -1,16 +1,16 @@
-/* wf_held.h - a person's copy of what one association holds about them, for the workspace and the terminal.
+/* wf_own_data.h - a person's copy of what one association holds about them, for the workspace and the terminal.
  *
  * The owners decide what is in it.  This gathers their answers into one JSON document, and puts all of that
  * document into words, so the two forms cannot differ. */
-#ifndef WF_HELD_H
-#define WF_HELD_H
+#ifndef WF_OWN_DATA_H
+#define WF_OWN_DATA_H
 
 #include "wf_messages.h"
 #include "wf_policy.h"
 
 #include <jansson.h>
 
-struct wf_held_source {
+struct wf_own_data_source {
     /* Asks a StaffQuestion, takes the arguments, and lends the answer.  NULL: it has not come. */
     json_t *(*ask)(void *context, enum wf_message message, const char *to, json_t *arguments);
     void *context;
@@ -23,15 +23,15 @@ struct wf_held_source {
 };
 
 /* A new document, or NULL if any answer is missing. */
-json_t *wf_held_gather(const struct wf_held_source *source);
+json_t *wf_own_data_gather(const struct wf_own_data_source *source);
 /* Only for the terminal: what is held about them as an exam reader or redactor. */
-void wf_held_add_exam_work(json_t *held, json_t *work);
+void wf_own_data_add_exam_work(json_t *held, json_t *work);
 /* A new array: [{title, rows: [{label, lines: [text]}]}]. */
-json_t *wf_held_sections(const json_t *held);
+json_t *wf_own_data_sections(const json_t *held);
 
 /* What an erasure takes and leaves, as a new object: {goes: [text], stays: [text]}. */
-json_t *wf_held_erasure(const json_t *held);
+json_t *wf_own_data_erasure(const json_t *held);
 /* A new copy for a download that no one of the staff reads first. */
-json_t *wf_held_without_notes(const json_t *held);
+json_t *wf_own_data_without_notes(const json_t *held);
 
 #endif

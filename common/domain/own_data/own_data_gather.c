@@ -1,20 +1,20 @@
 /* Asks intake and renewal for their parts of a person's copy. */
-#include "wf_held.h"
+#include "wf_own_data.h"
 
 #include "wf_documents.h"
+#include "wf_format_text.h"
 #include "wf_labels.h"
 #include "wf_member.h"
-#include "wf_say.h"
 #include "wf_slice.h"
 
 #include "endorse/v1/staff.pb-c.h"
 
 #include <glib.h>
 
-#include "held_texts.def"
+#include "own_data_texts.def"
 
 struct gathering {
-    const struct wf_held_source *source;
+    const struct wf_own_data_source *source;
     json_t *renewals, *applications, *acts, *reasons, *documents;
     bool is_whole;
 };
@@ -33,7 +33,7 @@ static json_t *ask(struct gathering *gathering, enum wf_message message, char *t
 static json_t *ask_rows(struct gathering *gathering, enum wf_message message, const char *to,
                         json_t *arguments)
 {
-    const struct wf_held_source *source = gathering->source;
+    const struct wf_own_data_source *source = gathering->source;
     json_auto_t *list = wf_slices_ask(source->ask, source->context, message, to, arguments);
     gathering->is_whole &= list != NULL;
     return json_incref(json_object_get(list, "rows"));
@@ -92,14 +92,14 @@ static void add_applications(struct gathering *gathering, const char *person)
     }
 }
 
-static json_t *day_json(const struct wf_held_source *source, wf_time time)
+static json_t *day_json(const struct wf_own_data_source *source, wf_time time)
 {
     char day[WF_DATE_TEXT];
     wf_date_format(wf_policy_local_date(source->book, source->association, time), day);
     return json_string(day);
 }
 
-static json_t *act_json(const struct wf_held_source *source, const json_t *entry)
+static json_t *act_json(const struct wf_own_data_source *source, const json_t *entry)
 {
     const char *reason = json_string_value(json_object_get(entry, "reason"));
     return json_pack("{s:o s:O s:s*}", "doneOn", day_json(source, wf_number_in(entry, "time")),
@@ -109,7 +109,7 @@ static json_t *act_json(const struct wf_held_source *source, const json_t *entry
 
 static json_t *ask_notes(struct gathering *gathering)
 {
-    const struct wf_held_source *source = gathering->source;
+    const struct wf_own_data_source *source = gathering->source;
     json_auto_t *rows = ask_rows(gathering, WF_MESSAGE_PEOPLE_READ, "intake",
                                  json_pack("{s:s s:s}", "view", "log", "person", source->person));
     json_t *notes = json_array();
@@ -153,7 +153,7 @@ static void add_acts(struct gathering *gathering, const char *person)
 /* The application is someone else's, so only the rater's own words are told. */
 static void add_reasons(struct gathering *gathering, const char *person, const json_t *declined)
 {
-    const struct wf_held_source *source = gathering->source;
+    const struct wf_own_data_source *source = gathering->source;
     for (size_t i = 0; i < json_array_size(declined) && source->read_rating; i++) {
         const json_t *one = json_array_get(declined, i);
         g_autofree char *to =
@@ -176,7 +176,7 @@ static void add_reasons(struct gathering *gathering, const char *person, const j
     }
 }
 
-json_t *wf_held_gather(const struct wf_held_source *source)
+json_t *wf_own_data_gather(const struct wf_own_data_source *source)
 {
     json_auto_t *renewals = json_array();
     json_auto_t *applications = json_array();
@@ -216,7 +216,7 @@ json_t *wf_held_gather(const struct wf_held_source *source)
     return held;
 }
 
-void wf_held_add_exam_work(json_t *held, json_t *work)
+void wf_own_data_add_exam_work(json_t *held, json_t *work)
 {
     json_t *left_out = json_object_get(held, "leftOut");
     (void)json_object_set(held, "examWork", work);
@@ -237,7 +237,7 @@ static void drop_notes(json_t *value)
         drop_notes(json_array_get(value, i));
 }
 
-json_t *wf_held_without_notes(const json_t *held)
+json_t *wf_own_data_without_notes(const json_t *held)
 {
     json_t *copy = json_deep_copy(held);
     drop_notes(copy);

@@ -86,8 +86,8 @@ static int add_choice(const struct person_showing *at, const struct person_stand
     if (result == 0)
         result = listing_read(&load.fields, &listing, error);
     if (result == 0)
-        result = wf_personal_open_place(wf_worker_store(intake->worker), intake->person_key, at->id,
-                                        listing.choice.place, &place, error);
+        result = wf_personal_open_location(wf_worker_store(intake->worker), intake->person_key,
+                                           at->id, listing.choice.place, &place, error);
     if (place.length > 0 || listing.choice.shows_number)
         wf_append(choices,
                   json_pack("{s:s* s:b}", "place", place.length ? wf_buffer_string(&place) : NULL,
@@ -143,8 +143,8 @@ static int add_records(const struct person_showing *at, json_t *records, struct 
     return 0;
 }
 
-json_t *read_held_person(struct intake *intake, const char *association, const char *id,
-                         const struct person_state *state, struct wf_error *error)
+json_t *read_own_data_person(struct intake *intake, const char *association, const char *id,
+                             const struct person_state *state, struct wf_error *error)
 {
     const struct wf_association *here = wf_policy_association(intake->policy.book, association);
     if (!here) {

@@ -16,7 +16,7 @@ static void hold(struct wf_worker *worker, const struct wf_belief *belief)
     wf_worker_condition(worker, WF_CONDITION_CLOCK_MOVED, belief->is_held ? belief->detail : NULL);
 }
 
-void wf_hold_read(struct wf_worker *worker)
+void wf_clock_guard_read(struct wf_worker *worker)
 {
     worker->monotonic = worker->clock->monotonic(worker->clock);
     if (!worker->clock->moment) {
@@ -48,7 +48,7 @@ static bool has_deadlines(const struct wf_worker *worker)
     return worker->clock->moment && worker->domain->handler_count > 0;
 }
 
-int wf_hold_load(struct wf_worker *worker, struct wf_error *error)
+int wf_clock_guard_load(struct wf_worker *worker, struct wf_error *error)
 {
     if (has_deadlines(worker) && !worker->anchor.wall) {
         if (read_anchor(worker, &worker->anchor, error))
@@ -56,7 +56,7 @@ int wf_hold_load(struct wf_worker *worker, struct wf_error *error)
         if (!worker->anchor.wall) /* the first start */
             worker->clock->moment(worker->clock, &worker->anchor);
     }
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     return 0;
 }
 
@@ -70,7 +70,7 @@ static int note(struct wf_worker *worker, struct wf_error *error)
     return wf_store_set_clock_anchor(worker->store, text, error);
 }
 
-int wf_hold_turn(struct wf_worker *worker, struct wf_error *error)
+int wf_clock_guard_turn(struct wf_worker *worker, struct wf_error *error)
 {
     struct wf_moment now;
     struct wf_moment stored;
@@ -84,12 +84,12 @@ int wf_hold_turn(struct wf_worker *worker, struct wf_error *error)
     worker->clock->moment(worker->clock, &now);
     if (stored.wall && !wf_anchor_judge(&stored, &now).is_held) {
         worker->anchor = stored;
-        wf_hold_read(worker);
+        wf_clock_guard_read(worker);
     }
     return 0;
 }
 
-int wf_hold_accept(struct wf_worker *worker, struct wf_error *error)
+int wf_clock_guard_accept(struct wf_worker *worker, struct wf_error *error)
 {
     struct wf_moment held = worker->anchor;
     if (!worker->is_held)
@@ -99,6 +99,6 @@ int wf_hold_accept(struct wf_worker *worker, struct wf_error *error)
         worker->anchor = held;
         return -1;
     }
-    wf_hold_read(worker);
+    wf_clock_guard_read(worker);
     return 0;
 }
