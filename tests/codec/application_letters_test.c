@@ -207,7 +207,7 @@ START_TEST(letters_say_what_people_need)
         for (int32_t e = 0; e < script.effects.count; e++) {
             if (script.effects.list[e].kind != APPLICATION_MAIL)
                 continue;
-            seen |= UINT64_C(1) << script.effects.list[e].mail;
+            seen |= UINT64_C(1) << script.effects.list[e].mail.id;
             write_letter(&script.effects.list[e], &out);
         }
     }
@@ -234,7 +234,7 @@ START_TEST(a_list_that_is_too_long_says_so)
             (void)g_snprintf(script.state.reviewers[i].reasons[r], APPLICATION_CODE + 1,
                              "%060d%dend", i, r);
     }
-    struct application_effect effect = {.mail = APPLICATION_MAIL_DEFERRED};
+    struct application_effect effect = {.mail.id = APPLICATION_MAIL_DEFERRED};
     json_t *arguments =
         application_letter(&script.policy, "MA-1", &script.state, &effect, script.now).arguments;
     const char *reasons = json_string_value(json_object_get(arguments, "reasons"));

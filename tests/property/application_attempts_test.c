@@ -43,7 +43,8 @@ static int number_of(const char *id)
 static bool mailed(enum application_mail_id mail)
 {
     for (int32_t i = 0; i < script.effects.count; i++) {
-        if (script.effects.list[i].kind == APPLICATION_MAIL && script.effects.list[i].mail == mail)
+        if (script.effects.list[i].kind == APPLICATION_MAIL &&
+            script.effects.list[i].mail.id == mail)
             return true;
     }
     return false;
@@ -65,7 +66,7 @@ static void read_letter(const struct application_effect *effect)
         application_letter(&script.policy, "MA-1", state, effect, script.now).arguments;
     const char *next = json_string_value(json_object_get(words, "next")),
                *offer = json_string_value(json_object_get(words, "appeal"));
-    enum application_mail_id mail = effect->mail;
+    enum application_mail_id mail = effect->mail.id;
     if (mail == APPLICATION_MAIL_EXAM_FEEDBACK && !effect->attempt)
         is_out[number_of(exam->paper)] = true;
     if (mail == APPLICATION_MAIL_EXAM_COUNTED || (next && strstr(next, "we will email")))

@@ -63,7 +63,7 @@ static void note(struct ending *ending)
     for (int32_t i = 0; i < effects->count; i++) {
         if (effects->list[i].kind == APPLICATION_SEND_OUTCOME)
             (void)snprintf(ending->last, sizeof ending->last, "%d %d %s",
-                           (int)effects->list[i].outcome, (int)effects->list[i].reason,
+                           (int)effects->list[i].outcome.id, (int)effects->list[i].outcome.reason,
                            effects->list[i].event);
     }
 }

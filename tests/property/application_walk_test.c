@@ -92,7 +92,7 @@ static bool has_outcome(const struct application_effects *effects, enum intake_o
     bool has = false;
     for (int32_t i = 0; i < effects->count; i++)
         has |= effects->list[i].kind == APPLICATION_SEND_OUTCOME &&
-               effects->list[i].outcome == outcome;
+               effects->list[i].outcome.id == outcome;
     return has;
 }
 

@@ -102,7 +102,7 @@ static void play(const struct thing *thing, enum act act, int payment)
         application_script_step(&script, &event);
         for (int32_t i = 0; i < script.effects.count; i++)
             ck_assert(script.effects.list[i].kind != APPLICATION_MAIL ||
-                      script.effects.list[i].mail == APPLICATION_MAIL_RECEIPT_WITHDRAWN);
+                      script.effects.list[i].mail.id == APPLICATION_MAIL_RECEIPT_WITHDRAWN);
     }
 }
 
@@ -132,7 +132,8 @@ START_LOOP_TEST(the_last_letter_agrees_with_the_page, 0, 5)
             g_string_append(story, "; a day");
             application_script_play(&script, "+1440; tick");
             for (int32_t i = 0; i < script.effects.count; i++) {
-                if (script.effects.list[i].mail == APPLICATION_MAIL_CHECKED)
+                if (script.effects.list[i].kind == APPLICATION_MAIL &&
+                    script.effects.list[i].mail.id == APPLICATION_MAIL_CHECKED)
                     read_letter(thing, &script.effects.list[i], story->str);
             }
             ck_assert_msg(told == shown(thing), "%s: told %d, shown %d", story->str, told,

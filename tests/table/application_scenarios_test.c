@@ -76,7 +76,7 @@ static void short_of_something(void)
     bool has_letter = trial.script.state.registration.transfer_from[0];
     say("submit");
     ck_assert_int_eq(trial.script.effects.count, 1 + has_letter);
-    ck_assert_int_eq(trial.script.effects.list[0].reason, APPLICATION_REASON_INCOMPLETE);
+    ck_assert_int_eq(trial.script.effects.list[0].outcome.reason, APPLICATION_REASON_INCOMPLETE);
     ck_assert_int_eq(trial.script.state.state, before);
 }
 

@@ -84,7 +84,7 @@ END_TEST
 
 static json_t *outcome(enum intake_outcome kind)
 {
-    struct application_effect effect = {.kind = APPLICATION_SEND_OUTCOME, .outcome = kind};
+    struct application_effect effect = {.kind = APPLICATION_SEND_OUTCOME, .outcome.id = kind};
     return application_outcome(&trial.script.policy, &trial.script.state, &effect, NULL,
                                trial.script.now);
 }
@@ -159,7 +159,8 @@ static json_t *read_back(void)
 START_TEST(the_largest_refusal_fits_its_message)
 {
     struct application_effect refusal = {
-        .reason = APPLICATION_REASON_INCOMPLETE, .day = trial_day("2026-03-10"), .event = "e1"};
+        .outcome = {.reason = APPLICATION_REASON_INCOMPLETE, .day = trial_day("2026-03-10")},
+        .event = "e1"};
     char event[200];
     application_script_reset(&trial.script);
     application_script_on(&trial.script, "2026-03-10");

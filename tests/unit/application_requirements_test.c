@@ -535,7 +535,7 @@ START_TEST(scenario_1_two_of_three_ratings)
                       requirement_row(list.results[i].id)->code);
     assert_result(REQUIREMENT_RATINGS, 3, 2, false);
     application_script_play(&script, "submit");
-    ck_assert_int_eq(script.effects.list[0].reason, APPLICATION_REASON_INCOMPLETE);
+    ck_assert_int_eq(script.effects.list[0].outcome.reason, APPLICATION_REASON_INCOMPLETE);
     ck_assert_int_eq(script.state.state, APPLICATION_REGISTERED);
     application_script_play(&script, "report 3");
     ck_assert_int_eq(script.state.state, APPLICATION_SUBMITTED);
@@ -839,8 +839,8 @@ START_TEST(the_letter_that_all_is_there_names_the_first_day_to_submit)
     again("A: register FA One p1 2026-03-01; member; A: ethics; A: agreement; A: training; A: "
           "rater; S: vet; known; S: fee; +11; tick; report");
     const struct application_effect *last = &script.effects.list[script.effects.count - 1];
-    ck_assert_int_eq(last->mail, APPLICATION_MAIL_RATED);
-    ck_assert_int_eq(last->day, script.state.registration.on + 10);
+    ck_assert_int_eq(last->mail.id, APPLICATION_MAIL_RATED);
+    ck_assert_int_eq(last->mail.day, script.state.registration.on + 10);
 }
 END_TEST
 

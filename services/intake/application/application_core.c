@@ -65,7 +65,10 @@ struct application_effect *application_push(struct application_work *work,
         effects->count--;
     }
     struct application_effect *effect = &effects->list[effects->count++];
-    *effect = (struct application_effect){.kind = kind, .day = WF_NO_DATE};
+    memset(effect, 0, sizeof *effect);
+    effect->kind = kind;
+    if (kind == APPLICATION_SEND_OUTCOME)
+        effect->outcome.day = WF_NO_DATE;
     if (work->event->meta.actor[0] && !application_by_staff(work))
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
     return effect;
@@ -74,9 +77,9 @@ struct application_effect *application_push(struct application_work *work,
 static void say_about(struct application_effect *effect, enum application_event_id kind,
                       const struct application_entry *entry)
 {
-    effect->about = kind;
+    effect->outcome.about = kind;
     if (kind == APPLICATION_EVENT_ENTRY)
-        effect->entry = entry->kind;
+        effect->outcome.entry_kind = entry->kind;
 }
 
 struct wf_verdict application_unchanged(struct application_work *work,
@@ -85,31 +88,31 @@ struct wf_verdict application_unchanged(struct application_work *work,
     if (strncmp(work->event->meta.actor, "portal/", 7) != 0 && !application_by_staff(work))
         return wf_applied();
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = INTAKE_OUTCOME_EVENT_UNCHANGED;
-    effect->reason = reason;
+    effect->outcome.id = INTAKE_OUTCOME_EVENT_UNCHANGED;
+    effect->outcome.reason = reason;
     say_about(effect, work->event->kind, &work->event->is.entry);
     if (application_by_staff(work) || work->event->is_by_vendor) {
         /* The outcome goes to the sender, not to the portal that owns the application. */
         memcpy(effect->event, work->event->meta.message_id, sizeof effect->event);
-        memcpy(effect->portal, work->event->meta.actor, sizeof effect->portal);
+        memcpy(effect->outcome.portal, work->event->meta.actor, sizeof effect->outcome.portal);
     }
     return wf_applied();
 }
 
-void application_send_outcome(struct application_work *work, enum intake_outcome outcome,
-                              int32_t index)
+struct application_effect *application_send_outcome(struct application_work *work,
+                                                    enum intake_outcome outcome)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = outcome;
-    effect->index = index;
+    effect->outcome.id = outcome;
+    return effect;
 }
 
 void application_link(struct application_work *work, int32_t role, int32_t index, bool ended)
 {
     struct application_effect *effect = application_push(work, APPLICATION_LINK);
-    effect->role = role;
-    effect->index = index;
-    effect->ended = ended;
+    effect->link.role = role;
+    effect->link.index = index;
+    effect->link.ended = ended;
 }
 
 void application_enter(struct application_work *work, enum application_state_id state)
@@ -283,11 +286,10 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     memcpy(held->event, work->event->meta.message_id, sizeof held->event);
     memcpy(held->portal, work->event->meta.actor, sizeof held->portal);
     after->due = endorsed_until(work, &after->held[0]);
-    application_send_outcome(work, INTAKE_OUTCOME_EVENT_HELD, 0);
-    struct application_effect *effect = &work->effects->list[work->effects->count - 1];
+    struct application_effect *effect = application_send_outcome(work, INTAKE_OUTCOME_EVENT_HELD);
     say_about(effect, held->kind, &held->is.entry);
-    effect->until = endorsed_until(work, held);
-    memcpy(effect->portal, held->portal, sizeof effect->portal);
+    effect->outcome.until = endorsed_until(work, held);
+    memcpy(effect->outcome.portal, held->portal, sizeof effect->outcome.portal);
     return wf_applied();
 }
 
@@ -295,11 +297,11 @@ static void tell_refused(struct application_work *work, const struct application
                          enum application_reason_id reason)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = INTAKE_OUTCOME_EVENT_REFUSED;
-    effect->reason = reason;
+    effect->outcome.id = INTAKE_OUTCOME_EVENT_REFUSED;
+    effect->outcome.reason = reason;
     say_about(effect, held->kind, &held->is.entry);
     memcpy(effect->event, held->event, sizeof effect->event);
-    memcpy(effect->portal, held->portal, sizeof effect->portal);
+    memcpy(effect->outcome.portal, held->portal, sizeof effect->outcome.portal);
 }
 
 struct wf_verdict application_rule_tick_held(struct application_work *work)
@@ -355,7 +357,7 @@ static bool same_registration(const struct application_registration *a,
 static struct wf_verdict adopt(struct application_work *work)
 {
     memcpy(work->after->portal, work->event->meta.actor, sizeof work->after->portal);
-    application_send_outcome(work, INTAKE_OUTCOME_ACCEPTED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_ACCEPTED);
     application_link(work, ROLE_APPLICANT, 0, false);
     return wf_applied();
 }
@@ -446,8 +448,7 @@ struct wf_verdict application_rule_registration(struct application_work *work)
         draft_until = on + edition->draft_expiry_days;
         after->due = application_end_of(work, draft_until);
     }
-    application_send_outcome(work, INTAKE_OUTCOME_ACCEPTED, 0);
-    work->effects->list[work->effects->count - 1].day = draft_until;
+    application_send_outcome(work, INTAKE_OUTCOME_ACCEPTED)->outcome.day = draft_until;
     application_link(work, ROLE_APPLICANT, 0, false);
     after->owes_welcome = true;
     apply_held(work);
@@ -479,7 +480,7 @@ static enum application_reason_id change_category(struct application_work *work,
     after->registration.category = wish->category;
     after->registration.age_line = wish->age_line;
     take_list(work);
-    application_send_outcome(work, INTAKE_OUTCOME_CATEGORY_RECORDED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_CATEGORY_RECORDED);
     return APPLICATION_REASON_NONE;
 }
 
@@ -566,8 +567,8 @@ struct wf_verdict application_rule_confirmation(struct application_work *work)
 {
     bool is_portal = strncmp(work->event->meta.actor, "portal/", 7) == 0;
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = INTAKE_OUTCOME_CONFIRMED;
-    effect->day = application_today(work);
+    effect->outcome.id = INTAKE_OUTCOME_CONFIRMED;
+    effect->outcome.day = application_today(work);
     if (!is_portal) /* no portal event caused it */
         memset(effect->event, 0, sizeof effect->event);
     application_mail(work, APPLICATION_MAIL_CONFIRMATION, application_today(work));
@@ -588,9 +589,9 @@ static void tell_end(struct application_work *work, enum intake_outcome outcome,
                      enum application_mail_id mail, wf_date day)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = outcome;
-    effect->from = work->after->state;
-    effect->day = day;
+    effect->outcome.id = outcome;
+    effect->outcome.from = work->after->state;
+    effect->outcome.day = day;
     application_mail(work, mail, day);
 }
 

@@ -726,22 +726,23 @@ extern const struct wf_sparse application_layout;
 #define COUNT_OF_fees fee_count
 #define COUNT_OF_exceptions exception_count
 
+/* Each kind names its member of struct application_effect, if it has one. */
 enum application_effect_id {
     APPLICATION_EFFECT_NONE,
-    APPLICATION_SEND_OUTCOME,    /* outcome, reason, event, index: of a rater or reviewer */
-    APPLICATION_ASK_RATER,       /* index of the rater */
-    APPLICATION_CHANGE_WAIVER,   /* index */
-    APPLICATION_CANCEL_RATER,    /* index, reason text by `cause` */
-    APPLICATION_RESEND,          /* index of the rater */
-    APPLICATION_REMIND_REVIEWER, /* index */
-    APPLICATION_LINK,            /* role, index, ended */
-    APPLICATION_GRANT,           /* outcome: announced once the standing has answered */
-    APPLICATION_ARCHIVE,         /* ends emerging status */
-    APPLICATION_UNGRANT,         /* revokes a grant; day: of the mistaken endorsement */
-    APPLICATION_PAPER,           /* the event's essays become a paper */
-    APPLICATION_PAPER_APPEAL,    /* index: kind */
-    APPLICATION_PAPER_END,       /* ends the paper from before this step */
-    APPLICATION_MAIL /* mail; index: of the rater, or 1 if a correction revokes an endorsement */
+    APPLICATION_SEND_OUTCOME,    /* outcome */
+    APPLICATION_ASK_RATER,       /* rater */
+    APPLICATION_CHANGE_WAIVER,   /* rater */
+    APPLICATION_CANCEL_RATER,    /* cancel */
+    APPLICATION_RESEND,          /* rater */
+    APPLICATION_REMIND_REVIEWER, /* reviewer */
+    APPLICATION_LINK,            /* link */
+    APPLICATION_GRANT,           /* grant */
+    APPLICATION_ARCHIVE,         /* It ends emerging status. */
+    APPLICATION_UNGRANT,         /* ungrant */
+    APPLICATION_PAPER,           /* The event's essays become a paper. */
+    APPLICATION_PAPER_APPEAL,    /* appeal_kind */
+    APPLICATION_PAPER_END,       /* It ends the paper from before this step. */
+    APPLICATION_MAIL             /* mail */
 };
 enum application_mail_id {
 #define APPLICATION_MAILS(X)                                                                       \
@@ -800,32 +801,85 @@ enum application_mail_id {
 };
 enum application_cancel { CANCEL_REPLACED, CANCEL_WITHDRAWN, CANCEL_CLOSED };
 
+/* An outcome for a portal.  Raters and reviewers are named by their index in the state. */
+struct application_outcome_effect {
+    enum intake_outcome id;
+    enum application_reason_id reason;
+    enum application_event_id about; /* the event that it answers */
+    uint8_t entry_kind;              /* if that event adds an entry */
+    enum application_state_id from;  /* of an end: the state that the application was in */
+    wf_time until;                   /* of a held event */
+    wf_date day;                     /* the day that it names; WF_NO_DATE: none */
+    char portal[WF_ID_MAX + 1];      /* who gets it; empty: the application's own portal */
+    union {                          /* by `id` */
+        int32_t rater;               /* RATING_CHANGED */
+        int32_t reviewer;            /* REVIEW_STARTED, REVIEWER_CHECKED */
+        int32_t sanction;            /* SANCTION_CHANGED */
+        int32_t appeal_kind;         /* EXAM_APPEAL */
+    };
+};
+
+struct application_mail_effect {
+    enum application_mail_id id;
+    wf_date day;              /* the day that it names; WF_NO_DATE: none */
+    union {                   /* by `id` */
+        int32_t rater;        /* RATER */
+        bool was_complete;    /* REMINDER: the draft was complete before this step */
+        int32_t checked_news; /* CHECKED: bits of APPLICATION_NEWS, or CHECKED_CONSENT */
+        int32_t exam_news;    /* EXAM_FEEDBACK, EXAM_RESCORED: bits of enum exam_news */
+        int32_t
+            exam_changes; /* EXAM_AMENDED: bits of the parts, EXAM_NOW_..., and EXAM_APPEAL_ENDS */
+        int32_t appeal_kind; /* EXAM_APPEAL */
+        struct {
+            enum application_event_id by;
+            bool ends_appeal, revokes_grant;
+            bool stays_endorsed; /* on other grounds than the revoked grant */
+        } correction;            /* CORRECTED, EXAM_CORRECTED */
+        struct {
+            char id[WF_ID_MAX + 1], currency[4];
+            int64_t minor, set_aside_minor;
+            int32_t kind;
+            enum wf_method method;
+            wf_date returned_on; /* by the bank; 0: it was not */
+        } payment;               /* RECEIPT, RECEIPT_WITHDRAWN, as the state may lack it by now */
+    };
+};
+
 struct application_effect {
     enum application_effect_id kind;
-    enum intake_outcome outcome;
-    enum application_reason_id reason;
-    enum application_event_id
-        about; /* the event that a TELL answers, or that corrected an exam (MAIL) */
-    enum application_mail_id mail;
-    enum application_cancel cause;
-    enum application_state_id from; /* TELL of an end: the state it was in */
-    int32_t role;
-    int32_t index;
-    int32_t attempt; /* the earlier attempt concerned, from 1; 0: the current one */
-    uint8_t entry;   /* TELL about an entry: its kind */
-    bool ended;
-    wf_time until;              /* TELL of a held event */
-    wf_date day;                /* MAIL and TELL: the day they name; WF_NO_DATE: none */
-    char event[WF_ID_MAX + 1];  /* the portal's event that led to it; empty: none */
-    char portal[WF_ID_MAX + 1]; /* TELL to another portal; empty: the owner */
-    struct {
-        int64_t minor, set_aside_minor;
-        int32_t kind;
-        enum wf_method method;
-        wf_date returned_on; /* by the bank; 0: it was not */
-        char currency[4];
-    } payment; /* of a receipt's MAIL, as the state may lack it by now; `event` has its ID */
+    int32_t
+        attempt; /* the earlier attempt at the exam that it is about, from 1; 0: the current one */
+    char event[WF_ID_MAX + 1]; /* the portal's event that led to it; empty: none */
+    union {                    /* by `kind` */
+        struct application_outcome_effect outcome;
+        struct application_mail_effect mail;
+        int32_t rater, reviewer, appeal_kind;
+        struct {
+            int32_t rater;
+            enum application_cancel cause;
+        } cancel;
+        struct {
+            int32_t role;
+            int32_t index; /* among the raters, reviewers, or providers */
+            bool ended;
+        } link;
+        struct {
+            wf_date endorsed_on;
+            enum intake_outcome
+                outcome; /* to send once the standing has answered; NONE: no answer is awaited */
+        } grant;
+        struct {
+            wf_date endorsed_on; /* of the mistaken endorsement */
+        } ungrant;
+    };
 };
+
+/* INTAKE_OUTCOME_NONE if the effect is of another kind. */
+static inline enum intake_outcome application_outcome_of(const struct application_effect *effect)
+{
+    return effect->kind == APPLICATION_SEND_OUTCOME ? effect->outcome.id : INTAKE_OUTCOME_NONE;
+}
+
 struct application_effects {
     int32_t count;
     bool overflow; /* a bug; the plan refuses to run */

@@ -139,8 +139,6 @@ enum application_topic application_topic_of(enum requirement_id requirement);
 /* Since when the oldest notice has waited for staff; 0: none does. */
 wf_time application_first_notice(const struct application_state *state);
 
-/* The `index` of a reminder's effect if the draft is no longer complete. */
-enum { REMINDER_WAS_COMPLETE = 1 };
 enum {
     CHECKED_CONSENT = 1 << 30
 }; /* in place of APPLICATION_NEWS: they may apply without a degree */

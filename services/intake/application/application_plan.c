@@ -46,8 +46,9 @@ static void tell(struct planning *planning, const struct application_effect *eff
     const struct intake_policy *policy = &planning->intake->policy;
     outcome_plan_add(
         &planning->outcomes,
-        (struct told){.outcome = effect->outcome,
-                      .portal = effect->portal[0] ? effect->portal : planning->after->portal,
+        (struct told){.outcome = effect->outcome.id,
+                      .portal = effect->outcome.portal[0] ? effect->outcome.portal
+                                                          : planning->after->portal,
                       .cause = effect->event,
                       .data = application_outcome(policy, planning->after, effect, planning->event,
                                                   wf_plan_now(planning->outcomes.plan))});
@@ -123,12 +124,12 @@ static void cancel_rater(struct planning *planning, const struct application_rat
 static const char *linked_person(const struct application_state *state,
                                  const struct application_effect *effect)
 {
-    if (effect->role == ROLE_RATER)
-        return state->raters[effect->index].id;
-    if (effect->role == ROLE_REVIEWER)
-        return state->reviewers[effect->index].id;
-    if (effect->role == ROLE_PROVIDER)
-        return state->providers[effect->index].id;
+    if (effect->link.role == ROLE_RATER)
+        return state->raters[effect->link.index].id;
+    if (effect->link.role == ROLE_REVIEWER)
+        return state->reviewers[effect->link.index].id;
+    if (effect->link.role == ROLE_PROVIDER)
+        return state->providers[effect->link.index].id;
     return state->registration.person;
 }
 
@@ -138,9 +139,10 @@ static void link_person(struct planning *planning, const struct application_effe
     message.application_id = (char *)planning->id;
     message.association = (char *)planning->after->registration.association;
     message.portal = (char *)planning->after->portal;
-    message.role = (Endorse__V1__LinkRole)effect->role;
-    message.ended = effect->ended;
-    message.is_opposed = effect->role == ROLE_APPLICANT && application_is_opposed(planning->after);
+    message.role = (Endorse__V1__LinkRole)effect->link.role;
+    message.ended = effect->link.ended;
+    message.is_opposed =
+        effect->link.role == ROLE_APPLICANT && application_is_opposed(planning->after);
     wf_plan_send(planning->outcomes.plan, WF_MESSAGE_APPLICATION_LINKED,
                  linked_person(planning->after, effect), &message.base);
 }
@@ -167,7 +169,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
     char emerging_until[WF_DATE_TEXT] = "";
     char standing[STANDING];
     wf_date_format(planning->after->submitted_on, submitted);
-    wf_date_format(effect->day, endorsed);
+    wf_date_format(effect->grant.endorsed_on, endorsed);
     if (planning->after->emerging)
         wf_date_format(planning->after->emerging_until, emerging_until);
     name_standing(planning->after, standing);
@@ -182,7 +184,7 @@ static void grant(struct planning *planning, const struct application_effect *ef
     message.endorsed_on = endorsed;
     message.edition = (char *)planning->after->edition;
     message.is_return = registration->returning;
-    if (effect->outcome != INTAKE_OUTCOME_NONE) {
+    if (effect->grant.outcome != INTAKE_OUTCOME_NONE) {
         message.asked = planning->after->grant.asked;
         message.needs_statement = requirements_would_need_statement(planning->after);
     }
@@ -221,7 +223,7 @@ static void ungrant(struct planning *planning, const struct application_effect *
     Endorse__V1__EndorsementWithdrawn grant = ENDORSE__V1__ENDORSEMENT_WITHDRAWN__INIT;
     struct wf_buffer packed = {0};
     char on[WF_DATE_TEXT];
-    wf_date_format(effect->day, on);
+    wf_date_format(effect->ungrant.endorsed_on, on);
     grant.association = (char *)registration->association;
     grant.category = (Endorse__V1__Category)registration->category;
     grant.age_line = (Endorse__V1__AgeLine)registration->age_line;
@@ -389,25 +391,25 @@ static void mail(struct planning *planning, const struct application_effect *eff
 
 static void carry_out(struct planning *planning, const struct application_effect *effect)
 {
-    const struct application_rater *rater = &planning->after->raters[effect->index];
+    const struct application_rater *raters = planning->after->raters;
     switch (effect->kind) {
     case APPLICATION_SEND_OUTCOME:
         tell(planning, effect);
         break;
     case APPLICATION_ASK_RATER:
-        ask_rater(planning, rater);
+        ask_rater(planning, &raters[effect->rater]);
         break;
     case APPLICATION_CHANGE_WAIVER:
-        change_waiver(planning, rater);
+        change_waiver(planning, &raters[effect->rater]);
         break;
     case APPLICATION_CANCEL_RATER:
-        cancel_rater(planning, rater, effect->cause);
+        cancel_rater(planning, &raters[effect->cancel.rater], effect->cancel.cause);
         break;
     case APPLICATION_RESEND:
-        resend(planning, rater);
+        resend(planning, &raters[effect->rater]);
         break;
     case APPLICATION_REMIND_REVIEWER:
-        application_note_review(planning->outcomes.plan, planning->after, effect->index, true);
+        application_note_review(planning->outcomes.plan, planning->after, effect->reviewer, true);
         break;
     case APPLICATION_LINK:
         link_person(planning, effect);
@@ -430,7 +432,7 @@ static void carry_out(struct planning *planning, const struct application_effect
     case APPLICATION_PAPER_APPEAL:
         application_appeal_paper(planning->outcomes.plan,
                                  application_exam_at(planning->after, effect->attempt).paper,
-                                 effect->index);
+                                 effect->appeal_kind);
         break;
     case APPLICATION_PAPER_END:
         application_end_paper(planning->outcomes.plan,
@@ -447,11 +449,11 @@ static void refuse(struct planning *planning, const struct application_state *be
 {
     const struct application_event *event = planning->event;
     const char *type = wf_message_row((enum wf_message)event->meta.message)->type;
-    struct application_effect refusal = {.reason = reason, .about = event->kind};
+    struct application_effect refusal = {.outcome = {.reason = reason, .about = event->kind}};
     if (event->kind == APPLICATION_EVENT_ENTRY)
-        refusal.entry = event->is.entry.kind;
+        refusal.outcome.entry_kind = event->is.entry.kind;
     if (event->kind == APPLICATION_EVENT_SUBMITTED)
-        refusal.day = event->is.submission.on;
+        refusal.outcome.day = event->is.submission.on;
     memcpy(refusal.event, event->meta.message_id, sizeof refusal.event);
     outcome_plan_add(
         &planning->outcomes,

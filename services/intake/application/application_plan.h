@@ -28,7 +28,7 @@ struct application_news {
 static inline bool application_is_unchanged(const struct application_news *news)
 {
     return news->effects->count > 0 &&
-           news->effects->list[0].outcome == INTAKE_OUTCOME_EVENT_UNCHANGED;
+           application_outcome_of(&news->effects->list[0]) == INTAKE_OUTCOME_EVENT_UNCHANGED;
 }
 void application_send_news(const struct application_news *news);
 

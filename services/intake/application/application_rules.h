@@ -71,9 +71,8 @@ void application_update_written_feedback(struct application_work *work);
 /* Queues the letter about a new reading of the essays.  `news` has bits of enum exam_news, and
  * `called_off` is the day of a retake that is no longer needed, or WF_NO_DATE. */
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off);
-/* A letter about the exam that names parts or a kind of appeal. */
-void application_mail_about(struct application_work *work, enum application_mail_id mail,
-                            wf_date day, int32_t about);
+/* Queues a letter that says more than a day, unless the applicant is spared it. */
+void application_queue_mail(struct application_work *work, struct application_mail_effect mail);
 /* Restores the exam after a reopening.  The closing destroyed the current paper, and an earlier
  * attempt's paper may have been scored since. */
 void application_resume_exam(struct application_work *work);
@@ -138,8 +137,8 @@ bool application_is_still_enough(struct application_work *work, wf_date on);
 /* Appends an effect caused by the current event; the caller fills in the rest. */
 struct application_effect *application_push(struct application_work *work,
                                             enum application_effect_id kind);
-void application_send_outcome(struct application_work *work, enum intake_outcome outcome,
-                              int32_t index);
+struct application_effect *application_send_outcome(struct application_work *work,
+                                                    enum intake_outcome outcome);
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day);
 /* Tells the applicant that a rating is not coming, if they can still name another rater. */
 void application_mail_about_rater(struct application_work *work, int32_t place);

@@ -545,7 +545,7 @@ static json_t *involved(const struct application_state *state)
 /* NULL before its release, and for operators. */
 static json_t *exam_result(const SHOWING *at)
 {
-    static const struct application_effect told = {.outcome = INTAKE_OUTCOME_EXAM_RESULT};
+    static const struct application_effect told = {.outcome.id = INTAKE_OUTCOME_EXAM_RESULT};
     const struct application_exam *exam = &at->state->exam;
     if (!at->policy || !exam->attempt || (exam->step != EXAM_FAILED && exam->step != EXAM_OVER))
         return NULL;

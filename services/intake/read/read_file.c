@@ -38,7 +38,7 @@ static json_t *letter_json(const struct application_showing *file, const struct 
 {
     for (int32_t i = 0; i < trial->effects.count; i++) {
         const struct application_effect *effect = &trial->effects.list[i];
-        if (effect->kind != APPLICATION_MAIL || effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE)
+        if (effect->kind != APPLICATION_MAIL || effect->mail.id == APPLICATION_MAIL_ADVISOR_UPDATE)
             continue;
         struct application_letter letter = application_letter(file->policy, file->id, &trial->after,
                                                               effect, trial->held.pending.until);

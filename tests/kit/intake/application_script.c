@@ -304,43 +304,44 @@ static void tell_effect(const struct application_effect *effect, char *text, siz
         APPLICATION_MAILS(X)
 #undef X
     };
-    int32_t place = effect->index + 1;
     switch (effect->kind) {
     case APPLICATION_SEND_OUTCOME:
-        if (effect->outcome == INTAKE_OUTCOME_EVENT_REFUSED)
+        if (effect->outcome.id == INTAKE_OUTCOME_EVENT_REFUSED)
             (void)snprintf(text, size, "tell %s %s", effect->event,
-                           application_reasons[effect->reason].code);
-        else if (effect->outcome == INTAKE_OUTCOME_EVENT_UNCHANGED)
+                           application_reasons[effect->outcome.reason].code);
+        else if (effect->outcome.id == INTAKE_OUTCOME_EVENT_UNCHANGED)
             (void)snprintf(text, size, "tell %s unchanged %s", effect->event,
-                           application_reasons[effect->reason].code);
+                           application_reasons[effect->outcome.reason].code);
         else
-            (void)snprintf(text, size, "tell %.*s", (int)strlen(outcome_name(effect->outcome)) - 3,
-                           outcome_name(effect->outcome));
+            (void)snprintf(text, size, "tell %.*s",
+                           (int)strlen(outcome_name(effect->outcome.id)) - 3,
+                           outcome_name(effect->outcome.id));
         break;
     case APPLICATION_ASK_RATER:
-        (void)snprintf(text, size, "ask %d", place);
+        (void)snprintf(text, size, "ask %d", effect->rater + 1);
         break;
     case APPLICATION_CHANGE_WAIVER:
-        (void)snprintf(text, size, "waiver %d", place);
+        (void)snprintf(text, size, "waiver %d", effect->rater + 1);
         break;
     case APPLICATION_CANCEL_RATER:
-        (void)snprintf(text, size, "cancel %d %s", place, causes[effect->cause]);
+        (void)snprintf(text, size, "cancel %d %s", effect->cancel.rater + 1,
+                       causes[effect->cancel.cause]);
         break;
     case APPLICATION_RESEND:
-        (void)snprintf(text, size, "resend %d", place);
+        (void)snprintf(text, size, "resend %d", effect->rater + 1);
         break;
     case APPLICATION_REMIND_REVIEWER:
-        (void)snprintf(text, size, "remind reviewer %d", place);
+        (void)snprintf(text, size, "remind reviewer %d", effect->reviewer + 1);
         break;
     case APPLICATION_LINK:
-        (void)snprintf(text, size, "%s %s %d", effect->ended ? "unlink" : "link",
-                       linked[effect->role], place);
+        (void)snprintf(text, size, "%s %s %d", effect->link.ended ? "unlink" : "link",
+                       linked[effect->link.role], effect->link.index + 1);
         break;
     case APPLICATION_PAPER:
         (void)snprintf(text, size, "paper");
         break;
     case APPLICATION_PAPER_APPEAL:
-        (void)snprintf(text, size, "appeal %d", (int)effect->index);
+        (void)snprintf(text, size, "appeal %d", (int)effect->appeal_kind);
         break;
     case APPLICATION_PAPER_END:
         (void)snprintf(text, size, "paper ends");
@@ -355,7 +356,7 @@ static void tell_effect(const struct application_effect *effect, char *text, siz
         (void)snprintf(text, size, "archive");
         break;
     case APPLICATION_MAIL:
-        (void)snprintf(text, size, "mail %s", mails[effect->mail]);
+        (void)snprintf(text, size, "mail %s", mails[effect->mail.id]);
         break;
     case APPLICATION_EFFECT_NONE:
         (void)snprintf(text, size, "nothing");

@@ -71,7 +71,7 @@ struct wf_verdict application_rule_rater_reminded(struct application_work *work)
         return application_refuse(APPLICATION_REASON_REMINDED_LATELY);
     rater->reminders++;
     rater->reminded_at = work->now;
-    application_push(work, APPLICATION_RESEND)->index = place;
+    application_push(work, APPLICATION_RESEND)->rater = place;
     return wf_applied();
 }
 
@@ -331,8 +331,10 @@ void application_send_gathered(struct application_work *work)
     gathered->until = 0;
     memset(gathered->told, 0, THINGS);
     if (news || gathered->fees || gathered->has_answer)
-        application_mail_about(work, APPLICATION_MAIL_CHECKED, is.lacks ? WF_NO_DATE : is.ready_on,
-                               news);
+        application_queue_mail(work,
+                               (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
+                                                                is.lacks ? WF_NO_DATE : is.ready_on,
+                                                                .checked_news = news});
 }
 
 void application_update_notices(struct application_work *work)
@@ -372,16 +374,19 @@ void application_update_notices(struct application_work *work)
         mails_applicant(work))
         return;
     if (was.needs_consent && !is.needs_consent && work->event->kind == APPLICATION_EVENT_EXCEPTION)
-        application_mail_about(work, APPLICATION_MAIL_CHECKED, is.lacks ? WF_NO_DATE : is.ready_on,
-                               CHECKED_CONSENT);
+        application_queue_mail(work,
+                               (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
+                                                                is.lacks ? WF_NO_DATE : is.ready_on,
+                                                                .checked_news = CHECKED_CONSENT});
     else if (ratings_in(after) > ratings_in(before) && is_last_rating_in(work))
         application_mail(work, APPLICATION_MAIL_RATED, is.lacks ? WF_NO_DATE : is.ready_on);
     else if (was.lacks && !is.lacks)
         application_mail(work, APPLICATION_MAIL_READY, is.ready_on);
     else if ((!was.lacks || is_last_rating_in(work)) && glance_at(work, after, true).lacks)
-        application_mail_about(work, APPLICATION_MAIL_REMINDER,
-                               application_last_day(work->policy, after),
-                               was.lacks ? 0 : REMINDER_WAS_COMPLETE);
+        application_queue_mail(
+            work, (struct application_mail_effect){APPLICATION_MAIL_REMINDER,
+                                                   application_last_day(work->policy, after),
+                                                   .was_complete = !was.lacks});
     /* That letter rests on what staff changed, so an undo from now on needs a letter of its own. */
     if (after->gathered.until && mails_applicant(work))
         after->gathered.until = work->now;

@@ -12,8 +12,8 @@ static void ask_standing(struct application_work *work, enum intake_outcome outc
 {
     struct application_grant *grant = &work->after->grant;
     struct application_effect *effect = application_push(work, APPLICATION_GRANT);
-    effect->day = work->after->decided_on;
-    effect->outcome = outcome;
+    effect->grant.endorsed_on = work->after->decided_on;
+    effect->grant.outcome = outcome;
     grant->asked++;
     grant->is_awaited = true;
     grant->was_emerging = work->after->emerging;
@@ -55,7 +55,7 @@ void application_endorse(struct application_work *work, wf_date on)
 void application_grant_again(struct application_work *work)
 {
     if (work->after->sanction.state == SANCTION_NONE)
-        application_push(work, APPLICATION_GRANT)->day = work->after->decided_on;
+        application_push(work, APPLICATION_GRANT)->grant.endorsed_on = work->after->decided_on;
 }
 
 /* ---- the standing's answer ---- */
@@ -64,7 +64,7 @@ static void announce(struct application_work *work)
 {
     const struct application_state *after = work->after;
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = after->emerging ? INTAKE_OUTCOME_EMERGING : INTAKE_OUTCOME_ENDORSED;
+    effect->outcome.id = after->emerging ? INTAKE_OUTCOME_EMERGING : INTAKE_OUTCOME_ENDORSED;
     memcpy(effect->event, after->grant.event, sizeof effect->event);
     if (after->grant.endorsed_since != 0)
         application_mail(work, APPLICATION_MAIL_HELD, after->decided_on);
@@ -126,9 +126,9 @@ bool application_emerging_over(struct application_work *work)
     if (!after->emerging || !application_is_over(after, after->emerging_ends, work->now))
         return false;
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = INTAKE_OUTCOME_EMERGING_ENDED;
-    effect->from = after->state;
-    effect->day = after->emerging_until;
+    effect->outcome.id = INTAKE_OUTCOME_EMERGING_ENDED;
+    effect->outcome.from = after->state;
+    effect->outcome.day = after->emerging_until;
     if (after->grant.endorsed_since == 0) { /* otherwise they were already endorsed, and stay so */
         (void)application_push(work, APPLICATION_ARCHIVE);
         application_mail(work, APPLICATION_MAIL_EMERGING_ENDED, after->emerging_until);

@@ -155,13 +155,15 @@ void application_record(struct wf_plan *plan, const struct intake_policy *policy
         const struct application_effect *effect = &effects->list[i];
         /* A grant's judgement is recorded when it is sent, not when it is announced a step
          * later. */
-        bool grants = effect->outcome == INTAKE_OUTCOME_ENDORSED ||
-                      effect->outcome == INTAKE_OUTCOME_EMERGING;
+        enum intake_outcome outcome = effect->kind == APPLICATION_GRANT
+                                          ? effect->grant.outcome
+                                          : application_outcome_of(effect);
+        bool grants = outcome == INTAKE_OUTCOME_ENDORSED || outcome == INTAKE_OUTCOME_EMERGING;
         if (effect->kind != (grants ? APPLICATION_GRANT : APPLICATION_SEND_OUTCOME))
             continue;
-        if (effect->reason == APPLICATION_REASON_INCOMPLETE)
-            record_submission(plan, policy, after, effect->day, "refused");
+        if (!grants && effect->outcome.reason == APPLICATION_REASON_INCOMPLETE)
+            record_submission(plan, policy, after, effect->outcome.day, "refused");
         else
-            record_outcome(plan, policy, after, effect->outcome);
+            record_outcome(plan, policy, after, outcome);
     }
 }

@@ -211,7 +211,7 @@ static void contradict_held_review(struct application_work *work)
     struct application_state *after = work->after;
     application_count_held_review(after);
     if (!after->split)
-        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_SPLIT, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_SPLIT);
     after->split = after->is_stopped = true;
 }
 

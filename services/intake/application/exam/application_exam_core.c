@@ -151,7 +151,7 @@ static struct wf_verdict correct_form(struct application_work *work)
     enum application_reason_id reason = choose_form(work, exam->sitting_form);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING);
     return wf_applied();
 }
 
@@ -278,7 +278,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     exam->sitting_on = wish->on;
     exam->venue = venue;
     memcpy(exam->sitting_form, form, sizeof form);
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_SITTING);
     if (is_news)
         application_mail(work,
                          moves && !keeps_day ? APPLICATION_MAIL_EXAM_MOVED
@@ -318,7 +318,7 @@ static void date_result(struct application_work *work)
 static void tell_result(struct application_work *work)
 {
     work->after->exam.is_two_unreleased = false;
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT);
     application_mail(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work));
 }
 
@@ -401,7 +401,7 @@ static void explain_reading(struct application_work *work, int32_t part_two)
 {
     for (int32_t i = 0; i < work->effects->count; i++) {
         const struct application_effect *effect = &work->effects->list[i];
-        if (effect->kind == APPLICATION_MAIL && effect->mail == APPLICATION_MAIL_EXAM_RESCORED)
+        if (effect->kind == APPLICATION_MAIL && effect->mail.id == APPLICATION_MAIL_EXAM_RESCORED)
             return;
     }
     application_mail_reading(work, part_two == EXAM_PASSED ? EXAM_NEWS_PASS : 0, WF_NO_DATE);
@@ -450,9 +450,10 @@ static void release_earlier(struct application_work *work, int32_t earlier)
                (attempt->part_one == EXAM_PASSED && attempt->part_two == EXAM_PASSED)) {
         return;
     }
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT, 0);
-    application_mail_about(work, APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
-                           is_answer ? EXAM_NEWS_APPEAL : 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RESULT);
+    application_queue_mail(work, (struct application_mail_effect){
+                                     APPLICATION_MAIL_EXAM_FEEDBACK, application_today(work),
+                                     .exam_news = is_answer ? EXAM_NEWS_APPEAL : 0});
     tag_effects_with_attempt(work, first, earlier);
 }
 
@@ -488,7 +489,7 @@ static void take_endorsement_back(struct application_work *work)
 {
     if (work->after->state != APPLICATION_ENDORSED)
         return;
-    application_push(work, APPLICATION_UNGRANT)->day = work->after->decided_on;
+    application_push(work, APPLICATION_UNGRANT)->ungrant.endorsed_on = work->after->decided_on;
     application_enter(work, APPLICATION_EXAM_ELIGIBLE);
     application_relink_people(work);
 }
@@ -521,8 +522,10 @@ static void reopen_parts(struct application_work *work, int32_t parts)
         exam->retake_from = after->eligible_until = WF_NO_DATE;
     exam->owed_on = application_today(work);
     if (ends_appeal)
-        application_mail_about(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work),
-                               EXAM_APPEAL_ENDS);
+        application_queue_mail(work,
+                               (struct application_mail_effect){
+                                   APPLICATION_MAIL_EXAM_CORRECTED, application_today(work),
+                                   .correction = {.by = work->event->kind, .ends_appeal = true}});
     else if (was_out)
         application_mail(work, APPLICATION_MAIL_EXAM_CORRECTED, application_today(work));
 }
@@ -540,7 +543,9 @@ static void tell_amended(struct application_work *work, struct application_attem
 {
     if (news & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED))
         attempt->first_result_on = application_today(work);
-    application_mail_about(work, APPLICATION_MAIL_EXAM_AMENDED, attempt->sitting_on, news);
+    application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_EXAM_AMENDED,
+                                                                  attempt->sitting_on,
+                                                                  .exam_changes = news});
 }
 
 /* After an earlier attempt was corrected, removes the passes that the current one carried over from
@@ -767,7 +772,7 @@ struct wf_verdict application_rule_exam_hold(struct application_work *work)
     exam->hold = wish->is_held ? hold : EXAM_NOT_HELD;
     if (!exam->hold && exam->is_one_unreleased) {
         exam->is_one_unreleased = false;
-        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART);
     }
     decide(work);
     return wf_applied();
@@ -840,7 +845,7 @@ static struct wf_verdict amend_score(struct application_work *work)
     exam->correct = work->event->is.part.correct;
     exam->is_one_unreleased = exam->hold != EXAM_NOT_HELD;
     if (!exam->hold)
-        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART);
     return wf_applied();
 }
 
@@ -880,7 +885,7 @@ struct wf_verdict application_rule_exam_part(struct application_work *work)
     begin_scoring(work);
     exam->is_one_unreleased = exam->hold != EXAM_NOT_HELD;
     if (!exam->hold)
-        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_PART);
     decide(work);
     return wf_applied();
 }
@@ -964,7 +969,7 @@ struct wf_verdict application_rule_exam_essay(struct application_work *work)
         begin_scoring(work);
     }
     application_push(work, APPLICATION_PAPER);
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_IN_REVIEW, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_IN_REVIEW);
     return wf_applied();
 }
 
@@ -1410,7 +1415,7 @@ struct wf_verdict application_rule_exam_retake(struct application_work *work)
     if (wish->sitting_on < exam_first_retake_day(exam))
         exam->admitted_from = wish->sitting_on;
     exam->retake_parts |= 1 << wish->part;
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RETAKE, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_RETAKE);
     if (is_news)
         application_mail(work, APPLICATION_MAIL_EXAM_RETAKE, wish->sitting_on);
     return wf_applied();
@@ -1466,9 +1471,11 @@ static enum application_reason_id open_appeal(struct application_work *work,
     exam->are_essays_lost = exam->is_paper_gone;
     int32_t first = work->effects->count;
     if (!exam->is_paper_gone)
-        application_push(work, APPLICATION_PAPER_APPEAL)->index = kind;
-    application_send_outcome(work, INTAKE_OUTCOME_EXAM_APPEAL, kind);
-    application_mail_about(work, APPLICATION_MAIL_EXAM_APPEAL, application_today(work), kind);
+        application_push(work, APPLICATION_PAPER_APPEAL)->appeal_kind = kind;
+    application_send_outcome(work, INTAKE_OUTCOME_EXAM_APPEAL)->outcome.appeal_kind = kind;
+    application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_EXAM_APPEAL,
+                                                                  application_today(work),
+                                                                  .appeal_kind = kind});
     tag_effects_with_attempt(work, first, earlier);
     return APPLICATION_REASON_NONE;
 }

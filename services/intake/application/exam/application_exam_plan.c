@@ -172,23 +172,23 @@ json_t *application_exam_outcome(const struct wf_materials *forms,
 {
     const struct application_exam meant = application_exam_at(state, effect->attempt),
                                   *exam = &meant;
-    if (effect->outcome == INTAKE_OUTCOME_EXAM_RESULT)
+    if (effect->outcome.id == INTAKE_OUTCOME_EXAM_RESULT)
         return result_json(forms, state, exam);
-    if (effect->outcome == INTAKE_OUTCOME_EXAM_RETAKE)
+    if (effect->outcome.id == INTAKE_OUTCOME_EXAM_RETAKE)
         return retake_json(exam);
     json_t *data = of_exam(exam);
-    if (effect->outcome == INTAKE_OUTCOME_EXAM_SITTING) {
+    if (effect->outcome.id == INTAKE_OUTCOME_EXAM_SITTING) {
         wf_put_number(data, "attempt", exam->attempt);
         wf_put(data, "sittingOn", json_date(exam->sitting_on));
         wf_put_optional(data, "form", exam->sitting_form);
-    } else if (effect->outcome == INTAKE_OUTCOME_EXAM_PART) {
+    } else if (effect->outcome.id == INTAKE_OUTCOME_EXAM_PART) {
         wf_put_number(data, "part", EXAM_PART_ONE);
         wf_put_flag(data, "passed", exam->part_one == EXAM_PASSED);
         wf_put_number(data, "correct", exam->correct);
         wf_put_number(data, "items", exam->items);
-    } else if (effect->outcome == INTAKE_OUTCOME_EXAM_APPEAL) {
+    } else if (effect->outcome.id == INTAKE_OUTCOME_EXAM_APPEAL) {
         const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value(
-            &endorse__v1__appeal_kind__descriptor, effect->index);
+            &endorse__v1__appeal_kind__descriptor, effect->outcome.appeal_kind);
         wf_put(data, "kind", kind ? json_string(kind->name) : NULL);
     }
     return data;

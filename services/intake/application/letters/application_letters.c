@@ -201,19 +201,20 @@ static void put_outlook(struct draft *draft)
 static void put_payment(struct draft *draft, const struct application_effect *effect)
 {
     put(draft, "amount",
-        wf_money(application_locale(draft->policy, draft->state), effect->payment.currency,
-                 effect->payment.minor));
-    put(draft, "fee", application_fee_name(effect->payment.kind));
-    if (effect->mail == APPLICATION_MAIL_RECEIPT && wf_method_name(effect->payment.method)[0])
-        put(draft, "method", wf_method_name(effect->payment.method));
-    if (effect->mail == APPLICATION_MAIL_RECEIPT && effect->payment.set_aside_minor > 0)
+        wf_money(application_locale(draft->policy, draft->state), effect->mail.payment.currency,
+                 effect->mail.payment.minor));
+    put(draft, "fee", application_fee_name(effect->mail.payment.kind));
+    if (effect->mail.id == APPLICATION_MAIL_RECEIPT &&
+        wf_method_name(effect->mail.payment.method)[0])
+        put(draft, "method", wf_method_name(effect->mail.payment.method));
+    if (effect->mail.id == APPLICATION_MAIL_RECEIPT && effect->mail.payment.set_aside_minor > 0)
         put(draft, "set-aside",
-            wf_money(application_locale(draft->policy, draft->state), effect->payment.currency,
-                     effect->payment.set_aside_minor));
-    put_day(draft, "paid-on", effect->day);
-    if (effect->payment.returned_on)
-        put_day(draft, "returned-on", effect->payment.returned_on);
-    put(draft, "case", wf_number(g_str_hash(effect->event)));
+            wf_money(application_locale(draft->policy, draft->state), effect->mail.payment.currency,
+                     effect->mail.payment.set_aside_minor));
+    put_day(draft, "paid-on", effect->mail.day);
+    if (effect->mail.payment.returned_on)
+        put_day(draft, "returned-on", effect->mail.payment.returned_on);
+    put(draft, "case", wf_number(g_str_hash(effect->mail.payment.id)));
 }
 
 static void put_gathered(struct draft *draft, int32_t news, const char *checked,
@@ -280,12 +281,12 @@ static void put_reminder(struct draft *draft, const struct application_effect *e
 {
     const struct application_state *state = draft->state;
     bool is_asked = state->state == APPLICATION_MORE_INFORMATION;
-    put_day(draft, "until", effect->day);
+    put_day(draft, "until", effect->mail.day);
     put(draft, "task",
-        effect->index == REMINDER_WAS_COMPLETE ? TEXT_TASK_COMPLETE_AGAIN
-        : is_asked                             ? TEXT_TASK_ANSWER
-        : application_is_draft(state->state)   ? TEXT_TASK_SUBMIT
-                                               : TEXT_TASK_EXAM);
+        effect->mail.was_complete            ? TEXT_TASK_COMPLETE_AGAIN
+        : is_asked                           ? TEXT_TASK_ANSWER
+        : application_is_draft(state->state) ? TEXT_TASK_SUBMIT
+                                             : TEXT_TASK_EXAM);
     if (is_asked && state->ruling.answer_by >= draft->today && !state->ruling.late_letter[0])
         put_day(draft, "answer-by", state->ruling.answer_by);
     if (application_is_draft(state->state))
@@ -606,7 +607,7 @@ static void put_what_stands(struct draft *draft, const struct application_effect
         put(draft, "next", TEXT_STILL_APPROVED);
         put_day(draft, "retake-until", draft->state->eligible_until);
     } else if (draft->exam.step == EXAM_FAILED &&
-               effect->about == APPLICATION_EVENT_EXAM_UNRECORDED) {
+               effect->mail.correction.by == APPLICATION_EVENT_EXAM_UNRECORDED) {
         put_day(draft, "stands-on", draft->exam.sitting_on);
         put_ways_on(draft);
     } else {
@@ -644,10 +645,11 @@ static void put_exam(struct draft *draft, bool is_appeal)
 static void put_rescored(struct draft *draft, const struct application_effect *effect)
 {
     const struct application_exam *exam = &draft->state->exam;
-    bool passed = effect->index & EXAM_NEWS_PASS;
-    put_day(draft, effect->index & EXAM_NEWS_APPEAL ? "decided-on" : "rescored-on", draft->today);
+    bool passed = effect->mail.exam_news & EXAM_NEWS_PASS;
+    put_day(draft, effect->mail.exam_news & EXAM_NEWS_APPEAL ? "decided-on" : "rescored-on",
+            draft->today);
     put(draft, "result", passed ? TEXT_PASSED : TEXT_NOT_PASSED);
-    put_day(draft, "retake-on", effect->day);
+    put_day(draft, "retake-on", effect->mail.day);
     if (passed)
         put_day(draft, "sitting-on", exam_is_under_way(exam) ? exam->sitting_on : exam->retake_on);
     else if (exam->step == EXAM_SCHEDULED && exam->sitting_on >= draft->today)
@@ -665,13 +667,15 @@ static void put_part_names(struct draft *draft, const char *name, int32_t parts)
 static void put_amended(struct draft *draft, const struct application_effect *effect)
 {
     const struct application_exam *exam = &draft->state->exam;
-    bool has_result = effect->index & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED);
-    put_day(draft, "sitting-on", effect->day);
-    put_part_names(draft, has_result ? "part" : "taken-back", effect->index & EXAM_BOTH);
-    if (effect->index & EXAM_APPEAL_ENDS)
+    bool has_result = effect->mail.exam_changes & (EXAM_NOW_PASSED | EXAM_NOW_NOT_PASSED);
+    put_day(draft, "sitting-on", effect->mail.day);
+    put_part_names(draft, has_result ? "part" : "taken-back",
+                   effect->mail.exam_changes & EXAM_BOTH);
+    if (effect->mail.exam_changes & EXAM_APPEAL_ENDS)
         put_day(draft, "appeal-ended-on", draft->today);
     if (has_result)
-        put(draft, "result", effect->index & EXAM_NOW_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED);
+        put(draft, "result",
+            effect->mail.exam_changes & EXAM_NOW_PASSED ? TEXT_PASSED : TEXT_NOT_PASSED);
     if (exam->step == EXAM_SCHEDULED && exam->sitting_on >= draft->today) {
         put_day(draft, "stays-on", exam->sitting_on);
         put_part_names(draft, "covers", exam_parts_owed(exam));
@@ -696,10 +700,10 @@ static void put_called_off(struct draft *draft, wf_date day)
 static void put_arguments(struct draft *draft, const struct application_effect *effect)
 {
     const struct application_state *state = draft->state;
-    switch (effect->mail) {
+    switch (effect->mail.id) {
     case APPLICATION_MAIL_REGISTERED:
         put_day(draft, "registered-on", state->registration.on);
-        put_day(draft, "draft-until", effect->day);
+        put_day(draft, "draft-until", effect->mail.day);
         put_transcripts(draft);
         put_questions(draft);
         put_missing(draft);
@@ -712,15 +716,15 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_CONFIRMATION:
         put_day(draft, "registered-on", state->registration.on);
-        put_day(draft, "confirmed-on", effect->day);
+        put_day(draft, "confirmed-on", effect->mail.day);
         put_state(draft);
         break;
     case APPLICATION_MAIL_RATER:
-        put_rater(draft, &state->raters[effect->index]);
+        put_rater(draft, &state->raters[effect->mail.rater]);
         put_questions(draft);
         break;
     case APPLICATION_MAIL_SUBMITTED:
-        put_day(draft, "submitted-on", effect->day);
+        put_day(draft, "submitted-on", effect->mail.day);
         if (state->review_opens > draft->today)
             put_day(draft, "review-on", state->review_opens);
         put_outlook(draft);
@@ -737,59 +741,60 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_next_review(draft);
         break;
     case APPLICATION_MAIL_EXAM_ELIGIBLE:
-        put_day(draft, "eligible-until", effect->day);
+        put_day(draft, "eligible-until", effect->mail.day);
         (void)put_reasons(draft, false);
         break;
     case APPLICATION_MAIL_EXAM_MOVED:
-        put_sitting(draft, effect->day);
+        put_sitting(draft, effect->mail.day);
         break;
     case APPLICATION_MAIL_EXAM_COUNTED:
-        put_day(draft, "sitting-on", effect->day);
+        put_day(draft, "sitting-on", effect->mail.day);
         break;
     case APPLICATION_MAIL_EXAM_SCHEDULED:
-        put_sitting(draft, effect->day);
+        put_sitting(draft, effect->mail.day);
         if (state->exam.attempt > 1)
             put_part_names(draft, "covers", exam_parts_owed(&state->exam));
         break;
     case APPLICATION_MAIL_EXAM_RETAKE:
-        put_day(draft, "sitting-on", effect->day);
+        put_day(draft, "sitting-on", effect->mail.day);
         put_part_names(draft, "part", exam_parts_to_pass(&state->exam));
         break;
     case APPLICATION_MAIL_EXAM_AMENDED:
         put_amended(draft, effect);
         break;
     case APPLICATION_MAIL_EXAM_CALLED_OFF:
-        put_called_off(draft, effect->day);
+        put_called_off(draft, effect->mail.day);
         break;
     case APPLICATION_MAIL_EXAM_UNCOUNTED:
-        put_day(draft, "sitting-on", effect->day);
+        put_day(draft, "sitting-on", effect->mail.day);
         if (state->exam.step == EXAM_ELIGIBLE)
             put_day(draft, "eligible-until", state->eligible_until);
         break;
     case APPLICATION_MAIL_EXAM_CANCELED:
-        put_day(draft, "sitting-on", effect->day);
+        put_day(draft, "sitting-on", effect->mail.day);
         put_day(draft, "eligible-until", state->eligible_until);
         break;
     case APPLICATION_MAIL_EXAM_APPEAL:
-        put_day(draft, "appealed-on", effect->day);
+        put_day(draft, "appealed-on", effect->mail.day);
         if (draft->exam.is_doubted)
             put(draft, "free", TEXT_APPEAL_FREE);
         put(draft, "appeal",
-            effect->index == APPEAL_CLERICAL ? TEXT_APPEAL_CLERICAL : TEXT_APPEAL_RESCORE);
+            effect->mail.appeal_kind == APPEAL_CLERICAL ? TEXT_APPEAL_CLERICAL
+                                                        : TEXT_APPEAL_RESCORE);
         put_day(draft, "retake-on", state->exam.retake_on);
         break;
     case APPLICATION_MAIL_EXAM_RESCORED:
         put_rescored(draft, effect);
         break;
     case APPLICATION_MAIL_EXAM_FEEDBACK:
-        put_exam(draft, effect->index & EXAM_NEWS_APPEAL);
+        put_exam(draft, effect->mail.exam_news & EXAM_NEWS_APPEAL);
         break;
     case APPLICATION_MAIL_WRITTEN_FEEDBACK:
         put_written_feedback(draft);
         break;
     case APPLICATION_MAIL_ENDORSED:
         put_designation(draft);
-        put_day(draft, "endorsed-on", effect->day);
+        put_day(draft, "endorsed-on", effect->mail.day);
         (void)put_reasons(draft, false);
         if (!state->grant.was_emerging) /* with emerging status, renewals already run */
             put_first_renewal(draft);
@@ -798,7 +803,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         break;
     case APPLICATION_MAIL_HELD:
         put_designation(draft);
-        put_day(draft, "approved-on", effect->day);
+        put_day(draft, "approved-on", effect->mail.day);
         put_day(draft, "endorsed-on", state->grant.endorsed_since);
         if (state->grant.endorsed_until >= draft->today)
             put_day(draft, "renew-by", state->grant.endorsed_until);
@@ -806,12 +811,12 @@ static void put_arguments(struct draft *draft, const struct application_effect *
     case APPLICATION_MAIL_EMERGING:
         put_designation(draft);
         put_day(draft, "endorsed-on", state->decided_on);
-        put_day(draft, "emerging-until", effect->day);
+        put_day(draft, "emerging-until", effect->mail.day);
         (void)put_reasons(draft, false);
         put_missing(draft);
         break;
     case APPLICATION_MAIL_EMERGING_ENDED:
-        put_day(draft, "ended-on", effect->day);
+        put_day(draft, "ended-on", effect->mail.day);
         put_missing(draft);
         put_state(draft);
         break;
@@ -820,7 +825,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_reminder(draft, effect);
         break;
     case APPLICATION_MAIL_EXPIRED:
-        put_day(draft, "expired-on", effect->day);
+        put_day(draft, "expired-on", effect->mail.day);
         put(draft, "why",
             state->left.state == APPLICATION_REGISTERED ? TEXT_EXPIRED_DRAFT : TEXT_EXPIRED_EXAM);
         break;
@@ -828,25 +833,25 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_day(draft, "withdrawn-on", draft->today);
         break;
     case APPLICATION_MAIL_REOPENED:
-        put_day(draft, "reopened-on", effect->day);
+        put_day(draft, "reopened-on", effect->mail.day);
         break;
     case APPLICATION_MAIL_EXAM_CORRECTED:
     case APPLICATION_MAIL_CORRECTED:
-        put_day(draft, "corrected-on", effect->day);
-        if (effect->mail == APPLICATION_MAIL_EXAM_CORRECTED)
+        put_day(draft, "corrected-on", effect->mail.day);
+        if (effect->mail.id == APPLICATION_MAIL_EXAM_CORRECTED)
             put_what_stands(draft, effect);
-        if (effect->index & EXAM_APPEAL_ENDS)
+        if (effect->mail.correction.ends_appeal)
             put_day(draft, "appeal-ended-on", draft->today);
-        else if (effect->index) /* 2: they stay endorsed on other grounds */
+        else if (effect->mail.correction.revokes_grant)
             put(draft, "revoked",
-                effect->index == 2                     ? TEXT_REVOKED_HELD
+                effect->mail.correction.stays_endorsed ? TEXT_REVOKED_HELD
                 : state->registration.transfer_from[0] ? TEXT_REVOKED_TRANSFER
                 : !state->registration.returning       ? TEXT_REVOKED
                 : state->sanction.ended_on             ? TEXT_REVOKED_INACTIVE
                                                        : TEXT_REVOKED_LAPSED);
         break;
     case APPLICATION_MAIL_EXTENDED:
-        put_day(draft, "until", effect->day);
+        put_day(draft, "until", effect->mail.day);
         break;
     case APPLICATION_MAIL_PAUSED:
         put(draft, "why",
@@ -865,7 +870,7 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_advice(draft);
         break;
     case APPLICATION_MAIL_RATED:
-        put_readiness(draft, effect->day);
+        put_readiness(draft, effect->mail.day);
         break;
     case APPLICATION_MAIL_HAS_ADVISOR:
         put(draft, "shares-address", "yes");
@@ -885,12 +890,12 @@ static void put_arguments(struct draft *draft, const struct application_effect *
         put_designation(draft);
         break;
     case APPLICATION_MAIL_READY:
-        if (effect->day > draft->today)
-            put_day(draft, "submit-from", effect->day);
+        if (effect->mail.day > draft->today)
+            put_day(draft, "submit-from", effect->mail.day);
         put_day(draft, "until", application_last_day(draft->policy, state));
         break;
     case APPLICATION_MAIL_CHECKED:
-        put_checked(draft, effect->index, effect->day);
+        put_checked(draft, effect->mail.checked_news, effect->mail.day);
         break;
     case APPLICATION_MAIL_ANSWERED:
     case APPLICATION_MAIL_REPLIED:
@@ -932,18 +937,19 @@ struct application_letter application_letter(const struct intake_policy *policy,
     wf_put(draft.arguments, "age-line", json_age_line(registration->age_line));
     put_arguments(&draft, effect);
     wf_buffer_fini(&draft.text);
-    bool to_advisor = effect->mail == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
-                      effect->mail == APPLICATION_MAIL_ADVISOR_UPDATE ||
-                      effect->mail == APPLICATION_MAIL_ADVISOR_QUESTION;
+    bool to_advisor = effect->mail.id == APPLICATION_MAIL_ADVISOR_ASSIGNED ||
+                      effect->mail.id == APPLICATION_MAIL_ADVISOR_UPDATE ||
+                      effect->mail.id == APPLICATION_MAIL_ADVISOR_QUESTION;
     const char *about =
-        effect->mail == APPLICATION_MAIL_HAS_ADVISOR ? state->advisor : registration->person;
+        effect->mail.id == APPLICATION_MAIL_HAS_ADVISOR ? state->advisor : registration->person;
     /* Names no rater who may be erased (the courier would withdraw the letter), or whom the
      * applicant typed in (that would reveal the name on the record). */
-    if (effect->mail == APPLICATION_MAIL_RATER)
-        about = state->raters[effect->index].state == RATING_IS_CANCELLED || state->by_applicant
-                    ? ""
-                    : state->raters[effect->index].id;
-    return (struct application_letter){.template_name = application_mail_name(effect->mail),
+    if (effect->mail.id == APPLICATION_MAIL_RATER)
+        about =
+            state->raters[effect->mail.rater].state == RATING_IS_CANCELLED || state->by_applicant
+                ? ""
+                : state->raters[effect->mail.rater].id;
+    return (struct application_letter){.template_name = application_mail_name(effect->mail.id),
                                        .to = to_advisor ? state->advisor : registration->person,
                                        .about = about,
                                        .arguments = draft.arguments};

@@ -21,59 +21,50 @@ static bool is_spared(const struct application_state *state, enum application_ma
             mail == APPLICATION_MAIL_REOPENED || mail == APPLICATION_MAIL_RATED);
 }
 
-static void push_mail(struct application_work *work, enum application_mail_id mail, wf_date day,
-                      int32_t index)
+void application_queue_mail(struct application_work *work, struct application_mail_effect mail)
 {
     const struct application_state *after = work->after;
     if (after->is_mistaken)
         return; /* the letter would reach or name a stranger */
     if (after->has_died || work->before->has_died)
         return; /* an advisor must not read that the applicant withdrew, or came back */
-    if (is_spared(after, mail))
+    if (is_spared(after, mail.id))
         return;
-    if (mail == APPLICATION_MAIL_EXPIRING &&
+    if (mail.id == APPLICATION_MAIL_EXPIRING &&
         (exam_awaits_reading(after) || after->exam.retake_parts))
         return; /* it does not expire while a result or a retake is awaited */
-    if (mail == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
+    if (mail.id == APPLICATION_MAIL_CORRECTED && !application_revokes(work) &&
         requirements_bar(after) == BAR_NOT_NEEDED)
         return; /* it would promise a decision that will not come */
     if (after->registration.imported && after->round == 0 &&
-        mail != APPLICATION_MAIL_CONFIRMATION && mail != APPLICATION_MAIL_ADVICE &&
-        mail != APPLICATION_MAIL_ADVISOR_QUESTION && mail != APPLICATION_MAIL_RECEIPT &&
-        mail != APPLICATION_MAIL_RECEIPT_WITHDRAWN)
+        mail.id != APPLICATION_MAIL_CONFIRMATION && mail.id != APPLICATION_MAIL_ADVICE &&
+        mail.id != APPLICATION_MAIL_ADVISOR_QUESTION && mail.id != APPLICATION_MAIL_RECEIPT &&
+        mail.id != APPLICATION_MAIL_RECEIPT_WITHDRAWN)
         return; /* an imported application is quiet until it is submitted here */
-    if (mail == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
+    if (mail.id == APPLICATION_MAIL_CORRECTED && work->before->grant.is_awaited &&
         !after->registration.returning)
         return; /* the letter that it would correct has not left */
-    struct application_effect *effect = application_push(work, APPLICATION_MAIL);
-    effect->mail = mail;
-    if (mail == APPLICATION_MAIL_EXAM_CORRECTED)
-        effect->about = work->event->kind;
-    effect->day = day;
-    effect->index = index;
+    application_push(work, APPLICATION_MAIL)->mail = mail;
 }
 
-void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day)
+void application_mail(struct application_work *work, enum application_mail_id id, wf_date day)
 {
-    bool revokes =
-        (mail == APPLICATION_MAIL_CORRECTED || mail == APPLICATION_MAIL_EXAM_CORRECTED) &&
-        application_revokes(work);
-    if (mail == APPLICATION_MAIL_EXAM_FEEDBACK && work->before->exam.appealed_on &&
+    struct application_mail_effect mail = {.id = id, .day = day};
+    if (id == APPLICATION_MAIL_CORRECTED || id == APPLICATION_MAIL_EXAM_CORRECTED) {
+        mail.correction.by = work->event->kind;
+        mail.correction.revokes_grant = application_revokes(work);
+        mail.correction.stays_endorsed = work->event->grant_is_superseded;
+    }
+    if (id == APPLICATION_MAIL_EXAM_FEEDBACK && work->before->exam.appealed_on &&
         work->after->exam.resolution > work->before->exam.resolution)
-        push_mail(work, mail, day, EXAM_NEWS_APPEAL);
-    else
-        push_mail(work, mail, day, revokes && work->event->grant_is_superseded ? 2 : revokes);
+        mail.exam_news = EXAM_NEWS_APPEAL;
+    application_queue_mail(work, mail);
 }
 
 void application_mail_reading(struct application_work *work, int32_t news, wf_date called_off)
 {
-    push_mail(work, APPLICATION_MAIL_EXAM_RESCORED, called_off, news);
-}
-
-void application_mail_about(struct application_work *work, enum application_mail_id mail,
-                            wf_date day, int32_t about)
-{
-    push_mail(work, mail, day, about);
+    application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_EXAM_RESCORED,
+                                                                  called_off, .exam_news = news});
 }
 
 bool application_is_with_reviewers(enum application_state_id state)
@@ -98,7 +89,8 @@ void application_mail_about_rater(struct application_work *work, int32_t place)
     else if (rater->state == RATING_IS_DECLINED || rater->state == RATING_IS_SILENT ||
              rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED ||
              rater->state == RATING_IS_CANCELLED) /* They were erased, or are someone else. */
-        push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, place);
+        application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_RATER,
+                                                                      WF_NO_DATE, .rater = place});
 }
 
 /* Tells the applicant of raters whose email has bounced for an hour.  True if a letter was due. */
@@ -114,7 +106,8 @@ static bool mail_about_unreached(struct application_work *work)
             continue;
         rater->notify_at = 0;
         rater->is_notified = true;
-        push_mail(work, APPLICATION_MAIL_RATER, WF_NO_DATE, i);
+        application_queue_mail(
+            work, (struct application_mail_effect){APPLICATION_MAIL_RATER, WF_NO_DATE, .rater = i});
         any = true;
     }
     return any;
@@ -162,7 +155,8 @@ static void mail_if_transfer_inactive(struct application_work *work)
         application_state_is_final(after->state) || !lacks_transfer(work, after))
         return;
     for (int32_t i = 0; i < work->effects->count; i++)
-        has_failed |= work->effects->list[i].reason == APPLICATION_REASON_INCOMPLETE;
+        has_failed |= work->effects->list[i].kind == APPLICATION_SEND_OUTCOME &&
+                      work->effects->list[i].outcome.reason == APPLICATION_REASON_INCOMPLETE;
     after->recheck |= application_is_with_reviewers(after->state);
     if ((has_failed && !had_failed) ||
         (work->before->member_known && !lacks_transfer(work, work->before)))
@@ -204,21 +198,19 @@ static bool began_here(const struct application_state *state)
     return !state->portal[0] && !state->registration.imported;
 }
 
-static void mail_about_payment(struct application_work *work, enum application_mail_id mail,
+static void mail_about_payment(struct application_work *work, enum application_mail_id id,
                                const struct application_fee *fee)
 {
-    int32_t place = work->effects->count;
-    push_mail(work, mail, fee->paid_on, 0);
-    if (place == work->effects->count)
-        return;
-    struct application_effect *effect = &work->effects->list[place];
-    effect->payment.minor = fee->amount_minor - fee->set_aside_minor;
-    effect->payment.set_aside_minor = fee->set_aside_minor;
-    effect->payment.method = application_fee_method(fee);
-    effect->payment.kind = fee->kind;
-    effect->payment.returned_on = fee->returned_on;
-    memcpy(effect->payment.currency, fee->currency, sizeof effect->payment.currency);
-    memcpy(effect->event, fee->payment, sizeof effect->event);
+    struct application_mail_effect mail = {
+        id, fee->paid_on,
+        .payment = {.minor = fee->amount_minor - fee->set_aside_minor,
+                    .set_aside_minor = fee->set_aside_minor,
+                    .method = application_fee_method(fee),
+                    .kind = fee->kind,
+                    .returned_on = fee->returned_on}};
+    memcpy(mail.payment.currency, fee->currency, sizeof mail.payment.currency);
+    memcpy(mail.payment.id, fee->payment, sizeof mail.payment.id);
+    application_queue_mail(work, mail);
 }
 
 /* The number of payments that the applicant has heard of, since the last ones may wait for the collected letter. */
@@ -353,7 +345,7 @@ static bool is_evidence(const struct application_work *work)
 {
     enum application_event_id kind = work->event->kind;
     for (int32_t i = 0; i < work->effects->count; i++) {
-        if (work->effects->list[i].outcome == INTAKE_OUTCOME_EVENT_UNCHANGED)
+        if (application_outcome_of(&work->effects->list[i]) == INTAKE_OUTCOME_EVENT_UNCHANGED)
             return false;
     }
     return kind == APPLICATION_EVENT_ENTRY || kind == APPLICATION_EVENT_ENTRY_RESTORED ||
@@ -372,7 +364,7 @@ static bool asks_for_answer(const struct application_mail *mail)
 static bool has_missed_applicant(const struct application_work *work)
 {
     for (int32_t i = 0; i < work->effects->count; i++) {
-        if (work->effects->list[i].outcome == INTAKE_OUTCOME_MAIL_FAILED &&
+        if (application_outcome_of(&work->effects->list[i]) == INTAKE_OUTCOME_MAIL_FAILED &&
             work->event->kind == APPLICATION_EVENT_MAIL_REPORTED)
             return asks_for_answer(&work->event->is.mail);
     }
@@ -615,6 +607,6 @@ struct wf_verdict application_rule_mail_reported(struct application_work *work)
     const char *name = work->event->is.mail.template_name;
     bool follows = strcmp(name, "application-ethics") == 0 || strcmp(name, "advisor-update") == 0;
     if (state != MAIL_IS_NO_ADDRESS || !follows)
-        application_send_outcome(work, INTAKE_OUTCOME_MAIL_FAILED, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_MAIL_FAILED);
     return wf_applied();
 }

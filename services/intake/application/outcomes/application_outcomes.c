@@ -47,10 +47,11 @@ static const char *day_field(const struct application_effect *effect)
         [APPLICATION_EVENT_EXTENDED] = "untilOn",
         [APPLICATION_EVENT_EXCEPTION] = "untilOn",
     };
-    if (effect->about == APPLICATION_EVENT_ENTRY)
-        return effect->entry == ENTRY_WORK || effect->entry == ENTRY_RSC ? "untilOn"
-                                                                         : "completedOn";
-    return fields[effect->about];
+    if (effect->outcome.about == APPLICATION_EVENT_ENTRY)
+        return effect->outcome.entry_kind == ENTRY_WORK || effect->outcome.entry_kind == ENTRY_RSC
+                   ? "untilOn"
+                   : "completedOn";
+    return fields[effect->outcome.about];
 }
 
 static void list_versions(const struct wf_materials *book, const char *association,
@@ -112,15 +113,15 @@ static void blame_field(const struct asking *asking, const struct application_ef
     for (size_t i = 0; i < sizeof blames / sizeof blames[0]; i++) {
         const struct blame *blame = &blames[i];
         const char *field = blame->field ? blame->field : day_field(effect);
-        if (blame->reason != effect->reason || !field)
+        if (blame->reason != effect->outcome.reason || !field)
             continue;
         wf_put(data, "field", json_string(field));
-        say_what_is_right(asking, effect->reason, right);
+        say_what_is_right(asking, effect->outcome.reason, right);
         if (!right[0])
             return;
         wf_put(data, "right", json_string(right));
         struct wf_buffer text = {0};
-        wf_buffer_format(&text, "%s ", application_reasons[effect->reason].text);
+        wf_buffer_format(&text, "%s ", application_reasons[effect->outcome.reason].text);
         wf_format_text(&text, blame->text, {"field", field}, {"right", right});
         wf_put(data, "text", json_string(wf_buffer_string(&text)));
         wf_buffer_fini(&text);
@@ -155,14 +156,14 @@ json_t *application_answer(const struct intake_policy *policy,
     struct asking asking = {.policy = policy, .state = state, .now = now};
     struct requirement_list list;
     json_t *data =
-        outcome_plan_refusal(effect->event, type, application_reasons[effect->reason].code,
-                             application_reasons[effect->reason].text);
+        outcome_plan_refusal(effect->event, type, application_reasons[effect->outcome.reason].code,
+                             application_reasons[effect->outcome.reason].text);
     blame_field(&asking, effect, data);
-    if (effect->reason == APPLICATION_REASON_STILL_MISSING &&
-        effect->about == APPLICATION_EVENT_SUBMITTED)
-        name_missing(&asking, effect->day, data);
-    if (effect->reason != APPLICATION_REASON_INCOMPLETE ||
-        !application_judge_on(policy, state, effect->day, now, &list))
+    if (effect->outcome.reason == APPLICATION_REASON_STILL_MISSING &&
+        effect->outcome.about == APPLICATION_EVENT_SUBMITTED)
+        name_missing(&asking, effect->outcome.day, data);
+    if (effect->outcome.reason != APPLICATION_REASON_INCOMPLETE ||
+        !application_judge_on(policy, state, effect->outcome.day, now, &list))
         return data;
     wf_put(data, "edition", json_string(list.edition));
     requirements_put_outcome(data, state, &list, REQUIREMENTS_OUTCOME_BYTES);
@@ -194,7 +195,7 @@ static json_t *accepted(const struct application_state *state,
     wf_put(data, "edition", json_string(state->edition));
     wf_put(data, "questions", application_questions_json(registration));
     wf_put(data, "registeredOn", json_date(registration->on));
-    wf_put(data, "draftUntil", json_date(effect->day));
+    wf_put(data, "draftUntil", json_date(effect->outcome.day));
     if (registration->transfer_from[0])
         wf_put(data, "transferFrom", json_string(registration->transfer_from));
     return data;
@@ -377,8 +378,9 @@ static json_t *held(const struct application_effect *effect)
 {
     json_t *data = json_object();
     wf_put(data, "event", json_string(effect->event));
-    wf_put(data, "type", json_string(application_event_type(effect->about, effect->entry)));
-    wf_put(data, "until", json_time(effect->until));
+    wf_put(data, "type",
+           json_string(application_event_type(effect->outcome.about, effect->outcome.entry_kind)));
+    wf_put(data, "until", json_time(effect->outcome.until));
     return data;
 }
 
@@ -442,8 +444,8 @@ static json_t *emerging(const struct intake_policy *policy, const struct applica
 static json_t *emerging_ended(const struct application_effect *effect)
 {
     json_t *data = json_object();
-    wf_put(data, "from", json_string(application_state_name(effect->from)));
-    wf_put(data, "endedOn", json_date(effect->day));
+    wf_put(data, "from", json_string(application_state_name(effect->outcome.from)));
+    wf_put(data, "endedOn", json_date(effect->outcome.day));
     return data;
 }
 
@@ -458,7 +460,7 @@ static json_t *confirmed(const struct application_state *state,
     wf_put(data, "category", json_category(state->registration.category));
     wf_put(data, "ageLine", json_age_line(state->registration.age_line));
     wf_put(data, "registeredOn", json_date(state->registration.on));
-    wf_put(data, "confirmedOn", json_date(effect->day));
+    wf_put(data, "confirmedOn", json_date(effect->outcome.day));
     wf_put(data, "state", json_string(application_state_name(state->state)));
     return data;
 }
@@ -479,15 +481,15 @@ static json_t *corrected(const struct intake_policy *policy, const struct applic
                          const struct application_event *event, wf_time now)
 {
     /* A held event's text is gone by now, so its reason is left out.  Its portal knows it. */
-    bool in_hand = event && event->kind == effect->about;
+    bool in_hand = event && event->kind == effect->outcome.about;
     struct requirement_list list;
     json_t *data = json_object();
     wf_put(data, "event", json_string(effect->event));
-    wf_put(data, "type", json_string(application_event_type(effect->about, 0)));
+    wf_put(data, "type", json_string(application_event_type(effect->outcome.about, 0)));
     if (in_hand)
         say_why(data, event);
     wf_put(data, "state", json_string(application_state_name(state->state)));
-    if (effect->about == APPLICATION_EVENT_EXTENDED)
+    if (effect->outcome.about == APPLICATION_EVENT_EXTENDED)
         wf_put(data, "until",
                json_date(state->extension.until != WF_NO_DATE
                              ? state->extension.until
@@ -509,8 +511,8 @@ static json_t *category_recorded(const struct application_state *state)
 static json_t *ended(const struct application_effect *effect)
 {
     json_t *data = json_object();
-    wf_put(data, "from", json_string(application_state_name(effect->from)));
-    wf_put(data, "expiredOn", json_date(effect->day));
+    wf_put(data, "from", json_string(application_state_name(effect->outcome.from)));
+    wf_put(data, "expiredOn", json_date(effect->outcome.day));
     return data;
 }
 
@@ -520,28 +522,29 @@ json_t *application_outcome(const struct intake_policy *policy,
                             const struct application_event *event, wf_time now)
 {
     json_t *data;
-    switch (effect->outcome) {
+    switch (effect->outcome.id) {
     case INTAKE_OUTCOME_EVENT_REFUSED:
     case INTAKE_OUTCOME_EVENT_UNCHANGED:
-        return application_answer(policy, state, effect,
-                                  application_event_type(effect->about, effect->entry), now);
+        return application_answer(
+            policy, state, effect,
+            application_event_type(effect->outcome.about, effect->outcome.entry_kind), now);
     case INTAKE_OUTCOME_EVENT_HELD:
         return held(effect);
     case INTAKE_OUTCOME_SANCTION_CHANGED:
-        return sanction_changed(effect->index);
+        return sanction_changed(effect->outcome.sanction);
     case INTAKE_OUTCOME_ACCEPTED:
         return accepted(state, effect);
     case INTAKE_OUTCOME_RATING_CHANGED:
-        return rating_changed(&state->raters[effect->index]);
+        return rating_changed(&state->raters[effect->outcome.rater]);
     case INTAKE_OUTCOME_SUBMISSION_ACCEPTED:
         return submission_accepted(policy, state, now);
     case INTAKE_OUTCOME_REVIEW_STARTED:
-        data = reviewer_named(state, effect->index);
+        data = reviewer_named(state, effect->outcome.reviewer);
         wf_put_number(data, "round", state->round);
         return data;
     case INTAKE_OUTCOME_REVIEWER_CHECKED:
-        data = reviewer_named(state, effect->index);
-        wf_put_flag(data, "enrolled", state->reviewers[effect->index].enrolled == 2);
+        data = reviewer_named(state, effect->outcome.reviewer);
+        wf_put_flag(data, "enrolled", state->reviewers[effect->outcome.reviewer].enrolled == 2);
         return data;
     case INTAKE_OUTCOME_REVIEW_SPLIT:
         return review_split(state);

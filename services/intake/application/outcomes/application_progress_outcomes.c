@@ -28,10 +28,13 @@ static bool has_its_answer(const struct application_news *news, const char *even
 {
     for (int32_t i = 0; i < news->effects->count; i++) {
         const struct application_effect *effect = &news->effects->list[i];
-        bool is_answer = effect->outcome == INTAKE_OUTCOME_EVENT_REFUSED ||
-                         effect->outcome == INTAKE_OUTCOME_EVENT_UNCHANGED ||
-                         effect->outcome == INTAKE_OUTCOME_SUBMISSION_ACCEPTED;
-        bool is_to_owner = !effect->portal[0] || strcmp(effect->portal, news->after->portal) == 0;
+        if (effect->kind != APPLICATION_SEND_OUTCOME)
+            continue;
+        bool is_answer = effect->outcome.id == INTAKE_OUTCOME_EVENT_REFUSED ||
+                         effect->outcome.id == INTAKE_OUTCOME_EVENT_UNCHANGED ||
+                         effect->outcome.id == INTAKE_OUTCOME_SUBMISSION_ACCEPTED;
+        bool is_to_owner =
+            !effect->outcome.portal[0] || strcmp(effect->outcome.portal, news->after->portal) == 0;
         if (is_answer && is_to_owner && strcmp(effect->event, event) == 0)
             return true;
     }

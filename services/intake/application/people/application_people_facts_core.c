@@ -267,7 +267,7 @@ static struct wf_verdict reviewer_facts(struct application_work *work)
         work->after->reviewers[place].enrolled == known)
         return wf_ignored();
     work->after->reviewers[place].enrolled = known;
-    application_send_outcome(work, INTAKE_OUTCOME_REVIEWER_CHECKED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_REVIEWER_CHECKED)->outcome.reviewer = place;
     if (work->after->state == APPLICATION_UNDER_REVIEW)
         application_resolve(work);
     return wf_applied();

@@ -140,7 +140,8 @@ void application_apply_sanction_change(struct application_work *work)
     if (bar == after->notified_bar || is_closed)
         return;
     if (sanction_in(bar) != sanction_in(after->notified_bar))
-        application_send_outcome(work, INTAKE_OUTCOME_SANCTION_CHANGED, sanction_in(bar));
+        application_send_outcome(work, INTAKE_OUTCOME_SANCTION_CHANGED)->outcome.sanction =
+            sanction_in(bar);
     if (bar == BAR_NOT_NEEDED)
         set_aside(work);
     else if (bar != SANCTION_NONE)

@@ -36,7 +36,7 @@ void application_send_opposed(struct application_work *work)
     bool is_notified = application_is_opposed(work->before) == application_is_opposed(work->after);
     for (int32_t i = 0; i < work->effects->count; i++)
         is_notified |= work->effects->list[i].kind == APPLICATION_LINK &&
-                       work->effects->list[i].role == ROLE_APPLICANT;
+                       work->effects->list[i].link.role == ROLE_APPLICANT;
     if (!is_notified)
         application_link(work, ROLE_APPLICANT, 0, application_state_is_final(work->after->state));
 }
@@ -100,7 +100,7 @@ void application_discount_duplicate_raters(struct application_work *work)
         if (rater->state != RATING_IS_COMPLETED)
             continue;
         application_require_recheck(after);
-        application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, i);
+        application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = i;
     }
 }
 
@@ -200,7 +200,7 @@ struct wf_verdict application_rater_linked(struct application_work *work, const 
         if (rater->asked || rater->state != RATING_IS_REQUESTED || strcmp(rater->id, person) != 0)
             continue;
         rater->asked = true;
-        application_push(work, APPLICATION_ASK_RATER)->index = i;
+        application_push(work, APPLICATION_ASK_RATER)->rater = i;
         asks = true;
     }
     return asks ? wf_applied() : wf_ignored();
@@ -226,8 +226,8 @@ static void cancel(struct application_work *work, int32_t place, enum applicatio
     if (!rater->asked)
         return;
     struct application_effect *effect = application_push(work, APPLICATION_CANCEL_RATER);
-    effect->index = place;
-    effect->cause = cause;
+    effect->cancel.rater = place;
+    effect->cancel.cause = cause;
 }
 
 /* The rater was the wrong person, so even an answer that is still on its way is discounted. */
@@ -247,7 +247,7 @@ bool application_drop_rater(struct application_work *work, const char *person)
     } else {
         application_require_recheck(work->after);
     }
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = place;
     return true;
 }
 
@@ -260,7 +260,7 @@ bool application_lose_rater(struct application_work *work, const char *person)
     cancel(work, place, CANCEL_REPLACED);
     application_link(work, ROLE_RATER, place, true);
     application_mail_about_rater(work, place);
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = place;
     return true;
 }
 
@@ -330,7 +330,8 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
     if (edition && edition->rating_valid_days > 0)
         rater->valid_until = application_end_of(work, wish->until + edition->rating_valid_days);
     memcpy(rater->kept_by, wish->kept_by, sizeof rater->kept_by);
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, after->rater_count - 1);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater =
+        after->rater_count - 1;
     return wf_applied();
 }
 
@@ -382,7 +383,7 @@ struct wf_verdict application_rule_waiver(struct application_work *work)
         return application_refuse(APPLICATION_REASON_WAIVER_STANDS);
     *waived = wish->yes;
     if (place >= 0 && work->after->raters[place].asked)
-        application_push(work, APPLICATION_CHANGE_WAIVER)->index = place;
+        application_push(work, APPLICATION_CHANGE_WAIVER)->rater = place;
     return wf_applied();
 }
 
@@ -427,7 +428,7 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     rater->marked = report->marked;
     rater->at = report->at;
     rater->valid_until = report->valid_until;
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, place);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = place;
     if (has_moved)
         application_mail_about_rater(work, place);
     return wf_applied();

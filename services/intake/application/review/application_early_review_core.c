@@ -8,10 +8,10 @@ static void answer(struct application_work *work, const struct application_early
                    enum intake_outcome outcome, enum application_reason_id reason)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = outcome;
-    effect->reason = reason;
-    effect->about = step->kind;
-    effect->until = step->until;
+    effect->outcome.id = outcome;
+    effect->outcome.reason = reason;
+    effect->outcome.about = step->kind;
+    effect->outcome.until = step->until;
     memcpy(effect->event, step->event, sizeof effect->event);
 }
 

@@ -62,7 +62,7 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
     application_link(work, ROLE_REVIEWER, place, false);
     if (after->state == APPLICATION_SUBMITTED && after->due == 0) {
         application_enter(work, APPLICATION_UNDER_REVIEW);
-        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED, place);
+        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED)->outcome.reviewer = place;
     }
     return wf_applied();
 }
@@ -131,7 +131,7 @@ struct wf_verdict application_rule_tick_window(struct application_work *work)
     after->due = 0;
     if (reviewer >= 0) {
         application_enter(work, APPLICATION_UNDER_REVIEW);
-        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED, reviewer);
+        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED)->outcome.reviewer = reviewer;
     }
     return wf_applied();
 }
@@ -232,7 +232,7 @@ int32_t application_words_sent(const struct application_state *state,
 static void ask_for_more(struct application_work *work, wf_date on)
 {
     application_enter(work, APPLICATION_MORE_INFORMATION);
-    application_send_outcome(work, INTAKE_OUTCOME_MORE_ASKED, 0);
+    application_send_outcome(work, INTAKE_OUTCOME_MORE_ASKED);
     application_mail(work, APPLICATION_MAIL_MORE_INFORMATION, on);
 }
 
@@ -282,7 +282,7 @@ void application_approve(struct application_work *work, wf_date on)
             after->eligible_until = on + edition->exam_eligibility_days;
             after->due = application_end_of(work, after->eligible_until);
         }
-        application_send_outcome(work, INTAKE_OUTCOME_EXAM_ELIGIBLE, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_EXAM_ELIGIBLE);
         application_mail(work, APPLICATION_MAIL_EXAM_ELIGIBLE, after->eligible_until);
         return;
     }
@@ -364,12 +364,12 @@ void application_resolve(struct application_work *work)
     case DECIDES_DEFER:
         after->deferred_on = last;
         application_enter(work, APPLICATION_DEFERRED);
-        application_send_outcome(work, INTAKE_OUTCOME_DEFERRED, 0);
+        application_send_outcome(work, INTAKE_OUTCOME_DEFERRED);
         application_mail(work, APPLICATION_MAIL_DEFERRED, last);
         break;
     case DECISIONS_DIFFER:
         if (!after->split)
-            application_send_outcome(work, INTAKE_OUTCOME_REVIEW_SPLIT, 0);
+            application_send_outcome(work, INTAKE_OUTCOME_REVIEW_SPLIT);
         after->split = true;
         break;
     default:

@@ -12,8 +12,8 @@
 void application_corrected_as(struct application_work *work, enum application_event_id about)
 {
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = INTAKE_OUTCOME_CORRECTED;
-    effect->about = about;
+    effect->outcome.id = INTAKE_OUTCOME_CORRECTED;
+    effect->outcome.about = about;
 }
 
 void application_corrected(struct application_work *work)
@@ -242,7 +242,7 @@ static void restore(struct application_work *work, struct application_left left,
     application_put_off(&after->emerging_until, days);
     if (after->emerging_until != WF_NO_DATE)
         after->emerging_ends = application_end_of(work, after->emerging_until);
-    application_push(work, APPLICATION_GRANT)->day = after->decided_on;
+    application_push(work, APPLICATION_GRANT)->grant.endorsed_on = after->decided_on;
 }
 
 static void reopen(struct application_work *work)
@@ -417,7 +417,7 @@ void application_undecide(struct application_work *work)
     struct application_state *after = work->after;
     bool is_over = application_state_is_final(after->state);
     if (is_over || after->state == APPLICATION_EMERGING)
-        application_push(work, APPLICATION_UNGRANT)->day = after->decided_on;
+        application_push(work, APPLICATION_UNGRANT)->ungrant.endorsed_on = after->decided_on;
     if (is_over && after->registration.returning)
         after->trust = SPANS_OWN_GRANT;
     if (after->state == APPLICATION_DEFERRED)

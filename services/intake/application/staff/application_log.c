@@ -70,8 +70,8 @@ static void put_letters(json_t *entry, const struct application_effects *effects
     for (int32_t i = 0; i < effects->count; i++) {
         const struct application_effect *effect = &effects->list[i];
         if (effect->kind == APPLICATION_MAIL) {
-            wf_append(letters, json_string(application_mail_name(effect->mail)));
-        } else if (effect->outcome == INTAKE_OUTCOME_MAIL_FAILED) {
+            wf_append(letters, json_string(application_mail_name(effect->mail.id)));
+        } else if (application_outcome_of(effect) == INTAKE_OUTCOME_MAIL_FAILED) {
             put_text(entry, "failed", event->is.mail.template_name);
             put_text(entry, "failed_id", event->is.mail.letter);
         }

@@ -45,12 +45,13 @@ struct wf_verdict application_rule_discount(struct application_work *work)
         if (!work->after->raters[other].kept_by[0])
             return application_refuse(APPLICATION_REASON_RATER_TWICE);
         work->after->raters[other].replaced = work->after->raters[other].discounted = true;
-        application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, other);
+        application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = other;
     }
     rater->replaced = makes_way;
     rater->discounted = discounted;
     application_require_recheck(work->after);
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED, (int32_t)rater->request - 1);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater =
+        (int32_t)rater->request - 1;
     return wf_applied();
 }
 
@@ -66,7 +67,7 @@ struct wf_verdict application_rule_resend(struct application_work *work)
     if (!rater || !application_can_resend(rater) ||
         application_find_rater(work->after, rater->id) != (int32_t)rater->request - 1)
         return application_refuse(APPLICATION_REASON_NOT_AWAITED);
-    application_push(work, APPLICATION_RESEND)->index = (int32_t)rater->request - 1;
+    application_push(work, APPLICATION_RESEND)->rater = (int32_t)rater->request - 1;
     return wf_applied();
 }
 
@@ -145,11 +146,11 @@ static void send_reminder(struct application_work *work)
         after->added_at = after->unreached_at = 0;
     for (int32_t i = 0; i < after->rater_count; i++) {
         if (whom.raters >> i & 1)
-            application_push(work, APPLICATION_RESEND)->index = i;
+            application_push(work, APPLICATION_RESEND)->rater = i;
     }
     for (int32_t i = 0; i < after->reviewer_count; i++) {
         if (whom.reviewers >> i & 1)
-            application_push(work, APPLICATION_REMIND_REVIEWER)->index = i;
+            application_push(work, APPLICATION_REMIND_REVIEWER)->reviewer = i;
     }
     if (whom.applicant)
         application_mail(work, APPLICATION_MAIL_REMINDER,
@@ -294,6 +295,6 @@ void application_fire_staff_timers(struct application_work *work)
         if (reviewer->remind_at == 0 || reviewer->remind_at > work->now)
             continue;
         reviewer->remind_at = 0;
-        application_push(work, APPLICATION_REMIND_REVIEWER)->index = i;
+        application_push(work, APPLICATION_REMIND_REVIEWER)->reviewer = i;
     }
 }

@@ -332,8 +332,9 @@ static void accept(struct application_work *work, const struct requirement_list 
     bool is_reviewed = needs_decision(work);
     if (is_reviewed)
         await_review(work, form.on);
-    application_send_outcome(work, INTAKE_OUTCOME_SUBMISSION_ACCEPTED, 0);
-    memcpy(work->effects->list[work->effects->count - 1].event, form.event, sizeof form.event);
+    struct application_effect *accepted =
+        application_send_outcome(work, INTAKE_OUTCOME_SUBMISSION_ACCEPTED);
+    memcpy(accepted->event, form.event, sizeof form.event);
     if (is_reviewed) {
         application_mail(work, APPLICATION_MAIL_SUBMITTED, form.on);
         return;
@@ -364,10 +365,10 @@ static void tell_of_form(struct application_work *work, enum intake_outcome outc
 {
     const struct application_form *form = &work->after->form;
     struct application_effect *effect = application_push(work, APPLICATION_SEND_OUTCOME);
-    effect->outcome = outcome;
-    effect->reason = reason;
-    effect->about = form->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED;
-    effect->day = form->on;
+    effect->outcome.id = outcome;
+    effect->outcome.reason = reason;
+    effect->outcome.about = form->amends ? APPLICATION_EVENT_AMENDED : APPLICATION_EVENT_SUBMITTED;
+    effect->outcome.day = form->on;
     memcpy(effect->event, form->event, sizeof effect->event);
 }
 
