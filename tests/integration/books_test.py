@@ -30,7 +30,7 @@ def today(office):
 
 def a_later_event_changes_no_earlier_line(office):
     year = office.year
-    sees(office.get("/figures").follow("cash book"), "No money came in")
+    sees(office.get("/figures").follow("Cash book"), "No money came in")
     save(office.person(AVERY).follow("Enter a payment"), amount="80", aside="55", reference="1042", on=f"{year}-10-02")
     first = ("10-02", "Payment", "Check", "1042", 8000, 5500)
     assert lines_of(office, AVERY) == [first]
