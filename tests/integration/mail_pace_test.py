@@ -45,6 +45,7 @@ def a_needless_reminder_is_withdrawn(season):
 
 def one_persons_letters_keep_their_order(season):
     person = season.mails()[-1]["asker"].split("~")[1]
+    season.relay.put("slow", "Subject: Renew your")
     season.publish(event(person, "renewal.submitted", association=ASSOCIATION, category="FA", ageLine="IMH",
                          submittedOn=f"{season.year}-12-01"))
     season.advance("3h")

@@ -1,7 +1,8 @@
 """mail_server.py with Microsoft's limits: 3 connections sending at once, 30 messages a minute, and a daily limit.
 
 FOLDER/limits holds {"day": the daily limit, "state": the state folder of the test's installation}.  The windows roll on
-that sandbox's clock.  FOLDER/answers.jsonl gets {"at", "to", "code"} for each message, accepted or not."""
+that sandbox's clock.  FOLDER/answers.jsonl gets {"at", "to", "code"} for each message, accepted or not.
+A message with the words of FOLDER/slow takes half a second, so that another connection can overtake it."""
 import asyncio
 import json
 import pathlib
@@ -34,6 +35,9 @@ class Limited(mail_server.Handler):
             self.times.append(now)
             self.sending += 1
             try:
+                slow = pathlib.Path(self.folder, "slow")
+                if slow.exists() and slow.read_bytes() in envelope.content:
+                    await asyncio.sleep(0.5)
                 answer = await super().handle_DATA(server, session, envelope)
             finally:
                 self.sending -= 1

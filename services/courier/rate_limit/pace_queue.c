@@ -206,10 +206,27 @@ void pace_queue_done(struct pace_queue *release, const char *id)
 
 /* ---- whose turn it is ---- */
 
-static struct entry *first_of(const struct pace *pace, const GQueue *queue)
+/* Two connections can finish in either order, so a letter about a case waits until the relay has
+ * answered the letter before it about the same matter. */
+static bool would_overtake(const struct pace_queue *release, const struct entry *entry)
 {
+    if (entry->rank != PACE_CASE)
+        return false;
+    for (const GList *at = release->released.head; at; at = at->next) {
+        const struct entry *earlier = at->data;
+        if (earlier->matter == entry->matter)
+            return true;
+    }
+    return false;
+}
+
+static struct entry *first_of(const struct pace_queue *release, const GQueue *queue)
+{
+    const struct pace *pace = &release->pace;
     struct entry *entry = queue->head ? queue->head->data : NULL;
-    return entry && entry->not_before <= pace->now && pace_allows(pace, entry->rank) ? entry : NULL;
+    if (!entry || entry->not_before > pace->now || would_overtake(release, entry))
+        return NULL;
+    return pace_allows(pace, entry->rank) ? entry : NULL;
 }
 
 /* The probe is the letter that was tried longest ago, whatever its rank, so one bad letter cannot hold up the rest. */
@@ -221,8 +238,8 @@ static struct entry *choose(struct pace_queue *release)
         wf_worker_is_draining(release->worker))
         return NULL;
     for (enum pace_rank rank = 0; rank < PACE_RANKS; rank++) {
-        struct entry *refused = first_of(pace, &release->refused[rank]);
-        struct entry *paced = first_of(pace, &release->paced[rank]);
+        struct entry *refused = first_of(release, &release->refused[rank]);
+        struct entry *paced = first_of(release, &release->paced[rank]);
         if (refused && release->is_open)
             return refused;
         if (paced)
