@@ -106,9 +106,10 @@ static void check_association(struct wf_payload_reader *reader, const ProtobufCM
 /* With isMistake, archiving removes a category as never held, and adding it is the Undo. */
 static void read_change(bool is_mistake, struct standing_event *event)
 {
-    event->is_checked = wf_is_staff(event->fact_portal);
     event->is_undone = is_mistake && event->kind == STANDING_ON_UNARCHIVED;
     event->kind = is_mistake ? STANDING_ON_MISTAKEN : event->kind;
+    if (event->kind == STANDING_ON_ARCHIVED)
+        event->archive.can_be_undone = wf_is_staff(event->fact_portal);
 }
 
 static enum standing_status imported_as(Endorse__V1__ImportedStatus status)
@@ -159,6 +160,24 @@ static void read_sender(struct wf_payload_reader *reader, const Endorse__V1__Sta
     event->is_imported = wf_bulk_import(event->fact_portal, event->fact_event)[0] != '\0';
 }
 
+/* Reads what intake has added to a fact of this kind. */
+static void read_additions(struct wf_payload_reader *reader, const Endorse__V1__StandingFact *from,
+                           struct standing_event *event)
+{
+    if (event->kind == STANDING_ON_MEMBER_ENDED)
+        event->membership_end.corrects_date = from->corrects_date;
+    if (event->kind == STANDING_ON_TRANSFERRED)
+        PAYLOAD_TEXT(reader, event->transfer.mover, from, portal);
+    if (event->kind != STANDING_ON_ACTIVITY)
+        return;
+    event->hours.entry.provider_categories = from->provider_categories;
+    DAY(hours.closed_before, closed_before_on);
+    if (from->former_ids.len > sizeof event->hours.entry.former)
+        refuse(reader, "formerIds is too long");
+    else if (from->former_ids.len > 0)
+        memcpy(&event->hours.entry.former, from->former_ids.data, from->former_ids.len);
+}
+
 static void read_fact(struct standing_service *service, struct wf_payload_reader *reader,
                       const Endorse__V1__StandingFact *from, struct standing_event *event)
 {
@@ -172,21 +191,13 @@ static void read_fact(struct standing_service *service, struct wf_payload_reader
     /* When another standing sends a fact, it is forwarding one from an application. */
     event->is_of_application = strcmp(event->meta.from.kind, "application") == 0 ||
                                strcmp(event->meta.from.kind, standing_machine.kind) == 0;
-    event->corrects_date = from->corrects_date;
     event->undoes_import = from->undoes_import;
-    if (message == WF_MESSAGE_TRANSFERRED)
-        PAYLOAD_TEXT(reader, event->mover, from, portal);
-    event->activity.provider_categories = from->provider_categories;
-    DAY(closed_before, closed_before_on);
     PAYLOAD_TEXT(reader, event->sent_to, from, sent_to);
-    if (from->former_ids.len > sizeof event->activity.former)
-        refuse(reader, "formerIds is too long");
-    else if (from->former_ids.len > 0)
-        memcpy(&event->activity.former, from->former_ids.data, from->former_ids.len);
     ProtobufCMessage *inner = wf_unpack(wf_message_row(message)->descriptor, data, &service->arena);
     if (inner != NULL) {
         check_association(reader, inner, event);
         facts[message](reader, inner, event);
+        read_additions(reader, from, event);
     } else {
         refuse(reader, "data is not what type says");
     }
@@ -201,32 +212,32 @@ static void read_granted(struct wf_payload_reader *reader,
     event->kind = STANDING_ON_GRANTED;
     check_self(reader, event, from->association, from->person_id);
     KIND;
-    DAY(applied_on, submitted_on);
-    DAY(on, endorsed_on);
-    PAYLOAD_TEXT(reader, event->reference, from, application_id);
-    PAYLOAD_TEXT(reader, event->edition, from, edition);
-    DAY(until, renewed_until_on);
-    DAY(extended_until, extended_until_on);
-    DAY(moved_on, transferred_on);
-    PAYLOAD_TEXT(reader, event->target, from, transferred_from);
-    PAYLOAD_TEXT(reader, event->mover, from, transferred_by);
-    DAY(since, active_since_on);
-    DAY(due_before, due_before_on);
+    DAY(grant.applied_on, submitted_on);
+    DAY(grant.endorsed_on, endorsed_on);
+    PAYLOAD_TEXT(reader, event->grant.application, from, application_id);
+    PAYLOAD_TEXT(reader, event->grant.edition, from, edition);
+    DAY(grant.renewed_until, renewed_until_on);
+    DAY(grant.extended_until, extended_until_on);
+    DAY(grant.moved_on, transferred_on);
+    PAYLOAD_TEXT(reader, event->grant.from_association, from, transferred_from);
+    PAYLOAD_TEXT(reader, event->grant.mover, from, transferred_by);
+    DAY(grant.active_since, active_since_on);
+    DAY(grant.due_before, due_before_on);
     event->is_undone = from->undoes_transfer;
-    event->is_by_coordinator = wf_is_staff(event->mover);
+    event->is_by_coordinator = wf_is_staff(event->grant.mover);
     event->is_by_staff = event->is_undone && event->is_by_coordinator;
-    event->began_earlier = from->began_earlier;
-    event->gives_rsc = from->gives_rsc;
-    event->is_audited = from->is_audited;
-    event->is_unlisted = from->is_unlisted;
-    event->is_start_assumed = from->endorsed_on_assumed;
-    event->is_return = from->is_return;
-    event->is_transfer =
+    event->grant.began_earlier = from->began_earlier;
+    event->grant.gives_rsc = from->gives_rsc;
+    event->grant.is_audited = from->is_audited;
+    event->grant.is_unlisted = from->is_unlisted;
+    event->grant.is_start_assumed = from->endorsed_on_assumed;
+    event->grant.is_return = from->is_return;
+    event->grant.is_transfer =
         strcmp(event->meta.from.kind, event->meta.self.kind) == 0 &&
         strncmp(event->meta.from.id, event->meta.self.id, strlen(event->association) + 1) != 0;
-    event->asked = from->asked;
-    event->needs_statement = from->needs_statement;
-    if (event->on == 0)
+    event->grant.asked = from->asked;
+    event->grant.needs_statement = from->needs_statement;
+    if (event->grant.endorsed_on == 0)
         refuse(reader, "endorsed_on is empty");
 }
 
@@ -244,9 +255,9 @@ static void read_handed(struct standing *handed, struct wf_payload_reader *reade
     memset(handed, 0, sizeof *handed);
     reader->bad |= standing_read(&fields, handed, reader->error) != 0;
     check_self(reader, event, handed->association, NULL);
-    memcpy(event->handed.person, handed->person, sizeof handed->person);
-    event->handed.all = handed;
-    event->same_payments = from->alike_are_same;
+    memcpy(event->join.ended_person, handed->person, sizeof handed->person);
+    event->join.ended = handed;
+    event->join.same_payments = from->alike_are_same;
     wf_fields_fini(&fields);
 }
 
@@ -255,21 +266,21 @@ static void read_mail(struct wf_payload_reader *reader, const Endorse__V1__MailR
                       struct standing_event *event)
 {
     event->kind = STANDING_ON_MAIL;
-    event->is_late = from->state == ENDORSE__V1__MAIL_STATE__MAIL_LATE;
-    event->is_bounced = from->state == ENDORSE__V1__MAIL_STATE__MAIL_BOUNCED;
-    event->is_dropped = from->state == ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN;
-    event->is_sent = from->state == ENDORSE__V1__MAIL_STATE__MAIL_SENT;
-    event->sent_at = from->sent_at_ms;
+    event->mail.is_late = from->state == ENDORSE__V1__MAIL_STATE__MAIL_LATE;
+    event->mail.is_bounced = from->state == ENDORSE__V1__MAIL_STATE__MAIL_BOUNCED;
+    event->mail.is_dropped = from->state == ENDORSE__V1__MAIL_STATE__MAIL_WITHDRAWN;
+    event->mail.is_sent = from->state == ENDORSE__V1__MAIL_STATE__MAIL_SENT;
+    event->mail.sent_at = from->sent_at_ms;
     if (from->named)
-        event->named =
+        event->mail.named =
             (struct wf_named_days){from->named->last, from->named->on_time, from->named->listed};
-    event->days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
-    PAYLOAD_TEXT(reader, event->reference, from, effect_id);
-    while (event->letter < STANDING_MAIL_COUNT &&
-           strcmp(standing_template_name((enum standing_template)event->letter),
+    event->mail.days = from->days_late < INT16_MAX ? (int32_t)from->days_late : INT16_MAX;
+    PAYLOAD_TEXT(reader, event->mail.id, from, effect_id);
+    while (event->mail.letter < STANDING_MAIL_COUNT &&
+           strcmp(standing_template_name((enum standing_template)event->mail.letter),
                   from->template_name) != 0)
-        event->letter++;
-    if (event->letter == STANDING_MAIL_COUNT)
+        event->mail.letter++;
+    if (event->mail.letter == STANDING_MAIL_COUNT)
         refuse(reader, "templateName is not a letter about a standing");
 }
 
@@ -291,12 +302,12 @@ int standing_decode(void *service, const ProtobufCMessage *payload, void *event,
     } else if (standing->meta.message == WF_MESSAGE_ADDRESS_REPLACED) {
         const Endorse__V1__AddressReplaced *from = (const Endorse__V1__AddressReplaced *)payload;
         standing->kind = STANDING_ON_ADDRESS_REPLACED;
-        PAYLOAD_TEXT(&reader, standing->former, from, sealed_address);
+        PAYLOAD_TEXT(&reader, standing->former_address, from, sealed_address);
     } else if (standing->meta.message == WF_MESSAGE_RENEWAL_LINK_WANTED) {
         standing->kind = STANDING_ON_LINK_WANTED;
     } else if (standing->meta.message == WF_MESSAGE_RENEWAL_NOTICE_GIVEN) {
         standing->kind = STANDING_ON_NOTICE;
-        standing->noticed = needs_of_notice((const Endorse__V1__RenewalNotice *)payload);
+        standing->notice.needs = needs_of_notice((const Endorse__V1__RenewalNotice *)payload);
         check_association(&reader, payload, standing);
     } else if (standing->meta.message == WF_MESSAGE_STANDING_INDEXED) {
         standing->kind = STANDING_ON_INDEXED;

@@ -35,7 +35,7 @@ void standing_vacate(struct standing_work *work, struct standing_designation *on
 
 bool standing_is_future(const struct standing_work *work)
 {
-    return work->event->on > work->today + 1; /* a portal east of us may be a day ahead */
+    return work->event->dated_on > work->today + 1; /* a portal east of us may be a day ahead */
 }
 
 /* ---- erasure ---- */
@@ -69,9 +69,9 @@ static struct wf_verdict standing_erase(struct standing_work *work)
 static struct wf_verdict standing_choose_listing(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (after->is_unlisted == work->event->is_unlisted && !after->is_unlisted_by_import)
+    if (after->is_unlisted == work->event->listing.is_unlisted && !after->is_unlisted_by_import)
         return wf_ignored();
-    after->is_unlisted = work->event->is_unlisted;
+    after->is_unlisted = work->event->listing.is_unlisted;
     after->is_unlisted_by_import = false;
     return wf_applied();
 }
@@ -191,9 +191,9 @@ static void edition_note(struct standing_work *work, const struct standing *befo
     bool granted = work->event->kind == STANDING_ON_GRANTED;
     if (work->association == NULL || (!granted && before->cycle.due == 0))
         return;
-    const struct wf_edition *edition = granted
-                                           ? wf_policy_edition(work->association, work->event->on)
-                                           : standing_edition(work->association, before->cycle.due);
+    const struct wf_edition *edition =
+        granted ? wf_policy_edition(work->association, work->event->grant.endorsed_on)
+                : standing_edition(work->association, before->cycle.due);
     _Static_assert(sizeof edition->name <= sizeof work->effects->edition, "an edition's name");
     memcpy(work->effects->edition, edition->name, sizeof edition->name);
 }

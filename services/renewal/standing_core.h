@@ -582,94 +582,199 @@ extern const struct wf_sparse standing_layout;
 
 enum { STANDING_FORMER_MAX = 608 }; /* an email address, sealed and in hexadecimal */
 
+/* An application approves an endorsement, or another standing passes one on. */
+struct standing_grant {
+    char application[WF_ID_MAX + 1];
+    char edition[STANDING_EDITION_MAX + 1];
+    wf_date applied_on, endorsed_on;
+    bool is_start_assumed; /* no one knows the day `endorsed_on` */
+    uint32_t asked;        /* not 0 if the application waits for an answer */
+    bool needs_statement;  /* a statement on sanctions that is still owed stops the grant */
+    bool is_return;        /* a reinstatement, even if no earlier endorsement is on record */
+    bool is_unlisted;
+    /* The rest comes only from another standing. */
+    bool is_transfer; /* that standing is at another association */
+    char from_association[sizeof((struct wf_association *)0)->id];
+    char mover[WF_ID_MAX + 1]; /* who asked for the transfer, or "" */
+    wf_date moved_on;
+    wf_date active_since; /* the first day without a break */
+    wf_date renewed_until, extended_until;
+    wf_date due_before; /* what was due before the transfer that this one undoes */
+    bool began_earlier, gives_rsc;
+    bool is_audited; /* the transfer left an open or failed audit behind */
+};
+
+/* One endorsement of an imported list.  The release of an import has only `id`, and its Undo also `spares_changed`. */
+struct standing_import {
+    char id[WF_ID_MAX + 1];
+    wf_date endorsed_on, reinstated_on, renewed_until, leave_until;
+    enum standing_status status; /* LAPSED, ON_LEAVE, or EMERITUS; NOTHING: it is active */
+    bool is_renewing, is_unlisted;
+    bool is_start_assumed; /* no one knows the day `endorsed_on` */
+    bool spares_changed;   /* an Undo leaves the endorsement if it has changed since */
+};
+
+/* Money has arrived.  Its removal, and a bank's return of it, have only `id`. */
+struct standing_paid {
+    char id[WF_ID_MAX + 1];
+    int32_t kind; /* enum standing_fee, if the sender is right */
+    int64_t amount_minor, set_aside_minor;
+    char currency[4];
+    int32_t method; /* enum wf_method */
+    char check[STANDING_CHECK_MAX + 1];
+    bool is_for_earlier;
+    struct wf_former former; /* the core sets this for a payment that a joined record forwards */
+};
+
+/* The courier's report on one letter. */
+struct standing_mail_report {
+    char id[WF_ID_MAX + 1];
+    int32_t letter;  /* enum standing_template */
+    int32_t days;    /* of delay */
+    wf_time sent_at; /* of one that bounced; 0: not known */
+    struct wf_named_days named;
+    bool is_sent, is_bounced;
+    bool is_late;    /* it is still unsent */
+    bool is_dropped; /* it will never leave */
+};
+
+/* Two records are one person.  The one that ends gets `continues_as`, and then sends itself to the other as `ended`. */
+struct standing_joined {
+    char continues_as[WF_ID_MAX + 1];
+    char ended_person[WF_ID_MAX + 1]; /* "": none is handed over */
+    const struct standing *ended;     /* borrowed for the step, since an event is copied at each */
+    bool same_payments;               /* those alike on both records were entered twice */
+};
+
 struct standing_event {
     struct wf_event_meta meta;
     enum standing_kind kind;
     char association[sizeof((struct wf_association *)0)->id]; /* the two parts of the id */
     char person[WF_ID_MAX + 1];
-    int32_t category, age_line; /* GRANTED, SUBMITTED, IMPORTED, the archive's */
-    wf_date on;     /* endorsed, submitted, paid, signed, member until, expired, since; 0: today */
-    wf_date until;  /* LEAVE, EXTENDED, IMPORTED: its last day; PAPER: of the membership */
-    wf_date bought; /* MEMBER without `on`: the policy gives the end date */
-    wf_date applied_on;            /* GRANTED */
-    char reference[WF_ID_MAX + 1]; /* application, payment, activity, import or exception */
-    char edition[STANDING_EDITION_MAX + 1];
-    char version[STANDING_VERSION_MAX + 1]; /* ETHICS */
-    int32_t fee_kind;
-    int64_t amount_minor;
-    int64_t set_aside_minor; /* FEE */
-    int32_t method;          /* FEE: enum wf_method */
-    bool is_of_set_aside;    /* FEE_REFUNDED */
-    char currency[4];
-    char check[STANDING_CHECK_MAX + 1]; /* FEE */
-    bool is_by_staff;                   /* a coordinator or an operator, and no portal */
+    int32_t category, age_line; /* of the designation that it is about; 0: it is about none */
+    /* The day it happened, as its sender says.  0: today, or its kind has no such day. */
+    wf_date dated_on;
+    bool is_undone; /* it takes back an earlier event of its kind */
+
+    /* Who sent it. */
+    bool is_by_staff; /* a coordinator or an operator, and no portal */
     bool is_by_coordinator;
-    bool is_imported; /* it is a row of a list */
-    bool is_gift;     /* CREDIT_DECIDED */
-    uint16_t noticed; /* NOTICE, NOTICE_REFUSED: WF_NEED_FEE, WF_NEED_MEMBERSHIP, or both */
-    bool gives_rsc;   /* SUBMITTED, GRANTED */
-    bool satisfied;   /* AUDIT, SIGNATURE_DECIDED */
-    bool is_checked; /* staff entered it.  ETHICS: any version counts; ARCHIVED: it can be undone */
-    bool is_return;  /* GRANTED: a reinstatement, even if no earlier endorsement is on record */
-    bool needs_statement;       /* GRANTED: if one is owed, it stops an asked grant */
-    wf_date extended_until;     /* GRANTED: the other standing's extension */
-    wf_date moved_on;           /* GRANTED: the date of the transfer */
-    wf_date since;              /* GRANTED, IMPORTED: the first day without a break */
-    wf_date former_until;       /* PAPER: the membership on record before it */
-    wf_date due_before;         /* GRANTED: what was due before the transfer that it undoes */
-    bool began_earlier;         /* GRANTED: copied from the transferred designation */
-    bool is_transfer;           /* GRANTED: by the standing at another association */
-    uint32_t asked;             /* GRANTED: not 0 if the application waits for an answer */
-    int32_t letter;             /* MAIL: enum standing_template */
-    int32_t days;               /* MAIL: days of delay */
-    wf_time sent_at;            /* MAIL: of one that bounced; 0: not known */
-    struct wf_named_days named; /* MAIL */
-    bool is_sent;               /* MAIL */
-    bool is_late;               /* MAIL: still unsent */
-    bool is_bounced;            /* MAIL */
-    bool is_dropped;            /* MAIL: it will never leave */
-    bool spares_changed;        /* IMPORT_WITHDRAWN, and an IMPORTED that allows for it */
-    bool is_of_application;     /* ARCHIVED, GRANT_WITHDRAWN: an application ends its own grant */
-    bool replaces;              /* ACTIVITY: its figures were edited */
-    bool corrects_date;         /* MEMBER_ENDED: the date on record was wrong */
-    bool undoes_import;         /* what is withdrawn came with an import that is undone */
-    bool is_audited;            /* GRANTED: the transfer left an open or failed audit behind */
-    char mover[WF_ID_MAX + 1];  /* TRANSFERRED, GRANTED: who asked for the transfer, or "" */
-    enum standing_status imported_as; /* IMPORTED */
-    bool is_renewing;                 /* IMPORTED */
-    wf_date leave_until;              /* IMPORTED */
-    bool is_unlisted;                 /* LISTING, IMPORTED, GRANTED */
-    bool is_start_assumed;            /* IMPORTED, GRANTED: no one knows the day `on` */
-    bool is_for_earlier;              /* FEE */
-    enum standing_change change;      /* CHANGE_WITHDRAWN */
-    char target[sizeof((struct wf_association *)0)->id]; /* TRANSFERRED: to; GRANTED: from */
-    char former[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
-    enum standing_ending ending;          /* ENDED, END_WITHDRAWN */
-    struct standing_granted right;        /* CORRECTED; what is 0 stays */
-    bool is_undone; /* CORRECTED, MISTAKEN, NOTICE_REFUSED, money, and both ends of a transfer */
-    struct standing_activity activity;
-    wf_date closed_before; /* ACTIVITY: intake has archived the hours that ended before this day */
-    struct standing_exception exception;
-    char sent_to[WF_ID_MAX + 1];    /* the ended record whose IDs of entries it uses, or "" */
-    struct wf_former paid_as;       /* FEE: the core sets this for a forwarded payment */
-    bool same_payments;             /* JOINED: those alike on both records were entered twice */
-    struct {                        /* JOINED: the record that ends in this one */
-        char person[WF_ID_MAX + 1]; /* "": none is handed over */
-        const struct standing *all; /* borrowed for the step, since an event is copied at each */
-    } handed;
-    /* Used to report a refusal.  The core does not read them. */
-    char fact_type[STANDING_TYPE_MAX + 1];
-    char fact_event[WF_ID_MAX + 1]; /* "": no report */
+    bool is_of_application;      /* an application ends its own grant */
+    bool is_imported;            /* it is a row of a list */
+    bool undoes_import;          /* what is withdrawn came with an import that is undone */
+    char sent_to[WF_ID_MAX + 1]; /* the ended record whose IDs of entries it uses, or "" */
     char fact_portal[WF_ID_MAX + 1];
+    char fact_type[STANDING_TYPE_MAX + 1];
+    char fact_event[WF_ID_MAX + 1]; /* "": the sender gets no answer */
+
+    union { /* by `kind`; the kinds that no comment names need nothing more */
+        struct standing_grant grant; /* GRANTED */
+        struct {
+            wf_date endorsed_on;            /* identifies the grant */
+        } grant_withdrawal;                 /* GRANT_WITHDRAWN */
+        struct standing_import import;      /* IMPORTED, IMPORT_RELEASED, IMPORT_WITHDRAWN */
+        struct standing_granted correction; /* CORRECTED; what is 0 stays */
+        struct {
+            bool gives_rsc;
+        } form; /* SUBMITTED */
+        struct {
+            char id[WF_ID_MAX + 1];
+            wf_date member_until, former_member_until; /* on the paper, and on record before it */
+        } paper;                                       /* PAPER */
+        struct {
+            char version[STANDING_VERSION_MAX + 1];
+            bool is_checked; /* staff entered it, so any version counts */
+        } signature;         /* ETHICS */
+        struct {
+            bool is_accepted;
+        } signature_decision; /* SIGNATURE_DECIDED */
+        struct {
+            wf_date until;
+            wf_date bought_on; /* without `until`, the policy gives the end */
+        } membership;          /* MEMBER */
+        struct {
+            wf_date expired_on;
+            bool corrects_date; /* the date on record was wrong */
+        } membership_end;       /* MEMBER_ENDED */
+        struct {
+            struct standing_activity entry;
+            bool replaces;         /* its figures were edited */
+            wf_date closed_before; /* intake has archived the hours that ended before this day */
+        } hours;                   /* ACTIVITY; ACTIVITY_WITHDRAWN has only the entry's ID */
+        struct {
+            bool is_satisfied;
+        } audit;                             /* AUDIT */
+        struct standing_exception exception; /* EXCEPTION; EXCEPTION_WITHDRAWN has only its ID */
+        struct {
+            wf_date until;
+        } extension, leave; /* EXTENDED; LEAVE */
+        struct {
+            uint16_t needs;           /* WF_NEED_FEE, WF_NEED_MEMBERSHIP, or both */
+        } notice;                     /* NOTICE, NOTICE_REFUSED */
+        struct standing_paid payment; /* FEE, FEE_WITHDRAWN, FEE_RETURNED */
+        struct {
+            char payment[WF_ID_MAX + 1];
+            int64_t amount_minor;
+            bool is_of_set_aside;
+        } refund; /* FEE_REFUNDED */
+        struct {
+            bool is_gift;
+        } credit; /* CREDIT_DECIDED */
+        struct {
+            bool can_be_undone; /* staff entered it */
+        } archive;              /* ARCHIVED */
+        struct {
+            char to_association[sizeof((struct wf_association *)0)->id];
+            char mover[WF_ID_MAX + 1];         /* who asked for it, or "" */
+        } transfer;                            /* TRANSFERRED */
+        enum standing_change withdrawn_change; /* CHANGE_WITHDRAWN */
+        enum standing_ending ending;           /* ENDED, END_WITHDRAWN */
+        struct {
+            bool is_unlisted;
+        } listing;                                    /* LISTING */
+        struct standing_joined join;                  /* JOINED */
+        struct standing_mail_report mail;             /* MAIL */
+        char former_address[STANDING_FORMER_MAX + 1]; /* ADDRESS_REPLACED: sealed; "": it bounced */
+    };
 };
 
 _Static_assert(sizeof(struct standing_event) < 4096, "an event is zeroed and copied at each step");
 
-/* Whether the event is a grant by an application, and not by a transfer. */
+/* Whether the event is a grant by a transfer from another association. */
+static inline bool standing_is_transfer_in(const struct standing_event *event)
+{
+    return event->kind == STANDING_ON_GRANTED && event->grant.is_transfer;
+}
+
+/* Whether the event is a grant by an application, and not by another standing. */
 static inline bool standing_is_approval(const struct standing_event *event)
 {
-    return event->kind == STANDING_ON_GRANTED && !event->is_transfer && event->since == 0 &&
-           event->moved_on == 0;
+    return event->kind == STANDING_ON_GRANTED && !event->grant.is_transfer &&
+           event->grant.active_since == 0 && event->grant.moved_on == 0;
+}
+
+/* Whether the event withdraws this change of status. */
+static inline bool standing_withdraws(const struct standing_event *event,
+                                      enum standing_change change)
+{
+    return event->kind == STANDING_ON_CHANGE_WITHDRAWN && event->withdrawn_change == change;
+}
+
+/* The ID of the payment that the event is about, or "".  A paper renewal's check has the paper's ID. */
+static inline const char *standing_payment_named(const struct standing_event *event)
+{
+    switch ((int)event->kind) {
+    case STANDING_ON_FEE:
+    case STANDING_ON_FEE_WITHDRAWN:
+    case STANDING_ON_FEE_RETURNED:
+        return event->payment.id;
+    case STANDING_ON_FEE_REFUNDED:
+        return event->refund.payment;
+    case STANDING_ON_PAPER:
+        return event->paper.id;
+    default:
+        return "";
+    }
 }
 
 enum standing_template {

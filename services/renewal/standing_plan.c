@@ -22,6 +22,14 @@ static wf_date listed_until(const struct standing_case *at, int32_t index)
     return standing_later(standing_listed_until(VIEW_OF(at), one->term.due), endorsed_until);
 }
 
+/* Who asked for the transfer that the event is a part of, or "". */
+static const char *mover_of(const struct standing_event *event)
+{
+    if (event->kind == STANDING_ON_TRANSFERRED)
+        return event->transfer.mover;
+    return event->kind == STANDING_ON_GRANTED ? event->grant.mover : "";
+}
+
 /* Reports one designation to intake. `mistaken` is its state before a correction, or NULL. */
 static void report(const struct standing_case *at, const struct standing_event *event,
                    int32_t index, const struct standing_designation *mistaken, struct wf_plan *plan)
@@ -30,8 +38,10 @@ static void report(const struct standing_case *at, const struct standing_event *
     const struct standing_designation *one = &standing->designations[index];
     bool is_put_back =
         event->kind == STANDING_ON_MISTAKEN && event->is_undone && IS_SAME_KIND(one, event);
-    bool came_ended = (event->imported_as && one->status == event->imported_as) ||
-                      (is_put_back && one->status != STANDING_IS_ACTIVE);
+    bool is_imported_ended = event->kind == STANDING_ON_IMPORTED &&
+                             event->import.status != STANDING_IS_NOTHING &&
+                             one->status == event->import.status;
+    bool came_ended = is_imported_ended || (is_put_back && one->status != STANDING_IS_ACTIVE);
     Endorse__V1__StandingChanged message = ENDORSE__V1__STANDING_CHANGED__INIT;
     message.association = (char *)standing->association;
     message.person_id = (char *)standing->person;
@@ -56,11 +66,12 @@ static void report(const struct standing_case *at, const struct standing_event *
     }
     /* Both standings report the transfer, since either report may reach intake first. */
     Endorse__V1__TransferMade transfer = ENDORSE__V1__TRANSFER_MADE__INIT;
-    if (event->mover[0] != '\0' && event->target[0] != '\0') {
+    const char *other = standing_other_association(event);
+    if (mover_of(event)[0] != '\0' && other[0] != '\0') {
         bool leaves = event->kind == STANDING_ON_TRANSFERRED;
-        transfer.from_association = (char *)(leaves ? standing->association : event->target);
-        transfer.to_association = (char *)(leaves ? event->target : standing->association);
-        transfer.sender = (char *)event->mover;
+        transfer.from_association = (char *)(leaves ? standing->association : other);
+        transfer.to_association = (char *)(leaves ? other : standing->association);
+        transfer.sender = (char *)mover_of(event);
         message.transfer = &transfer;
     }
     wf_plan_send(plan, WF_MESSAGE_STANDING_CHANGED, standing->person, &message.base);
@@ -184,9 +195,13 @@ static void tell_opening(const struct standing_case *at, const struct standing *
 static void move_away(const struct standing_case *at, const struct standing *before,
                       const struct standing_event *event, uint16_t moves, struct wf_plan *plan)
 {
+    static const struct standing_grant no_grant;
     const struct standing *after = at->standing;
     bool is_joined = after->joined_to[0] != '\0';
-    const char *association = is_joined ? after->association : event->target;
+    /* A joined record passes on the grant that has just reached it. */
+    const struct standing_grant *grant =
+        event->kind == STANDING_ON_GRANTED ? &event->grant : &no_grant;
+    const char *association = is_joined ? after->association : standing_other_association(event);
     const char *person = is_joined ? after->joined_to : after->person;
     g_autofree char *target = g_strdup_printf("%s~%s", association, person);
     for (int32_t i = 0; i < after->designation_count; i++) {
@@ -212,7 +227,7 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         message.edition = (char *)one->edition;
         message.renewed_until_on = DATE_TEXT(due);
         message.undoes_transfer = is_undo;
-        message.is_unlisted = before->is_unlisted || event->is_unlisted;
+        message.is_unlisted = before->is_unlisted || grant->is_unlisted;
         message.due_before_on = DATE_TEXT(is_undo && due == 0 ? was->term.brought : 0);
         wf_date moved = 0, extended = 0;
         if (!is_joined && !is_undo && one->moved.on != 0) {
@@ -225,32 +240,37 @@ static void move_away(const struct standing_case *at, const struct standing *bef
         /* A joined record forwards what a transfer brought. The receiver tells that from an
          * approval by `transferred_on` or `active_since_on`, so one of them must be set. */
         bool is_its_event = IS_SAME_KIND(one, event);
-        if (is_joined && event->since == 0 && !(is_its_event && standing_is_approval(event)))
+        if (is_joined && grant->active_since == 0 && !(is_its_event && standing_is_approval(event)))
             moved = at->today;
         message.transferred_on = DATE_TEXT(moved);
-        message.active_since_on = DATE_TEXT(is_joined ? event->since : stays ? 0 : was->since);
-        message.began_earlier = is_joined ? event->began_earlier : one->began_earlier;
-        message.gives_rsc = is_joined ? event->gives_rsc : before->gives_rsc;
-        if (!is_joined && event->mover[0] != '\0') {
-            message.transferred_by = (char *)event->mover;
+        message.active_since_on = DATE_TEXT(is_joined ? grant->active_since
+                                            : stays   ? 0
+                                                      : was->since);
+        message.began_earlier = is_joined ? grant->began_earlier : one->began_earlier;
+        message.gives_rsc = is_joined ? grant->gives_rsc : before->gives_rsc;
+        if (!is_joined && mover_of(event)[0] != '\0') {
+            message.transferred_by = (char *)mover_of(event);
             message.is_audited = before->audit >= STANDING_AUDIT_ASKED && after->cycle.due == 0;
         }
         if (is_joined && before->cycle.due == due)
             extended = before->cycle.extended_until;
         message.extended_until_on = DATE_TEXT(extended);
         if (is_its_event) {
-            message.asked = event->asked;
-            message.needs_statement = event->needs_statement;
-            message.is_return = event->is_return;
+            message.asked = grant->asked;
+            message.needs_statement = grant->needs_statement;
+            message.is_return = grant->is_return;
         }
         wf_plan_send(plan, WF_MESSAGE_ENDORSEMENT_GRANTED, target, &message.base);
     }
 }
 
 /* Sends this standing to the record that continues, except the hours, which intake sends. */
-static void hand_on(const struct standing *all, const struct standing *after, bool same_payments,
-                    struct wf_plan *plan)
+static void hand_on(const struct standing *before, const struct standing_event *event,
+                    const struct standing *after, struct wf_plan *plan)
 {
+    bool is_join = event->kind == STANDING_ON_JOINED;
+    const struct standing *all =
+        is_join && event->join.ended_person[0] != '\0' ? event->join.ended : before;
     g_autofree char *target = g_strdup_printf("%s~%s", after->association, after->joined_to);
     g_autofree struct standing *handed = g_memdup2(all, sizeof *all);
     Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
@@ -266,7 +286,7 @@ static void hand_on(const struct standing *all, const struct standing *after, bo
         rows[i].value = (ProtobufCBinaryData){field->value.length, (uint8_t *)field->value.data};
     }
     message.person_id = handed->person;
-    message.alike_are_same = same_payments;
+    message.alike_are_same = is_join && event->join.same_payments;
     message.fields = list;
     message.n_fields = fields.count;
     if (fields.count > 0)
@@ -285,7 +305,7 @@ static void pass_on_withdrawal(const struct standing *standing, const struct sta
     grant.association = (char *)standing->association;
     grant.category = (Endorse__V1__Category)event->category;
     grant.age_line = (Endorse__V1__AgeLine)event->age_line;
-    grant.from_on = DATE_TEXT(event->on);
+    grant.from_on = DATE_TEXT(event->grant_withdrawal.endorsed_on);
     wf_pack(&grant.base, &packed);
     message.type = (char *)wf_message_row(WF_MESSAGE_ENDORSEMENT_WITHDRAWN)->type;
     message.data = (ProtobufCBinaryData){packed.length, (uint8_t *)packed.data};
@@ -317,7 +337,8 @@ int standing_plan(void *service, const void *before, const void *event, struct w
                                           wf_plan_now(plan)));
     /* The grant is parked, so an operator hears of it and can retry it once the policy is there. */
     const struct standing_event *what = event;
-    if (!is_applied && what->asked != 0 && verdict.reason == STANDING_BECAUSE_ASSOCIATION_UNKNOWN)
+    if (!is_applied && what->kind == STANDING_ON_GRANTED && what->grant.asked != 0 &&
+        verdict.reason == STANDING_BECAUSE_ASSOCIATION_UNKNOWN)
         return wf_fail(error, WF_BROKEN, "no policy for %s, which grants an endorsement",
                        what->association);
     if (!is_applied) {
@@ -330,8 +351,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     report_all(&at, before, event, done, plan);
     move_away(&at, before, event, done->moves, plan);
     if (done->hands_on)
-        hand_on(what->handed.person[0] != '\0' ? what->handed.all : before, standing,
-                what->same_payments, plan);
+        hand_on(before, what, standing, plan);
     if (standing_passes_on(standing, what))
         pass_on_withdrawal(standing, what, plan);
     tell_opening(&at, before, plan);

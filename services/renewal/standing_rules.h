@@ -5,6 +5,8 @@
 #include "standing_ledger.h"
 #include "wf_provider_bits.h"
 
+#include <string.h>
+
 /* The inputs and outputs of one step. */
 struct standing_work {
     const struct standing_policy *policy;
@@ -54,6 +56,14 @@ static inline bool standing_passes_on(const struct standing *standing,
            standing->joined_to[0] != '\0' && standing->phase != STANDING_ERASED;
 }
 
+/* The association at the other end of a transfer, or "" if the event is none. */
+static inline const char *standing_other_association(const struct standing_event *event)
+{
+    if (event->kind == STANDING_ON_TRANSFERRED)
+        return event->transfer.to_association;
+    return event->kind == STANDING_ON_GRANTED ? event->grant.from_association : "";
+}
+
 static inline wf_date standing_later(wf_date a, wf_date b)
 {
     return a > b ? a : b;
@@ -78,6 +88,12 @@ static inline bool standing_is_slip(const struct standing_work *work, wf_date en
 #define STANDING_FEE_CODE "renewal-fee"
 #define STANDING_RETURN_FEE "reinstatement-fee"
 #define STANDING_DEBT_CODE "debt"
+
+static inline bool standing_waives_debt(const struct standing_event *event)
+{
+    return event->kind == STANDING_ON_EXCEPTION &&
+           strcmp(event->exception.requirement, STANDING_DEBT_CODE) == 0;
+}
 
 /* The bit of one status in a set of statuses. */
 #define STANDING_BIT(status) (1u << STANDING_IS_##status)
@@ -241,9 +257,6 @@ void standing_follow_correction(const struct standing *standing, struct standing
 
 /* ---- endorsement/standing_grant_core.c ---- */
 standing_rule_f standing_grant;
-/* Resets a slot to the active endorsement that a grant or an import brings, without a term yet. */
-void standing_begin(struct standing_designation *one, const struct standing_event *event,
-                    wf_date since);
 
 /* ---- endorsement/standing_grant_undo_core.c ---- */
 /* Saves what a grant is about to replace, for its Undo. */

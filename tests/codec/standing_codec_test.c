@@ -63,6 +63,41 @@ static int decode(enum wf_message message, const char *id, const ProtobufCMessag
     return standing_decode(&service, payload, event, &error);
 }
 
+static int decode_with(Endorse__V1__StandingFact *added, enum wf_message message,
+                       const ProtobufCMessage *fact, struct standing_event *event)
+{
+    struct wf_buffer packed = {0};
+    wf_pack(fact, &packed);
+    added->type = (char *)wf_message_row(message)->type;
+    added->data = (ProtobufCBinaryData){packed.length, packed.data};
+    int result = decode(WF_MESSAGE_STANDING_FACT, "SCIMHA~p1", &added->base, event);
+    wf_buffer_fini(&packed);
+    return result;
+}
+
+START_TEST(what_intake_adds_reaches_the_event_of_its_kind)
+{
+    struct standing_event event;
+    uint8_t former[sizeof(struct wf_former) + 1] = {7};
+    Endorse__V1__StandingFact added = ENDORSE__V1__STANDING_FACT__INIT;
+    Endorse__V1__ActivityAdded hours = ENDORSE__V1__ACTIVITY_ADDED__INIT;
+    Endorse__V1__MembershipExpired ended = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
+    ended.association = (char *)"SCIMHA";
+    added.provider_categories = 6;
+    added.corrects_date = true;
+    added.closed_before_on = (char *)"1970-01-11";
+    added.former_ids = (ProtobufCBinaryData){sizeof former - 1, former};
+    ck_assert_int_eq(decode_with(&added, WF_MESSAGE_MEMBERSHIP_EXPIRED, &ended.base, &event), 0);
+    ck_assert(event.membership_end.corrects_date);
+    ck_assert_int_eq(decode_with(&added, WF_MESSAGE_ACTIVITY_ADDED, &hours.base, &event), 0);
+    ck_assert_uint_eq(event.hours.entry.provider_categories, 6);
+    ck_assert_int_eq(event.hours.closed_before, 10);
+    ck_assert_mem_eq(&event.hours.entry.former, former, sizeof former - 1);
+    added.former_ids.len++;
+    ck_assert_int_eq(decode_with(&added, WF_MESSAGE_ACTIVITY_ADDED, &hours.base, &event), -1);
+}
+END_TEST
+
 /* Decodes, steps and plans, as the runtime does; the plan of the last step is kept. */
 static enum wf_step run(const struct standing_event *event, wf_time now)
 {
@@ -272,7 +307,7 @@ START_TEST(spec_2_facts_of_portals_become_events)
     fee.paid_on = (char *)"2026-01-20";
     ck_assert_int_eq(fact("org.endorse.renewal.fee.paid.v1", &fee.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_FEE);
-    ck_assert_int_eq(event.amount_minor, 2500);
+    ck_assert_int_eq(event.payment.amount_minor, 2500);
     fee.amount_minor = -1;
     ck_assert_int_eq(fact("org.endorse.renewal.fee.paid.v1", &fee.base, &event), -1);
 
@@ -324,7 +359,7 @@ START_TEST(spec_2_10_ways_of_portals_become_events)
     leave.until_on = (char *)"2026-11-02";
     ck_assert_int_eq(fact("org.endorse.standing.leave.started.v1", &leave.base, &event), 0);
     ck_assert_int_eq(event.kind, STANDING_ON_LEAVE);
-    ck_assert_int_eq(event.until - event.on, 304);
+    ck_assert_int_eq(event.leave.until - event.dated_on, 304);
     Endorse__V1__CategoryChanged archived = ENDORSE__V1__CATEGORY_CHANGED__INIT;
     archived.association = (char *)"SCIMHA";
     archived.category = ENDORSE__V1__CATEGORY__FS;
@@ -354,7 +389,8 @@ START_LOOP_TEST(spec_2_14_a_transfer_takes_the_due_date_along, 0,
     (void)snprintf(id, sizeof id, "%s~p1", transfers[_i].id);
     ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, id, &message.base, &event), 0);
     ck_assert_int_eq(run(&event, at("2026-12-26")), WF_APPLIED);
-    event = (struct standing_event){.kind = STANDING_ON_TRANSFERRED, .target = "VAIMH"};
+    event = (struct standing_event){.kind = STANDING_ON_TRANSFERRED,
+                                    .transfer.to_association = "VAIMH"};
     ck_assert_int_eq(run(&event, at("2026-12-26")), WF_APPLIED);
     const Endorse__V1__EndorsementGranted *moved =
         sent(1, WF_MESSAGE_ENDORSEMENT_GRANTED, "VAIMH~p1");
@@ -374,7 +410,7 @@ START_TEST(spec_2_14_a_transfer_is_known_by_its_sender)
                      .self = wf_address_make(WF_RENEWAL, "standing", "SCIMHA~p1"),
                      .from = senders[i]}};
         ck_assert_int_eq(standing_decode(&service, &message.base, &event, &error), 0);
-        ck_assert_int_eq(event.is_transfer, i == 0);
+        ck_assert_int_eq(event.grant.is_transfer, i == 0);
     }
 }
 END_TEST
@@ -459,7 +495,7 @@ START_TEST(spec_5_1_who_still_holds_an_endorsement_is_not_inactive)
     struct standing_event other = {.kind = STANDING_ON_GRANTED,
                                    .category = ENDORSE__V1__CATEGORY__MHS,
                                    .age_line = ENDORSE__V1__AGE_LINE__IMH,
-                                   .on = state.phase_since};
+                                   .dated_on = state.phase_since};
     ck_assert_int_eq(run(&other, at("2026-03-01")), WF_APPLIED);
     ck_assert(index_is(0, WF_INDEX_HASH_PUT, "registry-ended", "SCIMHA~p1~FS~IMH",
                        "ended|2025-03-01|2026-02-01"));
@@ -505,7 +541,7 @@ START_TEST(spec_4_every_asked_grant_is_answered_or_parked)
     ck_assert_int_eq(ask_grant(WF_REFUSED)->stopped_by->state,
                      ENDORSE__V1__SANCTION_STATE__SANCTION_BEING_ASKED);
     struct standing_event unknown = {
-        .kind = STANDING_ON_GRANTED, .association = "Nowhere", .asked = 1};
+        .kind = STANDING_ON_GRANTED, .association = "Nowhere", .grant.asked = 1};
     ck_assert_int_eq(standing_plan(&service, &(struct standing){0}, &unknown,
                                    wf_refused(STANDING_BECAUSE_ASSOCIATION_UNKNOWN), NULL, NULL,
                                    &plan, &error),
@@ -568,11 +604,11 @@ START_TEST(spec_1_stored_fields_there_and_back)
     ck_assert_uint_eq(none.count, 0);
     grant();
     fields_agree();
-    struct standing_event event = {.kind = STANDING_ON_FEE, .fee_kind = STANDING_FEE_RENEWAL};
-    strcpy(event.currency, "USD");
-    strcpy(event.reference, "pay-1");
-    event.amount_minor = 100;
-    event.on = state.designations[0].since;
+    struct standing_event event = {.kind = STANDING_ON_FEE, .payment.kind = STANDING_FEE_RENEWAL};
+    strcpy(event.payment.currency, "USD");
+    strcpy(event.payment.id, "pay-1");
+    event.payment.amount_minor = 100;
+    event.dated_on = state.designations[0].since;
     ck_assert_int_eq(run(&event, at("2025-03-03")), WF_APPLIED);
     fields_agree();
     struct standing_event tick = {.kind = STANDING_ON_TICK};
@@ -613,10 +649,10 @@ START_TEST(spec_1_format_1_is_still_read)
     fields_agree();
     /* It goes on: what is there counts, and the form completes it. */
     struct standing_event event = {.kind = STANDING_ON_NO_SANCTION};
-    event.on = state.payments[0].paid_on;
+    event.dated_on = state.payments[0].paid_on;
     ck_assert_int_eq(run(&event, at("2025-10-05")), WF_APPLIED);
     event = (struct standing_event){.kind = STANDING_ON_SUBMITTED, .category = 2, .age_line = 1};
-    event.on = state.payments[0].paid_on;
+    event.dated_on = state.payments[0].paid_on;
     ck_assert_int_eq(run(&event, at("2025-10-05")), WF_APPLIED);
     ck_assert_int_eq(state.phase, STANDING_CURRENT);
 }
@@ -646,7 +682,7 @@ START_LOOP_TEST(spec_2_18_a_joined_record_passes_a_grant_on_as_it_came, 0, 4)
     message.is_return = message.needs_statement = _i == 1;
     state = (struct standing){.association = "SCIMHA", .person = "p1", .joined_to = "p2"};
     ck_assert_int_eq(decode(WF_MESSAGE_ENDORSEMENT_GRANTED, "SCIMHA~p1", &message.base, &event), 0);
-    event.is_transfer = _i >= 2;
+    event.grant.is_transfer = _i >= 2;
     ck_assert_int_eq(run(&event, at("2025-03-02")), WF_APPLIED);
     size_t place = 0;
     while (place < plan.send_count && plan.sends[place].message != WF_MESSAGE_ENDORSEMENT_GRANTED)

@@ -343,9 +343,9 @@ static void take_over(const struct standing *other, wf_date its_day)
     today = MAX(today, its_day);
     wf_date_format(today, on);
     pass_time(noon(on));
-    strcpy(event.handed.person, "p2");
-    event.handed.all = other;
-    event.same_payments = draw(2) == 0;
+    strcpy(event.join.ended_person, "p2");
+    event.join.ended = other;
+    event.join.same_payments = draw(2) == 0;
     note(STORED, wf_bytes_of("takes over the sequel before"));
     (void)step(&event, noon(on));
     note_record();

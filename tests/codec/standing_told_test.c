@@ -169,8 +169,8 @@ START_TEST(spec_4_2_a_judgement_names_no_more_money_than_came)
             have = judgement->rules[i]->have;
         }
     }
-    ck_assert_int_eq(needed, payment.amount_minor);
-    ck_assert_int_eq(have, payment.amount_minor);
+    ck_assert_int_eq(needed, payment.payment.amount_minor);
+    ck_assert_int_eq(have, payment.payment.amount_minor);
     wf_judgement_free(judgement);
 }
 END_TEST
@@ -253,7 +253,7 @@ START_TEST(spec_2_14_a_transfer_is_granted_as_it_was_earned)
 {
     script_play("at CT-AIMH; 2025-03-01 grant FS endorsed 2022-03-01 applied 2021-11-05 app app-7");
     struct standing_event event = event_of(STANDING_ON_TRANSFERRED, "2025-06-01");
-    strcpy(event.target, "SCIMHA");
+    strcpy(event.transfer.to_association, "SCIMHA");
     plan_it(&state, &event, noon("2025-06-01"));
     const Endorse__V1__EndorsementGranted *granted =
         sent(WF_MESSAGE_ENDORSEMENT_GRANTED, "SCIMHA~p1");
@@ -310,8 +310,8 @@ static void transfer_to(const char *target, const char *today)
     (void)snprintf(to, sizeof to, "%s~p1", target);
     ticks_until(today);
     struct standing_event event = event_of(STANDING_ON_TRANSFERRED, today);
-    strcpy(event.target, target);
-    strcpy(event.mover, "portal/east");
+    strcpy(event.transfer.to_association, target);
+    strcpy(event.transfer.mover, "portal/east");
     plan_it(&state, &event, noon(today));
     sender = state;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);

@@ -168,9 +168,9 @@ static void live_standing(const struct wf_association *association, int outage, 
     struct standing_event event = {.kind = STANDING_ON_GRANTED,
                                    .category = 1,
                                    .age_line = 1,
-                                   .on = 20500,
-                                   .applied_on = 20400,
-                                   .reference = "app",
+                                   .grant.endorsed_on = 20500,
+                                   .grant.applied_on = 20400,
+                                   .grant.application = "app",
                                    .person = "p"};
     wf_time now = wf_time_from_utc_date(20500) + 18 * WF_HOUR;
     memset(&standing, 0, sizeof standing);
@@ -188,13 +188,13 @@ static void live_standing(const struct wf_association *association, int outage, 
             continue;
         struct standing_event report = event;
         report.kind = STANDING_ON_MAIL;
-        report.letter = (int32_t)effects.mails[0].template;
-        strcpy(report.reference, "m");
-        report.is_late = true;
+        report.mail.letter = (int32_t)effects.mails[0].template;
+        strcpy(report.mail.id, "m");
+        report.mail.is_late = true;
         (void)stand(&report, now);
         ck_assert(standing_next_deadline(standing_policy(), &standing) == WF_NEVER);
-        report.is_late = false;
-        report.days = days;
+        report.mail.is_late = false;
+        report.mail.days = days;
         now += days * WF_DAY;
         (void)stand(&report, now);
     }
@@ -233,10 +233,10 @@ static void tick_until(wf_time end)
 static void report_on(wf_date day, enum standing_template letter, int32_t days)
 {
     struct standing_event report = {.kind = STANDING_ON_MAIL,
-                                    .letter = (int32_t)letter,
-                                    .reference = {(char)('A' + letter)},
-                                    .is_late = days < 0,
-                                    .days = days < 0 ? 0 : days};
+                                    .mail.letter = (int32_t)letter,
+                                    .mail.id = {(char)('A' + letter)},
+                                    .mail.is_late = days < 0,
+                                    .mail.days = days < 0 ? 0 : days};
     struct standing after = {0};
     struct standing_effects effects = {0};
     wf_time now = noon(day);
@@ -253,9 +253,9 @@ static bool keeps_named_day(const struct wf_association *association, enum stand
     struct standing_event grant = {.kind = STANDING_ON_GRANTED,
                                    .category = 1,
                                    .age_line = 1,
-                                   .on = 20500,
-                                   .applied_on = 20400,
-                                   .reference = "app",
+                                   .grant.endorsed_on = 20500,
+                                   .grant.applied_on = 20400,
+                                   .grant.application = "app",
                                    .person = "p"};
     memset(&standing, 0, sizeof standing);
     strcpy(grant.association, association->id);
@@ -433,9 +433,9 @@ static void grant_on(const struct wf_association *association)
     struct standing_event grant = {.kind = STANDING_ON_GRANTED,
                                    .category = 1,
                                    .age_line = 1,
-                                   .on = 20500,
-                                   .applied_on = 20400,
-                                   .reference = "app",
+                                   .grant.endorsed_on = 20500,
+                                   .grant.applied_on = 20400,
+                                   .grant.application = "app",
                                    .person = "p"};
     memset(&standing, 0, sizeof standing);
     strcpy(grant.association, association->id);
@@ -453,16 +453,17 @@ START_TEST(overlapping_letters_keep_every_named_day)
             int which = rand_r(&seed) % 3;
             today += rand_r(&seed) % 3;
             struct standing_event report = {.kind = STANDING_ON_MAIL,
-                                            .letter = STANDING_MAIL_REMINDER,
-                                            .reference = {(char)('a' + which)},
-                                            .is_late = asked[which] == 0};
-            if (!report.is_late) {
-                report.days = today > asked[which] ? today - asked[which] - rand_r(&seed) % 2 : 0;
+                                            .mail.letter = STANDING_MAIL_REMINDER,
+                                            .mail.id = {(char)('a' + which)},
+                                            .mail.is_late = asked[which] == 0};
+            if (!report.mail.is_late) {
+                report.mail.days =
+                    today > asked[which] ? today - asked[which] - rand_r(&seed) % 2 : 0;
                 promised = standing_needs_by(standing_policy(), &standing, due, today).due +
                            rand_r(&seed) % 2;
-                report.named.on_time = promised;
+                report.mail.named.on_time = promised;
             }
-            asked[which] = report.is_late ? today : 0;
+            asked[which] = report.mail.is_late ? today : 0;
             struct standing after = {0};
             struct standing_effects effects = {0};
             if (standing_step(standing_policy(), &standing, &report, noon(today), &after, &effects)
@@ -521,13 +522,13 @@ START_TEST(a_bounce_holds_until_the_next_letter_leaves)
     wf_time now = standing_next_deadline(standing_policy(), &standing);
     ck_assert_int_eq(stand(&(struct standing_event){.kind = STANDING_ON_TICK}, now).mail_count, 1);
     struct standing_event report = {.kind = STANDING_ON_MAIL,
-                                    .letter = STANDING_MAIL_OPENED,
-                                    .reference = "m",
-                                    .is_late = true};
+                                    .mail.letter = STANDING_MAIL_OPENED,
+                                    .mail.id = "m",
+                                    .mail.is_late = true};
     (void)stand(&report, now);
     ck_assert(standing.bounced_at == noon(20501));
-    report.is_late = false;
-    report.is_sent = true;
+    report.mail.is_late = false;
+    report.mail.is_sent = true;
     (void)stand(&report, now);
     ck_assert(standing.bounced_at == 0);
 }

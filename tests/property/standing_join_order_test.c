@@ -56,8 +56,8 @@ static struct standing join(const struct standing *stays, const struct standing 
                             const char *today)
 {
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
-    strcpy(event.handed.person, "p2");
-    event.handed.all = ends;
+    strcpy(event.join.ended_person, "p2");
+    event.join.ended = ends;
     state = *stays;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
     return state;

@@ -69,23 +69,37 @@ static bool step(struct standing *standing, const struct standing_event *event, 
     return standing_step(&policy, standing, event, now, standing, &effects).step == WF_APPLIED;
 }
 
+/* The ID of the payment or exception that the event is about, or NULL. */
+static char *id_in(const struct standing_event *event)
+{
+    if (event->kind == STANDING_ON_EXCEPTION || event->kind == STANDING_ON_EXCEPTION_WITHDRAWN)
+        return (char *)event->exception.id;
+    bool is_money = event->kind == STANDING_ON_FEE || event->kind == STANDING_ON_FEE_WITHDRAWN ||
+                    event->kind == STANDING_ON_FEE_RETURNED ||
+                    event->kind == STANDING_ON_FEE_REFUNDED;
+    return is_money ? (char *)standing_payment_named(event) : NULL;
+}
+
 static struct standing_event event_of(enum standing_kind kind, const char *id)
 {
     struct standing_event event = {.kind = kind,
                                    .category = 2,
                                    .age_line = 1,
-                                   .on = today,
+                                   .dated_on = today,
                                    .is_by_staff = true,
-                                   .fee_kind = STANDING_FEE_RENEWAL,
-                                   .person = "p1",
-                                   .exception.requirement = STANDING_FEE_CODE};
+                                   .person = "p1"};
+    char *own_id = id_in(&event);
     strcpy(event.association, association->id);
-    strcpy(event.currency, association->editions[0].currency);
-    if (id != NULL)
-        strcpy(event.reference, id);
-    else
-        (void)snprintf(event.reference, sizeof event.reference, "%d", entries++);
-    strcpy(event.exception.id, event.reference);
+    if (kind == STANDING_ON_FEE) {
+        event.payment.kind = STANDING_FEE_RENEWAL;
+        strcpy(event.payment.currency, association->editions[0].currency);
+    }
+    if (kind == STANDING_ON_EXCEPTION)
+        strcpy(event.exception.requirement, STANDING_FEE_CODE);
+    if (own_id != NULL && id != NULL)
+        strcpy(own_id, id);
+    else if (own_id != NULL)
+        (void)snprintf(own_id, WF_ID_MAX + 1, "%d", entries++);
     return event;
 }
 
@@ -128,14 +142,18 @@ static void tell(const struct standing_event *event, const struct standing *afte
 {
     char day[WF_DATE_TEXT];
     struct seen seen = seen_of(after);
+    int64_t amount = event->kind == STANDING_ON_FEE            ? event->payment.amount_minor
+                     : event->kind == STANDING_ON_FEE_REFUNDED ? event->refund.amount_minor
+                                                               : 0;
+    wf_date on = event->kind == STANDING_ON_EXTENDED ? event->extension.until : event->dated_on;
     wf_date_format(today, day);
-    wf_buffer_format(
-        &story, "\n%s %s event %d%s #%s $%d %+d: %s %d %+d, owed $%d, balance $%d", day,
-        event->is_by_staff ? "staff" : "portal", (int)event->kind,
-        event->is_undone ? " undone" : "", event->reference, (int)(event->amount_minor / 100),
-        (int)((event->until ? event->until : event->on) - today), standing_phase_name(after->phase),
-        (int)wf_date_to_civil((wf_date)seen.due).year, (int)(seen.in_time_until - today),
-        (int)(seen.owed / 100), (int)(seen.balance / 100));
+    wf_buffer_format(&story, "\n%s %s event %d%s #%s $%d %+d: %s %d %+d, owed $%d, balance $%d",
+                     day, event->is_by_staff ? "staff" : "portal", (int)event->kind,
+                     event->is_undone ? " undone" : "", id_in(event) ? id_in(event) : "",
+                     (int)(amount / 100), (int)(on - today), standing_phase_name(after->phase),
+                     (int)wf_date_to_civil((wf_date)seen.due).year,
+                     (int)(seen.in_time_until - today), (int)(seen.owed / 100),
+                     (int)(seen.balance / 100));
 }
 
 static bool is_same(struct seen one, struct seen other)
@@ -176,7 +194,7 @@ static void a_slip_and_its_undo_are_no_slip(const struct standing_event *event)
         [STANDING_ON_SUBMITTED] = STANDING_ON_FORM_WITHDRAWN,
         [STANDING_ON_CREDIT_DECIDED] = STANDING_ON_CREDIT_DECIDED};
     static struct standing tried;
-    struct standing_event undo = event_of(undos[event->kind], event->reference);
+    struct standing_event undo = event_of(undos[event->kind], id_in(event));
     size_t length = story.length;
     /* A form replaces the one before.  And a renewal that has waited behind another is completed by any event. */
     bool is_repeat = state.designations[0].term.renewal_on != 0 &&
@@ -184,7 +202,8 @@ static void a_slip_and_its_undo_are_no_slip(const struct standing_event *event)
     for (int32_t i = 0; event->kind == STANDING_ON_CREDIT_DECIDED && i < state.payment_count; i++)
         is_repeat |= state.payments[i].decided_on != 0;
     undo.is_undone = true;
-    undo.is_gift = event->is_gift;
+    if (event->kind == STANDING_ON_CREDIT_DECIDED)
+        undo.credit = event->credit;
     tried = state;
     if (!event->is_by_staff || undo.kind == STANDING_ON_TICK || is_repeat ||
         !step(&tried, event, noon()))
@@ -226,18 +245,18 @@ static void the_order_of_entry_decides_nothing(void)
         return;
     if (state.designations[0].term.renewal_on == 0) {
         facts[count] = event_of(STANDING_ON_SUBMITTED, NULL);
-        facts[count++].on -= (wf_date)draw(30);
+        facts[count++].dated_on -= (wf_date)draw(30);
     }
     for (uint32_t payments = 1 + draw(2); payments-- > 0;) {
         struct standing_event *payment = &facts[count++];
         *payment = event_of(STANDING_ON_FEE, NULL);
-        payment->amount_minor = amount_draw();
-        payment->on -= (wf_date)draw(40);
+        payment->payment.amount_minor = amount_draw();
+        payment->dated_on -= (wf_date)draw(40);
         if (draw(2))
             continue;
-        facts[count] = event_of(STANDING_ON_FEE_REFUNDED, payment->reference);
-        facts[count].amount_minor = payment->amount_minor / (1 + draw(2));
-        facts[count++].on -= (wf_date)draw((uint32_t)(today - payment->on + 1));
+        facts[count] = event_of(STANDING_ON_FEE_REFUNDED, payment->payment.id);
+        facts[count].refund.amount_minor = payment->payment.amount_minor / (1 + draw(2));
+        facts[count++].dated_on -= (wf_date)draw((uint32_t)(today - payment->dated_on + 1));
     }
     for (int order = 0; order < ORDERS; order++) {
         tried = state;
@@ -258,13 +277,13 @@ static void what_is_asked_for_is_just_enough(void)
     struct standing_work view = standing_view(&policy, &state, today);
     struct standing_event fee = event_of(STANDING_ON_FEE, "enough");
     wf_date due = state.designations[0].term.due, last_day = standing_last_day(&view, due);
-    fee.on = today < last_day ? today : last_day;
+    fee.dated_on = today < last_day ? today : last_day;
     if (owed_by(&state) == 0 || state.designations[0].term.renewal_on == 0 ||
         today > standing_next_due(&view, due))
         return;
     for (int less = 0; less < 2; less++) {
         tried = state;
-        fee.amount_minor = owed_by(&state) - less;
+        fee.payment.amount_minor = owed_by(&state) - less;
         if (step(&tried, &fee, noon()))
             HOLDS((tried.designations[0].term.due > due) == (less == 0),
                   less ? "less than is asked for renews" : "what is asked for does not renew");
@@ -281,7 +300,8 @@ static struct standing_event about_a_payment(uint32_t what)
     const struct standing_payment *payment =
         &state.payments[state.payment_count - 1 - (int32_t)draw((uint32_t)recent)];
     struct standing_event event = event_of(kinds[what], payment->id);
-    event.amount_minor = event.kind == STANDING_ON_FEE_REFUNDED ? payment->amount_minor / 2 : 0;
+    if (event.kind == STANDING_ON_FEE_REFUNDED)
+        event.refund.amount_minor = payment->amount_minor / 2;
     event.is_undone = event.kind != STANDING_ON_FEE_WITHDRAWN && draw(4) == 0;
     event.is_by_staff = event.kind == STANDING_ON_FEE_RETURNED || event.is_undone || draw(3);
     return event;
@@ -294,21 +314,21 @@ static struct standing_event event_draw(void)
     if (what < 3 && state.payment_count > 0)
         return about_a_payment(what);
     if (what < 8) {
-        event.kind = STANDING_ON_FEE;
-        event.amount_minor = amount_draw();
-        event.on -= draw(3) ? 0 : (wf_date)draw(25);
+        event = event_of(STANDING_ON_FEE, NULL);
+        event.payment.amount_minor = amount_draw();
+        event.dated_on -= draw(3) ? 0 : (wf_date)draw(25);
         event.is_by_staff = draw(4);
     } else if (what == 8 && state.exception_count > 0 && draw(3)) {
         event = event_of(STANDING_ON_EXCEPTION_WITHDRAWN,
                          state.exceptions[state.exception_count - 1].id);
     } else if (what == 8) {
-        event.kind = STANDING_ON_EXCEPTION;
+        event = event_of(STANDING_ON_EXCEPTION, NULL);
     } else if (what == 9) {
         event.kind = draw(3) ? STANDING_ON_EXTENDED : STANDING_ON_EXTENSION_WITHDRAWN;
-        event.until = today + 10 + (wf_date)draw(60);
+        event.extension.until = today + 10 + (wf_date)draw(60);
     } else if (what == 10) {
         event.kind = STANDING_ON_CREDIT_DECIDED;
-        event.is_gift = draw(3);
+        event.credit.is_gift = draw(3);
     }
     return event;
 }
@@ -337,11 +357,11 @@ static int64_t held_of(const char *id)
 static void act(const struct standing_event *event)
 {
     wf_date due = state.designations[0].term.due;
-    int64_t held = held_of(event->reference);
+    int64_t held = held_of(standing_payment_named(event));
     if (!step(&state, event, noon()))
         return;
     tell(event, &state);
-    received += held_of(event->reference) - held;
+    received += held_of(standing_payment_named(event)) - held;
     reopened += state.designations[0].term.due < due;
 }
 
@@ -353,7 +373,7 @@ static void live(void)
     wf_buffer_clear(&story);
     today = wf_date_from_civil((struct wf_civil){2026, 3, 1});
     struct standing_event event = event_of(STANDING_ON_GRANTED, NULL);
-    event.applied_on = event.on = today - 1500;
+    event.grant.applied_on = event.grant.endorsed_on = today - 1500;
     act(&event);
     for (int i = 0; i < STEPS; i++) {
         let_time_pass();

@@ -69,71 +69,215 @@ static struct standing_activity activity_draw(wf_date today)
 
 static const char *const requirements[] = {"renewal-fee", "training", "membership", "nothing"};
 
-static struct standing_event event_draw(const struct wf_association *association, wf_date today)
+/* Random values for an event of any kind.  A check may change them, and the kind, before event_of() picks those of the kind. */
+struct drawn {
+    struct standing_event head;
+    wf_date on, until, applied_on;
+    char id[WF_ID_MAX + 1];
+    char target[sizeof((struct wf_association *)0)->id];
+    const char *version;
+    bool gives_rsc, is_satisfied, is_return, is_transfer, is_asked, is_unlisted;
+    struct standing_paid payment;
+    struct standing_activity activity;
+    struct standing_exception exception;
+    struct standing_granted correction;
+    enum standing_change change;
+    enum standing_ending ending;
+    enum standing_status imported_as;
+};
+
+static struct drawn event_draw(const struct wf_association *association, wf_date today)
 {
-    struct standing_event event = {.category = 1 + (int32_t)draw(8),
-                                   .age_line = 1 + (int32_t)draw(2),
-                                   .on = today + 1 - (wf_date)draw(40),
-                                   .applied_on = today - (wf_date)draw(400)};
-    /* Ends of the life are rare, so that lives are long. */
-    event.kind = (enum standing_kind)draw(STANDING_EVENT_COUNT);
-    bool ends = event.kind == STANDING_ON_ERASED || event.kind == STANDING_ON_SANCTIONED ||
-                event.kind == STANDING_ON_RETIRED || event.kind == STANDING_ON_JOINED;
-    ends |= event.kind == STANDING_ON_ENDED || event.kind == STANDING_ON_AUDIT_ORDERED;
-    if (ends && draw(12) != 0)
-        event.kind = STANDING_ON_SUBMITTED;
-    event.until = today + (wf_date)draw(800);
-    if (draw(2) != 0)
-        event.category = 2;
-    if (event.kind == STANDING_ON_MEMBER)
-        event.on = today + (wf_date)draw(800);
-    strcpy(event.association, association->id);
-    strcpy(event.person, "p1");
-    event.reference[0] = (char)('a' + draw(26));
-    strcpy(event.currency, association->editions[0].currency);
-    event.fee_kind = 3 + (int32_t)draw(3);
-    event.amount_minor = draw(3) * 2500;
-    event.gives_rsc = draw(2) != 0;
-    event.satisfied = draw(2) != 0;
-    for (size_t i = 0; i < sizeof event.meta.entropy; i++)
-        event.meta.entropy[i] = (uint8_t)draw(256);
-    strcpy(event.target, book->associations[draw((uint32_t)book->count)].id);
-    event.activity = activity_draw(today);
-    event.change = (enum standing_change)(1 + draw(5));
-    event.ending = (enum standing_ending)(1 + draw(4));
-    event.right =
-        (struct standing_granted){1 + (int32_t)draw(8), event.age_line, event.on - 400, 0, 0};
-    event.is_undone = (event.kind == STANDING_ON_CORRECTED || event.kind == STANDING_ON_MISTAKEN) &&
-                      event.satisfied;
-    event.is_by_staff = event.age_line == 1;
-    event.is_by_coordinator = event.is_by_staff && event.kind != STANDING_ON_TICK;
-    event.is_undone |= event.kind == STANDING_ON_PAPER && event.satisfied;
-    event.is_gift = event.gives_rsc;
-    event.is_undone |=
-        (event.kind == STANDING_ON_FEE_RETURNED || event.kind == STANDING_ON_CREDIT_DECIDED) &&
-        event.fee_kind == STANDING_FEE_LATE;
-    event.is_undone |=
-        event.kind == STANDING_ON_NOTICE_REFUSED && event.fee_kind == STANDING_FEE_LATE;
-    event.noticed = event.gives_rsc ? WF_NEED_FEE : WF_NEED_FEE | WF_NEED_MEMBERSHIP;
-    event.is_checked = event.kind == STANDING_ON_ARCHIVED && event.satisfied;
-    event.exception.id[0] = (char)('a' + draw(26));
-    strcpy(event.exception.requirement, requirements[draw(4)]);
-    event.is_bounced = event.spares_changed = event.satisfied;
-    event.is_return = draw(2) != 0;
-    event.asked = event.gives_rsc;
-    event.is_transfer = !event.asked && event.satisfied;
-    event.is_return &= !event.is_transfer;
-    strcpy(event.version, draw(8) != 0 ? "2026" : "odd");
-    event.is_unlisted = event.activity.peer;
-    event.is_for_earlier = event.category == 1;
-    if (event.kind != STANDING_ON_IMPORTED)
-        return event;
     static const enum standing_status statuses[6] = {STANDING_IS_LAPSED, STANDING_IS_ON_LEAVE,
                                                      STANDING_IS_EMERITUS};
-    event.on = event.on < today ? event.on : today;
-    event.imported_as = statuses[draw(6)];
-    event.leave_until = event.imported_as == STANDING_IS_ON_LEAVE ? event.until : 0;
-    event.until = event.imported_as && event.gives_rsc ? 0 : event.until;
+    struct drawn drawn = {0};
+    struct standing_event *head = &drawn.head;
+    head->category = 1 + (int32_t)draw(8);
+    head->age_line = 1 + (int32_t)draw(2);
+    drawn.on = today + 1 - (wf_date)draw(40);
+    drawn.applied_on = today - (wf_date)draw(400);
+    /* Ends of the life are rare, so that lives are long. */
+    enum standing_kind kind = (enum standing_kind)draw(STANDING_EVENT_COUNT);
+    bool ends = kind == STANDING_ON_ERASED || kind == STANDING_ON_SANCTIONED ||
+                kind == STANDING_ON_RETIRED || kind == STANDING_ON_JOINED;
+    ends |= kind == STANDING_ON_ENDED || kind == STANDING_ON_AUDIT_ORDERED;
+    if (ends && draw(12) != 0)
+        kind = STANDING_ON_SUBMITTED;
+    head->kind = kind;
+    drawn.until = today + (wf_date)draw(800);
+    if (draw(2) != 0)
+        head->category = 2;
+    if (kind == STANDING_ON_MEMBER)
+        drawn.on = today + (wf_date)draw(800);
+    strcpy(head->association, association->id);
+    strcpy(head->person, "p1");
+    drawn.id[0] = (char)('a' + draw(26));
+    strcpy(drawn.payment.currency, association->editions[0].currency);
+    drawn.payment.kind = 3 + (int32_t)draw(3);
+    drawn.payment.amount_minor = draw(3) * 2500;
+    drawn.gives_rsc = draw(2) != 0;
+    drawn.is_satisfied = draw(2) != 0;
+    for (size_t i = 0; i < sizeof head->meta.entropy; i++)
+        head->meta.entropy[i] = (uint8_t)draw(256);
+    strcpy(drawn.target, book->associations[draw((uint32_t)book->count)].id);
+    drawn.activity = activity_draw(today);
+    drawn.change = (enum standing_change)(1 + draw(5));
+    drawn.ending = (enum standing_ending)(1 + draw(4));
+    drawn.correction =
+        (struct standing_granted){1 + (int32_t)draw(8), head->age_line, drawn.on - 400, 0, 0};
+    head->is_by_staff = head->age_line == 1;
+    head->is_by_coordinator = head->is_by_staff && kind != STANDING_ON_TICK;
+    if (kind == STANDING_ON_CORRECTED || kind == STANDING_ON_MISTAKEN || kind == STANDING_ON_PAPER)
+        head->is_undone = drawn.is_satisfied;
+    if (kind == STANDING_ON_FEE_RETURNED || kind == STANDING_ON_CREDIT_DECIDED ||
+        kind == STANDING_ON_NOTICE_REFUSED)
+        head->is_undone = drawn.payment.kind == STANDING_FEE_LATE;
+    drawn.exception.id[0] = (char)('a' + draw(26));
+    strcpy(drawn.exception.requirement, requirements[draw(4)]);
+    drawn.is_return = draw(2) != 0;
+    drawn.is_asked = drawn.gives_rsc;
+    drawn.is_transfer = !drawn.is_asked && drawn.is_satisfied;
+    drawn.is_return &= !drawn.is_transfer;
+    drawn.version = draw(8) != 0 ? "2026" : "odd";
+    drawn.is_unlisted = drawn.activity.peer;
+    drawn.payment.is_for_earlier = head->category == 1;
+    if (kind != STANDING_ON_IMPORTED)
+        return drawn;
+    drawn.on = drawn.on < today ? drawn.on : today;
+    drawn.imported_as = statuses[draw(6)];
+    return drawn;
+}
+
+static struct standing_grant grant_of(const struct drawn *drawn)
+{
+    struct standing_grant grant = {.applied_on = drawn->applied_on,
+                                   .endorsed_on = drawn->on,
+                                   .renewed_until = drawn->until,
+                                   .asked = drawn->is_asked,
+                                   .is_return = drawn->is_return,
+                                   .is_transfer = drawn->is_transfer,
+                                   .is_unlisted = drawn->is_unlisted,
+                                   .gives_rsc = drawn->gives_rsc};
+    strcpy(grant.application, drawn->id);
+    strcpy(grant.from_association, drawn->target);
+    return grant;
+}
+
+static struct standing_import import_of(const struct drawn *drawn)
+{
+    struct standing_import import = {
+        .endorsed_on = drawn->on,
+        .renewed_until = drawn->imported_as && drawn->gives_rsc ? 0 : drawn->until,
+        .leave_until = drawn->imported_as == STANDING_IS_ON_LEAVE ? drawn->until : 0,
+        .status = drawn->imported_as,
+        .is_unlisted = drawn->is_unlisted,
+        .spares_changed = drawn->is_satisfied};
+    strcpy(import.id, drawn->id);
+    return import;
+}
+
+static struct standing_event event_of(const struct drawn *drawn)
+{
+    struct standing_event event = drawn->head;
+    event.dated_on = drawn->on;
+    switch ((int)event.kind) {
+    case STANDING_ON_GRANTED:
+        event.grant = grant_of(drawn);
+        break;
+    case STANDING_ON_GRANT_WITHDRAWN:
+        event.grant_withdrawal.endorsed_on = drawn->on;
+        break;
+    case STANDING_ON_IMPORTED:
+    case STANDING_ON_IMPORT_RELEASED:
+    case STANDING_ON_IMPORT_WITHDRAWN:
+        event.import = import_of(drawn);
+        break;
+    case STANDING_ON_CORRECTED:
+        event.correction = drawn->correction;
+        break;
+    case STANDING_ON_SUBMITTED:
+        event.form.gives_rsc = drawn->gives_rsc;
+        break;
+    case STANDING_ON_PAPER:
+        strcpy(event.paper.id, drawn->id);
+        event.paper.member_until = drawn->until;
+        break;
+    case STANDING_ON_ETHICS:
+        strcpy(event.signature.version, drawn->version);
+        break;
+    case STANDING_ON_SIGNATURE_DECIDED:
+        event.signature_decision.is_accepted = drawn->is_satisfied;
+        break;
+    case STANDING_ON_MEMBER:
+        event.membership.until = drawn->on;
+        break;
+    case STANDING_ON_MEMBER_ENDED:
+        event.membership_end.expired_on = drawn->on;
+        break;
+    case STANDING_ON_ACTIVITY:
+        event.hours.entry = drawn->activity;
+        break;
+    case STANDING_ON_ACTIVITY_WITHDRAWN:
+        strcpy(event.hours.entry.id, drawn->id);
+        break;
+    case STANDING_ON_AUDIT:
+        event.audit.is_satisfied = drawn->is_satisfied;
+        break;
+    case STANDING_ON_EXCEPTION:
+        event.exception = drawn->exception;
+        break;
+    case STANDING_ON_EXCEPTION_WITHDRAWN:
+        strcpy(event.exception.id, drawn->id);
+        break;
+    case STANDING_ON_EXTENDED:
+        event.extension.until = drawn->until;
+        break;
+    case STANDING_ON_LEAVE:
+        event.leave.until = drawn->until;
+        break;
+    case STANDING_ON_NOTICE:
+    case STANDING_ON_NOTICE_REFUSED:
+        event.notice.needs = drawn->gives_rsc ? WF_NEED_FEE : WF_NEED_FEE | WF_NEED_MEMBERSHIP;
+        break;
+    case STANDING_ON_FEE:
+    case STANDING_ON_FEE_WITHDRAWN:
+    case STANDING_ON_FEE_RETURNED:
+        event.payment = drawn->payment;
+        strcpy(event.payment.id, drawn->id);
+        break;
+    case STANDING_ON_FEE_REFUNDED:
+        strcpy(event.refund.payment, drawn->id);
+        event.refund.amount_minor = drawn->payment.amount_minor;
+        break;
+    case STANDING_ON_CREDIT_DECIDED:
+        event.credit.is_gift = drawn->gives_rsc;
+        break;
+    case STANDING_ON_ARCHIVED:
+        event.archive.can_be_undone = drawn->is_satisfied;
+        break;
+    case STANDING_ON_TRANSFERRED:
+        strcpy(event.transfer.to_association, drawn->target);
+        break;
+    case STANDING_ON_CHANGE_WITHDRAWN:
+        event.withdrawn_change = drawn->change;
+        break;
+    case STANDING_ON_ENDED:
+    case STANDING_ON_END_WITHDRAWN:
+        event.ending = drawn->ending;
+        break;
+    case STANDING_ON_LISTING:
+        event.listing.is_unlisted = drawn->is_unlisted;
+        break;
+    case STANDING_ON_JOINED:
+        strcpy(event.join.continues_as, drawn->id);
+        break;
+    case STANDING_ON_MAIL:
+        strcpy(event.mail.id, drawn->id);
+        event.mail.is_bounced = drawn->is_satisfied;
+        break;
+    default: /* A rule that reads the member of another kind must not find zeros there. */
+        memset(&event.grant, 0x5a, sizeof event - offsetof(struct standing_event, grant));
+    }
     return event;
 }
 
@@ -232,7 +376,7 @@ static void ending_goes_back(const struct standing *state, wf_time now)
     struct standing_event event = {.kind = STANDING_ON_ENDED};
     const char *broken = NULL;
     event.ending = (enum standing_ending)(1 + now / WF_DAY % 2);
-    event.on = wf_time_to_utc_date(now) - 1;
+    event.dated_on = wf_time_to_utc_date(now) - 1;
     if (state->died_on != 0 || has_import_beside_lift(state) ||
         standing_step(&policy, state, &event, now, &ended, &effects).step != WF_APPLIED)
         return;
@@ -263,14 +407,14 @@ static void due_date_goes_back(const struct standing *state, wf_time now)
     const char *broken = NULL;
     if (one->term.due == 0 || one->granted.category != 0) /* the Undo takes back every correction */
         return;
-    event.right.due = wf_date_add_months(one->term.due, now / WF_DAY % 2 ? 12 : -12);
+    event.correction.due = wf_date_add_months(one->term.due, now / WF_DAY % 2 ? 12 : -12);
     if (standing_step(&policy, state, &event, now, &moved, &effects).step != WF_APPLIED)
         return;
     ck_assert_msg(standing_is_valid(&moved, &broken), "%s", broken);
-    if (moved.designations[0].term.due != event.right.due)
+    if (moved.designations[0].term.due != event.correction.due)
         return; /* the renewal was complete */
     event.is_undone = true;
-    event.right.due = 0;
+    event.correction.due = 0;
     ck_assert_int_eq(standing_step(&policy, &moved, &event, now, &back, &effects).step, WF_APPLIED);
     ck_assert_msg(standing_is_valid(&back, &broken), "%s", broken);
     ck_assert(back.designations[0].term.due == one->term.due ||
@@ -316,46 +460,47 @@ static void mistake_goes_back(const struct wf_association *association,
     struct standing_effects effects = {0}, ignored = {0};
     wf_date today = wf_policy_local_date(book, association, now);
     size_t which = draw(sizeof mistakes / sizeof mistakes[0]);
-    struct standing_event event = event_draw(association, today);
+    struct drawn drawn = event_draw(association, today);
     const char *broken = NULL;
     if (state->designation_count == 0 || state->died_on != 0 || state->joined_to[0] != '\0' ||
         standing_next_deadline(&policy, state) <= now || is_unsettled(state, today))
         return;
     const struct standing_designation *first = &state->designations[0];
-    event.kind = mistakes[which].act;
-    event.on = today;
-    event.category = first->category;
-    event.age_line = first->age_line;
-    event.right = (struct standing_granted){.endorsed_on = today - (wf_date)draw(400)};
-    event.is_undone = event.is_transfer = event.is_return = false;
-    event.asked = 0;
-    event.change = 0;
-    strcpy(event.exception.id, strcpy(event.reference, "slip"));
-    if (event.kind == STANDING_ON_ENDED && has_import_beside_lift(state))
+    drawn.head.kind = mistakes[which].act;
+    drawn.on = today;
+    drawn.head.category = first->category;
+    drawn.head.age_line = first->age_line;
+    drawn.correction = (struct standing_granted){.endorsed_on = today - (wf_date)draw(400)};
+    drawn.head.is_undone = drawn.is_transfer = drawn.is_return = false;
+    drawn.is_asked = false;
+    drawn.change = 0;
+    strcpy(drawn.exception.id, strcpy(drawn.id, "slip"));
+    if (drawn.head.kind == STANDING_ON_ENDED && has_import_beside_lift(state))
         return;
-    if (event.kind == STANDING_ON_EXCEPTION &&
-        strcmp(event.exception.requirement, "membership") == 0 && state->member_until < today)
+    if (drawn.head.kind == STANDING_ON_EXCEPTION &&
+        strcmp(drawn.exception.requirement, "membership") == 0 && state->member_until < today)
         return; /* a membership that has ended since counts against a renewal that is judged again */
-    if ((event.kind == STANDING_ON_CORRECTED && first->granted.category != 0) ||
-        standing_step(&policy, state, &event, now, &wrong, &effects).step != WF_APPLIED)
+    const struct standing_event slip = event_of(&drawn);
+    if ((drawn.head.kind == STANDING_ON_CORRECTED && first->granted.category != 0) ||
+        standing_step(&policy, state, &slip, now, &wrong, &effects).step != WF_APPLIED)
         return;
-    if (event.kind == STANDING_ON_REINSTATEMENT && wrong.phase == STANDING_RETURNING)
+    if (drawn.head.kind == STANDING_ON_REINSTATEMENT && wrong.phase == STANDING_RETURNING)
         return; /* only a complete one can be undone */
-    const struct standing_event slip = event;
-    event.kind = mistakes[which].undo;
-    event.change = mistakes[which].change;
-    event.is_undone = event.is_transfer = true;
-    event.target[0] = '\0';
+    drawn.head.kind = mistakes[which].undo;
+    drawn.change = mistakes[which].change;
+    drawn.head.is_undone = drawn.is_transfer = true;
+    drawn.target[0] = '\0';
     for (int32_t i = 0; i < state->designation_count; i++) {
         const struct standing_designation *one = &state->designations[i];
-        if (event.kind != STANDING_ON_GRANTED ? i > 0 : (effects.moves >> i & 1) == 0)
+        if (drawn.head.kind != STANDING_ON_GRANTED ? i > 0 : (effects.moves >> i & 1) == 0)
             continue;
         if (standing_goes_back(&slip, one, today))
             return; /* that was itself an Undo */
-        event.category = one->category;
-        event.age_line = one->age_line;
-        event.on = one->endorsed_on;
-        event.until = 0;
+        drawn.head.category = one->category;
+        drawn.head.age_line = one->age_line;
+        drawn.on = one->endorsed_on;
+        drawn.until = 0;
+        struct standing_event event = event_of(&drawn);
         struct wf_verdict verdict = standing_step(&policy, &wrong, &event, now, &back, &ignored);
         ck_assert_msg(verdict.step == WF_APPLIED, "mistake %zu: reason %d", which, verdict.reason);
         wrong = back;
@@ -392,7 +537,7 @@ static void payment_comes_back(const struct wf_association *association,
 {
     static struct standing start, back;
     wf_date today = wf_policy_local_date(book, association, now);
-    struct standing_event event = {.on = today};
+    struct standing_event event = {.dated_on = today};
     if (state->phase != STANDING_CURRENT || state->payment_count == 0 ||
         standing_is_unreleased(state) || standing_next_deadline(&policy, state) <= now ||
         is_unsettled(state, today))
@@ -413,16 +558,16 @@ static void payment_comes_back(const struct wf_association *association,
     if (start.audit == STANDING_AUDIT_ASKED && !wf_policy_edition(association, today)->audit_lapses)
         must_apply(&start, &event, now);
     back = start;
-    strcpy(event.reference, payment->id);
+    strcpy(event.payment.id, payment->id);
     event.kind = STANDING_ON_FEE_WITHDRAWN;
     must_apply(&back, &event, now);
     event.kind = STANDING_ON_FEE;
-    event.on = payment->paid_on;
-    event.fee_kind = payment->kind;
+    event.dated_on = payment->paid_on;
+    event.payment.kind = payment->kind;
     event.is_by_staff = payment->is_by_staff;
-    event.is_for_earlier = payment->is_for_earlier;
-    event.amount_minor = payment->amount_minor;
-    strcpy(event.currency, association->editions[0].currency);
+    event.payment.is_for_earlier = payment->is_for_earlier;
+    event.payment.amount_minor = payment->amount_minor;
+    strcpy(event.payment.currency, association->editions[0].currency);
     must_apply(&back, &event, now);
     for (int32_t i = 0; i < start.designation_count; i++) {
         int64_t fee = 0;
@@ -619,24 +764,25 @@ static void renew_orderly(const struct wf_association *association, struct stand
     if (state->cycle.due == 0)
         return;
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        struct standing_event event = event_draw(association, today);
+        struct drawn drawn = event_draw(association, today);
         const struct standing_designation *one = &state->designations[0];
-        event.kind = kinds[i];
-        event.on = kinds[i] == STANDING_ON_MEMBER ? today + 800 : today;
-        event.category = one->category;
-        event.age_line = one->age_line;
-        event.fee_kind = STANDING_FEE_RENEWAL;
-        event.is_for_earlier = false;
+        drawn.head.kind = kinds[i];
+        drawn.on = kinds[i] == STANDING_ON_MEMBER ? today + 800 : today;
+        drawn.head.category = one->category;
+        drawn.head.age_line = one->age_line;
+        drawn.payment.kind = STANDING_FEE_RENEWAL;
+        drawn.payment.is_for_earlier = false;
         if (draw(4) == 0) /* drawn, wherever there are audits */
-            memset(event.meta.entropy, 0, sizeof event.meta.entropy);
-        event.amount_minor = 100000;
-        event.activity.topic = (int32_t)i < 4 ? (int32_t)i : STANDING_TOPIC_IMH;
-        event.activity.training_hundredths = 5000;
-        event.activity.rsc_hundredths = 5000;
-        event.activity.provider_categories = 511;
-        event.activity.peer = event.activity.reviewing = false;
-        event.activity.from = one->term.hours_from;
-        event.activity.until = today < one->term.due ? today : one->term.due;
+            memset(drawn.head.meta.entropy, 0, sizeof drawn.head.meta.entropy);
+        drawn.payment.amount_minor = 100000;
+        drawn.activity.topic = (int32_t)i < 4 ? (int32_t)i : STANDING_TOPIC_IMH;
+        drawn.activity.training_hundredths = 5000;
+        drawn.activity.rsc_hundredths = 5000;
+        drawn.activity.provider_categories = 511;
+        drawn.activity.peer = drawn.activity.reviewing = false;
+        drawn.activity.from = one->term.hours_from;
+        drawn.activity.until = today < one->term.due ? today : one->term.due;
+        struct standing_event event = event_of(&drawn);
         walk_step(state, history, now, &event);
     }
 }
@@ -649,22 +795,22 @@ static void walk(const struct wf_association *association)
         wf_date_from_civil((struct wf_civil){2019 + (int32_t)draw(9), 1, 1}) + (wf_date)draw(365));
     history.count = 0;
     for (int i = 0; i < STEPS; i++) {
-        struct standing_event event =
-            event_draw(association, wf_policy_local_date(book, association, now));
+        struct drawn drawn = event_draw(association, wf_policy_local_date(book, association, now));
         wf_time deadline = standing_next_deadline(&policy, &state);
-        if (i == 1 && draw(2) == 0) {             /* else few lives are long enough for a renewal */
-            if (event.kind == STANDING_ON_MEMBER) /* no grant is dated that far ahead */
-                event.on = event.applied_on;
-            event.kind = STANDING_ON_GRANTED;
+        if (i == 1 && draw(2) == 0) { /* else few lives are long enough for a renewal */
+            if (drawn.head.kind == STANDING_ON_MEMBER) /* no grant is dated that far ahead */
+                drawn.on = drawn.applied_on;
+            drawn.head.kind = STANDING_ON_GRANTED;
         }
-        if (event.kind == STANDING_ON_TICK && deadline != WF_NEVER && deadline > now)
+        if (drawn.head.kind == STANDING_ON_TICK && deadline != WF_NEVER && deadline > now)
             now = deadline;
         else
             now += (wf_time)draw(20) * WF_DAY;
-        bool is_about_payment =
-            event.kind == STANDING_ON_FEE_RETURNED || event.kind == STANDING_ON_FEE_REFUNDED;
+        bool is_about_payment = drawn.head.kind == STANDING_ON_FEE_RETURNED ||
+                                drawn.head.kind == STANDING_ON_FEE_REFUNDED;
         if (is_about_payment && state.payment_count > 0)
-            strcpy(event.reference, state.payments[i % state.payment_count].id);
+            strcpy(drawn.id, state.payments[i % state.payment_count].id);
+        struct standing_event event = event_of(&drawn);
         if (draw(9) == 0)
             renew_orderly(association, &state, &history, now);
         else

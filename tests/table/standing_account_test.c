@@ -214,8 +214,8 @@ static void join_a_twin(const char *today)
     static struct standing twin;
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
     twin = state;
-    strcpy(event.handed.person, strcpy(twin.person, "p2"));
-    event.handed.all = &twin;
+    strcpy(event.join.ended_person, strcpy(twin.person, "p2"));
+    event.join.ended = &twin;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
 }
 

@@ -23,7 +23,7 @@ START_TEST(spec_2_3_same_grant_again_is_ignored)
     applied(STANDING_ON_GRANTED, "2025-03-01", "2025-03-02");
     struct standing_event again = event_of(STANDING_ON_GRANTED, "2025-03-01");
     ck_assert_int_eq(step(&again, noon("2025-03-03")).step, WF_IGNORED);
-    strcpy(again.reference, "app-2");
+    strcpy(again.grant.application, "app-2");
     ck_assert_int_eq(step(&again, noon("2025-03-04")).step, WF_APPLIED);
     ck_assert_int_eq(state.designation_count, 1);
     ck_assert_str_eq(state.designations[0].application, "app-1");
@@ -49,7 +49,7 @@ START_TEST(spec_2_3_after_a_lapse_a_grant_begins_anew)
 {
     bring_to(STANDING_LAPSED);
     struct standing_event event = event_of(STANDING_ON_GRANTED, "2026-03-01");
-    strcpy(event.reference, "app-2");
+    strcpy(event.grant.application, "app-2");
     ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
     ck_assert_int_eq(state.phase, STANDING_CURRENT);
     ck_assert_int_eq(state.designation_count, 1);
@@ -123,20 +123,20 @@ START_TEST(spec_2_5_payments)
 {
     bring_to(STANDING_OPEN);
     struct standing_event fee = event_of(STANDING_ON_FEE, "2025-10-16");
-    strcpy(fee.currency, "AUD");
+    strcpy(fee.payment.currency, "AUD");
     ck_assert_int_eq(step(&fee, noon("2025-10-16")).reason, BECAUSE(CURRENCY));
-    strcpy(fee.currency, "USD");
-    fee.fee_kind = 1;
+    strcpy(fee.payment.currency, "USD");
+    fee.payment.kind = 1;
     ck_assert_int_eq(step(&fee, noon("2025-10-16")).reason, BECAUSE(FEE_KIND));
-    fee.fee_kind = STANDING_FEE_RENEWAL;
-    fee.amount_minor = 1;
+    fee.payment.kind = STANDING_FEE_RENEWAL;
+    fee.payment.amount_minor = 1;
     ck_assert_int_eq(step(&fee, noon("2025-10-16")).step, WF_APPLIED);
     ck_assert_int_eq(step(&fee, noon("2025-10-16")).step, WF_IGNORED); /* the same payment */
     for (int i = 1; i < STANDING_PAYMENTS_MAX; i++) {
-        fee.reference[0] = (char)('!' + i);
+        fee.payment.id[0] = (char)('!' + i);
         ck_assert_int_eq(step(&fee, noon("2025-10-16")).step, WF_APPLIED);
     }
-    fee.reference[0] = 'Z';
+    fee.payment.id[0] = 'Z';
     ck_assert_int_eq(step(&fee, noon("2025-10-16")).reason, BECAUSE(PAYMENTS_FULL));
 }
 END_TEST
@@ -162,7 +162,7 @@ START_TEST(spec_2_7_each_category_is_renewed_for_itself)
     applied(STANDING_ON_GRANTED, "2025-03-01", "2025-03-02");
     struct standing_event second = event_of(STANDING_ON_GRANTED, "2025-04-01");
     second.category = MHS;
-    strcpy(second.reference, "app-2");
+    strcpy(second.grant.application, "app-2");
     ck_assert_int_eq(step(&second, noon("2025-04-01")).step, WF_APPLIED);
     ticks_until("2025-10-15");
     applied(STANDING_ON_MEMBER, "2026-06-30", "2025-10-16");
@@ -188,7 +188,7 @@ START_TEST(spec_2_7_free_first_renewal_needs_membership_only)
 {
     association = "MassAIMH";
     struct standing_event event = event_of(STANDING_ON_GRANTED, "2025-11-03");
-    event.applied_on = day("2025-08-01");
+    event.grant.applied_on = day("2025-08-01");
     ck_assert_int_eq(step(&event, noon("2025-11-04")).step, WF_APPLIED);
     struct standing_event tick = event_of(STANDING_ON_TICK, NULL);
     ck_assert_int_eq(step(&tick, noon("2025-11-04")).step, WF_IGNORED);
@@ -301,8 +301,8 @@ START_TEST(domain_9_13_sc_renewing_in_the_grace_costs_fifty)
     applied(STANDING_ON_FEE, "2026-01-20", "2026-01-20");
     ck_assert_int_eq(state.phase, STANDING_GRACE);
     struct standing_event late = event_of(STANDING_ON_FEE, "2026-01-21");
-    late.fee_kind = STANDING_FEE_LATE;
-    strcpy(late.reference, "pay-2");
+    late.payment.kind = STANDING_FEE_LATE;
+    strcpy(late.payment.id, "pay-2");
     ck_assert_int_eq(step(&late, noon("2026-01-21")).step, WF_APPLIED);
     ck_assert_int_eq(state.phase, STANDING_CURRENT);
     ck_assert_int_eq(state.cycle.due, day("2026-12-31"));

@@ -141,11 +141,11 @@ START_LOOP_TEST(of_two_records_joined_into_each_other_the_lower_id_goes_on, 0, 3
     struct standing theirs = state;
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
     strcpy(theirs.person, _i == 0 ? "p0" : "p2");
-    strcpy(event.reference, _i == 2 ? "p3" : theirs.person);
+    strcpy(event.join.continues_as, _i == 2 ? "p3" : theirs.person);
     ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
     event = event_of(STANDING_ON_JOINED, NULL);
-    strcpy(event.handed.person, theirs.person);
-    event.handed.all = &theirs;
+    strcpy(event.join.ended_person, theirs.person);
+    event.join.ended = &theirs;
     ck_assert_int_eq(step(&event, noon("2026-03-02")).step, WF_APPLIED);
     ck_assert_int_eq(state.phase, _i == 1 ? STANDING_CURRENT : STANDING_NONE);
     ck_assert_int_eq(effects.hands_on, _i != 1);
@@ -181,8 +181,8 @@ START_LOOP_TEST(after_a_join_a_return_goes_on_or_takes_no_money, 0,
     records[1] = state;
     state = records[_i % 2];
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
-    strcpy(event.handed.person, "p2");
-    event.handed.all = &records[1 - _i % 2];
+    strcpy(event.join.ended_person, "p2");
+    event.join.ended = &records[1 - _i % 2];
     ck_assert_int_eq(step(&event, noon("2028-05-06")).step, WF_APPLIED);
     ck_assert(state.phase != STANDING_RETURNING ||
               state.designations[0].status == STANDING_IS_LAPSED);

@@ -91,14 +91,14 @@ static struct standing join(const struct standing *stays, const struct standing 
 {
     struct standing_event event = event_of(STANDING_ON_JOINED, NULL);
     state = *ends;
-    strcpy(event.reference, "p2");
+    strcpy(event.join.continues_as, "p2");
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
     ck_assert(effects.hands_on && effects.mail_count == 0);
     struct standing left = state;
     event = event_of(STANDING_ON_JOINED, NULL);
-    strcpy(event.handed.person, ends->person);
-    event.handed.all = ends;
-    event.same_payments = are_same;
+    strcpy(event.join.ended_person, ends->person);
+    event.join.ended = ends;
+    event.join.same_payments = are_same;
     state = *stays;
     ck_assert_int_eq(step(&event, noon(today)).step, WF_APPLIED);
     return left;

@@ -140,9 +140,10 @@ START_TEST(archived_hours_go_unless_an_exception_counts_them)
                 "2026-03-02 hours kept training 1 imh 2020-07-01..2020-07-01; "
                 "2026-03-02 except e1 count kept");
     struct standing_event hours = event_of(STANDING_ON_ACTIVITY, NULL);
-    hours.activity = state.activities[0];
-    strcpy(hours.activity.id, "new");
-    hours.activity.from = hours.activity.until = hours.closed_before = day("2022-03-02");
+    hours.hours.entry = state.activities[0];
+    strcpy(hours.hours.entry.id, "new");
+    hours.hours.entry.from = hours.hours.entry.until = hours.hours.closed_before =
+        day("2022-03-02");
     ck_assert_int_eq(step(&hours, noon("2026-03-02")).step, WF_APPLIED);
     ck_assert_int_eq(state.activity_count, 2);
     ck_assert_str_eq(state.activities[0].id, "kept");

@@ -25,7 +25,7 @@ START_TEST(domain_9_18_sanction_is_at_once_and_renewal_cannot_bring_back)
     ck_assert_int_eq(state.phase, STANDING_LIFTED);
     refused(STANDING_ON_SUBMITTED, "2026-05-02", "2026-05-02", BECAUSE(INACTIVE));
     struct standing_event anew = event_of(STANDING_ON_GRANTED, "2026-09-01");
-    strcpy(anew.reference, "app-2");
+    strcpy(anew.grant.application, "app-2");
     ck_assert_int_eq(step(&anew, noon("2026-09-01")).step, WF_APPLIED);
     ck_assert_int_eq(state.phase, STANDING_CURRENT);
     ck_assert_int_eq(state.designation_count, 1);
@@ -77,11 +77,11 @@ START_TEST(spec_2_10_leave_is_bounded)
     association = "VAIMH";
     applied(STANDING_ON_GRANTED, "2025-03-01", "2025-03-02");
     struct standing_event leave = event_of(STANDING_ON_LEAVE, "2025-04-01");
-    leave.until = day("2027-04-02");
+    leave.leave.until = day("2027-04-02");
     ck_assert_int_eq(step(&leave, noon("2025-04-01")).reason, BECAUSE(LEAVE_TOO_LONG));
-    leave.until = day("2025-04-01");
+    leave.leave.until = day("2025-04-01");
     ck_assert_int_eq(step(&leave, noon("2025-04-01")).reason, BECAUSE(LEAVE_TOO_LONG));
-    leave.until = day("2027-04-01");
+    leave.leave.until = day("2027-04-01");
     ck_assert_int_eq(step(&leave, noon("2025-04-01")).step, WF_APPLIED);
 }
 END_TEST
@@ -101,7 +101,7 @@ START_TEST(domain_9_17_nebraska_brings_back_for_25_and_an_audit)
     applied(STANDING_ON_MEMBER, "2025-12-31", "2025-02-01");
     refused(STANDING_ON_FEE, "2025-02-01", "2025-02-01", BECAUSE(FEE_KIND));
     struct standing_event fee = event_of(STANDING_ON_FEE, "2025-02-01");
-    fee.fee_kind = STANDING_FEE_REINSTATEMENT;
+    fee.payment.kind = STANDING_FEE_REINSTATEMENT;
     ck_assert_int_eq(step(&fee, noon("2025-02-01")).step, WF_APPLIED);
     ck_assert_int_eq(state.phase, STANDING_RETURNING);
     script_act("hours h1 training 14.99 imh 2024-03-01..2024-11-30", "2025-02-01");
@@ -122,7 +122,7 @@ START_TEST(domain_9_16_archived_is_not_lapsed)
     applied(STANDING_ON_GRANTED, "2024-03-01", "2024-03-02");
     struct standing_event second = event_of(STANDING_ON_GRANTED, "2024-04-01");
     second.age_line = ECMH;
-    strcpy(second.reference, "app-2");
+    strcpy(second.grant.application, "app-2");
     ck_assert_int_eq(step(&second, noon("2024-04-01")).step, WF_APPLIED);
     struct standing_event archive = event_of(STANDING_ON_ARCHIVED, NULL);
     archive.age_line = ECMH;
@@ -144,14 +144,14 @@ START_TEST(domain_9_16_michigan_submits_only_one)
     applied(STANDING_ON_GRANTED, "2023-03-01", "2023-03-02");
     struct standing_event second = event_of(STANDING_ON_GRANTED, "2023-04-01");
     second.age_line = ECMH;
-    strcpy(second.reference, "app-2");
+    strcpy(second.grant.application, "app-2");
     ck_assert_int_eq(step(&second, noon("2023-04-01")).step, WF_APPLIED);
     applied(STANDING_ON_MEMBER, "2024-12-31", "2023-04-01");
     ticks_until("2024-10-05"); /* the year of submission needed membership only */
     ck_assert_int_eq(state.cycle.due, day("2024-12-31"));
     ck_assert_int_eq(state.phase, STANDING_OPEN);
     struct standing_event fee = event_of(STANDING_ON_FEE, "2024-10-06");
-    fee.amount_minor = 3000;
+    fee.payment.amount_minor = 3000;
     ck_assert_int_eq(step(&fee, noon("2024-10-06")).step, WF_APPLIED);
     applied(STANDING_ON_ETHICS, "2024-10-06", "2024-10-06");
     applied(STANDING_ON_NO_SANCTION, "2024-10-06", "2024-10-06");

@@ -27,8 +27,8 @@ static void begin(enum person_event_id kind)
 static void pass_to_standing(const struct person_activity *hours)
 {
     struct standing_event fact = event_of(STANDING_ON_ACTIVITY, NULL);
-    fact.closed_before = person.closed_before;
-    fact.activity =
+    fact.hours.closed_before = person.closed_before;
+    fact.hours.entry =
         (struct standing_activity){.topic = hours->topic,
                                    .training_hundredths = hours->training,
                                    .rsc_hundredths = hours->rsc,
@@ -36,7 +36,7 @@ static void pass_to_standing(const struct person_activity *hours)
                                    .until = hours->until,
                                    .provider_named = hours->rsc > 0,
                                    .provider_categories = hours->rsc ? ANY_CATEGORY : 0};
-    memcpy(fact.activity.id, hours->id, sizeof fact.activity.id);
+    memcpy(fact.hours.entry.id, hours->id, sizeof fact.hours.entry.id);
     ck_assert_int_eq(step(&fact, noon(today_text)).step, WF_APPLIED);
 }
 

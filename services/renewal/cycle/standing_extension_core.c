@@ -8,7 +8,7 @@
 static bool extend_other(struct standing_work *work, struct wf_verdict *verdict)
 {
     struct standing *after = work->after;
-    wf_date until = work->event->until;
+    wf_date until = work->event->extension.until;
     bool is_audit = after->audit == STANDING_AUDIT_ASKED &&
                     after->audit_until < standing_in_time_until(work, after->cycle.due);
     wf_date *end = is_audit ? &after->audit_until : &after->leave_until;
@@ -69,7 +69,7 @@ static wf_date lapsed_on(const struct standing *standing, unsigned designations)
 struct wf_verdict standing_extend(struct standing_work *work)
 {
     struct standing *after = work->after;
-    wf_date until = work->event->until;
+    wf_date until = work->event->extension.until;
     struct wf_verdict verdict = wf_ignored();
     if (until < work->today)
         return standing_refuse(STANDING_BECAUSE_EXTENSION_SHORT);

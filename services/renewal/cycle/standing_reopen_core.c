@@ -12,7 +12,8 @@ bool standing_is_reopened(const struct standing_designation *one)
 static wf_date lost_payment_heard_on(const struct standing_work *work)
 {
     enum standing_kind kind = work->event->kind;
-    const struct standing_payment *lost = WITH_ID(payments, work->before, work->event->reference);
+    const struct standing_payment *lost =
+        WITH_ID(payments, work->before, standing_payment_named(work->event));
     bool is_loss = kind == STANDING_ON_FEE_WITHDRAWN || kind == STANDING_ON_FEE_RETURNED ||
                    kind == STANDING_ON_PAPER;
     return is_loss && lost != NULL ? lost->heard_on : 0;
@@ -36,7 +37,7 @@ static bool was_late(const struct standing_work *work, unsigned designations, wf
         is_late |= one->due == due && one->on > in_time_until &&
                    (strcmp(one->requirement, STANDING_FEE_CODE) == 0 ||
                     (event->kind == STANDING_ON_EXCEPTION_WITHDRAWN &&
-                     strcmp(one->id, event->reference) == 0));
+                     strcmp(one->id, event->exception.id) == 0));
     return is_late && work->today > in_time_until;
 }
 

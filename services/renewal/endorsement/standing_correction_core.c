@@ -170,8 +170,9 @@ static bool is_correctable(const struct standing_work *work, const struct standi
 {
     const struct standing_event *event = work->event;
     return one->status == STANDING_IS_ACTIVE ||
-           (one->overdue && event->right.due > one->term.due && work->after->leave_until == 0 &&
-            work->after->phase != STANDING_SANCTIONED && work->after->lifted_on == 0);
+           (one->overdue && event->correction.due > one->term.due &&
+            work->after->leave_until == 0 && work->after->phase != STANDING_SANCTIONED &&
+            work->after->lifted_on == 0);
 }
 
 struct wf_verdict standing_correct(struct standing_work *work)
@@ -187,7 +188,7 @@ struct wf_verdict standing_correct(struct standing_work *work)
     struct standing_granted was = {one->category, one->age_line, one->endorsed_on, one->applied_on,
                                    0};
     struct standing_granted first = one->granted.category != 0 ? one->granted : was;
-    struct standing_granted right = event->is_undone ? first : event->right;
+    struct standing_granted right = event->is_undone ? first : event->correction;
     if (right.category == 0)
         right.category = was.category, right.age_line = was.age_line;
     if (right.endorsed_on == 0)
@@ -233,18 +234,21 @@ void standing_follow_correction(const struct standing *standing, struct standing
     if (!is_grant && event->kind != STANDING_ON_GRANT_WITHDRAWN &&
         (event->kind != STANDING_ON_ARCHIVED || event->fact_portal[0] != '\0'))
         return;
+    bool is_withdrawal = event->kind == STANDING_ON_GRANT_WITHDRAWN;
+    wf_date *endorsed_on = is_grant        ? &event->grant.endorsed_on
+                           : is_withdrawal ? &event->grant_withdrawal.endorsed_on
+                                           : NULL;
     FOR_EACH (one, designations, standing) {
         if (!IS_SAME_KIND(&one->granted, event) ||
-            (is_grant && strcmp(one->application, event->reference) != 0))
+            (is_grant && strcmp(one->application, event->grant.application) != 0))
             continue;
-        bool is_its_day = event->on == one->granted.endorsed_on;
-        if (event->kind == STANDING_ON_GRANT_WITHDRAWN && !is_its_day &&
-            event->on != one->active_since)
+        bool is_its_day = endorsed_on != NULL && *endorsed_on == one->granted.endorsed_on;
+        if (is_withdrawal && !is_its_day && *endorsed_on != one->active_since)
             continue;
         event->category = one->category;
         event->age_line = one->age_line;
         if (is_its_day)
-            event->on = one->endorsed_on;
+            *endorsed_on = one->endorsed_on;
         return;
     }
 }

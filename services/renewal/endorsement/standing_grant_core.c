@@ -17,13 +17,14 @@ static wf_date first_due(const struct wf_association *association, wf_date appli
 static void application_note(struct standing_designation *designation,
                              const struct standing_event *event)
 {
-    memcpy(designation->application, event->reference, sizeof designation->application);
-    memcpy(designation->edition, event->edition, sizeof designation->edition);
+    memcpy(designation->application, event->grant.application, sizeof designation->application);
+    memcpy(designation->edition, event->grant.edition, sizeof designation->edition);
 }
 
 static void note_arrival(const struct standing_work *work, struct standing_designation *one)
 {
-    memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
+    memcpy(one->moved.association, work->event->grant.from_association,
+           sizeof one->moved.association);
     one->moved.on = work->today;
     one->moved.category = one->category;
     one->moved.age_line = one->age_line;
@@ -35,7 +36,7 @@ static void note_arrival(const struct standing_work *work, struct standing_desig
 static void come_back(struct standing_work *work, struct standing_designation *one,
                       const struct standing_designation *was)
 {
-    wf_date on = work->event->on;
+    wf_date on = work->event->grant.endorsed_on;
     wf_date due = standing_return_due(work, on < work->today ? on : work->today);
     one->applied_on = was->applied_on;
     one->endorsed_on = was->endorsed_on;
@@ -52,15 +53,15 @@ static void come_back(struct standing_work *work, struct standing_designation *o
     mail->due = due;
 }
 
-void standing_begin(struct standing_designation *one, const struct standing_event *event,
-                    wf_date since)
+static void begin(struct standing_designation *one, const struct standing_event *event,
+                  wf_date since)
 {
     *one = (struct standing_designation){.category = event->category, .age_line = event->age_line};
     one->status = STANDING_IS_ACTIVE;
     one->since = one->active_since = since;
-    one->applied_on = event->applied_on;
-    one->endorsed_on = event->on;
-    one->assumed_start = event->is_start_assumed ? event->on : 0;
+    one->applied_on = event->grant.applied_on;
+    one->endorsed_on = event->grant.endorsed_on;
+    one->assumed_start = event->grant.is_start_assumed ? event->grant.endorsed_on : 0;
 }
 
 static void hold(struct standing_work *work, struct standing_designation *one)
@@ -68,45 +69,49 @@ static void hold(struct standing_work *work, struct standing_designation *one)
     const struct standing_event *event = work->event;
     const struct standing_designation was = *one;
     bool is_sanctioned = work->after->phase == STANDING_SANCTIONED;
-    wf_date since = event->since != 0 ? event->since : event->on;
-    standing_begin(one, event, since);
+    wf_date since =
+        event->grant.active_since != 0 ? event->grant.active_since : event->grant.endorsed_on;
+    begin(one, event, since);
     one->status_over = was.status;
     one->since_over = was.since;
-    one->term.due = first_due(work->association, event->applied_on, event->on, work->today);
-    if (event->until > one->term.due) {
-        one->term.due = event->until;
+    one->term.due = first_due(work->association, event->grant.applied_on, event->grant.endorsed_on,
+                              work->today);
+    if (event->grant.renewed_until > one->term.due) {
+        one->term.due = event->grant.renewed_until;
         one->is_due_given = true;
     }
-    one->term.brought = event->until;
+    one->term.brought = event->grant.renewed_until;
     /* The Undo of a transfer restores the earlier due date, even if the transfer is not on
      * record. */
-    if (event->due_before != 0) {
-        one->term.due = one->term.brought = event->due_before;
+    if (event->grant.due_before != 0) {
+        one->term.due = one->term.brought = event->grant.due_before;
         one->is_due_given = true;
     }
     one->term.hours_from = standing_hours_begin(work, one->term.due);
-    if (event->target[0] != '\0')
+    if (event->grant.from_association[0] != '\0')
         note_arrival(work, one);
     if (standing_replaced(work->after, one) != NULL && !standing_is_moving_back(work, &was))
         standing_keep_own(work, one, &was);
-    if (was.left.due == one->term.due && was.endorsed_on == event->on) { /* a transfer came back */
+    if (was.left.due == one->term.due &&
+        was.endorsed_on == event->grant.endorsed_on) { /* a transfer came back */
         one->term = was.left;
         if (!standing_was_sent_back(&was)) /* else the Undo took the renewal away */
             one->last = was.left_last;
     }
     if (standing_is_moving_back(work, &was)) { /* its grant here can still be taken back */
-        one->active_since = was.active_since > event->on ? was.active_since : event->on;
+        one->active_since = was.active_since > event->grant.endorsed_on ? was.active_since
+                                                                        : event->grant.endorsed_on;
         one->since = since > one->active_since ? since : one->active_since;
         one->status_over = was.status_over;
         one->since_over = was.since_over;
     }
-    one->began_earlier =
-        event->is_return && was.status == STANDING_IS_NOTHING && work->after->joined_to[0] == '\0';
+    one->began_earlier = event->grant.is_return && was.status == STANDING_IS_NOTHING &&
+                         work->after->joined_to[0] == '\0';
     if (one->began_earlier)
         come_back(work, one, one);
-    else if (event->is_return && was.endorsed_on != 0)
+    else if (event->grant.is_return && was.endorsed_on != 0)
         come_back(work, one, &was);
-    one->began_earlier |= event->began_earlier;
+    one->began_earlier |= event->grant.began_earlier;
     if (is_sanctioned) {
         one->sanctioned_on = since;
         standing_arrive_sanctioned(work, one);
@@ -143,19 +148,20 @@ static struct wf_verdict take_due(struct standing_work *work, struct standing_de
 static struct wf_verdict keep_older(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
-    bool is_older = event->on < one->endorsed_on;
-    bool is_longer = event->until > one->term.due;
+    bool is_older = event->grant.endorsed_on < one->endorsed_on;
+    bool is_longer = event->grant.renewed_until > one->term.due;
     if (!is_older && !is_longer)
         return wf_ignored();
     if (is_older) {
-        if (event->since == 0) /* a transfer does not change how long it was active here */
-            one->since = one->active_since = event->on;
-        one->endorsed_on = event->on;
-        one->applied_on = event->applied_on;
-        one->began_earlier = event->began_earlier;
+        if (event->grant.active_since ==
+            0) /* a transfer does not change how long it was active here */
+            one->since = one->active_since = event->grant.endorsed_on;
+        one->endorsed_on = event->grant.endorsed_on;
+        one->applied_on = event->grant.applied_on;
+        one->began_earlier = event->grant.began_earlier;
         application_note(one, event);
     }
-    (void)take_due(work, one, event->until);
+    (void)take_due(work, one, event->grant.renewed_until);
     standing_report(work, one);
     return wf_applied();
 }
@@ -165,7 +171,7 @@ static struct wf_verdict keep_older(struct standing_work *work, struct standing_
 static wf_date renewed_meanwhile(const struct standing_work *work, wf_date due)
 {
     wf_date next = standing_due_after(work->association, due);
-    return work->event->until < next ? work->event->until : next;
+    return work->event->grant.renewed_until < next ? work->event->grant.renewed_until : next;
 }
 
 /* Restores a designation whose transfer is undone, even if its due date has passed since. Only a
@@ -174,7 +180,9 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
 {
     wf_date renewed_until = renewed_meanwhile(work, one->left.due);
     one->status = STANDING_IS_ACTIVE;
-    one->since = work->event->since > one->active_since ? work->event->since : one->active_since;
+    one->since = work->event->grant.active_since > one->active_since
+                     ? work->event->grant.active_since
+                     : one->active_since;
     one->term = one->left;
     one->last = one->left_last;
     one->left = one->left_last = (struct standing_term){0};
@@ -190,9 +198,9 @@ static void undo_move(struct standing_work *work, struct standing_designation *o
 static struct wf_verdict undo_transfer_when_active(struct standing_work *work,
                                                    struct standing_designation *one)
 {
-    wf_date due = work->event->until != 0     ? renewed_meanwhile(work, one->term.due)
-                  : standing_is_reopened(one) ? 0
-                                              : work->event->due_before;
+    wf_date due = work->event->grant.renewed_until != 0 ? renewed_meanwhile(work, one->term.due)
+                  : standing_is_reopened(one)           ? 0
+                                                        : work->event->grant.due_before;
     struct wf_verdict verdict = standing_take_start(work, one);
     return take_due(work, one, due).step == WF_APPLIED ? wf_applied() : verdict;
 }
@@ -202,11 +210,12 @@ static struct wf_verdict undo_transfer_when_active(struct standing_work *work,
 static bool take_extension(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;
-    if (work->after->cycle.due == (event->is_transfer ? one->term.due : event->until))
-        return standing_adopt_extension(work, event->extended_until);
-    if (event->since == 0 || event->extended_until <= one->term.due)
+    if (work->after->cycle.due ==
+        (event->grant.is_transfer ? one->term.due : event->grant.renewed_until))
+        return standing_adopt_extension(work, event->grant.extended_until);
+    if (event->grant.active_since == 0 || event->grant.extended_until <= one->term.due)
         return false;
-    one->time_brought = event->extended_until;
+    one->time_brought = event->grant.extended_until;
     standing_report(work, one);
     return true;
 }
@@ -214,7 +223,7 @@ static bool take_extension(struct standing_work *work, struct standing_designati
 /* Opens here the audit that a transfer left behind, unless one is open. True if it did. */
 static bool take_audit(struct standing_work *work)
 {
-    return work->event->is_audited && standing_audit_order(work).step == WF_APPLIED;
+    return work->event->grant.is_audited && standing_audit_order(work).step == WF_APPLIED;
 }
 
 /* Records a second approval of an active designation, which keeps its dates and origin. */
@@ -222,17 +231,17 @@ static void approve_again(struct standing_work *work, struct standing_designatio
 {
     const struct standing_event *event = work->event;
     struct standing_designation own = *one;
-    own.endorsed_on = own.since = own.active_since = event->on;
-    own.applied_on = event->applied_on;
+    own.endorsed_on = own.since = own.active_since = event->grant.endorsed_on;
+    own.applied_on = event->grant.applied_on;
     own.began_earlier = own.is_due_given = false;
     memset(&own.moved, 0, sizeof own.moved);
-    own.term = standing_first_term(
-        work, first_due(work->association, event->applied_on, event->on, work->today));
+    own.term = standing_first_term(work, first_due(work->association, event->grant.applied_on,
+                                                   event->grant.endorsed_on, work->today));
     application_note(&own, event);
     standing_keep_own(work, one, &own);
-    one->also.on = event->on;
-    one->also.applied_on = event->applied_on;
-    memcpy(one->also.application, event->reference, sizeof one->also.application);
+    one->also.on = event->grant.endorsed_on;
+    one->also.applied_on = event->grant.applied_on;
+    memcpy(one->also.application, event->grant.application, sizeof one->also.application);
 }
 
 /* Handles a transfer of a designation that is already active here. If the local one was imported,
@@ -255,11 +264,11 @@ struct wf_verdict standing_grant(struct standing_work *work)
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
     struct standing_designation *one = STANDING_LIKE(after, event);
-    if (event->asked != 0 && after->phase == STANDING_SANCTIONED)
+    if (event->grant.asked != 0 && after->phase == STANDING_SANCTIONED)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
-    if (event->needs_statement && standing_owes_statement(work->policy, after, work->today))
+    if (event->grant.needs_statement && standing_owes_statement(work->policy, after, work->today))
         return standing_refuse(STANDING_BECAUSE_STATEMENT_OWED);
-    if (event->is_unlisted)
+    if (event->grant.is_unlisted)
         standing_unlist(after, false);
     if (event->is_undone && one != NULL && one->status == STANDING_IS_ACTIVE)
         return undo_transfer_when_active(work, one);
@@ -267,15 +276,15 @@ struct wf_verdict standing_grant(struct standing_work *work)
     if (event->is_undone && one != NULL && one->status != STANDING_IS_ARCHIVED &&
         one->left.due != 0)
         return wf_ignored();
-    after->gives_rsc |= event->gives_rsc;
+    after->gives_rsc |= event->grant.gives_rsc;
     if (one != NULL && one->status == STANDING_IS_ACTIVE) {
         bool audits = take_audit(work);
-        if (event->target[0] != '\0') {
+        if (event->grant.from_association[0] != '\0') {
             transfer_in_when_active(work, one);
             return wf_applied();
         }
-        if (strcmp(one->application, event->reference) == 0)
-            return event->asked != 0 || audits ? wf_applied() : wf_ignored();
+        if (strcmp(one->application, event->grant.application) == 0)
+            return event->grant.asked != 0 || audits ? wf_applied() : wf_ignored();
         if (standing_is_approval(event)) {
             approve_again(work, one);
             return wf_applied();
@@ -286,7 +295,8 @@ struct wf_verdict standing_grant(struct standing_work *work)
     }
     if (one == NULL)
         one = &after->designations[after->designation_count++];
-    bool is_moving_back = one->left.due != 0 && (event->is_undone || one->endorsed_on == event->on);
+    bool is_moving_back =
+        one->left.due != 0 && (event->is_undone || one->endorsed_on == event->grant.endorsed_on);
     bool is_undo = standing_undoes_move(event, one, work->today);
     standing_note_slip(work, is_undo ? one->moved.on : 0);
     standing_save_before_grant(work, one);
@@ -305,7 +315,7 @@ struct wf_verdict standing_grant(struct standing_work *work)
     standing_cycle_settle(work);
     if (is_moving_back)
         standing_restore_aside(work);
-    if (event->is_transfer && one->term.due == after->cycle.due)
+    if (event->grant.is_transfer && one->term.due == after->cycle.due)
         (work->is_slip ? standing_resume_cycle : standing_give_time)(work, work->today);
     (void)take_extension(work, one);
     (void)take_audit(work);

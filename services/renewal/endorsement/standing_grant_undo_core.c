@@ -30,8 +30,9 @@ void standing_keep_replaced(struct standing *standing, const struct standing_des
 bool standing_is_moving_back(const struct standing_work *work,
                              const struct standing_designation *one)
 {
-    return work->event->is_transfer && one->status == STANDING_IS_ARCHIVED && one->left.due != 0 &&
-           (work->event->is_undone || one->endorsed_on == work->event->on);
+    return standing_is_transfer_in(work->event) && one->status == STANDING_IS_ARCHIVED &&
+           one->left.due != 0 &&
+           (work->event->is_undone || one->endorsed_on == work->event->grant.endorsed_on);
 }
 
 void standing_supersede_grant(struct standing_work *work, struct standing_designation *one)
@@ -58,7 +59,8 @@ void standing_save_before_grant(struct standing_work *work, const struct standin
     if (standing_is_moving_back(work, one))
         return;
     (void)standing_take_replaced(after, one);
-    if ((work->event->asked == 0 && work->event->target[0] == '\0') || after->joined_to[0] != '\0')
+    if ((work->event->grant.asked == 0 && work->event->grant.from_association[0] == '\0') ||
+        after->joined_to[0] != '\0')
         return;
     if (one->status != STANDING_IS_NOTHING)
         standing_keep_replaced(after, one);
@@ -102,7 +104,7 @@ void standing_restore_before_grant(struct standing_work *work, struct standing_s
 static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
                                              struct standing_designation *one)
 {
-    if (one->also.on != work->event->on) {
+    if (one->also.on != work->event->grant_withdrawal.endorsed_on) {
         if (one->since == one->active_since)
             one->since = one->also.on;
         if (one->endorsed_on == one->active_since) {
@@ -119,20 +121,21 @@ static struct wf_verdict withdraw_one_of_two(struct standing_work *work,
 
 struct wf_verdict standing_withdraw_grant(struct standing_work *work)
 {
+    wf_date endorsed_on = work->event->grant_withdrawal.endorsed_on;
     struct standing_designation *one = STANDING_LIKE(work->after, work->event);
     if (standing_passes_on(work->after, work->event))
         return wf_applied();
     const struct standing_designation *own = one ? standing_replaced(work->after, one) : NULL;
     /* The Undo of a transfer must not bring back what is withdrawn here. */
-    if (own != NULL && own->status == STANDING_IS_ACTIVE && own->active_since == work->event->on) {
+    if (own != NULL && own->status == STANDING_IS_ACTIVE && own->active_since == endorsed_on) {
         (void)standing_take_replaced(work->after, one);
         one->moved.found = STANDING_IS_NOTHING;
     }
     if (one != NULL && one->also.on != 0 &&
-        (one->also.on == work->event->on ||
-         (one->active_since == work->event->on && one->imported_on == 0)))
+        (one->also.on == endorsed_on ||
+         (one->active_since == endorsed_on && one->imported_on == 0)))
         return withdraw_one_of_two(work, one);
-    if (one == NULL || one->status == STANDING_IS_NOTHING || one->active_since != work->event->on)
+    if (one == NULL || one->status == STANDING_IS_NOTHING || one->active_since != endorsed_on)
         return wf_ignored();
     struct standing_designation replaced = standing_take_replaced(work->after, one);
     bool is_kept = replaced.status != STANDING_IS_NOTHING && replaced.status == one->status_over;

@@ -29,22 +29,24 @@ bool standing_is_assumed_start(const struct standing_designation *one, wf_date d
 
 static bool is_same(const struct standing_designation *one, const struct standing_event *event)
 {
-    bool has_same_due = event->until == 0
-                            ? one->assumed_due != 0
-                            : !standing_has_assumed_due(one) &&
-                                  (one->term.due == event->until || one->last.due == event->until);
+    bool has_same_due =
+        event->import.renewed_until == 0
+            ? one->assumed_due != 0
+            : !standing_has_assumed_due(one) && (one->term.due == event->import.renewed_until ||
+                                                 one->last.due == event->import.renewed_until);
     bool corrects_leave = one->unreleased && one->status == STANDING_IS_ON_LEAVE &&
-                          one->leave_until != event->leave_until;
-    return one->imported_on != 0 && one->endorsed_on == event->on &&
-           standing_is_assumed_start(one, event->on) == event->is_start_assumed &&
-           one->imported_as == event->imported_as && has_same_due && !corrects_leave;
+                          one->leave_until != event->import.leave_until;
+    return one->imported_on != 0 && one->endorsed_on == event->import.endorsed_on &&
+           standing_is_assumed_start(one, event->import.endorsed_on) ==
+               event->import.is_start_assumed &&
+           one->imported_as == event->import.status && has_same_due && !corrects_leave;
 }
 
 /* The leave's first day is unknown, so its length is judged from today. */
 static enum standing_reason leave_refusal(const struct standing_work *work)
 {
     int32_t months = wf_policy_edition(work->association, work->today)->leave_months_max;
-    wf_date until = work->event->leave_until;
+    wf_date until = work->event->import.leave_until;
     if (months == 0)
         return STANDING_BECAUSE_LEAVE_NOT_OFFERED;
     if (work->after->phase == STANDING_SANCTIONED || standing_is_after_sanction(work->after))
@@ -61,22 +63,24 @@ static enum standing_reason refusal(const struct standing_work *work,
     const struct standing_event *event = work->event;
     if (one != NULL && one->status != STANDING_IS_NOTHING && !one->unreleased)
         return STANDING_BECAUSE_IMPORT_KNOWN;
-    if (event->until == 0 && !event->imported_as)
+    if (event->import.renewed_until == 0 && !event->import.status)
         return STANDING_BECAUSE_IMPORT_UNDATED;
-    wf_date latest = standing_later(event->on, event->since);
-    if (latest > work->today || (event->until != 0 && latest > event->until))
+    wf_date latest = standing_later(event->import.endorsed_on, event->import.reinstated_on);
+    if (latest > work->today ||
+        (event->import.renewed_until != 0 && latest > event->import.renewed_until))
         return STANDING_BECAUSE_DATE_IMPLAUSIBLE;
-    if (event->imported_as == STANDING_IS_EMERITUS &&
+    if (event->import.status == STANDING_IS_EMERITUS &&
         !wf_policy_edition(work->association, work->today)->emeritus)
         return STANDING_BECAUSE_EMERITUS_NOT_OFFERED;
-    if (event->imported_as)
-        return event->imported_as == STANDING_IS_ON_LEAVE ? leave_refusal(work)
-                                                          : STANDING_BECAUSE_NONE;
-    wf_date last_day = standing_last_day(work, event->until);
-    if (event->is_renewing)
+    if (event->import.status)
+        return event->import.status == STANDING_IS_ON_LEAVE ? leave_refusal(work)
+                                                            : STANDING_BECAUSE_NONE;
+    wf_date last_day = standing_last_day(work, event->import.renewed_until);
+    if (event->import.is_renewing)
         last_day = standing_later(
-            last_day, wf_policy_renewing_until(standing_edition(work->association, event->until),
-                                               event->until));
+            last_day, wf_policy_renewing_until(
+                          standing_edition(work->association, event->import.renewed_until),
+                          event->import.renewed_until));
     return work->today > last_day ? STANDING_BECAUSE_IMPORT_OVER : STANDING_BECAUSE_NONE;
 }
 
@@ -105,13 +109,13 @@ static void arrive_overdue(struct standing_work *work, struct standing_designati
  * the day after "renewed until", or today if that is earlier. A leave counts from today. */
 static void arrive_ended(struct standing_work *work, struct standing_designation *one)
 {
-    one->status = one->imported_as = work->event->imported_as;
+    one->status = one->imported_as = work->event->import.status;
     one->since = one->term.due < work->today ? one->term.due + 1 : work->today;
     if (one->status == STANDING_IS_EMERITUS)
         one->retired_on = one->since;
     if (one->status == STANDING_IS_ON_LEAVE) {
         one->leave_on = one->since = work->today;
-        one->leave_until = work->event->leave_until;
+        one->leave_until = work->event->import.leave_until;
     }
 }
 
@@ -164,7 +168,7 @@ struct wf_verdict standing_import(struct standing_work *work)
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
     struct standing_designation *one = STANDING_LIKE(after, event);
-    bool unlists = event->is_unlisted && !after->is_unlisted;
+    bool unlists = event->import.is_unlisted && !after->is_unlisted;
     if (unlists)
         standing_unlist(after, true);
     if (one != NULL && one->status != STANDING_IS_NOTHING && is_same(one, event))
@@ -175,16 +179,21 @@ struct wf_verdict standing_import(struct standing_work *work)
     if (one == NULL)
         one = &after->designations[after->designation_count++];
     const struct standing_approval also = one->also;
-    standing_begin(one, event, standing_later(event->on, event->since));
-    one->applied_on = event->on;
+    *one = (struct standing_designation){.category = event->category, .age_line = event->age_line};
+    one->status = STANDING_IS_ACTIVE;
+    one->since = one->active_since =
+        standing_later(event->import.endorsed_on, event->import.reinstated_on);
+    one->applied_on = one->endorsed_on = event->import.endorsed_on;
+    one->assumed_start = event->import.is_start_assumed ? event->import.endorsed_on : 0;
     one->imported_on = work->today;
     one->unreleased = one->is_due_given = true;
-    if (event->until == 0)
+    if (event->import.renewed_until == 0)
         one->assumed_due = standing_due_after(work->association, work->today - 1);
-    one->term = standing_first_term(work, standing_later(event->until, one->assumed_due));
-    memcpy(one->application, event->reference, sizeof one->application);
+    one->term =
+        standing_first_term(work, standing_later(event->import.renewed_until, one->assumed_due));
+    memcpy(one->application, event->import.id, sizeof one->application);
     one->also = also;
-    if (event->imported_as)
+    if (event->import.status)
         arrive_ended(work, one);
     else
         one->renewed_before = renewed_before(work, one);
@@ -200,15 +209,16 @@ struct wf_verdict standing_import(struct standing_work *work)
     if (after->phase == STANDING_NONE || after->phase == STANDING_LAPSED ||
         after->phase == STANDING_EMERITUS || after->phase == STANDING_LEAVE)
         standing_rest(work);
-    one->imported_beside = event->spares_changed ? hash_of_shared_facts(after) : 0;
-    if (event->spares_changed && (after->died_on != 0 || one->status == STANDING_IS_SANCTIONED))
+    one->imported_beside = event->import.spares_changed ? hash_of_shared_facts(after) : 0;
+    if (event->import.spares_changed &&
+        (after->died_on != 0 || one->status == STANDING_IS_SANCTIONED))
         one->imported_into = after->died_on != 0 ? STANDING_IS_ARCHIVED : STANDING_IS_SANCTIONED;
     return wf_applied();
 }
 
 static bool is_of_import(const struct standing_work *work, const struct standing_designation *one)
 {
-    return one->imported_on != 0 && strcmp(one->application, work->event->reference) == 0;
+    return one->imported_on != 0 && strcmp(one->application, work->event->import.id) == 0;
 }
 
 /* Gives time when an import is released. All designations with one due date share the deadline. If
@@ -323,7 +333,7 @@ struct wf_verdict standing_withdraw_import(struct standing_work *work)
             take_release_time(work, &one->released);
         /* A transferred designation would stay on the other association's registry. */
         if (one->also.on != 0 || standing_has_moved(one) ||
-            (work->event->spares_changed && is_changed(after, one)))
+            (work->event->import.spares_changed && is_changed(after, one)))
             return standing_refuse(STANDING_BECAUSE_IMPORT_CHANGED);
         is_known = true;
         standing_vacate(work, one);

@@ -48,16 +48,17 @@ bool standing_goes_back(const struct standing_event *event, const struct standin
                         wf_date today)
 {
     return event->kind == STANDING_ON_TRANSFERRED && has_just_arrived(one, today) &&
-           strcmp(one->moved.association, event->target) == 0 && !is_renamed(one) &&
-           (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
+           strcmp(one->moved.association, event->transfer.to_association) == 0 &&
+           !is_renamed(one) && (event->is_undone || one->moved.found != STANDING_IS_ACTIVE);
 }
 
 /* Allows one more day, because the sender's time zone may be a day behind. */
 bool standing_undoes_move(const struct standing_event *event,
                           const struct standing_designation *one, wf_date today)
 {
-    return event->is_transfer && event->is_undone && one->status == STANDING_IS_ARCHIVED &&
-           one->left.due != 0 && standing_has_just_moved(one, today - 1);
+    return standing_is_transfer_in(event) && event->is_undone &&
+           one->status == STANDING_IS_ARCHIVED && one->left.due != 0 &&
+           standing_has_just_moved(one, today - 1);
 }
 
 /* ---- what the association had before ---- */
@@ -78,7 +79,7 @@ void standing_keep_own(struct standing_work *work, struct standing_designation *
 
 void standing_join_transfers(struct standing_work *work)
 {
-    const struct standing *const records[] = {work->before, work->event->handed.all};
+    const struct standing *const records[] = {work->before, work->event->join.ended};
     for (int32_t i = 0; i < work->after->designation_count && !work->effects->hands_on; i++) {
         struct standing_designation *one = &work->after->designations[i];
         const struct standing_designation *both[] = {STANDING_LIKE(records[0], one),
@@ -161,7 +162,8 @@ static bool leave(struct standing_work *work, struct standing_designation *one, 
         memcpy(&one->came, &one->moved, sizeof one->came);
     memset(&one->moved, 0, sizeof one->moved);
     if (!is_undo) { /* an Undo cannot itself be undone */
-        memcpy(one->moved.association, work->event->target, sizeof one->moved.association);
+        memcpy(one->moved.association, work->event->transfer.to_association,
+               sizeof one->moved.association);
         one->moved.on = work->today;
     }
     one->status = STANDING_IS_ARCHIVED;
@@ -184,7 +186,7 @@ static bool would_strand(const struct standing_work *work)
     return work->event->is_undone &&
            ANY(one, designations, work->after,
                one->moved.category != 0 && standing_has_just_moved(one, work->today) &&
-                   strcmp(one->moved.association, work->event->target) == 0 &&
+                   strcmp(one->moved.association, work->event->transfer.to_association) == 0 &&
                    !standing_goes_back(work->event, one, work->today));
 }
 
@@ -192,7 +194,8 @@ struct wf_verdict standing_move_away(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
-    const struct wf_association *target = wf_policy_association(work->policy->book, event->target);
+    const struct wf_association *target =
+        wf_policy_association(work->policy->book, event->transfer.to_association);
     if (target == NULL)
         return standing_refuse(STANDING_BECAUSE_ASSOCIATION_UNKNOWN);
     if (target == work->association)
@@ -204,7 +207,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
         (work->today > after->cycle.due && moves_on(work)))
         return standing_refuse(STANDING_BECAUSE_OVERDUE);
     /* Staff must settle an audit first. A portal need not, and the audit then moves along. */
-    if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->mover))
+    if (after->audit >= STANDING_AUDIT_ASKED && wf_is_staff(event->transfer.mover))
         return standing_refuse(STANDING_BECAUSE_AUDIT_UNSETTLED);
     if (would_strand(work))
         return standing_refuse(STANDING_BECAUSE_TRANSFER_CHANGED);
@@ -217,7 +220,7 @@ struct wf_verdict standing_move_away(struct standing_work *work)
                              : one->status != STANDING_IS_ACTIVE ||
                                    !wf_policy_offers(edition, one->category, one->age_line))
             continue;
-        if (since < one->endorsed_on && wf_is_staff(event->mover))
+        if (since < one->endorsed_on && wf_is_staff(event->transfer.mover))
             return standing_refuse(STANDING_BECAUSE_ENDS_BEFORE_START);
         is_own_back |= leave(work, one, since);
         standing_report(work, one);

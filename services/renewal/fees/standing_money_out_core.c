@@ -93,7 +93,8 @@ void standing_after_loss(struct standing_work *work, wf_date heard_on)
 struct wf_verdict standing_withdraw_fee(struct standing_work *work)
 {
     struct standing *after = work->after;
-    struct standing_payment *payment = WITH_ID(payments, work->after, work->event->reference);
+    struct standing_payment *payment =
+        WITH_ID(payments, work->after, standing_payment_named(work->event));
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
     bool is_imports_undo = wf_is_bulk_step(work->event->fact_portal, work->event->fact_event);
@@ -121,7 +122,7 @@ struct wf_verdict standing_withdraw_fee(struct standing_work *work)
 
 struct wf_verdict standing_bounce(struct standing_work *work)
 {
-    struct standing_payment *payment = WITH_ID(payments, work->after, work->event->reference);
+    struct standing_payment *payment = WITH_ID(payments, work->after, work->event->payment.id);
     wf_date on = standing_change_day(work);
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
@@ -154,8 +155,9 @@ static struct wf_verdict undo_refunds(struct standing_work *work, struct standin
     if (payment->refunded_minor == 0)
         return wf_ignored();
     struct wf_payment money = standing_money(payment);
-    payment->refunds = work->event->on != 0 ? wf_refunds_reversed(&money, work->event->on)
-                                            : (struct wf_refunds){0};
+    payment->refunds = work->event->dated_on != 0
+                           ? wf_refunds_reversed(&money, work->event->dated_on)
+                           : (struct wf_refunds){0};
     payment->refunded_minor = payment->lost_minor = 0;
     payment->refunded_on = payment->refund_heard_on = 0;
     payment->is_refund_undated = false;
@@ -166,17 +168,18 @@ static struct wf_verdict undo_refunds(struct standing_work *work, struct standin
 struct wf_verdict standing_refund_fee(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
-    struct standing_payment *payment = WITH_ID(payments, work->after, work->event->reference);
+    struct standing_payment *payment = WITH_ID(payments, work->after, event->refund.payment);
     if (payment == NULL)
         return standing_refuse(STANDING_BECAUSE_PAYMENT_UNKNOWN);
     if (event->is_undone)
         return undo_refunds(work, payment);
     struct wf_payment money = standing_money(payment);
-    if (money.returned_on != 0 || event->amount_minor > money.amount_minor - money.refunded_minor)
+    if (money.returned_on != 0 ||
+        event->refund.amount_minor > money.amount_minor - money.refunded_minor)
         return standing_refuse(STANDING_BECAUSE_REFUND_TOO_HIGH);
-    payment->refunds = wf_refunds_with(&money, standing_change_day(work), event->amount_minor,
-                                       event->is_of_set_aside);
-    payment->refunded_minor += event->amount_minor;
+    payment->refunds = wf_refunds_with(&money, standing_change_day(work),
+                                       event->refund.amount_minor, event->refund.is_of_set_aside);
+    payment->refunded_minor += event->refund.amount_minor;
     payment->refunded_on = standing_later(payment->refunded_on, standing_change_day(work));
     payment->refund_heard_on = work->today;
     if (event->is_by_staff) {
@@ -193,7 +196,7 @@ struct wf_verdict standing_refund_fee(struct standing_work *work)
 static struct wf_verdict undo_decision(struct standing_work *work)
 {
     struct standing *after = work->after;
-    bool is_gift = work->event->is_gift;
+    bool is_gift = work->event->credit.is_gift;
     wf_date latest = 0;
     FOR_EACH (one, payments, after) {
         if (is_gift ? one->gift_minor > 0 : one->is_freed)
@@ -223,7 +226,7 @@ struct wf_verdict standing_decide_credit(struct standing_work *work)
         struct standing_payment *one = &work->after->payments[i];
         if (account.uses[i].left == 0)
             continue;
-        if (work->event->is_gift)
+        if (work->event->credit.is_gift)
             one->gift_minor = account.uses[i].gift + account.uses[i].left;
         else
             one->is_freed = true;

@@ -144,7 +144,8 @@ struct standing_removal standing_removal(const struct standing_case *at, enum st
     struct standing_effects effects;
     struct standing_event event = {.kind = kind, .is_by_staff = true};
     struct standing_removal removal = {0};
-    memcpy(event.reference, id, strlen(id) + 1);
+    char *named = kind == STANDING_ON_FEE_WITHDRAWN ? event.payment.id : event.exception.id;
+    memcpy(named, id, strlen(id) + 1);
     if (standing_step(at->policy, at->standing, &event, now, &after, &effects).step != WF_APPLIED)
         return removal;
     struct standing_case then = {at->policy, at->association, &after, at->today};

@@ -17,7 +17,8 @@ bool standing_is_always_taken(const struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     return event->kind == STANDING_ON_FEE &&
-           (event->is_by_staff || (event->on != 0 && event->on <= standing_left_on(work->after)));
+           (event->is_by_staff ||
+            (event->dated_on != 0 && event->dated_on <= standing_left_on(work->after)));
 }
 
 int64_t standing_return_debt(const struct standing_work *work)
@@ -31,8 +32,8 @@ int64_t standing_return_debt(const struct standing_work *work)
 static enum standing_reason portal_refusal(const struct standing_work *work)
 {
     const struct standing *after = work->after;
-    bool is_for_return = work->event->fee_kind == STANDING_FEE_REINSTATEMENT;
-    wf_date on = work->event->on;
+    bool is_for_return = work->event->payment.kind == STANDING_FEE_REINSTATEMENT;
+    wf_date on = work->event->dated_on;
     if (standing_is_always_taken(work))
         return is_for_return && !work->event->is_by_staff && !standing_is_out(after->phase)
                    ? STANDING_BECAUSE_FEE_KIND
@@ -131,9 +132,9 @@ void standing_note_fee(struct standing_work *work, enum standing_reason refusal)
     struct standing_fee_note *note = &work->after->fee_note;
     memset(note, 0, sizeof *note);
     note->on = work->today;
-    note->amount_minor = work->event->amount_minor;
+    note->amount_minor = work->event->payment.amount_minor;
     note->is_refused = refusal != STANDING_BECAUSE_NONE;
-    memcpy(note->id, work->event->reference, sizeof note->id);
+    memcpy(note->id, work->event->payment.id, sizeof note->id);
 }
 
 struct wf_verdict standing_pay(struct standing_work *work)
@@ -142,19 +143,19 @@ struct wf_verdict standing_pay(struct standing_work *work)
     struct standing *after = work->after;
     struct standing_payment payment;
     memset(&payment, 0, sizeof payment);
-    memcpy(payment.id, event->reference, sizeof payment.id);
-    memcpy(payment.check, event->check, sizeof payment.check);
-    payment.amount_minor = event->amount_minor;
-    payment.set_aside_minor = event->set_aside_minor;
-    payment.method = event->method;
-    payment.paid_on = event->on;
+    memcpy(payment.id, event->payment.id, sizeof payment.id);
+    memcpy(payment.check, event->payment.check, sizeof payment.check);
+    payment.amount_minor = event->payment.amount_minor;
+    payment.set_aside_minor = event->payment.set_aside_minor;
+    payment.method = event->payment.method;
+    payment.paid_on = event->dated_on;
     payment.heard_on = work->today;
-    payment.kind = event->fee_kind;
-    payment.former = event->paid_as;
+    payment.kind = event->payment.kind;
+    payment.former = event->payment.former;
     payment.is_by_staff = event->is_by_staff;
-    payment.is_for_earlier = event->is_for_earlier;
+    payment.is_for_earlier = event->payment.is_for_earlier;
     payment.is_notice_unsent = payment.has_receipt = event->is_by_staff && !event->is_imported;
-    const struct standing_payment *same = WITH_ID(payments, after, event->reference);
+    const struct standing_payment *same = WITH_ID(payments, after, event->payment.id);
     if (same != NULL) {
         /* A retry may carry another date. But if the stored payment came from a joined record,
          * another date means a different payment. */
@@ -171,7 +172,8 @@ struct wf_verdict standing_pay(struct standing_work *work)
         reason = STANDING_BECAUSE_SET_ASIDE_TOO_HIGH;
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
-    if (strcmp(event->currency, wf_policy_edition(work->association, work->today)->currency) != 0)
+    if (strcmp(event->payment.currency,
+               wf_policy_edition(work->association, work->today)->currency) != 0)
         return standing_refuse(STANDING_BECAUSE_CURRENCY);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);

@@ -146,7 +146,7 @@ static void plan_join(struct wf_plan *plan, const char *history, const struct st
         bool came = was->status != STANDING_IS_ACTIVE &&
                     (was->status != one->status || was->since != one->since);
         KEEP(plan, history, after->person, (int64_t)wf_plan_version(plan), AT_JOIN, i, came, today,
-             STANDING_FIGURE_END, g_str_hash(event->handed.person), 0);
+             STANDING_FIGURE_END, g_str_hash(event->join.ended_person), 0);
     }
 }
 
@@ -157,11 +157,11 @@ static wf_date renewal_brought(const struct standing_event *event,
                                const struct standing_designation *one, wf_date today)
 {
     bool is_back_already =
-        event->is_transfer && event->is_undone && was->status == STANDING_IS_ACTIVE;
+        standing_is_transfer_in(event) && event->is_undone && was->status == STANDING_IS_ACTIVE;
     wf_date due = is_back_already                           ? was->term.due
                   : standing_undoes_move(event, was, today) ? was->left.due
                                                             : 0;
-    return one->term.due > due && event->until > due ? due : 0;
+    return due != 0 && one->term.due > due && event->grant.renewed_until > due ? due : 0;
 }
 
 void figures_plan(struct wf_plan *plan, const struct standing_event *event,
@@ -199,15 +199,15 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
             if (dues[n] != 0)
                 keep_renewal(plan, after, one, dues[n]);
         }
-        if (event->is_transfer && standing_has_moved(was) && was->left_last.due != 0 &&
+        if (standing_is_transfer_in(event) && standing_has_moved(was) && was->left_last.due != 0 &&
             (was->left_last.due == one->term.due ||
              was->left_last.due == standing_renewed_for(after, i)))
             drop_renewal(plan, after, was);
     }
-    if (event->kind == STANDING_ON_JOINED && event->handed.all != NULL && !after->joined_to[0]) {
+    if (event->kind == STANDING_ON_JOINED && event->join.ended != NULL && !after->joined_to[0]) {
         plan_join(plan, history, event, before, after, at->today);
         plan_joined_renewals(plan, before, at);
-        plan_joined_renewals(plan, event->handed.all, at);
+        plan_joined_renewals(plan, event->join.ended, at);
     }
     if (event->kind == STANDING_ON_CORRECTED)
         plan_renaming(plan, history, before, after);

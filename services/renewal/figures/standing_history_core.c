@@ -56,6 +56,13 @@ static size_t points_after_undo(const struct standing_designation *is,
     return then.since != 0 ? 2 : 1;
 }
 
+/* Whether the event says since when the endorsement has been active without a break. */
+static bool names_start(const struct standing_event *event)
+{
+    return (event->kind == STANDING_ON_GRANTED && event->grant.active_since != 0) ||
+           (event->kind == STANDING_ON_IMPORTED && event->import.reinstated_on != 0);
+}
+
 size_t standing_points_passed(const struct standing_event *event, const struct standing *before,
                               const struct standing *after, int32_t place, wf_date today,
                               struct standing_point found[static 2])
@@ -82,7 +89,7 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
     /* An earlier endorsement that a transfer brings does not make the one here a reinstatement. */
     if (place < before->designation_count &&
         (was->status != is->status || was->since != is->since ||
-         (event->since != 0 && was->endorsed_on != is->endorsed_on)))
+         (names_start(event) && was->endorsed_on != is->endorsed_on)))
         found[count++] = standing_point_of(was);
     /* An Undo restored the association's own inactive designation. Cancel the arrival
      * explicitly. */
@@ -92,10 +99,11 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
                                                  .figure = STANDING_FIGURE_MOVED_IN,
                                                  .on = today};
     /* A transfer brings its original dates, so only this step knows when it arrived.  Both associations count it on one day. */
-    if (event->is_transfer && was->status != STANDING_IS_ACTIVE &&
+    if (standing_is_transfer_in(event) && was->status != STANDING_IS_ACTIVE &&
         is->status == STANDING_IS_ACTIVE &&
         (!standing_undoes_move(event, was, today) || is->since != was->active_since))
-        found[count++] = arrival(is->since, event->moved_on != 0 ? event->moved_on : today, today);
+        found[count++] =
+            arrival(is->since, event->grant.moved_on != 0 ? event->grant.moved_on : today, today);
     return count;
 }
 

@@ -123,7 +123,7 @@ static bool unite_active(struct standing_work *work, struct standing_designation
     struct standing_designation theirs = *handed;
     const struct standing_designation was = *own;
     bool is_back = reopen_if_not_first(work, work->before, own, handed);
-    if (reopen_if_not_first(work, work->event->handed.all, &theirs, own) &&
+    if (reopen_if_not_first(work, work->event->join.ended, &theirs, own) &&
         theirs.term.due >= own->term.due) {
         own->reopened = theirs.reopened;
         is_back = true;
@@ -240,7 +240,7 @@ static void unite_inactive(struct standing_designation *one,
 
 struct wf_verdict standing_take_start(struct standing_work *work, struct standing_designation *one)
 {
-    wf_date since = work->event->since;
+    wf_date since = work->event->grant.active_since;
     if (since < one->endorsed_on || since >= one->since ||
         work->today - one->since <= STANDING_UNDO_DAYS)
         return wf_ignored();
@@ -292,7 +292,7 @@ static bool is_replaced_by_theirs(const struct standing_work *work,
         return standing_was_sent_back(own);
     return moves(own) && !stays_for_return(work, work->before, own, theirs) &&
            (theirs->since > own->since ||
-            stays_for_return(work, work->event->handed.all, theirs, own));
+            stays_for_return(work, work->event->join.ended, theirs, own));
 }
 
 /* Merges one designation of the other record into this one. True: a renewal has reopened. */
@@ -309,7 +309,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
     } else if (is_active) {
         struct standing_designation arriving = *theirs;
         take_renewal(&arriving, own);
-        reopens = take_first_date(work, work->event->handed.all, &arriving, own) &&
+        reopens = take_first_date(work, work->event->join.ended, &arriving, own) &&
                   after->phase != STANDING_SANCTIONED;
         arrive(work, own, &arriving);
     } else if (own->status == STANDING_IS_ACTIVE) {
@@ -566,7 +566,7 @@ static void tell_lapse_over(struct standing_work *work, const struct standing *t
 static struct wf_verdict take_over(struct standing_work *work)
 {
     struct standing *after = work->after;
-    const struct standing *theirs = work->event->handed.all;
+    const struct standing *theirs = work->event->join.ended;
     /* If two records were joined into each other at the same time, the one with the lower ID continues. */
     if (strcmp(after->joined_to, theirs->person) == 0 && strcmp(after->person, theirs->person) < 0)
         memset(after->joined_to, 0, sizeof after->joined_to);
@@ -625,14 +625,14 @@ void standing_hand_on(struct standing_work *work)
 struct wf_verdict standing_join(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (work->event->handed.person[0] != '\0') {
+    if (work->event->join.ended_person[0] != '\0') {
         struct wf_verdict verdict = take_over(work);
         standing_join_transfers(work);
         return verdict;
     }
-    if (strcmp(after->joined_to, work->event->reference) == 0)
+    if (strcmp(after->joined_to, work->event->join.continues_as) == 0)
         return wf_ignored();
-    memcpy(after->joined_to, work->event->reference, sizeof after->joined_to);
+    memcpy(after->joined_to, work->event->join.continues_as, sizeof after->joined_to);
     give_up(work);
     return wf_applied();
 }

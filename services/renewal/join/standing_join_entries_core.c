@@ -31,7 +31,7 @@ typedef const char *find_f(const struct standing *standing, const char *record, 
 static void note_former(const struct standing_work *work, struct wf_former *own, const char *id,
                         const struct wf_former *theirs)
 {
-    wf_former_take(own, work->event->handed.person, id, theirs);
+    wf_former_take(own, work->event->join.ended_person, id, theirs);
 }
 
 const char *standing_excepted_entry(const struct standing_exception *exception)
@@ -127,7 +127,7 @@ static void take_payments(struct standing_work *work, const struct standing *the
     struct standing *after = work->after;
     struct twins twins = {0};
     find_twins(work, theirs, true, &twins);
-    if (work->event->same_payments)
+    if (work->event->join.same_payments)
         find_twins(work, theirs, false, &twins);
     dedupe_opening_line(work, theirs, &twins);
     for (int32_t i = 0; i < theirs->payment_count; i++) {
@@ -223,10 +223,12 @@ void standing_take_entries(struct standing_work *work, const struct standing *th
 static bool repeats_payment(const struct standing_payment *one, const char *id,
                             const struct standing_event *event)
 {
-    const struct standing_payment told = {
-        .amount_minor = event->amount_minor, .paid_on = event->on, .kind = event->fee_kind};
-    return event->kind == STANDING_ON_FEE && strcmp(one->id, id) == 0 &&
-           standing_is_alike(one, &told);
+    if (event->kind != STANDING_ON_FEE)
+        return false;
+    const struct standing_payment sent = {.amount_minor = event->payment.amount_minor,
+                                          .paid_on = event->dated_on,
+                                          .kind = event->payment.kind};
+    return strcmp(one->id, id) == 0 && standing_is_alike(one, &sent);
 }
 
 static enum standing_reason follow_hours(const struct standing *standing, const char *record,
@@ -256,8 +258,9 @@ void standing_note_joined_forms(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     bool is_form = event->kind == STANDING_ON_SUBMITTED;
+    bool takes_over = event->kind == STANDING_ON_JOINED && event->join.ended != NULL;
     FOR_EACH (one, designations, work->after) {
-        if (is_form ? !IS_SAME_KIND(one, event) : event->handed.all == NULL)
+        if (is_form ? !IS_SAME_KIND(one, event) : !takes_over)
             continue;
         if (is_form && event->sent_to[0] == '\0')
             one->joined_form_due = 0;
@@ -275,28 +278,29 @@ static bool may_be_others_form(const struct standing *standing, const struct sta
 
 /* Points the event at the payment's ID after a join. A merged payment also answers to its
  * duplicate's ID, and a retry finds a payment whose ID the join gave a numeric suffix. */
-static void follow_payment(const struct standing *standing, struct standing_event *event)
+static void follow_payment(const struct standing *standing, const struct standing_event *event,
+                           char id[static WF_ID_MAX + 1])
 {
-    const char *here = find_payment(standing, "", event->reference);
+    const char *here = find_payment(standing, "", id);
     char numbered[WF_ID_MAX + 1];
-    wf_id_numbered(event->reference, 2, numbered);
+    wf_id_numbered(id, 2, numbered);
     if (ANY(one, payments, standing,
             wf_former_is_set(one->former.ids[0]) && repeats_payment(one, numbered, event)))
         here = numbered;
-    if (here != NULL && find_payment(standing, NULL, event->reference) == NULL)
-        memcpy(event->reference, find_payment(standing, NULL, here), sizeof event->reference);
+    if (here != NULL && find_payment(standing, NULL, id) == NULL)
+        memcpy(id, find_payment(standing, NULL, here), WF_ID_MAX + 1);
 }
 
 static bool restores_payment(const struct standing *standing, struct standing_event *event)
 {
     const struct wf_removed_entry *removed =
-        wf_removed_joined(&standing->removed_payments, event->sent_to, event->reference);
+        wf_removed_joined(&standing->removed_payments, event->sent_to, event->payment.id);
     if (removed == NULL || find_payment(standing, NULL, removed->id) ||
-        find_payment(standing, event->sent_to, event->reference) ||
-        (event->sent_to[0] == '\0' && find_payment(standing, NULL, event->reference)))
+        find_payment(standing, event->sent_to, event->payment.id) ||
+        (event->sent_to[0] == '\0' && find_payment(standing, NULL, event->payment.id)))
         return false;
-    memcpy(event->reference, removed->id, sizeof removed->id);
-    event->paid_as = removed->former;
+    memcpy(event->payment.id, removed->id, sizeof removed->id);
+    event->payment.former = removed->former;
     return true;
 }
 
@@ -312,13 +316,16 @@ enum standing_reason standing_follow_join(const struct standing *standing,
         return STANDING_BECAUSE_ENTRY_UNCLEAR;
     if (pays && restores_payment(standing, event))
         return STANDING_BECAUSE_NONE;
-    if (event->sent_to[0] == '\0' && is_money)
-        follow_payment(standing, event);
-    if (event->sent_to[0] == '\0' ||
-        !(is_money || grants || event->kind == STANDING_ON_EXCEPTION_WITHDRAWN))
+    if (!is_money && !grants && event->kind != STANDING_ON_EXCEPTION_WITHDRAWN)
         return STANDING_BECAUSE_NONE;
+    char *id = is_money ? (char *)standing_payment_named(event) : event->exception.id;
+    if (event->sent_to[0] == '\0') {
+        if (is_money)
+            follow_payment(standing, event, id);
+        return STANDING_BECAUSE_NONE;
+    }
     find_f *find = is_money ? find_payment : find_exception;
-    char *id = grants ? event->exception.id : event->reference, told[WF_ID_MAX + 1];
+    char told[WF_ID_MAX + 1];
     memcpy(told, id, sizeof told);
     const char *here = find(standing, event->sent_to, told);
     if (here != NULL) {
@@ -328,11 +335,11 @@ enum standing_reason standing_follow_join(const struct standing *standing,
     if (!pays && !grants)
         return find(standing, NULL, told) ? STANDING_BECAUSE_ENTRY_UNCLEAR : STANDING_BECAUSE_NONE;
     /* The same ID, date, and amount mean the same payment on either record, as in a join. */
-    if (ANY(one, payments, standing, repeats_payment(one, event->reference, event)))
+    if (ANY(one, payments, standing, repeats_payment(one, id, event)))
         return STANDING_BECAUSE_NONE;
     for (unsigned number = 2; find(standing, NULL, id); number++)
         wf_id_numbered(told, number, id);
-    wf_former_add(grants ? &event->exception.former : &event->paid_as,
+    wf_former_add(grants ? &event->exception.former : &event->payment.former,
                   wf_former_id(event->sent_to, told));
     return grants ? follow_hours(standing, event->sent_to, &event->exception)
                   : STANDING_BECAUSE_NONE;

@@ -72,18 +72,18 @@ json_t *standing_view_joined(void *context, const json_t *asked, struct wf_error
     g_autofree struct standing *other = g_new0(struct standing, 1);
     (void)error;
     event->kind = STANDING_ON_JOINED;
-    event->same_payments = wf_flag_in(asked, "samePayments");
+    event->join.same_payments = wf_flag_in(asked, "samePayments");
     (void)g_strlcpy(event->person, person, sizeof event->person);
     memcpy(event->association, roster->at.association->id, sizeof event->association);
     if (roster_open(roster, wf_text_in(asked, "other")))
         *other = *roster->at.standing;
-    memcpy(event->handed.person, other->person, sizeof other->person);
-    event->handed.all = other;
+    memcpy(event->join.ended_person, other->person, sizeof other->person);
+    event->join.ended = other;
     if (roster_open(roster, person))
         *sum = *roster->at.standing;
     wf_date doubted = MAX(removed_from_other(sum, other), removed_from_other(other, sum));
     add_hours(sum, other, wf_text_in(asked, "doubles"));
-    if (event->handed.person[0] != '\0')
+    if (event->join.ended_person[0] != '\0')
         (void)standing_step(roster->at.policy, sum, event, roster->now, sum, effects);
     struct standing_case at = standing_case_at(roster->at.policy, sum, roster->now);
     json_t *shown =

@@ -59,7 +59,7 @@ void standing_give_renewal(struct standing_work *work, wf_date due, int32_t days
 static void give_days(struct standing_work *work, const struct standing_late *was, int32_t days)
 {
     struct standing *after = work->after;
-    enum standing_end end = letters[work->event->letter].end;
+    enum standing_end end = letters[work->event->mail.letter].end;
     if (end == STANDING_END_RENEWAL) {
         standing_give_renewal(work, was->due, days);
     } else if (end == STANDING_END_AUDIT && after->audit == STANDING_AUDIT_ASKED) {
@@ -67,7 +67,7 @@ static void give_days(struct standing_work *work, const struct standing_late *wa
         work->effects->audit_changed = true;
     } else if (end == STANDING_END_LEAVE && after->leave_until != 0) {
         if (after->reminded_of == after->leave_until &&
-            work->event->letter == STANDING_MAIL_LEAVE_ENDING)
+            work->event->mail.letter == STANDING_MAIL_LEAVE_ENDING)
             after->reminded_of += days; /* the reminder has named the later day */
         standing_end_leave_on(after, after->leave_until + days);
     }
@@ -95,18 +95,18 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_event *event = work->event;
-    enum standing_end end = letters[event->letter].end;
+    enum standing_end end = letters[event->mail.letter].end;
     struct standing_late *late = &after->late[end];
-    wf_date due = letters[event->letter].is_missed ? after->last.due : after->cycle.due;
+    wf_date due = letters[event->mail.letter].is_missed ? after->last.due : after->cycle.due;
     bool runs = end == STANDING_END_AUDIT   ? after->audit == STANDING_AUDIT_ASKED
                 : end == STANDING_END_LEAVE ? after->leave_until != 0
                                             : due != 0;
     bool waits = late->letter[0] != '\0';
-    if (!runs || (waits && strcmp(late->letter, event->reference) == 0))
+    if (!runs || (waits && strcmp(late->letter, event->mail.id) == 0))
         return wf_ignored();
     if (waits && work->today > late->since)
         give_days_so_far(work, late, work->today - late->since);
-    memcpy(late->letter, event->reference, sizeof late->letter);
+    memcpy(late->letter, event->mail.id, sizeof late->letter);
     late->since = work->today;
     late->due = due;
     return wf_applied();
@@ -116,18 +116,18 @@ static struct wf_verdict wait_for_letter(struct standing_work *work)
 static struct wf_verdict hear_delay(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
-    if (work->association == NULL || !letters[event->letter].is_announced)
+    if (work->association == NULL || !letters[event->mail.letter].is_announced)
         return wf_ignored();
     work->after->gives_all_days = true;
-    if (event->is_late)
+    if (event->mail.is_late)
         return wait_for_letter(work);
-    struct standing_late *late = &work->after->late[letters[event->letter].end];
+    struct standing_late *late = &work->after->late[letters[event->mail.letter].end];
     struct standing_late was = *late;
-    bool is_awaited = was.letter[0] != '\0' && strcmp(was.letter, event->reference) == 0;
+    bool is_awaited = was.letter[0] != '\0' && strcmp(was.letter, event->mail.id) == 0;
     /* A dropped letter may be about a completed renewal, and the next one has lost no day. */
-    if (!is_awaited && event->is_dropped)
+    if (!is_awaited && event->mail.is_dropped)
         return wf_ignored();
-    int32_t days = event->days;
+    int32_t days = event->mail.days;
     if (late->given_on != 0 && work->today - late->given_on < days)
         days = work->today - late->given_on;
     if (!is_awaited && days > 0 && was.letter[0] != '\0') {
@@ -138,7 +138,8 @@ static struct wf_verdict hear_delay(struct standing_work *work)
     if (!is_awaited && (days <= 0 || was.letter[0] != '\0'))
         return wf_ignored();
     if (!is_awaited)
-        was.due = letters[event->letter].is_missed ? work->after->last.due : work->after->cycle.due;
+        was.due =
+            letters[event->mail.letter].is_missed ? work->after->last.due : work->after->cycle.due;
     *late = (struct standing_late){.given_on = days > 0 ? work->today : late->given_on};
     if (days > 0)
         give_days(work, &was, days);
@@ -154,7 +155,7 @@ static bool has_missed(const struct standing_work *work)
 static int32_t days_short(const struct standing_work *work, enum standing_end end, wf_date due)
 {
     const struct standing *after = work->after;
-    struct wf_named_days named = work->event->named;
+    struct wf_named_days named = work->event->mail.named;
     if (end == STANDING_END_AUDIT)
         return wf_days_short(after->audit_until, named.last);
     if (end == STANDING_END_LEAVE)
@@ -173,17 +174,18 @@ static bool honor_dates_in_letter(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_event *event = work->event;
-    wf_date named = event->named.last != 0 ? event->named.last : event->named.on_time;
-    if (named == 0 || work->association == NULL || !letters[event->letter].is_announced)
+    wf_date named =
+        event->mail.named.last != 0 ? event->mail.named.last : event->mail.named.on_time;
+    if (named == 0 || work->association == NULL || !letters[event->mail.letter].is_announced)
         return false;
-    enum standing_end end = letters[event->letter].end;
+    enum standing_end end = letters[event->mail.letter].end;
     struct standing_late *late = &after->late[end];
     /* Settle a running delay first, since its final report may count fewer days. */
     bool waits = late->letter[0] != '\0' && work->today > late->since;
     if (waits)
         give_days_so_far(work, late, work->today - late->since);
     wf_date due = after->cycle.due;
-    if (letters[event->letter].is_missed || due == 0 || named < due)
+    if (letters[event->mail.letter].is_missed || due == 0 || named < due)
         due = has_missed(work) ? after->last.due : 0;
     int32_t days = days_short(work, end, due);
     if (days == 0)
@@ -199,9 +201,9 @@ static bool restore_old_bounce(struct standing_work *work)
 {
     struct standing *after = work->after;
     if (after->had_bounced_at == 0 || after->bounced_at > after->had_bounced_at ||
-        !(work->event->is_late || work->event->is_sent))
+        !(work->event->mail.is_late || work->event->mail.is_sent))
         return false;
-    if (work->event->is_sent)
+    if (work->event->mail.is_sent)
         after->had_bounced_at = 0;
     after->bounced_at = after->had_bounced_at;
     return true;
@@ -210,7 +212,8 @@ static bool restore_old_bounce(struct standing_work *work)
 /* Whether a delayed renewal letter was just sent. The next reminder is spaced from today. */
 static bool has_just_asked(const struct standing_work *work)
 {
-    return work->event->is_sent && letters[work->event->letter].end == STANDING_END_RENEWAL;
+    return work->event->mail.is_sent &&
+           letters[work->event->mail.letter].end == STANDING_END_RENEWAL;
 }
 
 struct wf_verdict standing_hear_mail(struct standing_work *work)
@@ -222,9 +225,9 @@ struct wf_verdict standing_hear_mail(struct standing_work *work)
         work->after->asked_on = work->today;
     if (restore_old_bounce(work))
         verdict = wf_applied();
-    if (!work->event->is_bounced)
+    if (!work->event->mail.is_bounced)
         return verdict;
-    wf_time sent_at = work->event->sent_at;
+    wf_time sent_at = work->event->mail.sent_at;
     if (sent_at == 0 || sent_at > work->after->bounced_at)
         work->after->bounced_at = sent_at != 0 ? sent_at : work->now;
     return wf_applied();

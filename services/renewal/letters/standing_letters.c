@@ -331,8 +331,7 @@ static void put_audited_from(struct letter *letter)
 
 static bool corrects_result(const struct letter *letter)
 {
-    return letter->event->kind == STANDING_ON_CHANGE_WITHDRAWN &&
-           letter->event->change == STANDING_CHANGE_AUDIT_RESULT;
+    return standing_withdraws(letter->event, STANDING_CHANGE_AUDIT_RESULT);
 }
 
 /* The deadline is for the association's result. The letter asks for the records two thirds of the
@@ -490,7 +489,7 @@ static void fill_transferred(struct letter *letter)
 {
     const struct standing_case *at = letter->at;
     const struct wf_association *target =
-        wf_policy_association(at->policy->book, letter->event->target);
+        wf_policy_association(at->policy->book, letter->event->transfer.to_association);
     put_since(letter);
     bool is_undo = letter->first->moved.on == 0;
     if (letter->first->status == STANDING_IS_ACTIVE)

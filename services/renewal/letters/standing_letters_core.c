@@ -138,7 +138,7 @@ struct wf_verdict standing_send_link(struct standing_work *work)
 /* Notifies the former email address, unless it bounced, and clears the bounce mark. */
 struct wf_verdict standing_notify_former(struct standing_work *work)
 {
-    if (work->event->former[0] != '\0' && work->after->bounced_at == 0)
+    if (work->event->former_address[0] != '\0' && work->after->bounced_at == 0)
         (void)standing_mail_add(work, STANDING_MAIL_FORMER);
     work->after->bounced_at = work->after->had_bounced_at = 0;
     return wf_applied();

@@ -150,8 +150,10 @@ static bool is_undo(const struct standing_event *event)
     case STANDING_ON_MEMBER_ENDED:
     case STANDING_ON_UNARCHIVED:
         return true;
+    case STANDING_ON_ACTIVITY:
+        return event->is_undone || event->hours.replaces;
     default:
-        return event->is_undone || event->replaces;
+        return event->is_undone;
     }
 }
 

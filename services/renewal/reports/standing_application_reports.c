@@ -32,9 +32,10 @@ void standing_notify_applications(const struct standing_case *at, const struct s
     Endorse__V1__GrantAnswered answer = ENDORSE__V1__GRANT_ANSWERED__INIT;
     struct sanction was, is;
     bool is_applied = verdict.step == WF_APPLIED;
-    bool is_stopped = event->asked != 0 && !is_applied;
+    uint32_t asked = event->kind == STANDING_ON_GRANTED ? event->grant.asked : 0;
+    bool is_stopped = asked != 0 && !is_applied;
     /* After two records were joined, the standing that takes over the grant answers it. */
-    bool is_listed = event->asked != 0 && is_applied && at->standing->joined_to[0] == '\0';
+    bool is_listed = asked != 0 && is_applied && at->standing->joined_to[0] == '\0';
     describe(at, before, wf_plan_now(plan), &was);
     describe(at, at->standing, wf_plan_now(plan), &is);
     bool is_barred =
@@ -44,17 +45,18 @@ void standing_notify_applications(const struct standing_case *at, const struct s
     /* The letter of a decision must name the dates that the registry has. */
     const struct standing_designation *held = NULL;
     FOR_EACH (one, designations, at->standing) {
-        if (is_listed && one->also.on != 0 && strcmp(one->also.application, event->reference) == 0)
+        if (is_listed && one->also.on != 0 &&
+            strcmp(one->also.application, event->grant.application) == 0)
             held = one;
     }
     answer.held_since_on = DATE_TEXT(held ? held->endorsed_on : 0);
     answer.renewal_due_on = DATE_TEXT(
         held ? standing_valid_until(at->standing, INDEX_OF(held, designations, at->standing)) : 0);
-    answer.asked = event->asked;
+    answer.asked = asked;
     answer.is_unlisted = at->standing->is_unlisted;
     answer.stopped_by = is_stopped ? &is.message : NULL;
     if (is_stopped || is_listed)
-        wf_plan_send(plan, WF_MESSAGE_GRANT_ANSWERED, event->reference, &answer.base);
+        wf_plan_send(plan, WF_MESSAGE_GRANT_ANSWERED, event->grant.application, &answer.base);
     bool has_changed = was.message.state != is.message.state || strcmp(was.ended, is.ended) != 0;
     if (is_barred || has_changed || (is_applied && event->kind == STANDING_ON_SANCTION_ASKED))
         wf_plan_send(plan, WF_MESSAGE_SANCTION_TOLD, at->standing->person, &is.message.base);

@@ -270,7 +270,7 @@ static void keep_for_undo(struct standing_work *work)
 {
     struct standing *after = work->after;
     after->result.on = work->today;
-    after->result.is_satisfied = work->event->satisfied;
+    after->result.is_satisfied = work->event->audit.is_satisfied;
     after->result.was_short = after->is_audit_short;
     after->result.audit = after->audit;
     after->result.until = after->audit_until;
@@ -290,12 +290,12 @@ struct wf_verdict standing_audit_answer(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_NO_AUDIT);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (!work->event->satisfied && after->audit == STANDING_AUDIT_FAILED)
+    if (!work->event->audit.is_satisfied && after->audit == STANDING_AUDIT_FAILED)
         return wf_ignored();
     keep_for_undo(work);
     work->effects->audit_changed = true;
     after->audit_until = 0;
-    if (!work->event->satisfied) {
+    if (!work->event->audit.is_satisfied) {
         fail(work);
         return wf_applied();
     }
@@ -539,7 +539,7 @@ void standing_audit_come_back(struct standing_work *work)
     struct standing *after = work->after;
     if (after->cycle.due == 0 || after->aside.audit < STANDING_AUDIT_ASKED)
         return;
-    if (work->event->target[0] == '\0')
+    if (standing_other_association(work->event)[0] == '\0')
         take_up(work, active_designations(after));
     after->aside.audit = STANDING_AUDIT_NONE;
     after->aside.audit_days = 0;

@@ -10,9 +10,9 @@
 
 bool standing_knows_version(const struct standing_work *work)
 {
-    return work->event->is_checked ||
+    return work->event->signature.is_checked ||
            wf_ethics_was_in_force(work->policy->ethics, work->after->association,
-                                  work->event->version);
+                                  work->event->signature.version);
 }
 
 bool standing_signature_waits(const struct standing *standing, wf_date due)
@@ -56,8 +56,9 @@ struct wf_verdict standing_doubt_signature(struct standing_work *work, struct st
 {
     const struct standing_event *event = work->event;
     struct standing_doubted *doubted = &cycle->doubted;
-    bool is_same = doubted->on == event->on && strcmp(doubted->version, event->version) == 0;
-    bool is_later = doubted->state == STANDING_DOUBTED_WAITS && doubted->on <= event->on;
+    bool is_same =
+        doubted->on == event->dated_on && strcmp(doubted->version, event->signature.version) == 0;
+    bool is_later = doubted->state == STANDING_DOUBTED_WAITS && doubted->on <= event->dated_on;
     if (cycle->ethics_on != 0)
         return wf_ignored();
     if (is_same && doubted->state == STANDING_DOUBTED_REFUSED)
@@ -67,8 +68,8 @@ struct wf_verdict standing_doubt_signature(struct standing_work *work, struct st
     if (is_later)
         return wf_applied();
     *doubted = (struct standing_doubted){
-        .state = STANDING_DOUBTED_WAITS, .on = event->on, .heard_on = work->today};
-    memcpy(doubted->version, event->version, sizeof doubted->version);
+        .state = STANDING_DOUBTED_WAITS, .on = event->dated_on, .heard_on = work->today};
+    memcpy(doubted->version, event->signature.version, sizeof doubted->version);
     standing_try(work);
     return wf_applied();
 }
@@ -91,7 +92,7 @@ static void ask_for_another(struct standing_work *work, const struct standing_cy
 struct wf_verdict standing_decide_signature(struct standing_work *work)
 {
     struct standing_cycle *cycle = standing_doubted_cycle(work);
-    bool is_accepted = work->event->satisfied;
+    bool is_accepted = work->event->signature_decision.is_accepted;
     enum standing_doubted_state decided =
         is_accepted ? STANDING_DOUBTED_ACCEPTED : STANDING_DOUBTED_REFUSED;
     if (cycle == NULL)

@@ -137,7 +137,7 @@ struct wf_verdict standing_except(struct standing_work *work)
 
 struct wf_verdict standing_withdraw_exception(struct standing_work *work)
 {
-    struct standing_exception *named = WITH_ID(exceptions, work->after, work->event->reference);
+    struct standing_exception *named = WITH_ID(exceptions, work->after, work->event->exception.id);
     if (named == NULL)
         return standing_refuse(STANDING_BECAUSE_EXCEPTION_UNKNOWN);
     const struct standing_exception gone = *named;

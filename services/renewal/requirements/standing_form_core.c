@@ -11,7 +11,7 @@ wf_date standing_form_day(const struct standing_term *term)
 static bool is_before_return(const struct standing_work *work,
                              const struct standing_designation *one)
 {
-    wf_date on = work->event->on, missed = work->after->last.due;
+    wf_date on = work->event->dated_on, missed = work->after->last.due;
     return one->status == STANDING_IS_ACTIVE && one->last.due == 0 &&
            one->since > one->endorsed_on && on <= one->since && on >= one->endorsed_on &&
            missed != 0 && missed < one->term.due && on >= standing_opens(work, missed) &&
@@ -22,7 +22,7 @@ static bool is_before_return(const struct standing_work *work,
 static enum standing_reason day_of_form(const struct standing_work *work,
                                         const struct standing_designation *one)
 {
-    wf_date on = work->event->on;
+    wf_date on = work->event->dated_on;
     wf_date due = one->term.due;
     wf_date opens = standing_opens(work, due);
     bool is_for_last = one->last.due != 0 && on <= standing_last_day(work, one->last.due);
@@ -45,7 +45,7 @@ static enum standing_reason day_of_form(const struct standing_work *work,
 void standing_date_form(struct standing_term *term, const struct standing_event *event)
 {
     term->first_on = standing_form_day(term);
-    term->renewal_on = event->on;
+    term->renewal_on = event->dated_on;
 }
 
 static void note_form(struct standing_work *work, struct standing_designation *designation)
@@ -53,7 +53,7 @@ static void note_form(struct standing_work *work, struct standing_designation *d
     struct standing *after = work->after;
     wf_date due = designation->term.due;
     bool each = standing_edition(work->association, due)->renewal_each_category;
-    after->gives_rsc = work->event->gives_rsc;
+    after->gives_rsc = work->event->form.gives_rsc;
     FOR_EACH (one, designations, after) {
         bool is_meant = one == designation || (!each && one->term.renewal_on == 0);
         if (!is_meant || !standing_is_open(one, due))
@@ -84,7 +84,7 @@ struct wf_verdict standing_submit(struct standing_work *work)
         return standing_refuse(after->phase == STANDING_LAPSED ? STANDING_BECAUSE_LAPSED
                                                                : STANDING_BECAUSE_NOT_HELD);
     enum standing_reason reason = day_of_form(work, one);
-    wf_date on = work->event->on;
+    wf_date on = work->event->dated_on;
     if (reason == STANDING_BECAUSE_ALREADY_RENEWED && work->event->is_by_staff &&
         on < standing_form_day(&one->last) && on >= standing_opens(work, one->last.due))
         reason = STANDING_BECAUSE_FORM_DIFFERS;

@@ -65,7 +65,7 @@ bool standing_has_same_figures(const struct standing_activity *a, const struct s
 static struct wf_verdict replace(struct standing_work *work, struct standing_activity *kept)
 {
     struct standing *after = work->after;
-    const struct standing_activity *activity = &work->event->activity, was = *kept;
+    const struct standing_activity *activity = &work->event->hours.entry, was = *kept;
     DROP(kept, activities, after);
     insert(after, activity);
     for (int32_t i = after->exception_count; i-- > 0;) {
@@ -83,28 +83,29 @@ static struct wf_verdict replace(struct standing_work *work, struct standing_act
 /* The coordinator answers on the provider's record, so the event that comes here names no one. */
 void standing_follow_provider_answer(const struct standing *standing, struct standing_event *event)
 {
-    const struct standing_activity *kept = WITH_ID(activities, standing, event->activity.id);
-    if (event->kind != STANDING_ON_ACTIVITY || event->fact_portal[0] != '\0' || kept == NULL ||
-        standing_is_unchecked(kept) == standing_is_unchecked(&event->activity))
+    if (event->kind != STANDING_ON_ACTIVITY || event->fact_portal[0] != '\0')
+        return;
+    const struct standing_activity *kept = WITH_ID(activities, standing, event->hours.entry.id);
+    if (kept == NULL || standing_is_unchecked(kept) == standing_is_unchecked(&event->hours.entry))
         return;
     event->is_by_staff = event->is_by_coordinator = true;
-    event->is_undone = standing_is_unchecked(&event->activity);
+    event->is_undone = standing_is_unchecked(&event->hours.entry);
 }
 
 /* Intake sends an entry again when it is edited, when it learns more about the provider, and when a join finds its twin. */
 struct wf_verdict standing_activity_keep(struct standing_work *work)
 {
     struct standing *after = work->after;
-    const struct standing_activity *activity = &work->event->activity;
+    const struct standing_activity *activity = &work->event->hours.entry;
     struct standing_activity *kept = WITH_ID(activities, after, activity->id);
     if (kept != NULL) {
         /* The coordinator's answer about a provider, and its Undo, are judged like an edit. */
         bool is_answer = standing_is_unchecked(kept) != standing_is_unchecked(activity);
         if (is_answer)
             standing_schedule_missing_letter(work);
-        if (is_answer ||
-            (work->event->replaces && (!standing_has_same_figures(kept, activity) ||
-                                       kept->provider_categories != activity->provider_categories)))
+        if (is_answer || (work->event->hours.replaces &&
+                          (!standing_has_same_figures(kept, activity) ||
+                           kept->provider_categories != activity->provider_categories)))
             return replace(work, kept);
         if (kept->provider_categories == activity->provider_categories &&
             memcmp(&kept->former, &activity->former, sizeof kept->former) == 0)
@@ -115,7 +116,7 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
         standing_try(work);
         return wf_applied();
     }
-    make_room(after, work->event->closed_before);
+    make_room(after, work->event->hours.closed_before);
     insert(after, activity);
     standing_audit_schedule_recount(work, activity);
     standing_try(work);
@@ -124,7 +125,7 @@ struct wf_verdict standing_activity_keep(struct standing_work *work)
 
 struct wf_verdict standing_activity_drop(struct standing_work *work)
 {
-    struct standing_activity *named = WITH_ID(activities, work->after, work->event->reference);
+    struct standing_activity *named = WITH_ID(activities, work->after, work->event->hours.entry.id);
     if (named == NULL)
         return wf_ignored();
     const struct standing_activity gone = *named;
@@ -275,7 +276,7 @@ static void waive(const struct counting *counting, const char *requirement, int3
 
 bool standing_gives_rsc(const struct standing *standing, const struct standing_event *form)
 {
-    return (form != NULL ? form->gives_rsc : standing->gives_rsc) ||
+    return (form != NULL ? form->form.gives_rsc : standing->gives_rsc) ||
            ANY(one, designations, standing,
                one->category == ERS && standing_is_open(one, one->term.due));
 }

@@ -327,7 +327,7 @@ static void add_grounds(struct deciding *deciding, int32_t place, bool is_renewe
                               .renewed_by = is_renewed ? event->meta.message_id : NULL,
                               .room = &deciding->room};
     if (is_renewed && event->kind == STANDING_ON_FEE)
-        judging.last_payment = event->amount_minor;
+        judging.last_payment = event->payment.amount_minor;
     if (event->kind == STANDING_ON_SUBMITTED) {
         standing_date_form(&with_form.designations[place].term, event);
         at.standing = &with_form;

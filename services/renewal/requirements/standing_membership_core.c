@@ -5,10 +5,12 @@
 static wf_date member_until(const struct standing_work *work)
 {
     const struct standing_event *event = work->event;
-    if (event->on != 0 || event->bought == 0 || work->association == NULL)
-        return event->on;
-    return wf_policy_membership_end(wf_policy_edition(work->association, event->bought),
-                                    event->bought);
+    if (event->membership.until != 0 || event->membership.bought_on == 0 ||
+        work->association == NULL)
+        return event->membership.until;
+    return wf_policy_membership_end(
+        wf_policy_edition(work->association, event->membership.bought_on),
+        event->membership.bought_on);
 }
 
 /* Records whether the membership was bought after the last late day, and so cannot complete a
@@ -22,10 +24,10 @@ static bool record_purchase_date(struct standing_work *work)
     if (event->fact_portal[0] == '\0' || work->association == NULL ||
         !standing_has_overdue(work->after))
         return false;
-    if (event->bought <= standing_last_day(work, missed->due))
+    if (event->membership.bought_on <= standing_last_day(work, missed->due))
         missed->member_from = 0;
     else if (work->after->member_until < missed->due)
-        missed->member_from = event->bought;
+        missed->member_from = event->membership.bought_on;
     return missed->member_from != was;
 }
 
@@ -46,13 +48,13 @@ struct wf_verdict standing_keep_member(struct standing_work *work)
 
 struct wf_verdict standing_cut_member(struct standing_work *work)
 {
-    wf_date until = work->event->on - 1;
+    wf_date until = work->event->membership_end.expired_on - 1;
     if (until >= work->after->member_until)
         return wf_ignored();
     work->after->member_until = until;
     if (work->association == NULL)
         return wf_applied();
-    if (work->event->corrects_date)
+    if (work->event->membership_end.corrects_date)
         standing_recheck_last_renewal(work, STANDING_LOST_MEMBERSHIP);
     standing_try(work);
     return wf_applied();

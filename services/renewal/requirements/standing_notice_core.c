@@ -63,7 +63,7 @@ struct wf_verdict standing_keep_notice(struct standing_work *work)
     struct standing_cycle *cycle = due == after->cycle.due ? &after->cycle : &after->last;
     bool is_new = false, is_known = false;
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
-        if ((work->event->noticed & needs[topic]) == 0)
+        if ((work->event->notice.needs & needs[topic]) == 0)
             continue;
         is_known |= standing_noticed_cycle(work, topic, STANDING_NOTICE_GIVEN) != NULL;
         if (!standing_takes_notice(work, topic))
@@ -88,7 +88,7 @@ struct wf_verdict standing_answer_notice(struct standing_work *work)
     enum standing_notice_state from = is_undone ? STANDING_NOTICE_REFUSED : STANDING_NOTICE_GIVEN,
                                to = is_undone ? STANDING_NOTICE_GIVEN : STANDING_NOTICE_REFUSED;
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
-        if ((work->event->noticed & needs[topic]) == 0)
+        if ((work->event->notice.needs & needs[topic]) == 0)
             continue;
         struct standing_cycle *cycle = standing_noticed_cycle(work, topic, from);
         is_known |= standing_noticed_cycle(work, topic, to) != NULL;
@@ -110,7 +110,8 @@ struct wf_verdict standing_answer_notice(struct standing_work *work)
 void standing_spend_notice(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
-    const struct standing_payment *payment = WITH_ID(payments, work->after, event->reference);
+    const struct standing_payment *payment =
+        WITH_ID(payments, work->after, standing_payment_named(event));
     struct standing_cycle *cycles[] = {&work->after->last, &work->after->cycle};
     if ((event->kind != STANDING_ON_FEE_RETURNED && event->kind != STANDING_ON_FEE_REFUNDED) ||
         event->is_undone || payment == NULL)

@@ -27,17 +27,17 @@ unsigned standing_paper_part(const struct standing *standing, const struct stand
         return 0;
     switch ((int)event->kind) {
     case STANDING_ON_ACTIVITY:
-        return is_its_hours(paper, &event->activity) ? WF_NEED_TRAINING : 0;
+        return is_its_hours(paper, &event->hours.entry) ? WF_NEED_TRAINING : 0;
     case STANDING_ON_FEE:
-        return strcmp(event->reference, paper->id) == 0 ? WF_NEED_FEE : 0;
+        return strcmp(event->payment.id, paper->id) == 0 ? WF_NEED_FEE : 0;
     case STANDING_ON_MEMBER:
-        return event->on == paper->member_until ? WF_NEED_MEMBERSHIP : 0;
+        return event->membership.until == paper->member_until ? WF_NEED_MEMBERSHIP : 0;
     case STANDING_ON_ETHICS:
-        return event->on == paper->on ? WF_NEED_ETHICS : 0;
+        return event->dated_on == paper->on ? WF_NEED_ETHICS : 0;
     case STANDING_ON_NO_SANCTION:
-        return event->on == paper->on ? WF_NEED_NO_SANCTION : 0;
+        return event->dated_on == paper->on ? WF_NEED_NO_SANCTION : 0;
     case STANDING_ON_SUBMITTED:
-        return event->on == paper->on ? WF_NEED_SUBMISSION : 0;
+        return event->dated_on == paper->on ? WF_NEED_SUBMISSION : 0;
     default:
         return 0;
     }
@@ -48,20 +48,20 @@ static struct wf_verdict begin(struct standing_work *work)
 {
     const struct standing_event *event = work->event;
     struct standing_paper *paper = &work->after->paper;
-    if (strcmp(paper->id, event->reference) != 0) {
-        const struct standing_cycle *cycle = standing_cycle_on(work, event->on);
+    if (strcmp(paper->id, event->paper.id) != 0) {
+        const struct standing_cycle *cycle = standing_cycle_on(work, event->dated_on);
         memset(paper, 0, sizeof *paper);
-        memcpy(paper->id, event->reference, sizeof paper->id);
+        memcpy(paper->id, event->paper.id, sizeof paper->id);
         paper->due = cycle->due;
         paper->former.ethics_on = cycle->ethics_on;
         paper->former.no_sanction_on = cycle->no_sanction_on;
-        paper->former.member_until = event->former_until;
+        paper->former.member_until = event->paper.former_member_until;
         paper->former.forms = (int32_t)THOSE(one, work->after, one->term.renewal_on != 0);
     }
     if ((paper->parts & (WF_NEED_ETHICS | WF_NEED_NO_SANCTION | WF_NEED_SUBMISSION)) == 0 ||
-        event->on < paper->on)
-        paper->on = event->on;
-    paper->member_until = event->until;
+        event->dated_on < paper->on)
+        paper->on = event->dated_on;
+    paper->member_until = event->paper.member_until;
     return wf_applied();
 }
 
@@ -107,7 +107,7 @@ static struct wf_verdict undo(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct standing_paper paper = after->paper;
-    if (!is_kept(after) || strcmp(paper.id, work->event->reference) != 0)
+    if (!is_kept(after) || strcmp(paper.id, work->event->paper.id) != 0)
         return wf_ignored();
     memset(&after->paper, 0, sizeof after->paper);
     remove_signatures(&after->cycle, &paper);
@@ -117,7 +117,8 @@ static struct wf_verdict undo(struct standing_work *work)
         if (is_its_hours(&paper, &after->activities[i]))
             DROP(&after->activities[i], activities, after);
     }
-    if (work->event->until != 0 && work->event->until == after->member_until)
+    if (work->event->paper.member_until != 0 &&
+        work->event->paper.member_until == after->member_until)
         after->member_until = paper.former.member_until;
     bool had_check = standing_withdraw_fee(work).step == WF_APPLIED;
     unsigned complete = lost & THOSE(one, after, one->last.due != 0);

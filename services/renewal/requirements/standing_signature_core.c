@@ -26,7 +26,7 @@ struct standing_cycle *standing_cycle_on(const struct standing_work *work, wf_da
 static enum standing_reason day_refusal(const struct standing_work *work,
                                         const struct standing_cycle *cycle, bool is_return)
 {
-    wf_date on = work->event->on;
+    wf_date on = work->event->dated_on;
     if (is_return)
         return on < standing_out_since(work->after) ? STANDING_BECAUSE_BEFORE_INACTIVE
                                                     : STANDING_BECAUSE_NONE;
@@ -40,7 +40,7 @@ static enum standing_reason day_refusal(const struct standing_work *work,
 /* A return keeps the latest signature, and a renewal the earliest. */
 static struct wf_verdict sign(struct standing_work *work, wf_date *signed_on, bool is_return)
 {
-    wf_date on = work->event->on;
+    wf_date on = work->event->dated_on;
     if (is_return ? on <= *signed_on : *signed_on != 0 && *signed_on <= on)
         return wf_ignored();
     *signed_on = on;
@@ -53,13 +53,13 @@ static bool is_for_return(const struct standing_work *work, const struct standin
 {
     const struct standing *after = work->after;
     bool is_for_renewal = after->phase == STANDING_LAPSED && standing_has_overdue(after) &&
-                          work->event->on <= standing_last_day(work, cycle->due);
+                          work->event->dated_on <= standing_last_day(work, cycle->due);
     return standing_is_out(after->phase) && !is_for_renewal;
 }
 
 struct wf_verdict standing_sign(struct standing_work *work)
 {
-    struct standing_cycle *cycle = standing_cycle_on(work, work->event->on);
+    struct standing_cycle *cycle = standing_cycle_on(work, work->event->dated_on);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     bool is_return = is_for_return(work, cycle);
@@ -81,7 +81,7 @@ struct wf_verdict standing_sign(struct standing_work *work)
 struct wf_verdict standing_attest(struct standing_work *work)
 {
     struct standing *after = work->after;
-    struct standing_cycle *cycle = standing_cycle_on(work, work->event->on);
+    struct standing_cycle *cycle = standing_cycle_on(work, work->event->dated_on);
     bool is_wanted = standing_is_after_sanction(after);
     if (standing_is_out(after->phase) && after->phase != STANDING_LAPSED && !is_wanted)
         return standing_refuse(STANDING_BECAUSE_INACTIVE);
@@ -90,17 +90,17 @@ struct wf_verdict standing_attest(struct standing_work *work)
     bool is_return = is_for_return(work, cycle);
     if (is_return && !is_wanted)
         return standing_refuse(STANDING_BECAUSE_LAPSED);
-    if (is_return && work->event->on < after->lifted_on)
+    if (is_return && work->event->dated_on < after->lifted_on)
         return standing_refuse(STANDING_BECAUSE_SANCTIONED);
     enum standing_reason reason = day_refusal(work, cycle, is_return);
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
     /* After a lifted sanction, one statement serves both a late renewal and a return. */
-    bool is_new = is_wanted && after->cycle.due == 0 && work->event->on >= after->lifted_on &&
-                  work->event->on > after->cycle.no_sanction_on;
+    bool is_new = is_wanted && after->cycle.due == 0 && work->event->dated_on >= after->lifted_on &&
+                  work->event->dated_on > after->cycle.no_sanction_on;
     if (!is_new)
         return is_return ? wf_ignored() : sign(work, &cycle->no_sanction_on, false);
     if (!is_return && cycle->no_sanction_on == 0)
-        cycle->no_sanction_on = work->event->on;
+        cycle->no_sanction_on = work->event->dated_on;
     return sign(work, &after->cycle.no_sanction_on, true);
 }

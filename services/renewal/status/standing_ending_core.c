@@ -72,9 +72,10 @@ struct wf_verdict standing_end(struct standing_work *work)
     const struct standing_event *event = work->event;
     struct standing *after = work->after;
     if (event->ending == STANDING_ENDED_BY_DEATH) { /* the person's record has judged the date */
-        after->died_on = event->on;
+        after->died_on = event->dated_on;
         FOR_EACH (one, designations, after) {
-            wf_date since = event->on > one->active_since ? event->on : one->active_since;
+            wf_date since =
+                event->dated_on > one->active_since ? event->dated_on : one->active_since;
             if (one->ended.by != STANDING_ENDED_BY_DEATH || one->since == since)
                 continue;
             one->since = since;
@@ -82,16 +83,16 @@ struct wf_verdict standing_end(struct standing_work *work)
         }
         return wf_applied(); /* standing_apply_death() ends the rest */
     }
-    if (event->ending == STANDING_ENDED_BY_NOTHING || event->on == 0)
+    if (event->ending == STANDING_ENDED_BY_NOTHING || event->dated_on == 0)
         return standing_refuse(STANDING_BECAUSE_ENDING_UNCLEAR);
-    if (event->on > work->today)
+    if (event->dated_on > work->today)
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    if (ANY(one, designations, after, can_end(one) && event->on < one->endorsed_on))
+    if (ANY(one, designations, after, can_end(one) && event->dated_on < one->endorsed_on))
         return standing_refuse(STANDING_BECAUSE_ENDS_BEFORE_START);
-    unsigned ended = end_all(work, event->ending, event->on);
+    unsigned ended = end_all(work, event->ending, event->dated_on);
     if (ended == 0)
         return standing_refuse(STANDING_BECAUSE_NOT_ENDORSED);
-    standing_notify(work, STANDING_MAIL_ENDED, ended, event->on);
+    standing_notify(work, STANDING_MAIL_ENDED, ended, event->dated_on);
     return wf_applied();
 }
 
@@ -126,7 +127,7 @@ enum standing_reason standing_ended_refusal(const struct standing_work *work)
         kind == STANDING_ON_MISTAKEN ||
         (kind == STANDING_ON_ENDED && work->event->ending != STANDING_ENDED_BY_DEATH);
     if (!needs_endorsement || !standing_has_ended(standing) || standing_is_always_taken(work) ||
-        strcmp(work->event->exception.requirement, STANDING_DEBT_CODE) == 0)
+        standing_waives_debt(work->event))
         return STANDING_BECAUSE_NONE;
     return standing->died_on != 0 ? STANDING_BECAUSE_DIED : STANDING_BECAUSE_ENDED;
 }
@@ -285,9 +286,9 @@ struct wf_verdict standing_archive(struct standing_work *work)
 {
     struct standing_designation *designation = STANDING_LIKE(work->after, work->event);
     if (designation == NULL || (designation->status != STANDING_IS_ACTIVE &&
-                                !(work->event->is_checked && designation->overdue)))
+                                !(work->event->archive.can_be_undone && designation->overdue)))
         return standing_refuse(STANDING_BECAUSE_NOT_HELD);
-    if (work->event->is_checked) {
+    if (work->event->archive.can_be_undone) {
         set_apart(work, designation, STANDING_IS_ARCHIVED);
         return wf_applied();
     }

@@ -16,13 +16,13 @@ struct wf_verdict standing_take_leave(struct standing_work *work)
     wf_date since = standing_change_day(work);
     if (since > standing_listed_until(work, due))
         return standing_refuse(STANDING_BECAUSE_LAPSED);
-    if (event->until > since && event->until <= work->today)
+    if (event->leave.until > since && event->leave.until <= work->today)
         return standing_refuse(STANDING_BECAUSE_LEAVE_OVER);
-    if (event->until <= work->today || event->until > wf_date_add_months(since, max))
+    if (event->leave.until <= work->today || event->leave.until > wf_date_add_months(since, max))
         return standing_refuse(STANDING_BECAUSE_LEAVE_TOO_LONG);
     unsigned moved = standing_change_all(work, STANDING_BIT(ACTIVE), STANDING_IS_ON_LEAVE, since);
     standing_rest_in(work, STANDING_LEAVE);
-    work->after->leave_until = event->until;
+    work->after->leave_until = event->leave.until;
     work->after->entered.leave = work->today;
     standing_notify(work, STANDING_MAIL_LEAVE, moved, since);
     return wf_applied();
@@ -65,7 +65,7 @@ bool standing_resume_leave(struct standing_work *work)
         standing_report(work, one);
     }
     after->phase = STANDING_LEAVE;
-    standing_end_leave_on(after, work->event->until);
+    standing_end_leave_on(after, work->event->extension.until);
     if (after->before_return.cut_off_on == 0) {
         standing_notify_leave(work);
         return true;

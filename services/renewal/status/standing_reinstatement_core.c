@@ -373,7 +373,7 @@ struct wf_verdict standing_come_back(struct standing_work *work)
 {
     struct standing *after = work->after;
     const struct wf_edition *edition = wf_policy_edition(work->association, work->today);
-    wf_date on = work->event->on;
+    wf_date on = work->event->dated_on;
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
     if (standing_out_since(after) == 0)

@@ -52,7 +52,7 @@ static bool is_any_in_force(const struct standing *standing)
 
 static wf_date day_of(const struct standing_work *work)
 {
-    return work->event->on != 0 ? work->event->on : work->today;
+    return work->event->dated_on != 0 ? work->event->dated_on : work->today;
 }
 
 struct wf_verdict standing_sanction(struct standing_work *work)

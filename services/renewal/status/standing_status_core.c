@@ -3,7 +3,7 @@
 
 wf_date standing_change_day(const struct standing_work *work)
 {
-    wf_date on = work->event->on;
+    wf_date on = work->event->dated_on;
     return on == 0 || on > work->today ? work->today : on;
 }
 
@@ -49,7 +49,8 @@ unsigned standing_change_all(struct standing_work *work, unsigned statuses, enum
         } else if ((statuses >> one->status & 1) == 0) {
             continue;
         }
-        standing_note_change(one, to, since, work->event->until);
+        standing_note_change(one, to, since,
+                             to == STANDING_IS_ON_LEAVE ? work->event->leave.until : 0);
         one->status = to;
         one->since = since;
         standing_report(work, one);
@@ -125,7 +126,8 @@ void standing_lapse_all(struct standing_work *work, unsigned statuses, wf_date s
 void standing_recompute_phase(struct standing_work *work)
 {
     struct standing *after = work->after;
-    if (after->phase == STANDING_SANCTIONED && work->event->change != STANDING_CHANGE_SANCTION)
+    if (after->phase == STANDING_SANCTIONED &&
+        !standing_withdraws(work->event, STANDING_CHANGE_SANCTION))
         return; /* the sanction stays in force */
     after->return_on = after->leave_until = 0;
     standing_cycle_settle(work);

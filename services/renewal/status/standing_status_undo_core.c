@@ -99,7 +99,7 @@ static void restore(struct standing_work *work, struct standing_designation *one
         standing_settle_return(work->after); /* there was nothing to return from */
     }
     bool goes_on = work->after->phase == STANDING_SANCTIONED &&
-                   work->event->change != STANDING_CHANGE_SANCTION;
+                   !standing_withdraws(work->event, STANDING_CHANGE_SANCTION);
     if (goes_on && status != STANDING_IS_SANCTIONED) {
         status = STANDING_IS_SANCTIONED;
         one->sanctioned_on = since = work->today;
@@ -159,10 +159,11 @@ static wf_date forget_all(struct standing_work *work, int32_t spared)
     wf_date from = WF_NO_DATE;
     for (int32_t i = 0; i < work->after->designation_count; i++) {
         struct standing_designation *one = &work->after->designations[i];
-        wf_date since = (spared >> i & 1) == 0 ? day_of_change(one, work->event->change) : 0;
+        wf_date since =
+            (spared >> i & 1) == 0 ? day_of_change(one, work->event->withdrawn_change) : 0;
         if (since == 0)
             continue;
-        DAY_OF(one, work->event->change) = 0;
+        DAY_OF(one, work->event->withdrawn_change) = 0;
         if (from == WF_NO_DATE || since < from)
             from = since;
         /* No one can return from a leave while sanctioned or retired. */
@@ -321,7 +322,7 @@ static void tell_unretired(struct standing_work *work)
 {
     unsigned inactive =
         standing_with_status(work->after, STANDING_BIT(ON_LEAVE) | STANDING_BIT(LAPSED));
-    if (work->event->change == STANDING_CHANGE_RETIREMENT)
+    if (work->event->withdrawn_change == STANDING_CHANGE_RETIREMENT)
         standing_notify(work, STANDING_MAIL_UNRETIRED,
                         standing_with_status(work->before, STANDING_BIT(EMERITUS)) & inactive, 0);
 }
@@ -351,20 +352,20 @@ static void take_up_waivers(struct standing_work *work, wf_date from)
 struct wf_verdict standing_undo_change(struct standing_work *work)
 {
     struct standing *after = work->after;
-    bool is_sanction = work->event->change == STANDING_CHANGE_SANCTION;
+    bool is_sanction = work->event->withdrawn_change == STANDING_CHANGE_SANCTION;
     bool is_held = after->phase == STANDING_SANCTIONED || after->phase == STANDING_LIFTED ||
                    after->lifted_on != 0;
     struct standing_sanction last = {0};
-    if (work->event->change == STANDING_CHANGE_LIFT)
+    if (work->event->withdrawn_change == STANDING_CHANGE_LIFT)
         return standing_undo_lift(work);
-    if (work->event->change == STANDING_CHANGE_RETURN)
+    if (work->event->withdrawn_change == STANDING_CHANGE_RETURN)
         return after->phase == STANDING_RETURNING ? undo_request(work) : undo_return(work);
-    if (work->event->change == STANDING_CHANGE_AUDIT_RESULT)
+    if (work->event->withdrawn_change == STANDING_CHANGE_AUDIT_RESULT)
         return standing_audit_undo_result(work);
     if (is_sanction)
         last = standing_take_last_sanction(after);
     wf_date *entered_on = is_sanction ? &last.heard_on
-                          : work->event->change == STANDING_CHANGE_LEAVE
+                          : work->event->withdrawn_change == STANDING_CHANGE_LEAVE
                               ? &after->entered.leave
                               : &after->entered.retirement;
     standing_note_slip(work, *entered_on);
@@ -374,8 +375,8 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         return wf_applied();
     }
     remove_sanction_from_replaced(work, &last);
-    wf_date from =
-        forget_all(work, is_sanction ? last.spared : left_earlier(after, work->event->change));
+    wf_date from = forget_all(
+        work, is_sanction ? last.spared : left_earlier(after, work->event->withdrawn_change));
     if (from == WF_NO_DATE && !(is_sanction && (is_held || last.on != 0 || last.spared != 0)))
         return standing_refuse(STANDING_BECAUSE_CHANGE_UNKNOWN);
     standing_recompute_phase(work);
@@ -385,7 +386,7 @@ struct wf_verdict standing_undo_change(struct standing_work *work)
         standing_resume_cycle(work, from != WF_NO_DATE ? from : last.on);
     take_up_waivers(work, work->is_slip ? work->today : from);
     tell_unretired(work);
-    if (work->event->change == STANDING_CHANGE_LEAVE)
+    if (work->event->withdrawn_change == STANDING_CHANGE_LEAVE)
         tell_lapsed_again(work);
     tell_restored(work);
     standing_restore_aside(work);

@@ -49,7 +49,7 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
                      const struct standing_event *event, struct wf_buffer *out)
 {
     const char *locale = at->association->locale;
-    const struct standing_activity *hours = &event->activity;
+    const struct standing_activity *hours = &event->hours.entry;
     wf_date until = at->standing->member_until;
     switch ((int)event->kind) {
     case STANDING_ON_TICK:
@@ -64,7 +64,7 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
             standing_format_event_in(edition_of(at), event, locale, out);
         break;
     case STANDING_ON_GRANTED:
-        if (event->is_transfer)
+        if (event->grant.is_transfer)
             wf_format_text(
                 out, is_moving_back(at, before, event) ? TEXT_LOG_MOVED_BACK : TEXT_LOG_MOVED_IN,
                 {"category", wf_category_title(edition_of(at), event->category, event->age_line)});
@@ -77,7 +77,7 @@ static void say_fact(const struct standing_case *at, const struct standing *befo
                        {"until", wf_day(locale, until != 0 ? until : WF_NO_DATE)});
         break;
     case STANDING_ON_ACTIVITY:
-        if (!WITH_ID(activities, before, hours->id) || event->replaces)
+        if (!WITH_ID(activities, before, hours->id) || event->hours.replaces)
             wf_format_text(
                 out,
                 WITH_ID(activities, before, hours->id) ? TEXT_LOG_HOURS_EDITED : TEXT_LOG_HOURS,
@@ -145,9 +145,11 @@ static void name_act(const struct standing_event *event, json_t *entry)
         [STANDING_ON_FORM_WITHDRAWN] = "undo",   [STANDING_ON_CHANGE_WITHDRAWN] = "undo",
         [STANDING_ON_END_WITHDRAWN] = "undo",    [STANDING_ON_EXTENSION_WITHDRAWN] = "undo",
         [STANDING_ON_AUDIT_WITHDRAWN] = "undo",  [STANDING_ON_PAPER] = "undo"};
-    const char *did = event->is_gift ? "gift" : acts[event->kind];
+    bool is_gift = event->kind == STANDING_ON_CREDIT_DECIDED && event->credit.is_gift;
+    bool is_edit = event->kind == STANDING_ON_ACTIVITY && event->hours.replaces;
+    const char *did = is_gift ? "gift" : acts[event->kind];
     g_autofree char *form = NULL;
-    if (did == NULL || event->replaces || event->sent_to[0] != '\0')
+    if (did == NULL || is_edit || event->sent_to[0] != '\0')
         return;
     if (event->is_undone || strcmp(did, "undo") == 0) {
         wf_put_text(entry, "did", "undo");
@@ -159,9 +161,9 @@ static void name_act(const struct standing_event *event, json_t *entry)
     wf_put_text(entry, "did", did);
     wf_put_optional(entry, "id",
                     form != NULL                           ? form
-                    : event->kind == STANDING_ON_ACTIVITY  ? event->activity.id
+                    : event->kind == STANDING_ON_ACTIVITY  ? event->hours.entry.id
                     : event->kind == STANDING_ON_EXCEPTION ? event->exception.id
-                                                           : event->reference);
+                                                           : standing_payment_named(event));
 }
 
 void standing_log_plan(const struct standing_case *at, const struct standing *before,
@@ -177,9 +179,9 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     bool is_refused =
         event->kind == STANDING_ON_FEE && effects->told != 0 && !effects->reported_unchanged;
     if (is_refused)
-        wf_format_text(
-            &text, TEXT_LOG_FEE_REFUSED,
-            {"amount", wf_money(at->association->locale, event->currency, event->amount_minor)});
+        wf_format_text(&text, TEXT_LOG_FEE_REFUSED,
+                       {"amount", wf_money(at->association->locale, event->payment.currency,
+                                           event->payment.amount_minor)});
     else
         say_fact(at, before, event, &text);
     if (effects->outage_until != 0)
@@ -193,7 +195,8 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
     }
     for (int32_t i = 0; i < effects->mail_count; i++)
         wf_append(letters, json_string(standing_template_name(effects->mails[i].template)));
-    if (json_array_size(sentences) + json_array_size(letters) == 0 && !event->is_bounced)
+    bool is_bounce = event->kind == STANDING_ON_MAIL && event->mail.is_bounced;
+    if (json_array_size(sentences) + json_array_size(letters) == 0 && !is_bounce)
         return;
     json_auto_t *entry = json_pack("{s:O s:O}", "said", sentences, "letters", letters);
     wf_put_optional(entry, "actor",
@@ -207,9 +210,9 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
         wf_put_number(entry, "lettersAt", effects->not_before);
     if (is_return(at, before))
         wf_put_flag(entry, "isReturn", true);
-    if (event->is_bounced) {
-        wf_put_text(entry, "failed", standing_template_name(event->letter));
-        wf_put_text(entry, "failed_id", event->reference);
+    if (is_bounce) {
+        wf_put_text(entry, "failed", standing_template_name(event->mail.letter));
+        wf_put_text(entry, "failed_id", event->mail.id);
     }
     wf_steps_put(plan, LOG, event->meta.self.id, NULL, LOG_STEPS, entry);
 }

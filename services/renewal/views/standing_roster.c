@@ -285,11 +285,11 @@ static void plan_import(struct wf_plan *plan, const struct standing_event *event
 {
     g_autofree char *name = g_strconcat(IMPORTS_INDEX, after->association, NULL);
     if (event->kind == STANDING_ON_IMPORTED)
-        roster_index_put(plan, name, event->reference, wf_plan_now(plan));
+        roster_index_put(plan, name, event->import.id, wf_plan_now(plan));
     for (int32_t i = 0;
          event->kind == STANDING_ON_IMPORT_WITHDRAWN && i < before->designation_count; i++) {
         g_autofree char *member =
-            g_strdup_printf("%s %s %d", event->reference, after->person, (int)i);
+            g_strdup_printf("%s %s %d", event->import.id, after->person, (int)i);
         if (before->designations[i].imported_on != after->designations[i].imported_on)
             roster_index_put(plan, name, member, before->designations[i].imported_on);
     }

@@ -451,7 +451,7 @@ static void put_effect(json_t *answer, const struct roster *roster, const struct
     struct standing_case at = {roster->at.policy, roster->at.association, after, roster->at.today};
     struct standing_account account = standing_account(VIEW_OF(&at));
     json_auto_t *shown = standing_shown(&at, TO_COORDINATOR_LIST, roster->now);
-    const struct standing_payment *kept = WITH_ID(payments, after, fee->reference);
+    const struct standing_payment *kept = WITH_ID(payments, after, fee->payment.id);
     if (kept != NULL) {
         int32_t i = INDEX_OF(kept, payments, after);
         wf_put_number(answer, "due", standing_payment_due(&at, &account, i));
@@ -487,13 +487,14 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
         struct standing_event fee = {
             .kind = STANDING_ON_FEE,
             .is_by_staff = true,
-            .fee_kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
-            .amount_minor = wf_number_in(row, "amount"),
-            .set_aside_minor = wf_number_in(row, "setAside"),
-            .is_for_earlier = wf_flag_in(row, "isForEarlier"),
-            .on = (wf_date)wf_number_in(row, "on")};
-        (void)g_strlcpy(fee.reference, wf_text_in(row, "id"), sizeof fee.reference);
-        (void)g_strlcpy(fee.currency, wf_text_in(asked, "currency"), sizeof fee.currency);
+            .payment = {.kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
+                        .amount_minor = wf_number_in(row, "amount"),
+                        .set_aside_minor = wf_number_in(row, "setAside"),
+                        .is_for_earlier = wf_flag_in(row, "isForEarlier")},
+            .dated_on = (wf_date)wf_number_in(row, "on")};
+        (void)g_strlcpy(fee.payment.id, wf_text_in(row, "id"), sizeof fee.payment.id);
+        (void)g_strlcpy(fee.payment.currency, wf_text_in(asked, "currency"),
+                        sizeof fee.payment.currency);
         if (roster_open(roster, person)) {
             /* A person's rows are adjacent, and each is judged after those before it. */
             if (g_strcmp0(paid_by, person) != 0)

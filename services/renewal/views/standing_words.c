@@ -21,21 +21,13 @@ const char *standing_locale(const void *policy, const void *state)
     return association != NULL ? association->locale : "en-US";
 }
 
-void standing_format_event(const void *event, const char *locale, struct wf_buffer *out)
-{
-    standing_format_event_in(NULL, event, locale, out);
-}
-
-void standing_format_event_in(const struct wf_edition *edition, const struct standing_event *what,
-                              const char *locale, struct wf_buffer *out)
+static const char *text_of(const struct standing_event *event)
 {
     static const char *const texts[STANDING_EVENT_COUNT] = {
 #define WF_CELLS(name, ...) TEXT_ON_##name,
 #include "standing_cells.def"
 #undef WF_CELLS
     };
-    static const char *const endings[] = {TEXT_RESIGNATION, TEXT_DEATH, TEXT_RESIGNATION,
-                                          TEXT_RETIREMENT, TEXT_MOVE};
     static const char *const changes[] = {[STANDING_CHANGE_LIFT] = TEXT_LIFT_WITHDRAWN,
                                           [STANDING_CHANGE_LEAVE] = TEXT_LEAVE_WITHDRAWN,
                                           [STANDING_CHANGE_RETIREMENT] = TEXT_RETIREMENT_WITHDRAWN,
@@ -49,23 +41,68 @@ void standing_format_event_in(const struct wf_edition *edition, const struct sta
         [STANDING_ON_FEE_RETURNED] = TEXT_BOUNCE_WITHDRAWN,
         [STANDING_ON_NOTICE_REFUSED] = TEXT_NOTICE_REFUSAL_UNDONE,
         [STANDING_ON_CREDIT_DECIDED] = TEXT_DECISION_WITHDRAWN};
-    bool is_change = what->change <= STANDING_CHANGE_AUDIT_RESULT && changes[what->change] != NULL;
-    wf_format_text(out,
-                   is_change                                            ? changes[what->change]
-                   : what->is_undone && undone[what->kind] != NULL      ? undone[what->kind]
-                   : what->kind == STANDING_ON_MAIL && what->is_late    ? TEXT_MAIL_LATE
-                   : what->kind == STANDING_ON_MAIL && what->is_bounced ? TEXT_MAIL_BOUNCED
-                   : strcmp(what->exception.requirement, STANDING_DEBT_CODE) == 0 ? TEXT_DEBT_WAIVED
-                   : what->kind == STANDING_ON_LISTING && what->is_unlisted       ? TEXT_UNLISTED
-                   : what->is_gift                                                ? TEXT_GIFT
-                                   : texts[what->kind],
-                   {"category", wf_category_title(edition, what->category, what->age_line)},
-                   {"amount", wf_money(locale, what->currency, what->amount_minor)},
-                   {"until", wf_day(locale, what->until)}, {"ending", endings[what->ending]},
-                   {"claim", what->noticed == WF_NEED_FEE          ? TEXT_CLAIM_FEE
-                             : what->noticed == WF_NEED_MEMBERSHIP ? TEXT_CLAIM_MEMBERSHIP
-                                                                   : TEXT_CLAIM_BOTH},
-                   {"decided", what->satisfied ? TEXT_ACCEPTED : TEXT_REFUSED});
+    if (event->kind == STANDING_ON_CHANGE_WITHDRAWN &&
+        event->withdrawn_change <= STANDING_CHANGE_AUDIT_RESULT &&
+        changes[event->withdrawn_change] != NULL)
+        return changes[event->withdrawn_change];
+    if (event->is_undone && undone[event->kind] != NULL)
+        return undone[event->kind];
+    if (event->kind == STANDING_ON_MAIL && event->mail.is_late)
+        return TEXT_MAIL_LATE;
+    if (event->kind == STANDING_ON_MAIL && event->mail.is_bounced)
+        return TEXT_MAIL_BOUNCED;
+    if (standing_waives_debt(event))
+        return TEXT_DEBT_WAIVED;
+    if (event->kind == STANDING_ON_LISTING && event->listing.is_unlisted)
+        return TEXT_UNLISTED;
+    if (event->kind == STANDING_ON_CREDIT_DECIDED && event->credit.is_gift)
+        return TEXT_GIFT;
+    return texts[event->kind];
+}
+
+static const char *claim_of(uint16_t needs)
+{
+    if (needs == WF_NEED_FEE)
+        return TEXT_CLAIM_FEE;
+    return needs == WF_NEED_MEMBERSHIP ? TEXT_CLAIM_MEMBERSHIP : TEXT_CLAIM_BOTH;
+}
+
+void standing_format_event(const void *event, const char *locale, struct wf_buffer *out)
+{
+    standing_format_event_in(NULL, event, locale, out);
+}
+
+void standing_format_event_in(const struct wf_edition *edition, const struct standing_event *event,
+                              const char *locale, struct wf_buffer *out)
+{
+    static const char *const endings[] = {TEXT_RESIGNATION, TEXT_DEATH, TEXT_RESIGNATION,
+                                          TEXT_RETIREMENT, TEXT_MOVE};
+    const char *text = text_of(event);
+    switch ((int)event->kind) {
+    case STANDING_ON_FEE:
+        wf_format_text(
+            out, text,
+            {"amount", wf_money(locale, event->payment.currency, event->payment.amount_minor)});
+        break;
+    case STANDING_ON_EXTENDED:
+        wf_format_text(out, text, {"until", wf_day(locale, event->extension.until)});
+        break;
+    case STANDING_ON_ENDED:
+        wf_format_text(out, text, {"ending", endings[event->ending]});
+        break;
+    case STANDING_ON_NOTICE:
+    case STANDING_ON_NOTICE_REFUSED:
+        wf_format_text(out, text, {"claim", claim_of(event->notice.needs)});
+        break;
+    case STANDING_ON_SIGNATURE_DECIDED:
+        wf_format_text(
+            out, text,
+            {"decided", event->signature_decision.is_accepted ? TEXT_ACCEPTED : TEXT_REFUSED});
+        break;
+    default:
+        wf_format_text(out, text,
+                       {"category", wf_category_title(edition, event->category, event->age_line)});
+    }
 }
 
 static wf_date opening_of(const struct standing_case *at)

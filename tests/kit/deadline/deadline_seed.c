@@ -43,11 +43,11 @@ static wf_time make_eve(const struct standing_policy *policy, struct standing *s
                                      .age_line = 1,
                                      .association = DEADLINE_ASSOCIATION,
                                      .person = "p0",
-                                     .reference = "a0"};
+                                     .grant.application = "a0"};
     struct standing_event tick = {.kind = STANDING_ON_TICK};
     if (!wf_date_parse("2024-03-01", &endorsed))
         deadline_give_up("no date");
-    granted.on = granted.applied_on = endorsed;
+    granted.grant.endorsed_on = granted.grant.applied_on = endorsed;
     step(policy, standing, &granted, wf_time_from_utc_date(endorsed));
     due = standing->designations[0].term.due;
     wf_time deadline;

@@ -95,27 +95,46 @@ void teardown(void)
     free(book);
 }
 
+wf_date *day_in(struct standing_event *event)
+{
+    switch ((int)event->kind) {
+    case STANDING_ON_GRANTED:
+        return &event->grant.endorsed_on;
+    case STANDING_ON_GRANT_WITHDRAWN:
+        return &event->grant_withdrawal.endorsed_on;
+    case STANDING_ON_IMPORTED:
+        return &event->import.endorsed_on;
+    case STANDING_ON_MEMBER:
+        return &event->membership.until;
+    case STANDING_ON_MEMBER_ENDED:
+        return &event->membership_end.expired_on;
+    default:
+        return &event->dated_on;
+    }
+}
+
 struct standing_event event_of(enum standing_kind kind, const char *on)
 {
     struct standing_event event = {.kind = kind, .category = FS, .age_line = IMH};
     strcpy(event.association, association);
     strcpy(event.person, "p1");
-    strcpy(event.version, "2026");
-    event.on = on == NULL ? 0 : day(on);
+    *day_in(&event) = on == NULL ? 0 : day(on);
+    if (kind == STANDING_ON_ETHICS)
+        strcpy(event.signature.version, "2026");
     if (kind == STANDING_ON_GRANTED) {
-        strcpy(event.reference, "app-1");
-        strcpy(event.edition, "2025-01-01");
-        event.applied_on = event.on - 40;
+        strcpy(event.grant.application, "app-1");
+        strcpy(event.grant.edition, "2025-01-01");
+        event.grant.applied_on = event.grant.endorsed_on - 40;
     }
     if (kind == STANDING_ON_IMPORTED)
-        event.until = event.on + 300;
+        event.import.renewed_until = event.import.endorsed_on + 300;
     if (kind == STANDING_ON_LEAVE)
-        event.until = event.on + 300;
+        event.leave.until = event.dated_on + 300;
     if (kind == STANDING_ON_FEE) {
-        strcpy(event.reference, "pay-1");
-        strcpy(event.currency, "USD");
-        event.fee_kind = STANDING_FEE_RENEWAL;
-        event.amount_minor = 2500;
+        strcpy(event.payment.id, "pay-1");
+        strcpy(event.payment.currency, "USD");
+        event.payment.kind = STANDING_FEE_RENEWAL;
+        event.payment.amount_minor = 2500;
     }
     return event;
 }

@@ -30,6 +30,8 @@ wf_date day(const char *text);
 /* Noon in the east of America. */
 wf_time noon(const char *text);
 
+/* The member that holds the main date of an event of this kind. */
+wf_date *day_in(struct standing_event *event);
 /* FS on the IMH line for person p1; `on` NULL: no day. */
 struct standing_event event_of(enum standing_kind kind, const char *on);
 struct wf_verdict step(const struct standing_event *event, wf_time now);

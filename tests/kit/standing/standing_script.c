@@ -115,7 +115,7 @@ static const char *follow(struct reading *reading)
 static bool read_hours(struct reading *reading, const char *word)
 {
     static const char *const topics[] = {"", "imh", "dei", "giving"};
-    struct standing_activity *activity = &reading->event->activity;
+    struct standing_activity *activity = &reading->event->hours.entry;
     if (strcmp(word, "training") == 0) {
         activity->training_hundredths = hundredths(follow(reading));
         activity->topic = find(topics, 4, follow(reading));
@@ -124,7 +124,7 @@ static bool read_hours(struct reading *reading, const char *word)
     } else if (strcmp(word, "peer") == 0) {
         activity->peer = true;
     } else if (strcmp(word, "replaces") == 0) {
-        reading->event->replaces = true;
+        reading->event->hours.replaces = true;
     } else if (strcmp(word, "reviewing") == 0) {
         activity->reviewing = true;
     } else if (strcmp(word, "unchecked") == 0) {
@@ -140,29 +140,39 @@ static bool read_hours(struct reading *reading, const char *word)
     return true;
 }
 
+static wf_date *until_in(struct standing_event *event)
+{
+    if (event->kind == STANDING_ON_GRANTED)
+        return &event->grant.renewed_until;
+    if (event->kind == STANDING_ON_PAPER)
+        return &event->paper.member_until;
+    ck_assert_int_eq(event->kind, STANDING_ON_IMPORTED);
+    return &event->import.renewed_until;
+}
+
 static bool read_date(struct reading *reading, const char *word)
 {
     struct standing_event *event = reading->event;
     if (strcmp(word, "on") == 0 || strcmp(word, "endorsed") == 0)
-        event->on = day(follow(reading));
+        *day_in(event) = day(follow(reading));
     else if (strcmp(word, "applied") == 0)
-        event->applied_on = day(follow(reading));
+        event->grant.applied_on = day(follow(reading));
     else if (strcmp(word, "bought") == 0)
-        event->bought = day(follow(reading)), event->on = 0;
+        event->membership.bought_on = day(follow(reading)), event->membership.until = 0;
     else if (strcmp(word, "until") == 0)
-        event->until = day(follow(reading));
+        *until_in(event) = day(follow(reading));
     else if (strcmp(word, "extended") == 0)
-        event->extended_until = day(follow(reading));
+        event->grant.extended_until = day(follow(reading));
     else if (strcmp(word, "moved") == 0)
-        event->moved_on = day(follow(reading));
+        event->grant.moved_on = day(follow(reading));
     else if (strcmp(word, "was-due") == 0)
-        event->due_before = day(follow(reading));
+        event->grant.due_before = day(follow(reading));
     else if (strcmp(word, "never") == 0)
-        event->on = event->bought = 0;
+        event->membership.until = event->membership.bought_on = 0;
     else
         return false;
-    if (strcmp(word, "endorsed") == 0)
-        event->applied_on = event->on - 40;
+    if (strcmp(word, "endorsed") == 0 && event->kind == STANDING_ON_GRANTED)
+        event->grant.applied_on = event->grant.endorsed_on - 40;
     return true;
 }
 
@@ -173,13 +183,17 @@ static bool read_fee(struct reading *reading, const char *word)
     struct standing_event *event = reading->event;
     int kind = find(kinds, 6, word);
     if (strcmp(word, "in") == 0) {
-        strcpy(event->currency, follow(reading));
+        strcpy(event->payment.currency, follow(reading));
         return true;
     }
     if (!kind)
         return false;
-    event->fee_kind = kind;
-    event->amount_minor = hundredths(follow(reading));
+    if (event->kind == STANDING_ON_FEE_REFUNDED) {
+        event->refund.amount_minor = hundredths(follow(reading));
+        return true;
+    }
+    event->payment.kind = kind;
+    event->payment.amount_minor = hundredths(follow(reading));
     return true;
 }
 
@@ -205,14 +219,14 @@ static void read_letter(struct standing_event *event, const char *word)
     };
     int letter = find(templates, STANDING_MAIL_COUNT + 1, word);
     if (letter) {
-        event->letter = letter - 1;
-        strcpy(event->reference, word);
+        event->mail.letter = letter - 1;
+        strcpy(event->mail.id, word);
     }
-    event->is_late |= strcmp(word, "late") == 0;
-    event->is_sent |= strcmp(word, "sent") == 0;
-    event->is_bounced |= strcmp(word, "bounced") == 0;
-    event->is_dropped |= strcmp(word, "dropped") == 0;
-    event->days += (int32_t)strtol(word, NULL, 10);
+    event->mail.is_late |= strcmp(word, "late") == 0;
+    event->mail.is_sent |= strcmp(word, "sent") == 0;
+    event->mail.is_bounced |= strcmp(word, "bounced") == 0;
+    event->mail.is_dropped |= strcmp(word, "dropped") == 0;
+    event->mail.days += (int32_t)strtol(word, NULL, 10);
 }
 
 /* What an event of this kind takes as its own word. */
@@ -222,96 +236,108 @@ static void read_own(struct reading *reading, char *word)
     switch (event->kind) {
     case STANDING_ON_MEMBER:
     case STANDING_ON_MEMBER_ENDED:
-        event->on = day(word);
+        *day_in(event) = day(word);
         break;
     case STANDING_ON_LEAVE:
-        event->until = day(word);
+        event->leave.until = day(word);
         break;
     case STANDING_ON_TRANSFERRED:
-        strcpy(event->target, word);
+        strcpy(event->transfer.to_association, word);
         break;
     case STANDING_ON_FEE:
         if (strcmp(word, "for-earlier") == 0)
-            event->is_for_earlier = true;
+            event->payment.is_for_earlier = true;
         else
-            strcpy(event->reference, word);
+            strcpy(event->payment.id, word);
         break;
     case STANDING_ON_AUDIT:
+        event->audit.is_satisfied = strcmp(word, "yes") == 0;
+        break;
     case STANDING_ON_SIGNATURE_DECIDED:
-        event->satisfied = strcmp(word, "yes") == 0;
+        event->signature_decision.is_accepted = strcmp(word, "yes") == 0;
         break;
     case STANDING_ON_ACTIVITY:
-        if (!period(word, &event->activity))
-            strcpy(event->activity.id, word);
+        if (!period(word, &event->hours.entry))
+            strcpy(event->hours.entry.id, word);
         break;
     case STANDING_ON_SUBMITTED:
         ck_assert_str_eq(word, "gives");
-        event->gives_rsc = true;
+        event->form.gives_rsc = true;
         break;
     case STANDING_ON_GRANTED:
         if (strcmp(word, "asked") == 0) {
-            event->asked = 1;
-            event->needs_statement = event->is_return;
+            event->grant.asked = 1;
+            event->grant.needs_statement = event->grant.is_return;
             break;
         }
         if (strcmp(word, "transferred") == 0) {
-            event->is_transfer = true;
+            event->grant.is_transfer = true;
             break;
         }
         if (strcmp(word, "out-of") == 0) {
-            strcpy(event->target, follow(reading));
+            strcpy(event->grant.from_association, follow(reading));
             break;
         }
-        event->is_return |= strcmp(word, "back") == 0;
-        if (!event->is_return || strcmp(word, "app") == 0)
-            strcpy(event->reference, follow(reading));
+        event->grant.is_return |= strcmp(word, "back") == 0;
+        if (!event->grant.is_return || strcmp(word, "app") == 0)
+            strcpy(event->grant.application, follow(reading));
         break;
     case STANDING_ON_EXTENDED:
-        event->until = day(word);
+        event->extension.until = day(word);
         break;
     case STANDING_ON_CHANGE_WITHDRAWN:
-        event->change = (enum standing_change)find(changes, 7, word);
+        event->withdrawn_change = (enum standing_change)find(changes, 7, word);
         break;
     case STANDING_ON_EXCEPTION:
         read_exception(reading, word);
         break;
-    case STANDING_ON_ACTIVITY_WITHDRAWN:
     case STANDING_ON_FEE_WITHDRAWN:
-    case STANDING_ON_FEE_REFUNDED:
     case STANDING_ON_FEE_RETURNED:
-    case STANDING_ON_GRANT_WITHDRAWN:
+        strcpy(event->payment.id, word);
+        break;
+    case STANDING_ON_FEE_REFUNDED:
+        strcpy(event->refund.payment, word);
+        break;
+    case STANDING_ON_ACTIVITY_WITHDRAWN:
+        strcpy(event->hours.entry.id, word);
+        break;
     case STANDING_ON_JOINED:
+        strcpy(event->join.continues_as, word);
+        break;
     case STANDING_ON_EXCEPTION_WITHDRAWN:
+        strcpy(event->exception.id, word);
+        break;
     case STANDING_ON_IMPORT_RELEASED:
-        strcpy(event->reference, word);
+        strcpy(event->import.id, word);
         break;
     case STANDING_ON_IMPORTED:
         if (strcmp(word, "lapsed") == 0 || strcmp(word, "emeritus") == 0)
-            event->imported_as = word[0] == 'l' ? STANDING_IS_LAPSED : STANDING_IS_EMERITUS;
+            event->import.status = word[0] == 'l' ? STANDING_IS_LAPSED : STANDING_IS_EMERITUS;
         else if (strcmp(word, "on-leave") == 0)
-            event->imported_as = STANDING_IS_ON_LEAVE, event->leave_until = day(follow(reading));
+            event->import.status = STANDING_IS_ON_LEAVE,
+            event->import.leave_until = day(follow(reading));
         else if (strcmp(word, "assumed") == 0)
-            event->is_start_assumed = true;
+            event->import.is_start_assumed = true;
         else if (strcmp(word, "undated") == 0)
-            event->until = 0;
+            event->import.renewed_until = 0;
         else if (strcmp(word, "renewing") == 0)
-            event->is_renewing = true;
+            event->import.is_renewing = true;
         else if (strcmp(word, "spare") == 0)
-            event->spares_changed = true;
+            event->import.spares_changed = true;
         else
-            strcpy(event->reference, word);
+            strcpy(event->import.id, word);
         break;
     case STANDING_ON_IMPORT_WITHDRAWN:
-        event->spares_changed = strcmp(word, "spare") == 0;
-        if (!event->spares_changed)
-            strcpy(event->reference, word);
+        event->import.spares_changed = strcmp(word, "spare") == 0;
+        if (!event->import.spares_changed)
+            strcpy(event->import.id, word);
         break;
     case STANDING_ON_MAIL:
         read_letter(event, word);
         break;
     case STANDING_ON_ETHICS:
-        event->is_checked = strcmp(word, "paper") == 0;
-        strcpy(event->version, word);
+        event->signature.is_checked = strcmp(word, "paper") == 0;
+        strcpy(event->signature.version, word);
         break;
     case STANDING_ON_ENDED:
     case STANDING_ON_END_WITHDRAWN:
@@ -320,21 +346,23 @@ static void read_own(struct reading *reading, char *word)
     case STANDING_ON_CORRECTED:
         event->is_undone = strcmp(word, "undone") == 0;
         if (strcmp(word, "to") == 0)
-            event->right.category = find(categories, WF_CATEGORIES, follow(reading));
+            event->correction.category = find(categories, WF_CATEGORIES, follow(reading));
         else if (strcmp(word, "due") == 0)
-            event->right.due = day(follow(reading));
+            event->correction.due = day(follow(reading));
         else if (!event->is_undone)
-            event->right.endorsed_on = day(word);
-        event->right.age_line = event->age_line;
+            event->correction.endorsed_on = day(word);
+        event->correction.age_line = event->age_line;
         break;
     case STANDING_ON_NOTICE:
     case STANDING_ON_NOTICE_REFUSED:
         ck_assert(strcmp(word, "paid") == 0 || strcmp(word, "member") == 0);
-        event->noticed |= strcmp(word, "paid") == 0 ? WF_NEED_FEE : WF_NEED_MEMBERSHIP;
+        event->notice.needs |= strcmp(word, "paid") == 0 ? WF_NEED_FEE : WF_NEED_MEMBERSHIP;
         break;
     case STANDING_ON_CREDIT_DECIDED:
         ck_assert_str_eq(word, "gift");
-        event->is_gift = true;
+        event->credit.is_gift = true;
+        break;
+    case STANDING_ON_GRANT_WITHDRAWN: /* it may name its application, but only the date counts */
         break;
     case STANDING_ON_AUDIT_ORDERED:
     case STANDING_ON_AUDIT_WITHDRAWN:
@@ -438,7 +466,7 @@ static struct standing_event read_event(const char *text, const char *today)
     if (event.kind == STANDING_ON_MEMBER)
         strcpy(event.fact_portal, "portal/p");
     if (event.kind == STANDING_ON_ADDRESS_REPLACED)
-        strcpy(event.former, "5ea1ed");
+        strcpy(event.former_address, "5ea1ed");
     while (reading.next < words.count) {
         char *word = words.at[reading.next++];
         int category = find(categories, WF_CATEGORIES, word);
@@ -457,28 +485,31 @@ static struct standing_event read_event(const char *text, const char *today)
                   event.kind == STANDING_ON_CREDIT_DECIDED))
             event.is_undone = true;
         else if (event.kind == STANDING_ON_ARCHIVED && strcmp(word, "staff") == 0)
-            event.is_checked = true;
+            event.archive.can_be_undone = true;
         else if (strcmp(word, "unlisted") == 0)
-            event.is_unlisted = true;
+            *(event.kind == STANDING_ON_GRANTED    ? &event.grant.is_unlisted
+              : event.kind == STANDING_ON_IMPORTED ? &event.import.is_unlisted
+                                                   : &event.listing.is_unlisted) = true;
         else if (strcmp(word, "by-staff") == 0)
             event.is_by_staff = true;
         else if (strcmp(word, "by-portal") == 0)
             strcpy(event.fact_portal, "portal/p");
         else if (strcmp(word, "wrong") == 0)
-            event.corrects_date = true;
+            event.membership_end.corrects_date = true;
         else if (strcmp(word, "undone-import") == 0)
             event.undoes_import = true;
         else if (event.kind == STANDING_ON_TRANSFERRED && strcmp(word, "by") == 0)
-            strcpy(event.mover, follow(&reading));
+            strcpy(event.transfer.mover, follow(&reading));
         else if (event.kind == STANDING_ON_GRANTED && strcmp(word, "audited") == 0)
-            event.is_audited = true;
+            event.grant.is_audited = true;
         else if (!read_date(&reading, word) &&
                  !((event.kind == STANDING_ON_FEE || event.kind == STANDING_ON_FEE_REFUNDED) &&
                    read_fee(&reading, word)) &&
                  !(event.kind == STANDING_ON_ACTIVITY && read_hours(&reading, word)))
             read_own(&reading, word);
     }
-    ck_assert_msg(!event.is_transfer || event.target[0] != '\0' || event.is_undone,
+    ck_assert_msg(!standing_is_transfer_in(&event) || event.grant.from_association[0] != '\0' ||
+                      event.is_undone,
                   "no standing sends '%s'", text);
     return event;
 }
