@@ -12,6 +12,7 @@ from own_pages import switch_on_own_pages
 from renewal_office import sees
 from story import answer_form, application
 from system import wait_until
+from uploads import pdf
 
 BASE = f"/staff/{VIRGINIA}"
 
@@ -71,6 +72,8 @@ def check_questions_find_someone(scene):
     robin.sign_in()
     assert scene.is_on_today("Eli Sample is waiting")
     sees(robin.get(eli.staff_url), "a question that the advisor has not answered", "Does a group count?", "All about infants.")
+    page = ask(eli, "/entries?of=work", "May I ask in private?", readers="coordinator")
+    assert re.search("and the coordinator.*group count.*Only for the coordinator.*internship.*in private.*coordinator has", page.text, re.S), page
     ava.sign_in()
 
 
@@ -92,6 +95,7 @@ def check_words_reach_only_their_readers(scene):
     house, robin, una = scene.house, scene.robin, scene.applicant("Una Example")
     val, other = (house.workspace.add("reviewer", VIRGINIA, name=name) for name in ("Val Volunteer", "Otto Other"))
     scene.give_advisor(una)
+    scene.una, scene.reviewers = una, (val, other)
     ask(una, "/entries?of=work", "Secret shared")
     ask(una, "/entries?of=work", "Secret private", readers="coordinator")
     ask(una, "/fees", "Secret money", readers="advisor")
@@ -101,6 +105,7 @@ def check_words_reach_only_their_readers(scene):
     una.get(una.url + "/fees").submit("I have paid", note="Secret notice")
     robin.get(una.staff_url).submit("Save the note", note="Secret note")
     robin.post(una.staff_url + "/do/payment", kind="FEE_REGISTRATION", amountMinor="7.77", paidOn=str(house.office.today()))
+    una.add("training", title="Secret removal").submit("Remove")
     for title in "Kept", "Dropped":
         una.add("training", title=title)
     dropped = re.findall(r"/do/drop\?item=(\w+)", robin.get(una.staff_url + "/exceptions").html)[-1]
@@ -109,6 +114,8 @@ def check_words_reach_only_their_readers(scene):
     read = {"advisor": scene.ava.get(una.draft_url).text}
     sees(una.get(una.url + "/check").submit("Submit my application"), "is submitted")
     assert scene.is_on_today("Una Example needs a reviewer"), "her open questions hide nothing"
+    assert scene.is_on_today("Their question has no answer yet."), "and nothing hides them"
+    sees(robin.get(una.staff_url + "/confirm"), "please answer each")
     page = robin.get(una.staff_url + "/reviewers")
     page.submit(page.all("button")[-1].text, reviewer=re.findall(r'name="reviewer" value="([^"]+)"', page.html))
     review_url = una.staff_url.replace("/applications/", "/reviews/")
@@ -127,9 +134,38 @@ def check_words_reach_only_their_readers(scene):
         found = {who for who, text in read.items() if re.search(rf"Secret {secret}\b", text)}
         assert found == {"coordinator", *readers.split()}, (secret, found)
     assert not re.search(r"\$|\bfee\b", read["reviewer"] + read["advisor"]), read
+    assert "Secret removal" not in read["reviewer"] and "Dropped" in read["reviewer"]
     sheets = openpyxl.load_workbook(io.BytesIO(robin.get(BASE + "/lists").follow("Download everything").body))
     cells = {name: str(list(sheets[name].values)) for name in sheets.sheetnames}
     assert all("Una Example" in cells[name] for name in ("Applications", "Decisions", "Accounts")) and "Secret" not in str(cells), cells
+
+
+def check_a_question_outlasts_the_approval(scene):
+    house, robin, una = scene.house, scene.robin, scene.una
+    sees(una.get(una.url + "/check").submit("Submit my application"), "is submitted")
+    for reviewer in scene.reviewers:
+        reviewer.get(una.staff_url.replace("/applications/", "/reviews/")).submit("Send my review", decision="approve")
+    house.pass_time()
+    sees(una.get(una.url + "/questions"), "This application is closed", "The coordinator has your question.")
+    assert scene.is_on_today("Una Example is waiting")
+    robin.get(una.staff_url + "/confirm").submit("Save", about_private="answer", **{"about_private-answer-note": "A late answer."})
+    wait_until("the second answer's letter", lambda: len(house.letters(una.email, "An answer to your question")) == 2)
+    sees(una.get(una.url + "/questions"), "A late answer.")
+    assert not scene.is_on_today("Una Example")
+
+
+def check_no_one_waits_for_a_transcript_that_was_never_sent(scene):
+    nia = scene.applicant("Nia Two")
+    for level in "EDUCATION_BACHELOR", "EDUCATION_MASTER":
+        nia.add("education", level=level, title=level.title())
+    page = nia.get(nia.url + "/documents")
+    degree = re.search(r'value="of:(\w+)"', page.html)[1]
+    page.submit("Save the document", what=f"of:{degree}", file=("transcript.pdf", pdf()))
+    assert scene.is_on_today("Nia Two is waiting")
+    scene.robin.post(nia.staff_url + f"/do/transcript?item={degree}", official="yes")
+    assert not scene.is_on_today("Nia Two") and "With the coordinator" not in nia.get(nia.url).text
+    scene.house.pass_time()
+    assert "transcript" in scene.house.letter(nia.email, "Still missing").split("Still missing")[1]
 
 
 def check_the_best_period_is_named(scene):
@@ -184,7 +220,8 @@ def check_an_area_shows_only_what_was_picked(scene):
     names = list(dict.fromkeys(box["name"] for box in boxes))
     assert len(names) > 1 and len(boxes) == 2 * len(names), boxes
     sees(page.submit("Save and continue", **{names[0]: picks, names[1]: picks[:1]}), "Area 2 of")
-    sees(cam.get(cam.url + "/competencies"), f"2 of {len(names)}")
+    sees(sees(cam.get(cam.url + "/competencies"), f"2 of {len(names)}").follow("Fill the gaps"), "Which of your entries")
+    sees(cam.get(cam.url + "/fees").submit("I have paid"), "What your application needs", "Next: ")
     again = cam.get(picking.path).submit("Continue")
     assert sum("checked" in box.attributes for box in again.all("input")) == 3, "the picks are known from what was saved"
 
@@ -193,7 +230,8 @@ def main():
     with files_house(editions={MASS: [], VIRGINIA: ["reviewers = 2", "consensus = true", "review_windows = rolling", "review_mode = parallel"]}) as house:
         scene = Scene(house)
         for check in (check_the_best_period_is_named, check_a_degree_is_no_dead_end, check_a_transcript_is_confirmed_once,
-                      check_an_area_shows_only_what_was_picked, check_questions_find_someone, check_words_reach_only_their_readers):
+                      check_an_area_shows_only_what_was_picked, check_questions_find_someone, check_words_reach_only_their_readers,
+                      check_a_question_outlasts_the_approval, check_no_one_waits_for_a_transcript_that_was_never_sent):
             check(scene)
 
 

@@ -112,7 +112,8 @@ static void save_and_go_on(struct visit *visit, const json_t *entries, const jso
     }
     if (save(visit, entries, items))
         apply_done(visit,
-                   next[0] ? page_format(visit->page, "/competencies?%s=%s", kind, next) : "",
+                   next[0] ? page_format(visit->page, "/competencies?%s=%s", kind, next)
+                           : "?after=competencies",
                    sentence);
 }
 
@@ -283,6 +284,8 @@ void apply_competencies(struct page *page)
         }
         wf_put(json_array_get(items, i), "by", covering(entries, code, "name"));
     }
+    wf_put_text(visit.model, "gap_area",
+                wf_text_in(json_array_get(json_object_get(visit.model, "gaps"), 0), "area"));
     if (page->web.is_post)
         page_problem(page, NULL, TEXT_COMPETENCY_GONE);
     apply_show(&visit, "apply_competencies.html", TEXT_TASK_COMPETENCIES);

@@ -284,6 +284,10 @@ void apply_file(struct page *page)
     if (page->web.is_post)
         mail_proof(&visit);
     apply_add_tasks(&visit);
+    for (size_t i = 0; wf_flag_in(model, "can_edit") && i < G_N_ELEMENTS(sections); i++) {
+        if (strcmp(sections[i].name, page_field(page, "after")) == 0)
+            add_next(&visit, i);
+    }
     wf_put_text(model, "state_words", apply_state_words(&visit, state));
     wf_put_flag(model, g_strdelimit((char *)page_format(page, "in_%s", state), "-", '_'), true);
     wf_put_flag(model, "is_sent_back", json_object_get(model, "reasons"));

@@ -30,17 +30,38 @@ static bool ask(struct visit *visit, const char *section)
                                 "section", section, "note", words));
 }
 
+/* The questions that have the same readers stand together, so that an answer follows those that it settles. */
+static void add_thread(struct visit *visit, const json_t *messages, const char *topic)
+{
+    json_auto_t *own = json_array();
+    FOR_EACH_IN (message, messages) {
+        if (strcmp(wf_text_in(message, "topic"), topic) == 0)
+            (void)json_array_append(own, message);
+    }
+    if (json_array_size(own) == 0)
+        return;
+    bool is_shared = strcmp(topic, "NOTICE_FOR_ADVISOR") == 0;
+    bool is_asked = !json_object_get(json_array_get(own, json_array_size(own) - 1), "by");
+    bool is_with_advisor = is_shared && wf_flag_in(visit->model, "waits_for_advisor");
+    wf_append(json_object_get(visit->model, "threads"),
+              json_pack("{s:O s:b s:b s:b}", "messages", own, "is_shared", is_shared,
+                        "is_with_advisor", is_with_advisor, "is_with_coordinator",
+                        is_asked && !is_with_advisor &&
+                            wf_flag_in(visit->model, "waits_for_coordinator")));
+}
+
 static void add_messages(struct visit *visit)
 {
     json_t *part = page_keep(
         visit->page, json_deep_copy(apply_part(visit, json_pack("{s:s}", "part", "messages"))));
     const json_t *messages = json_object_get(part, "messages");
-    FOR_EACH_IN (message, messages) {
+    FOR_EACH_IN (message, messages)
         wf_put_text(message, "about", apply_section_title(visit, wf_text_in(message, "section")));
-        wf_put_flag(message, "is_shared",
-                    strcmp(wf_text_in(message, "topic"), "NOTICE_FOR_ADVISOR") == 0);
-    }
+    wf_put_flag(json_array_get(messages, json_array_size(messages) - 1), "is_latest", true);
     (void)json_object_update(visit->model, part);
+    wf_put(visit->model, "threads", json_array());
+    add_thread(visit, messages, "NOTICE_FOR_ADVISOR");
+    add_thread(visit, messages, "NOTICE_FOR_COORDINATOR");
 }
 
 void apply_questions(struct page *page)

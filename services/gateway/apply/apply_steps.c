@@ -96,7 +96,7 @@ void apply_sign(struct page *page)
     const struct wf_material *code = owed_text(&visit, WF_MATERIAL_ETHICS, "code-of-ethics");
     const struct wf_material *agreement = owed_text(&visit, WF_MATERIAL_AGREEMENT, "agreement");
     if (page->web.is_post && sign(&visit, code, agreement))
-        apply_done(&visit, "", TEXT_SIGNED_NOW);
+        apply_done(&visit, "?after=sign", TEXT_SIGNED_NOW);
     apply_add_section(&visit, "sign");
     wf_put_flag(model, "has_ethics", apply_requirement(&visit, "code-of-ethics"));
     wf_put_flag(model, "has_agreement", apply_requirement(&visit, "agreement"));
@@ -201,7 +201,8 @@ void apply_message(struct page *page)
     offer_waiting_note(&visit);
     if (page->web.is_post &&
         give_notice(&visit, topic->name, ends ? "" : read_note(page, is_question), ends))
-        apply_done(&visit, "", ends ? TEXT_NOTICE_TAKEN_BACK : TEXT_NOTICE_SENT);
+        apply_done(&visit, ends ? "" : page_format(page, "?after=%s", topic->value),
+                   ends ? TEXT_NOTICE_TAKEN_BACK : TEXT_NOTICE_SENT);
     wf_put_flag(visit.model, page_format(page, "about_%s", topic->value), true);
     wf_put_flag(visit.model, "is_question", is_question);
     wf_put_text(visit.model, "website", page->frame.branding->contact.website);

@@ -287,6 +287,7 @@ enum application_reason_id application_ask_anew(struct application_work *work);
 /* ---- application_questions_core.c ---- */
 
 struct wf_verdict application_take_question(struct application_work *work);
+struct wf_verdict application_rule_late_answer(struct application_work *work);
 wf_time application_question_timer(const struct application_state *state);
 /* Gives the coordinator a question that the advisor has left for a week, or can no longer answer. */
 void application_pass_question_on(struct application_work *work);

@@ -124,6 +124,9 @@ static void add_notice(struct sheet *sheet, json_t *notice)
         if (wf_flag_in(notice, titles[i][0]))
             add_part(sheet, titles[i][0], titles[i][1], NULL);
     }
+    wf_put_flag(notice, "has_several",
+                strstr(wf_text_in(notice, "note"), "\n\n") &&
+                    (wf_flag_in(notice, "about_shared") || wf_flag_in(notice, "about_private")));
     wf_put(sheet->part, "notice", json_incref(notice));
     wf_put_text(sheet->part, "item", topic);
     if (wf_flag_in(notice, "about_fees") && strpbrk(owed, "123456789"))

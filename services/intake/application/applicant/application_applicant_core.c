@@ -337,6 +337,22 @@ void application_send_gathered(struct application_work *work)
                                                                 .checked_news = news});
 }
 
+/* An approval does not answer a question, so questions outlast it. */
+static void end_notices(struct application_state *state)
+{
+    bool keeps_questions = state->state == APPLICATION_ENDORSED && !state->removed_on;
+    for (int topic = 0; topic < (keeps_questions ? NOTICE_ANSWER : NOTICE_TOPICS); topic++)
+        state->noticed_at[topic] = 0;
+}
+
+/* Whether staff have just made an uploaded transcript official, and no other copy waits for them. */
+static bool confirms_last_copy(const struct application_work *work)
+{
+    return work->event->kind == APPLICATION_EVENT_TRANSCRIPT && application_by_staff(work) &&
+           ANY(copy, transcripts, work->before, !copy->official) &&
+           !ANY(copy, transcripts, work->after, !copy->official);
+}
+
 void application_update_notices(struct application_work *work)
 {
     const struct application_state *before = work->before;
@@ -349,7 +365,7 @@ void application_update_notices(struct application_work *work)
     if (!after->by_applicant && !application_first_notice(after))
         return;
     if (application_state_is_final(after->state))
-        memset(after->noticed_at, 0, sizeof after->noticed_at);
+        end_notices(after);
     if (after->exam.step != before->exam.step)
         after->noticed_at[NOTICE_EXAM] = 0;
     struct glance was = glance_at(work, before, false), is = glance_at(work, after, false);
@@ -365,6 +381,8 @@ void application_update_notices(struct application_work *work)
         !work->event->is.transcript.official && is.lacks >> NOTICE_TRANSCRIPTS & 1 &&
         !after->noticed_at[NOTICE_TRANSCRIPTS])
         after->noticed_at[NOTICE_TRANSCRIPTS] = work->now; /* only staff can make it official */
+    if (confirms_last_copy(work))
+        after->noticed_at[NOTICE_TRANSCRIPTS] = 0; /* what still lacks is the applicant's to send */
     if (memcmp(before->noticed_at, after->noticed_at, sizeof after->noticed_at) != 0)
         is = glance_at(work, after, false);
     /* Someone else's step can complete the draft or make it incomplete.  The applicant learns that

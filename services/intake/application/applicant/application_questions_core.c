@@ -51,6 +51,15 @@ struct wf_verdict application_take_question(struct application_work *work)
     return wf_applied();
 }
 
+/* A question that waited at the approval can still be answered. */
+struct wf_verdict application_rule_late_answer(struct application_work *work)
+{
+    const struct application_notice *notice = &work->event->is.notice;
+    bool is_answer =
+        notice->topic > NOTICE_ANSWER && notice->ends && work->after->noticed_at[notice->topic];
+    return is_answer ? application_take_question(work) : application_rule_refuse_ended(work);
+}
+
 wf_time application_question_timer(const struct application_state *state)
 {
     return state->advisor_asked_at ? state->advisor_asked_at + ADVISOR_TIMEOUT : WF_NEVER;
