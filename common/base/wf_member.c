@@ -1,5 +1,7 @@
 #include "wf_member.h"
 
+#include <stdio.h>
+
 const char *wf_text_in(const json_t *object, const char *name)
 {
     const char *text = json_string_value(json_object_get(object, name));
@@ -14,6 +16,42 @@ int64_t wf_number_in(const json_t *object, const char *name)
 bool wf_flag_in(const json_t *object, const char *name)
 {
     return json_is_true(json_object_get(object, name));
+}
+
+static _Thread_local char missing[64];
+
+static void require(const json_t *object, const char *name, bool is_there)
+{
+    if (object && !is_there && !missing[0])
+        (void)snprintf(missing, sizeof missing, "%s", name);
+}
+
+const char *wf_required_text(const json_t *object, const char *name)
+{
+    require(object, name, json_is_string(json_object_get(object, name)));
+    return wf_text_in(object, name);
+}
+
+int64_t wf_required_number(const json_t *object, const char *name)
+{
+    require(object, name, json_is_integer(json_object_get(object, name)));
+    return wf_number_in(object, name);
+}
+
+bool wf_required_flag(const json_t *object, const char *name)
+{
+    require(object, name, json_is_boolean(json_object_get(object, name)));
+    return wf_flag_in(object, name);
+}
+
+const char *wf_missing_member(void)
+{
+    return missing[0] ? missing : NULL;
+}
+
+void wf_forget_missing(void)
+{
+    missing[0] = '\0';
 }
 
 json_t *json_date(wf_date date)

@@ -14,6 +14,17 @@ const char *wf_text_in(const json_t *object, const char *name);
 int64_t wf_number_in(const json_t *object, const char *name);
 bool wf_flag_in(const json_t *object, const char *name);
 
+/* For money, dates, and rights that the writer always gives.  If the object lacks the member, or has it with another type,
+ * these return the same as those above, and note the name.  Whoever serves the request then fails it: a page shows an error
+ * and sends no more acts, a question gets an error, and a check of rights admits nothing.  A NULL object lacks nothing,
+ * since a page also runs before its answers have come. */
+const char *wf_required_text(const json_t *object, const char *name);
+int64_t wf_required_number(const json_t *object, const char *name);
+bool wf_required_flag(const json_t *object, const char *name);
+/* The first name that this thread has noted since wf_forget_missing(), or NULL. */
+const char *wf_missing_member(void);
+void wf_forget_missing(void);
+
 /* The loops of wf_lists.h for a JSON array, which may be NULL.  The outer loop runs once, and only holds the index. */
 /* clang-format off */
 #define FOR_EACH_IN(one, array)                                                                    \

@@ -1,6 +1,7 @@
 /* Questions: answered between turns, from what is committed. */
 #include "wf_answers.h"
 #include "wf_archive.h"
+#include "wf_member.h"
 #include "wf_validate.h"
 
 static enum wf_reply reply_of(enum wf_error_code code)
@@ -60,9 +61,14 @@ static int answer(struct wf_worker *worker, const struct wf_ask_in *ask, struct 
         return wf_fail(error, WF_INVALID, "the payload cannot be read");
     if (wf_validate(payload, path, error))
         return -1;
+    wf_forget_missing();
     wf_store_begin_walk(worker->store);
     int result = question->answer(worker->service, worker, payload, entity ? ask->to.id : "",
                                   entity ? worker->before : NULL, reply, error);
+    if (result == 0 && wf_missing_member()) {
+        wf_buffer_clear(reply);
+        result = wf_fail(error, WF_INVALID, "the member \"%s\" is missing", wf_missing_member());
+    }
     return wf_store_end_walk(worker->store, result, error);
 }
 

@@ -9,6 +9,35 @@
 
 enum { JSON_MAX = WF_FRAME_MAX - 1024, IDS_MAX = JSON_MAX - 1024 };
 
+static const struct wf_view_row rows[WF_VIEW_COUNT] = {
+#define WF_VIEW(symbol, message, name, stand_in, is_in_own_copy)                                   \
+    [WF_VIEW_##symbol] = {WF_MESSAGE_##message, name, WF_STAND_IN_##stand_in, is_in_own_copy},
+#include "endorse/v1/views.def"
+#undef WF_VIEW
+};
+
+const struct wf_view_row *wf_view_row(enum wf_view view)
+{
+    return &rows[view];
+}
+
+enum wf_view wf_view_asked(enum wf_message message, const json_t *arguments)
+{
+    const char *name = wf_text_in(arguments, "view");
+    if (!name[0])
+        return WF_VIEW_NONE;
+    for (enum wf_view view = WF_VIEW_UNKNOWN + 1; view < WF_VIEW_COUNT; view++) {
+        if (rows[view].message == message && strcmp(rows[view].name, name) == 0)
+            return view;
+    }
+    return WF_VIEW_UNKNOWN;
+}
+
+int wf_view_refuse(struct wf_error *error)
+{
+    return wf_fail(error, WF_INVALID, "there is no such view");
+}
+
 int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error)
 {
     wf_json_dump(json, reply);
@@ -19,17 +48,18 @@ int wf_view_reply(json_t *json, struct wf_buffer *reply, struct wf_error *error)
     return wf_fail(error, WF_BROKEN, "the answer does not fit a frame");
 }
 
-int wf_view_answer(const struct wf_view *views, void *context,
+int wf_view_answer(const struct wf_view_handler *views, void *context,
                    const Endorse__V1__StaffQuestion *question, struct wf_buffer *reply,
                    struct wf_error *error)
 {
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    const struct wf_view *view = views;
-    while (view->name && strcmp(view->name, wf_text_in(asked, "view")) != 0)
-        view++;
-    if (!view->name)
-        return wf_fail(error, WF_INVALID, "there is no such view");
-    json_t *answer = view->make(context, asked, error);
+    enum wf_view view = wf_view_asked(rows[views->view].message, asked);
+    const struct wf_view_handler *handler = views;
+    while (handler->view && handler->view != view)
+        handler++;
+    if (!handler->view)
+        return wf_view_refuse(error);
+    json_t *answer = handler->make(context, asked, error);
     return answer ? wf_view_reply(answer, reply, error) : -1;
 }
 

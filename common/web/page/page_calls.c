@@ -399,8 +399,8 @@ static bool may_leave(struct page *page, const struct page_call *wanted, enum ca
     const struct page_style *style = page_base(page)->site->style;
     const struct page_run *run = &page_base(page)->run;
     if (kind == ACT)
-        return !run->awaits_answer && !run->failure && !page_has_problems(page) &&
-               (!style->may_act || style->may_act(page));
+        return !run->awaits_answer && !run->failure && !wf_missing_member() &&
+               !page_has_problems(page) && (!style->may_act || style->may_act(page));
     return wanted->is_eager || kind == SIDE_ACT || !run->awaits_act;
 }
 

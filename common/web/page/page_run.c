@@ -118,6 +118,7 @@ void page_run(struct page *page)
 {
     struct page_base *web = page_base(page);
     const struct page_style *style = web->site->style;
+    wf_forget_missing();
     begin_run(page);
     if (web->runs++ < RUNS_MAX)
         web->serve(page);
@@ -126,6 +127,10 @@ void page_run(struct page *page)
     if (style->end_run)
         style->end_run(page);
     bool is_over = !page_is_waiting(page);
+    if (is_over && !web->run.failure && wf_missing_member()) {
+        wf_log(WF_LOG_PAGE_BROKEN, "missing=%s", wf_missing_member());
+        web->run.failure = PAGE_BROKEN;
+    }
     if (is_over && web->ticket_count)
         answer(page);
     release_run(page);

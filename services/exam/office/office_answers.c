@@ -351,12 +351,12 @@ int office_answer(void *service, struct wf_worker *worker, const ProtobufCMessag
                   const char *id, const void *state, struct wf_buffer *reply,
                   struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"list", view_list},
-                                           {"one", view_one},
-                                           {"sheets", view_sheets},
-                                           {"feedback", view_feedback},
-                                           {"unattended", view_unattended},
-                                           {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_PAPERS_LIST, view_list},
+                                                   {WF_VIEW_PAPERS_ONE, view_one},
+                                                   {WF_VIEW_PAPERS_SHEETS, view_sheets},
+                                                   {WF_VIEW_PAPERS_FEEDBACK, view_feedback},
+                                                   {WF_VIEW_PAPERS_UNATTENDED, view_unattended},
+                                                   {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     struct viewing viewing = {.service = service,
                               .papers = office_board(service, error),

@@ -271,7 +271,7 @@ static int add_applicants(const struct viewing *viewing, const json_t *rows, str
 
 static json_t *view_parts(void *context, const json_t *asked, struct wf_error *error)
 {
-    bool is_shared = strcmp(wf_text_in(asked, "view"), "shared") == 0;
+    bool is_shared = wf_view_asked(WF_MESSAGE_BULKS_READ, asked) == WF_VIEW_BULKS_SHARED;
     const struct bulk *bulk = find(context, asked, wf_text_in(asked, "bulk"));
     int32_t number = (int32_t)CLAMP(wf_number_in(asked, "after"), 0, INT16_MAX);
     json_auto_t *rows = json_array();
@@ -299,9 +299,10 @@ int bulk_views_answer(void *service, struct wf_worker *worker, const ProtobufCMe
                       const char *id, const void *state, struct wf_buffer *reply,
                       struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"list", view_list},       {"one", view_one},
-                                           {"layouts", view_layouts}, {"items", view_parts},
-                                           {"shared", view_parts},    {0}};
+    static const struct wf_view_handler views[] = {
+        {WF_VIEW_BULKS_LIST, view_list},       {WF_VIEW_BULKS_ONE, view_one},
+        {WF_VIEW_BULKS_LAYOUTS, view_layouts}, {WF_VIEW_BULKS_ITEMS, view_parts},
+        {WF_VIEW_BULKS_SHARED, view_parts},    {0}};
     struct viewing viewing = {service, (const void *)payload};
     struct intake *intake = service;
     (void)id, (void)state;

@@ -12,6 +12,7 @@
 #include "wf_config.h"
 #include "wf_current.h"
 #include "wf_json.h"
+#include "wf_views.h"
 
 #include "endorse/v1/internal.pb-c.h"
 
@@ -268,11 +269,15 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
 {
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     json_auto_t *asked = json_loads(question->json, 0, NULL), *answer = json_object();
-    const char *view = wf_text_in(asked, "view");
-    bool is_upload = strcmp(view, "coming") == 0;
+    enum wf_view view = wf_view_asked(WF_MESSAGE_DOCUMENTS_ASKED, asked);
+    if (view == WF_VIEW_UNKNOWN)
+        return wf_view_refuse(error);
+    bool is_upload = view == WF_VIEW_DOCUMENTS_COMING,
+         is_of_one = is_upload || view == WF_VIEW_DOCUMENTS_OPEN;
     const char *applicant = question->role ? "" : wf_text_in(asked, "applicant");
     unsigned assigned = STAFF_REVIEWER | STAFF_ADVISOR;
-    unsigned roles = STAFF_COORDINATOR | (is_upload ? 0 : assigned) | (view[0] ? 0 : STAFF_AUDITOR);
+    unsigned roles =
+        STAFF_COORDINATOR | (is_upload ? 0 : assigned) | (is_of_one ? 0 : STAFF_AUDITOR);
     struct visit visit = {.intake = service,
                           .applicant = applicant,
                           .of = {wf_text_in(asked, "application"), wf_text_in(asked, "person"),
@@ -285,7 +290,7 @@ int documents_answer(void *service, struct wf_worker *worker, const ProtobufCMes
     (void)worker;
     if (admit(&visit, id, error))
         return -1;
-    if (view[0]
+    if (is_of_one
             ? tell_one(&visit, state ? documents_find(state, wf_text_in(asked, "document")) : NULL,
                        is_upload ? DOCUMENT_COMING : DOCUMENT_KEPT, answer, error)
             : list_all(&visit, state, answer, error))

@@ -9,6 +9,7 @@
 #include "report_forms.h"
 #include "wf_show.h"
 #include "wf_slice.h"
+#include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
@@ -181,10 +182,12 @@ static bool picks_found(const struct listing *listing, const struct row *row)
 }
 
 static const struct view {
-    const char *name;
+    enum wf_view id;
     bool (*picks)(const struct listing *listing, const struct row *row);
-} views[] = {{"sittings", picks_sat},      {"sitting", picks_sitting}, {"waiting", picks_waiting},
-             {"attempts", picks_finished}, {"one", picks_one},         {"found", picks_found}};
+} views[] = {
+    {WF_VIEW_EXAMINEES_SITTINGS, picks_sat},    {WF_VIEW_EXAMINEES_SITTING, picks_sitting},
+    {WF_VIEW_EXAMINEES_WAITING, picks_waiting}, {WF_VIEW_EXAMINEES_ATTEMPTS, picks_finished},
+    {WF_VIEW_EXAMINEES_ONE, picks_one},         {WF_VIEW_EXAMINEES_FOUND, picks_found}};
 
 /* Adds the row if the view picks it.  The asker's own exams are left out, except from the report,
  * which names no one. */
@@ -440,13 +443,13 @@ int read_examinees(void *service, struct wf_worker *worker, const ProtobufCMessa
                                         .arguments = json_loads(question->json, 0, NULL),
                                         .now = wf_worker_now(worker)},
                               .rows = rows};
-    const char *view = wf_text_in(listing.asked.arguments, "view");
+    enum wf_view view = wf_view_asked(WF_MESSAGE_EXAMINEES_ASKED, listing.asked.arguments);
     (void)id, (void)state;
     for (size_t i = 0; i < G_N_ELEMENTS(views); i++) {
-        if (strcmp(views[i].name, view[0] ? view : "found") == 0)
+        if (views[i].id == (view == WF_VIEW_NONE ? WF_VIEW_EXAMINEES_FOUND : view))
             listing.view = &views[i];
     }
     if (!listing.view)
-        (void)wf_fail(error, WF_INVALID, "there is no such view");
+        (void)wf_view_refuse(error);
     return read_asked_reply(&listing.asked, listing.view ? list(&listing, error) : NULL, reply);
 }

@@ -7,6 +7,7 @@
 #include "wf_category_names.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
+#include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
@@ -286,16 +287,16 @@ static bool view_figures(struct listing *listing, const struct row *row)
 /* NULL: there is no such view.  A reviewer or an advisor has only their own list. */
 static view_f *view_of(const struct read_asked *asked)
 {
-    const char *view = wf_text_in(asked->arguments, "view");
+    enum wf_view view = wf_view_asked(WF_MESSAGE_FILES_ASKED, asked->arguments);
     if (asked->question->role == STAFF_ADVISOR)
-        return view[0] ? NULL : view_advised;
-    if (!view[0] || strcmp(view, "list") == 0)
+        return view == WF_VIEW_NONE ? view_advised : NULL;
+    if (view == WF_VIEW_NONE || view == WF_VIEW_FILES_LIST)
         return asked->question->role == STAFF_REVIEWER ? view_reviews : view_list;
     if (asked->question->role == STAFF_REVIEWER)
         return NULL;
-    return strcmp(view, "today") == 0     ? view_today
-           : strcmp(view, "figures") == 0 ? view_figures
-                                          : NULL;
+    if (view == WF_VIEW_FILES_TODAY)
+        return view_today;
+    return view == WF_VIEW_FILES_FIGURES ? view_figures : NULL;
 }
 
 /* ---- the answer ---- */
@@ -597,11 +598,10 @@ int read_files(void *service, struct wf_worker *worker, const ProtobufCMessage *
         return -1;
     if (read_is_about_money(&asked))
         return read_asked_reply(&asked, read_money(&asked, error), reply);
-    const char *view =
-        asked.question->role == STAFF_COORDINATOR ? wf_text_in(asked.arguments, "view") : "";
-    return read_asked_reply(&asked,
-                            strcmp(view, "person") == 0     ? read_recognize(&asked, error)
-                            : strcmp(view, "endorsed") == 0 ? view_endorsed(&asked, error)
-                                                            : list_files(&asked, error),
-                            reply);
+    enum wf_view view = wf_view_asked(WF_MESSAGE_FILES_ASKED, asked.arguments);
+    if (asked.question->role == STAFF_COORDINATOR && view == WF_VIEW_FILES_PERSON)
+        return read_asked_reply(&asked, read_recognize(&asked, error), reply);
+    if (asked.question->role == STAFF_COORDINATOR && view == WF_VIEW_FILES_ENDORSED)
+        return read_asked_reply(&asked, view_endorsed(&asked, error), reply);
+    return read_asked_reply(&asked, list_files(&asked, error), reply);
 }

@@ -8,6 +8,7 @@
 #include "wf_cash_row.h"
 #include "wf_slice.h"
 #include "wf_staff.h"
+#include "wf_views.h"
 
 #include <string.h>
 
@@ -17,20 +18,20 @@ struct source {
     int32_t place;
 };
 
-static bool asks_for(const struct read_asked *asked, const char *view)
+static bool asks_for(const struct read_asked *asked, enum wf_view view)
 {
-    return strcmp(wf_text_in(asked->arguments, "view"), view) == 0;
+    return wf_view_asked(WF_MESSAGE_FILES_ASKED, asked->arguments) == view;
 }
 
 bool read_is_about_money(const struct read_asked *asked)
 {
-    return (asks_for(asked, "book") || asks_for(asked, "scholarships")) &&
+    return (asks_for(asked, WF_VIEW_FILES_BOOK) || asks_for(asked, WF_VIEW_FILES_SCHOLARSHIPS)) &&
            (asked->question->role == STAFF_COORDINATOR || asked->question->role == STAFF_AUDITOR);
 }
 
 static int32_t count_in(const struct read_asked *asked, const struct read_brief *brief)
 {
-    if (asks_for(asked, "scholarships"))
+    if (asks_for(asked, WF_VIEW_FILES_SCHOLARSHIPS))
         return brief->scholarship_count;
     return wf_cash_is_asked(asked->arguments, brief->cash_first_on, brief->cash_last_on)
                ? brief->payment_count
@@ -146,8 +147,9 @@ json_t *read_money(const struct read_asked *asked, struct wf_error *error)
         const struct source *source = &g_array_index(sources, struct source, i);
         if (source->id != loaded && load(asked, loaded = source->id, state, error))
             return NULL;
-        json_t *row = asks_for(asked, "book") ? payment_row(asked, state, source->place)
-                                              : scholarship_row(asked, state, source->place);
+        json_t *row = asks_for(asked, WF_VIEW_FILES_BOOK)
+                          ? payment_row(asked, state, source->place)
+                          : scholarship_row(asked, state, source->place);
         if (!row)
             continue;
         wf_put_text(row, "application", source->id);

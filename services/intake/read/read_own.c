@@ -10,6 +10,7 @@
 #include "wf_current.h"
 #include "wf_sign_in.h"
 #include "wf_validate.h"
+#include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
@@ -262,7 +263,7 @@ static json_t *file_json(struct application_showing at)
 {
     const struct application_state *state = at.state;
     const char *part = wf_text_in(at.asked->arguments, "part");
-    if (strcmp(wf_text_in(at.asked->arguments, "view"), "own-copy") == 0)
+    if (wf_view_asked(WF_MESSAGE_OWN_FILE_ASKED, at.asked->arguments) == WF_VIEW_OWN_FILE_OWN_COPY)
         return read_own_copy(at.intake, at.asked->question, at.asked->arguments, at.error);
     if (!state || state->is_mistaken ||
         strcmp(state->registration.association, at.asked->association->id) != 0 ||

@@ -11,6 +11,7 @@
 #include "wf_json.h"
 #include "wf_personal.h"
 #include "wf_staff.h"
+#include "wf_views.h"
 
 #include <glib.h>
 #include <string.h>
@@ -79,13 +80,12 @@ static bool is_theirs(const struct copying *at, enum wf_message message, const c
 {
     const char *person = wf_text_in(at->arguments, "person");
     const char *application = wf_text_in(at->arguments, "application");
+    enum wf_view view = wf_view_asked(message, at->arguments);
     switch ((int)message) {
     case WF_MESSAGE_PEOPLE_READ:
         keep_only(at->arguments, " view person after ");
-        *kept = strcmp(wf_text_in(at->arguments, "view"), "log") == 0 ? " at note " : NULL;
-        return is_asker(at, person) &&
-               has_one_of(at, "view",
-                          (const char *const[]){"held", "held-hours", "held-archive", "log", NULL});
+        *kept = view == WF_VIEW_PEOPLE_LOG ? " at note " : NULL;
+        return is_asker(at, person) && wf_view_row(view)->is_in_own_copy;
     case WF_MESSAGE_FILES_ASKED:
         keep_only(at->arguments, " person stage after ");
         *kept = " id ";

@@ -8,6 +8,8 @@
 #include "person_rules.h"
 #include "read_import_repeats.h"
 
+#include "wf_views.h"
+
 /* Raters and others whom the association's portal entered are on none of its lists, but have a page. */
 const struct person_entry *viewing_entry(const struct viewing *viewing, const char *id)
 {
@@ -366,32 +368,34 @@ int person_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         struct wf_error *error)
 {
     /* "own-copy" is not for staff, whose `person` is their ID as a reviewer. */
-    static const struct wf_view views[] = {{"own-copy", view_own_copy},
-                                           {"ids", viewing_ids},
-                                           {"rows", viewing_rows},
-                                           {"doubles", viewing_doubles},
-                                           {"one", view_one},
-                                           {"held", view_held},
-                                           {"hours", view_hours},
-                                           {"held-hours", view_held_hours},
-                                           {"held-archive", view_held_archive},
-                                           {"trainings", view_trainings},
-                                           {"erasures", viewing_erasures},
-                                           {"provider", viewing_provider},
-                                           {"named", viewing_named},
-                                           {"supervisors", viewing_supervisors},
-                                           {"match", viewing_match},
-                                           {"entries", view_entries},
-                                           {"log", view_log},
-                                           {"joined", view_joined},
-                                           {"joined-hours", view_joined_hours},
-                                           {"ended", viewing_ended},
-                                           {0}};
+    static const struct wf_view_handler views[] = {
+        {WF_VIEW_PEOPLE_OWN_COPY, view_own_copy},
+        {WF_VIEW_PEOPLE_IDS, viewing_ids},
+        {WF_VIEW_PEOPLE_ROWS, viewing_rows},
+        {WF_VIEW_PEOPLE_DOUBLES, viewing_doubles},
+        {WF_VIEW_PEOPLE_ONE, view_one},
+        {WF_VIEW_PEOPLE_HELD, view_held},
+        {WF_VIEW_PEOPLE_HOURS, view_hours},
+        {WF_VIEW_PEOPLE_HELD_HOURS, view_held_hours},
+        {WF_VIEW_PEOPLE_HELD_ARCHIVE, view_held_archive},
+        {WF_VIEW_PEOPLE_TRAININGS, view_trainings},
+        {WF_VIEW_PEOPLE_ERASURES, viewing_erasures},
+        {WF_VIEW_PEOPLE_PROVIDER, viewing_provider},
+        {WF_VIEW_PEOPLE_NAMED, viewing_named},
+        {WF_VIEW_PEOPLE_SUPERVISORS, viewing_supervisors},
+        {WF_VIEW_PEOPLE_MATCH, viewing_match},
+        {WF_VIEW_PEOPLE_ENTRIES, view_entries},
+        {WF_VIEW_PEOPLE_LOG, view_log},
+        {WF_VIEW_PEOPLE_JOINED, view_joined},
+        {WF_VIEW_PEOPLE_JOINED_HOURS, view_joined_hours},
+        {WF_VIEW_PEOPLE_ENDED, viewing_ended},
+        {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     (void)worker, (void)id, (void)state;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
     bool is_staff = question->account[0] || question->role;
-    bool is_search = question->account[0] && strcmp(wf_text_in(asked, "view"), "ids") == 0 &&
+    bool is_search = question->account[0] &&
+                     wf_view_asked(WF_MESSAGE_PEOPLE_READ, asked) == WF_VIEW_PEOPLE_IDS &&
                      !wf_flag_in(asked, "mustBeWhole");
     /* Only staff hear of a damaged record, and not in a search: the error shows that it exists. */
     if (person_directory_refresh(service, error) ||

@@ -532,19 +532,20 @@ int standing_lists_answer(void *service, struct wf_worker *worker, const Protobu
                           const char *id, const void *state, struct wf_buffer *reply,
                           struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"summary", view_summary},
-                                           {"ids", view_ids},
-                                           {"rows", view_rows},
-                                           {"fees", view_fees},
-                                           {"payments", view_payments},
-                                           {"payers", view_payers},
-                                           {"figures", figures_view},
-                                           {"book", standing_view_book},
-                                           {"deadlines", view_deadlines},
-                                           {"imports", view_imports},
-                                           {"joined", standing_view_joined},
-                                           {"letters", standing_view_letters},
-                                           {0}};
+    static const struct wf_view_handler views[] = {
+        {WF_VIEW_RENEWALS_SUMMARY, view_summary},
+        {WF_VIEW_RENEWALS_IDS, view_ids},
+        {WF_VIEW_RENEWALS_ROWS, view_rows},
+        {WF_VIEW_RENEWALS_FEES, view_fees},
+        {WF_VIEW_RENEWALS_PAYMENTS, view_payments},
+        {WF_VIEW_RENEWALS_PAYERS, view_payers},
+        {WF_VIEW_RENEWALS_FIGURES, figures_view},
+        {WF_VIEW_RENEWALS_BOOK, standing_view_book},
+        {WF_VIEW_RENEWALS_DEADLINES, view_deadlines},
+        {WF_VIEW_RENEWALS_IMPORTS, view_imports},
+        {WF_VIEW_RENEWALS_JOINED, standing_view_joined},
+        {WF_VIEW_RENEWALS_LETTERS, standing_view_letters},
+        {0}};
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     struct roster roster;
     (void)id, (void)state;
@@ -576,14 +577,17 @@ int standing_detail_answer(void *service, struct wf_worker *worker, const Protob
         standing_case_at(&((struct standing_service *)service)->policy, state, now);
     const Endorse__V1__StaffQuestion *question = (const Endorse__V1__StaffQuestion *)payload;
     json_auto_t *asked = json_loads(question->json, 0, NULL);
-    if (question->account[0] && strcmp(wf_text_in(asked, "view"), "log") == 0) {
+    enum wf_view view = wf_view_asked(WF_MESSAGE_RENEWAL_READ, asked);
+    if (view == WF_VIEW_UNKNOWN)
+        return wf_view_refuse(error);
+    if (question->account[0] && view == WF_VIEW_RENEWAL_LOG) {
         json_t *log = standing_log_answer(wf_worker_store(worker), state, id, asked, error);
         return log != NULL ? wf_view_reply(log, reply, error) : -1;
     }
     if (at.association == NULL)
         return wf_view_reply(json_object(), reply, error);
     enum wf_audience audience = question->account[0] ? TO_COORDINATOR : TO_RENEWING;
-    if (strcmp(wf_text_in(asked, "view"), "held") == 0)
+    if (view == WF_VIEW_RENEWAL_HELD)
         audience = TO_APPLICANT;
     return wf_view_reply(standing_shown(&at, audience, now), reply, error);
 }

@@ -6,6 +6,7 @@
 #include "report.h"
 #include "wf_arena.h"
 #include "wf_member.h"
+#include "wf_views.h"
 
 #include "endorse/v1/exam.pb-c.h"
 #include "endorse/v1/staff.pb-c.h"
@@ -57,7 +58,7 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
         if ((handle[0] && check_paper(own, handle, asked, error)) ||
             office_mark_question(own, asked, error))
             return -1;
-    } else if (strcmp(wf_text_in(given, "view"), "unattended") == 0) {
+    } else if (wf_view_asked(WF_MESSAGE_PAPERS_READ, given) == WF_VIEW_PAPERS_UNATTENDED) {
         wf_put_text(asked, "view", "unattended");
         office_mark_chiefs(own, asked);
     } else {

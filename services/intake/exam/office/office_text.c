@@ -151,8 +151,10 @@ int office_text_answer(void *service, struct wf_worker *worker, const ProtobufCM
                        const char *id, const void *state, struct wf_buffer *reply,
                        struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"form", view_form}, {"text", view_text}, {"feedback", view_feedback}, {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_PAPER_TEXT_FORM, view_form},
+                                                   {WF_VIEW_PAPER_TEXT_TEXT, view_text},
+                                                   {WF_VIEW_PAPER_TEXT_FEEDBACK, view_feedback},
+                                                   {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
     struct viewing viewing = {service, .place = question->association,

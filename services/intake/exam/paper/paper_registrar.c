@@ -154,8 +154,10 @@ int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"summary", view_summary}, {"rows", view_rows}, {"paper", view_paper}, {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_CHECKS_SUMMARY, view_summary},
+                                                   {WF_VIEW_CHECKS_ROWS, view_rows},
+                                                   {WF_VIEW_CHECKS_PAPER, view_paper},
+                                                   {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     g_autoptr(GPtrArray) queue = paper_queue_read(service, error);
     g_autoptr(GPtrArray) theirs = g_ptr_array_new(), others = g_ptr_array_new();

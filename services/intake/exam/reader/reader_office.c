@@ -204,9 +204,12 @@ int reader_views_answer(void *service, struct wf_worker *worker, const ProtobufC
                         const char *id, const void *state, struct wf_buffer *reply,
                         struct wf_error *error)
 {
-    static const struct wf_view views[] = {
-        {"list", view_list},   {"counts", view_counts},         {"one", view_one},
-        {"names", view_names}, {"categories", view_categories}, {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_READERS_LIST, view_list},
+                                                   {WF_VIEW_READERS_COUNTS, view_counts},
+                                                   {WF_VIEW_READERS_ONE, view_one},
+                                                   {WF_VIEW_READERS_NAMES, view_names},
+                                                   {WF_VIEW_READERS_CATEGORIES, view_categories},
+                                                   {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     struct viewing viewing;
     (void)worker, (void)id, (void)state;

@@ -128,11 +128,11 @@ int report_essays_answer(void *service, struct wf_worker *worker, const Protobuf
                          const char *id, const void *state, struct wf_buffer *reply,
                          struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"forms", report_view_forms},
-                                           {"offers", report_view_offers},
-                                           {"sitting", report_view_sitting},
-                                           {"marks", view_marks},
-                                           {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_ESSAYS_FORMS, report_view_forms},
+                                                   {WF_VIEW_ESSAYS_OFFERS, report_view_offers},
+                                                   {WF_VIEW_ESSAYS_SITTING, report_view_sitting},
+                                                   {WF_VIEW_ESSAYS_MARKS, view_marks},
+                                                   {0}};
     struct report_viewing viewing = {service, (const void *)payload};
     (void)worker, (void)id, (void)state;
     return wf_view_answer(views, &viewing, viewing.question, reply, error);

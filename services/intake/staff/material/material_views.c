@@ -245,11 +245,11 @@ int materials_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                      const char *id, const void *state, struct wf_buffer *reply,
                      struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"list", view_list},
-                                           {"file", view_file},
-                                           {"samples", view_samples},
-                                           {"notices", view_notices},
-                                           {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_MATERIALS_LIST, view_list},
+                                                   {WF_VIEW_MATERIALS_FILE, view_file},
+                                                   {WF_VIEW_MATERIALS_SAMPLES, view_samples},
+                                                   {WF_VIEW_MATERIALS_NOTICES, view_notices},
+                                                   {0}};
     struct viewing viewing = {.intake = service, .question = (const void *)payload};
     (void)worker, (void)id, (void)state;
     return load_published(service, error)
@@ -307,7 +307,7 @@ int material_answer(void *service, struct wf_worker *worker, const ProtobufCMess
                     const char *id, const void *state, struct wf_buffer *reply,
                     struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"one", view_one}, {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_MATERIAL_ONE, view_one}, {0}};
     struct viewing viewing = {service, (const void *)payload, id, state};
     (void)worker;
     return load_published(service, error)

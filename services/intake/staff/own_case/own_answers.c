@@ -216,11 +216,11 @@ static json_t *view_entering(void *context, const json_t *asked, struct wf_error
 int own_answer(struct intake *intake, const ProtobufCMessage *payload, const char *account,
                struct wf_buffer *reply, struct wf_error *error)
 {
-    static const struct wf_view views[] = {{"records", view_records},
-                                           {"addressed", view_addressed},
-                                           {"conflict", view_conflict},
-                                           {"entering", view_entering},
-                                           {0}};
+    static const struct wf_view_handler views[] = {{WF_VIEW_ACCOUNT_RECORDS, view_records},
+                                                   {WF_VIEW_ACCOUNT_ADDRESSED, view_addressed},
+                                                   {WF_VIEW_ACCOUNT_CONFLICT, view_conflict},
+                                                   {WF_VIEW_ACCOUNT_ENTERING, view_entering},
+                                                   {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     struct asking asking = {.question = question,
                             .is_owner = strcmp(question->account, account) == 0,

@@ -78,17 +78,31 @@ static bool are_rows_served(const struct own *own, const json_t *rows)
     return !ANY_IN(one, rows, own_person(own, wf_text_in(one, "person")) == OWN_OUTSIDE);
 }
 
-/* These lists leave out whomever {only} does not name. */
-static bool lists_only_served(const struct own *own, const json_t *arguments)
+static bool names_only_served(const struct own *own, json_t *only)
 {
-    static const char *const views[] = {"ids",      "summary", "deadlines", "doubles",
-                                        "erasures", "book",    NULL};
-    json_t *only = json_object_get(arguments, "only");
-    bool does = json_is_object(only) && g_strv_contains(views, wf_text_in(arguments, "view"));
+    bool does = json_is_object(only);
     const char *id = NULL;
     const json_t *value = NULL;
     json_object_foreach(only, id, value) does &= own_person(own, id) != OWN_OUTSIDE;
     return does;
+}
+
+static bool is_view_for_stand_in(const struct own *own, enum wf_message message,
+                                 const json_t *arguments)
+{
+    switch (wf_view_row(wf_view_asked(message, arguments))->stand_in) {
+    case WF_STAND_IN_ALWAYS:
+        return true;
+    case WF_STAND_IN_FOR_ONLY:
+        return names_only_served(own, json_object_get(arguments, "only"));
+    case WF_STAND_IN_FOR_IDS:
+        return are_all_served(own, wf_text_in(arguments, "ids"));
+    case WF_STAND_IN_FOR_ROWS:
+        return are_rows_served(own, json_object_get(arguments, "rows"));
+    case WF_STAND_IN_NEVER:
+        break;
+    }
+    return false;
 }
 
 static bool has_own_case(const struct person_state *person)
@@ -131,8 +145,6 @@ static bool settles_a_question(const struct own *own, const struct wf_staff_requ
 static bool helps_stand_in(const struct own *own, const struct wf_staff_request *request,
                            const json_t *arguments)
 {
-    const char *view = wf_text_in(arguments, "view");
-    const json_t *rows = json_object_get(arguments, "rows");
     switch ((int)request->message) {
     case WF_MESSAGE_FILES_ASKED:
     case WF_MESSAGE_ACCOUNT_ASKED:
@@ -146,14 +158,6 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
         return wf_flag_in(arguments, "isOwn");
     case WF_MESSAGE_DEEDS_ASKED:
         return wf_text_in(arguments, "about")[0];
-    case WF_MESSAGE_PEOPLE_READ:
-        return strcmp(view, "provider") == 0 || lists_only_served(own, arguments) ||
-               (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids"))) ||
-               (strcmp(view, "entries") == 0 && are_rows_served(own, rows));
-    case WF_MESSAGE_RENEWALS_READ:
-        return lists_only_served(own, arguments) ||
-               (strcmp(view, "rows") == 0 && are_all_served(own, wf_text_in(arguments, "ids"))) ||
-               (strcmp(view, "payments") == 0 && are_rows_served(own, rows));
     case WF_MESSAGE_PERSON_NAME_CHANGED:
     case WF_MESSAGE_PERSON_ADDRESS_CHANGED:
         return helps_served_case(own, request->to.id, true);
@@ -162,7 +166,7 @@ static bool helps_stand_in(const struct own *own, const struct wf_staff_request 
     case WF_MESSAGE_ENDORSEMENT_WITHDRAWN:
         return helps_served_case(own, request->to.id, false);
     default:
-        return false;
+        return is_view_for_stand_in(own, request->message, arguments);
     }
 }
 
@@ -426,6 +430,7 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
                      wf_staff_association(request->actor, place));
     if (request->is_bulk_step)
         use_cached_closed_records(&own, request->actor);
+    wf_forget_missing();
     int result = judge(&own, request, arguments, error);
     if (result == 0)
         result = office_admit(&own, request, error);
@@ -442,6 +447,8 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
         result = judge_account_act(&own, request, error);
     if (result == 0 && request->message == WF_MESSAGE_INACTIVE_LIST_HIDDEN)
         result = judge_inactive_registry_off(&own, error);
+    if (result == 0 && wf_missing_member())
+        result = wf_fail(error, WF_DENIED, "the member \"%s\" is missing", wf_missing_member());
     own_close(&own);
     return result;
 }
