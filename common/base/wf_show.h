@@ -1,6 +1,6 @@
 /* wf_show.h - shows a record to an audience, by a table of its members.
  *
- *   VIEW(name, declarations) ... VIEW_END     makes an object; `at` is the showing, and `i` the place in a list
+ *   VIEW(name, declarations) ... VIEW_END     makes an object; `at` is the showing, and `i` the index in a list
  *   ONLY(condition)                           otherwise there is no object
  *   SHOW(kind, name, audiences, value)        the value is made only for these audiences; `kind` is a wf_put_<kind>
  *   SHOW_IF(kind, name, audiences, condition, value)

@@ -41,10 +41,10 @@ enum {
 /* readers' agreement is reported only for groups of this many papers. */
 enum { STAFF_REPORT_GROUP = 10 };
 
-/* Whether the exam office at `place` handles this association's exams. */
-static inline bool wf_office_serves(const char *place, const char *association)
+/* Whether the exam office at `scope` handles this association's exams. */
+static inline bool wf_office_serves(const char *scope, const char *association)
 {
-    return association[0] && (strcmp(place, association) == 0 || strcmp(place, STAFF_NETWORK) == 0);
+    return association[0] && (strcmp(scope, association) == 0 || strcmp(scope, STAFF_NETWORK) == 0);
 }
 
 static inline bool wf_is_staff(const char *actor)

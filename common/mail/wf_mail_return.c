@@ -290,22 +290,22 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
 static const char for_us[] = "sender refused", for_letter[] = "letter refused",
                   for_now[] = "came back";
 
-void wf_mail_return_encode(const struct wf_mail_return *found, char told[static WF_MAIL_DETAIL])
+void wf_mail_return_encode(const struct wf_mail_return *found, char detail[static WF_MAIL_DETAIL])
 {
     const char *words = found->blame == WF_MAIL_BLAME_LETTER ? for_letter : for_now;
     if (found->blame == WF_MAIL_BLAME_ADDRESS)
-        memcpy(told, found->detail, WF_MAIL_DETAIL);
+        memcpy(detail, found->detail, WF_MAIL_DETAIL);
     else
-        (void)snprintf(told, WF_MAIL_DETAIL, "%s%s%.20s",
+        (void)snprintf(detail, WF_MAIL_DETAIL, "%s%s%.20s",
                        found->blame == WF_MAIL_BLAME_US ? for_us : words,
                        found->detail[0] ? " " : "", found->detail);
 }
 
-enum wf_mail_blame wf_mail_return_decode(const char *told)
+enum wf_mail_blame wf_mail_return_decode(const char *detail)
 {
-    if (g_str_has_prefix(told, for_us))
+    if (g_str_has_prefix(detail, for_us))
         return WF_MAIL_BLAME_US;
-    if (g_str_has_prefix(told, for_letter))
+    if (g_str_has_prefix(detail, for_letter))
         return WF_MAIL_BLAME_LETTER;
-    return g_str_has_prefix(told, for_now) ? WF_MAIL_BLAME_LATER : WF_MAIL_BLAME_ADDRESS;
+    return g_str_has_prefix(detail, for_now) ? WF_MAIL_BLAME_LATER : WF_MAIL_BLAME_ADDRESS;
 }

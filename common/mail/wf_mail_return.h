@@ -38,8 +38,8 @@ void wf_mail_return_read(struct wf_bytes message, struct wf_mail_return *result)
 
 /* Encodes the judgment for the courier: the codes, after a prefix if the address is not at fault.
  * The journal thus holds the judgment, and replays the same after wf_mail_codes.def has changed. */
-void wf_mail_return_encode(const struct wf_mail_return *found, char told[static WF_MAIL_DETAIL]);
+void wf_mail_return_encode(const struct wf_mail_return *found, char detail[static WF_MAIL_DETAIL]);
 /* Reads that judgment back: US, LETTER, LATER, or ADDRESS. */
-enum wf_mail_blame wf_mail_return_decode(const char *told);
+enum wf_mail_blame wf_mail_return_decode(const char *detail);
 
 #endif

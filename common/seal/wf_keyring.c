@@ -60,12 +60,12 @@ const uint8_t *wf_keyring_newest(const uint8_t first[static 32], enum wf_key_use
     return learned ? learned->keys : first;
 }
 
-bool wf_keyring_unseal(const uint8_t first[static 32], enum wf_key_use use, const char *place,
+bool wf_keyring_unseal(const uint8_t first[static 32], enum wf_key_use use, const char *scope,
                        struct wf_bytes sealed, struct wf_buffer *text)
 {
     struct wf_keyring ring = wf_keyring_of(first, use);
     for (unsigned i = 0; i < ring.count; i++) {
-        if (wf_unseal(ring.keys[i], place, sealed, text))
+        if (wf_unseal(ring.keys[i], scope, sealed, text))
             return true;
     }
     return false;

@@ -33,7 +33,7 @@ bool wf_keyring_learn(const uint8_t first[static 32], enum wf_key_use use, const
 struct wf_keyring wf_keyring_of(const uint8_t first[static 32], enum wf_key_use use);
 const uint8_t *wf_keyring_newest(const uint8_t first[static 32], enum wf_key_use use);
 /* wf_unseal() with whichever key of the ring fits. */
-bool wf_keyring_unseal(const uint8_t first[static 32], enum wf_key_use use, const char *place,
+bool wf_keyring_unseal(const uint8_t first[static 32], enum wf_key_use use, const char *scope,
                        struct wf_bytes sealed, struct wf_buffer *text);
 
 #endif

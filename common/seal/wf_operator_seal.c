@@ -21,7 +21,7 @@ static void leave_out(ProtobufCMessage *copy, const char *name)
 
 /* Writes the text that is signed. A shallow copy of the act is enough to leave out its seal, since
  * the members are only read. */
-static void write_text(const struct wf_operator_scope *place, const ProtobufCMessage *act,
+static void write_text(const struct wf_operator_scope *scope, const ProtobufCMessage *act,
                        struct wf_buffer *text)
 {
     ProtobufCMessage *copy = malloc(act->descriptor->sizeof_message);
@@ -29,12 +29,12 @@ static void write_text(const struct wf_operator_scope *place, const ProtobufCMes
     memcpy(copy, act, act->descriptor->sizeof_message);
     leave_out(copy, "seal");
     leave_out(copy, "checked");
-    wf_buffer_append(text, place->type, strlen(place->type) + 1);
-    wf_buffer_append(text, place->aggregate, strlen(place->aggregate) + 1);
-    if (place->key)
-        wf_buffer_append(text, place->key, strlen(place->key) + 1);
+    wf_buffer_append(text, scope->type, strlen(scope->type) + 1);
+    wf_buffer_append(text, scope->aggregate, strlen(scope->aggregate) + 1);
+    if (scope->key)
+        wf_buffer_append(text, scope->key, strlen(scope->key) + 1);
     for (int shift = 56; shift >= 0; shift -= 8) {
-        uint8_t byte = (uint8_t)((uint64_t)place->time >> shift);
+        uint8_t byte = (uint8_t)((uint64_t)scope->time >> shift);
         wf_buffer_append(text, &byte, 1);
     }
     wf_pack(copy, text);
@@ -49,26 +49,26 @@ void wf_operator_keys(uint8_t public_key[static WF_OPERATOR_PUBLIC],
 }
 
 void wf_operator_sign(const uint8_t secret_key[static WF_OPERATOR_SECRET],
-                      const struct wf_operator_scope *place, const ProtobufCMessage *act,
+                      const struct wf_operator_scope *scope, const ProtobufCMessage *act,
                       uint8_t signature[static WF_OPERATOR_SIGNATURE])
 {
     struct wf_buffer text = {0};
     WF_ASSERT(sodium_init() >= 0);
-    write_text(place, act, &text);
+    write_text(scope, act, &text);
     WF_ASSERT(crypto_sign_detached(signature, NULL, text.data, text.length, secret_key) == 0);
     wf_buffer_fini(&text);
 }
 
 int wf_operator_verify(const uint8_t public_key[static WF_OPERATOR_PUBLIC],
-                       const struct wf_operator_scope *place, const ProtobufCMessage *act,
+                       const struct wf_operator_scope *scope, const ProtobufCMessage *act,
                        const uint8_t signature[static WF_OPERATOR_SIGNATURE], wf_time now,
                        struct wf_error *error)
 {
     struct wf_buffer text = {0};
     WF_ASSERT(sodium_init() >= 0);
-    bool in_time = place->key || (place->time >= now - WF_OPERATOR_SEAL_LIFE &&
-                                  place->time <= now + WF_OPERATOR_SEAL_LIFE);
-    write_text(place, act, &text);
+    bool in_time = scope->key || (scope->time >= now - WF_OPERATOR_SEAL_LIFE &&
+                                  scope->time <= now + WF_OPERATOR_SEAL_LIFE);
+    write_text(scope, act, &text);
     bool signed_so =
         crypto_sign_verify_detached(signature, text.data, text.length, public_key) == 0;
     wf_buffer_fini(&text);

@@ -35,13 +35,13 @@ struct wf_operator_scope {
 void wf_operator_keys(uint8_t public_key[static WF_OPERATOR_PUBLIC],
                       uint8_t secret_key[static WF_OPERATOR_SECRET]);
 void wf_operator_sign(const uint8_t secret_key[static WF_OPERATOR_SECRET],
-                      const struct wf_operator_scope *place, const ProtobufCMessage *act,
+                      const struct wf_operator_scope *scope, const ProtobufCMessage *act,
                       uint8_t signature[static WF_OPERATOR_SIGNATURE]);
 /* `place.time` is the seal's timestamp, and `now` is business time.  Fails with WF_DENIED if the seal
  * is too old, from the future, or wrongly signed.  The error does not say which, so trying reveals
  * nothing. */
 int wf_operator_verify(const uint8_t public_key[static WF_OPERATOR_PUBLIC],
-                       const struct wf_operator_scope *place, const ProtobufCMessage *act,
+                       const struct wf_operator_scope *scope, const ProtobufCMessage *act,
                        const uint8_t signature[static WF_OPERATOR_SIGNATURE], wf_time now,
                        struct wf_error *error) WF_MUST_CHECK;
 

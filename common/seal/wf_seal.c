@@ -18,40 +18,40 @@ enum { BASE64 = sodium_base64_VARIANT_URLSAFE_NO_PADDING };
 _Static_assert(WF_SEAL_EXTRA == NONCE + TAG, "the header states what libsodium adds");
 
 static void seal_with(const uint8_t key[static 32], const uint8_t nonce[static NONCE],
-                      const char *place, struct wf_bytes text, struct wf_buffer *sealed)
+                      const char *scope, struct wf_bytes text, struct wf_buffer *sealed)
 {
     wf_buffer_reserve(sealed, text.length + WF_SEAL_EXTRA);
     uint8_t *to = memcpy(sealed->data + sealed->length, nonce, NONCE);
     WF_ASSERT(crypto_aead_xchacha20poly1305_ietf_encrypt(to + NONCE, NULL, text.data, text.length,
-                                                         (const uint8_t *)place, strlen(place),
+                                                         (const uint8_t *)scope, strlen(scope),
                                                          NULL, nonce, key) == 0);
     sealed->length += text.length + WF_SEAL_EXTRA;
 }
 
-void wf_seal(const uint8_t key[static 32], const char *place, struct wf_bytes text,
+void wf_seal(const uint8_t key[static 32], const char *scope, struct wf_bytes text,
              struct wf_buffer *sealed)
 {
     uint8_t nonce[NONCE];
     WF_ASSERT(sodium_init() >= 0);
     randombytes_buf(nonce, NONCE);
-    seal_with(key, nonce, place, text, sealed);
+    seal_with(key, nonce, scope, text, sealed);
 }
 
-void wf_seal_deterministic(const uint8_t key[static 32], const char *place, struct wf_bytes text,
+void wf_seal_deterministic(const uint8_t key[static 32], const char *scope, struct wf_bytes text,
                            struct wf_buffer *sealed)
 {
     uint8_t nonce[NONCE];
     crypto_generichash_state hash;
     WF_ASSERT(sodium_init() >= 0);
     WF_ASSERT(crypto_generichash_init(&hash, key, 32, NONCE) == 0 &&
-              crypto_generichash_update(&hash, (const uint8_t *)place, strlen(place) + 1) == 0 &&
+              crypto_generichash_update(&hash, (const uint8_t *)scope, strlen(scope) + 1) == 0 &&
               crypto_generichash_update(&hash, text.data, text.length) == 0 &&
               crypto_generichash_final(&hash, nonce, NONCE) == 0);
     sodium_memzero(&hash, sizeof hash);
-    seal_with(key, nonce, place, text, sealed);
+    seal_with(key, nonce, scope, text, sealed);
 }
 
-bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes sealed,
+bool wf_unseal(const uint8_t key[static 32], const char *scope, struct wf_bytes sealed,
                struct wf_buffer *text)
 {
     WF_ASSERT(sodium_init() >= 0);
@@ -61,17 +61,17 @@ bool wf_unseal(const uint8_t key[static 32], const char *place, struct wf_bytes 
     wf_buffer_reserve(text, length + 1);
     if (crypto_aead_xchacha20poly1305_ietf_decrypt(
             text->data + text->length, NULL, NULL, sealed.data + NONCE, sealed.length - NONCE,
-            (const uint8_t *)place, strlen(place), sealed.data, key) != 0)
+            (const uint8_t *)scope, strlen(scope), sealed.data, key) != 0)
         return false;
     text->length += length;
     return true;
 }
 
-void wf_seal_text(const uint8_t key[static 32], const char *place, const char *text,
+void wf_seal_text(const uint8_t key[static 32], const char *scope, const char *text,
                   struct wf_buffer *sealed)
 {
     struct wf_buffer bytes = {0};
-    wf_seal_deterministic(key, place, wf_bytes_of(text), &bytes);
+    wf_seal_deterministic(key, scope, wf_bytes_of(text), &bytes);
     wf_buffer_text(sealed, WF_SEALED_PREFIX "/");
     size_t size = sodium_base64_ENCODED_LEN(bytes.length, BASE64);
     wf_buffer_reserve(sealed, size);
@@ -80,7 +80,7 @@ void wf_seal_text(const uint8_t key[static 32], const char *place, const char *t
     wf_buffer_fini(&bytes);
 }
 
-bool wf_unseal_text(const uint8_t key[static 32], const char *place, const char *sealed,
+bool wf_unseal_text(const uint8_t key[static 32], const char *scope, const char *sealed,
                     struct wf_buffer *text)
 {
     struct wf_buffer bytes = {0};
@@ -88,7 +88,7 @@ bool wf_unseal_text(const uint8_t key[static 32], const char *place, const char 
     wf_buffer_reserve(&bytes, strlen(digits) + 1);
     bool opened = sodium_base642bin(bytes.data, strlen(digits), digits, strlen(digits), NULL,
                                     &bytes.length, NULL, BASE64) == 0 &&
-                  wf_unseal(key, place, wf_buffer_bytes(&bytes), text);
+                  wf_unseal(key, scope, wf_buffer_bytes(&bytes), text);
     wf_buffer_fini(&bytes);
     return opened;
 }

@@ -80,15 +80,15 @@ static bool meets(double number, const char *condition)
 /* Without a section for it, a value is shown plainly. */
 static void choose_section(const char *code, const double *number, struct section *section)
 {
-    for (int place = 0; code; place++) {
+    for (int index = 0; code; index++) {
         code = read_section(code, section);
-        bool is_for_text = place == 3 || strchr(section->signs, '@');
+        bool is_for_text = index == 3 || strchr(section->signs, '@');
         if (is_for_text != !number)
             continue;
         bool is_last = !code || strcmp(code, "@") == 0;
         if (!number || (section->condition      ? meets(*number, section->condition)
-                        : is_last || place == 2 ? true
-                        : place == 1            ? *number < 0
+                        : is_last || index == 2 ? true
+                        : index == 1            ? *number < 0
                                      : *number > 0 || (*number == 0 && !strchr(code, ';'))))
             return;
     }

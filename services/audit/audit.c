@@ -116,7 +116,7 @@ void audit_report_alarms(struct audit *audit)
     for (size_t i = 0; i < state->open_count; i++) {
         const struct audit_alarm *alarm = &state->open[i];
         char stream[AUDIT_STREAM_NAME];
-        if (alarm->number <= audit->told)
+        if (alarm->number <= audit->last_logged)
             continue;
         audit_stream_name(alarm->stream, stream);
         wf_log(WF_LOG_AUDIT_ALARM,
@@ -126,7 +126,7 @@ void audit_report_alarms(struct audit *audit)
                alarm->missing, alarm->detail);
         wf_worker_count(audit->worker, WF_METRIC_AUDIT_ALARMS);
         wf_worker_report(audit->worker);
-        audit->told = alarm->number;
+        audit->last_logged = alarm->number;
     }
 }
 
@@ -148,7 +148,7 @@ static void close_files(struct audit *audit)
     audit_writer_destroy(&audit->writer);
     memset(&audit->follow, 0, sizeof audit->follow);
     audit->is_in_cycle = audit->is_cut_done = false;
-    audit->told = 0;
+    audit->last_logged = 0;
     audit->files = NULL;
     audit->next_cycle = 0;
 }
@@ -212,7 +212,7 @@ static int decide_cuts(struct audit *audit, struct wf_error *error)
 
 static void leave_generation(struct audit *audit)
 {
-    audit->told = 0; /* a new generation restarts the alarm numbers */
+    audit->last_logged = 0; /* a new generation restarts the alarm numbers */
     audit->next_cycle = 0;
     memset(&audit->follow, 0, sizeof audit->follow);
     audit->files = NULL;
@@ -220,10 +220,10 @@ static void leave_generation(struct audit *audit)
         audit_index_doubt(audit->index, audit_wall(audit));
 }
 
-int audit_begin_anew(struct audit *audit, const char *place, struct wf_error *error)
+int audit_begin_anew(struct audit *audit, const char *location, struct wf_error *error)
 {
     leave_generation(audit);
-    return audit_writer_begin_anew(audit->writer, audit_wall(audit), place, error);
+    return audit_writer_begin_anew(audit->writer, audit_wall(audit), location, error);
 }
 
 /* Resumes a copy that was restored from a backup. The lost folder may have recorded later trims, so
@@ -255,7 +255,7 @@ static int read_files(struct audit *audit, struct wf_error *error)
     if (resumed.is_altered && audit->index)
         audit_index_doubt(audit->index, audit_wall(audit));
     if (resumed.cut)
-        wf_log(WF_LOG_AUDIT_TORN, "bytes=%" PRIu64 " place=%s", resumed.cut, resumed.place);
+        wf_log(WF_LOG_AUDIT_TORN, "bytes=%" PRIu64 " place=%s", resumed.cut, resumed.location);
     audit_report_alarms(audit);
     wf_log(WF_LOG_AUDIT_READ, "generation=%" PRIu64, audit_writer_state(audit->writer)->generation);
     return 0;
@@ -288,7 +288,7 @@ static int reread(struct audit *audit, bool *is_disk, struct wf_error *error)
         return -1;
     count(audit, WF_METRIC_AUDIT_ROUNDS, result.rounds);
     *is_disk = true;
-    if (result.is_altered && audit_begin_anew(audit, result.place, error))
+    if (result.is_altered && audit_begin_anew(audit, result.location, error))
         return -1;
     return flush(audit, error);
 }

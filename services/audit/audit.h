@@ -23,7 +23,7 @@ struct audit {
     uint64_t pieces_read;         /* of the copy, since the program started */
     wf_time followed;             /* wall-clock time of the last finished cycle, or 0 */
     char error[200];              /* why the last cycle failed, or "" */
-    uint64_t told;                /* number of the last alarm that was logged */
+    uint64_t last_logged;         /* number of the last alarm that was logged */
     struct audit_follow follow;
     struct audit_reread reread;
     bool is_cut_done;           /* every cut in the copy has been carried out in Redis */
@@ -64,8 +64,9 @@ int audit_acknowledge(struct audit *audit, uint64_t number, const char *by,
 const char *audit_word(const struct audit *audit);
 wf_time audit_wall(const struct audit *audit);
 
-/* Starts a new generation of the copy, because the current one was found altered at `place`. */
-int audit_begin_anew(struct audit *audit, const char *place, struct wf_error *error) WF_MUST_CHECK;
+/* Starts a new generation of the copy, because the current one was found altered at `location`. */
+int audit_begin_anew(struct audit *audit, const char *location,
+                     struct wf_error *error) WF_MUST_CHECK;
 
 /* ---- audit_damage_watch.c ---- */
 int audit_follow_index(struct audit *audit, struct wf_error *error) WF_MUST_CHECK;

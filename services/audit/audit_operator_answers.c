@@ -16,24 +16,25 @@ struct told {
     char stream[AUDIT_STREAM_NAME], entry[48];
 };
 
-static void fill(struct told *told, const struct audit_alarm *alarm)
+static void fill(struct told *report, const struct audit_alarm *alarm)
 {
-    endorse__v1__audit_alarm__init(&told->row);
-    audit_stream_name(alarm->stream, told->stream);
-    (void)snprintf(told->entry, sizeof told->entry, "%" PRIu64 "-%" PRIu64, alarm->ms, alarm->n);
-    told->row.number = alarm->number;
-    told->row.time_ms = alarm->time;
-    told->row.kind = (char *)audit_alarm_name(alarm->kind);
-    told->row.meaning = (char *)audit_alarm_sentence(alarm->kind);
-    told->row.stream = told->stream;
-    told->row.entry = told->entry;
-    told->row.missing = alarm->missing;
-    told->row.detail = (char *)alarm->detail;
+    endorse__v1__audit_alarm__init(&report->row);
+    audit_stream_name(alarm->stream, report->stream);
+    (void)snprintf(report->entry, sizeof report->entry, "%" PRIu64 "-%" PRIu64, alarm->ms,
+                   alarm->n);
+    report->row.number = alarm->number;
+    report->row.time_ms = alarm->time;
+    report->row.kind = (char *)audit_alarm_name(alarm->kind);
+    report->row.meaning = (char *)audit_alarm_sentence(alarm->kind);
+    report->row.stream = report->stream;
+    report->row.entry = report->entry;
+    report->row.missing = alarm->missing;
+    report->row.detail = (char *)alarm->detail;
 }
 
 static void answer_state(const struct audit *audit, struct wf_buffer *reply)
 {
-    struct told told[TOLD_MAX];
+    struct told report[TOLD_MAX];
     Endorse__V1__AuditAlarm *rows[TOLD_MAX];
     Endorse__V1__AuditState answer = ENDORSE__V1__AUDIT_STATE__INIT;
     bool has_state = audit->writer && !audit->is_reading;
@@ -45,8 +46,8 @@ static void answer_state(const struct audit *audit, struct wf_buffer *reply)
         const struct audit_state *state = audit_writer_state(audit->writer);
         answer.generation = state->generation;
         for (size_t i = 0; i < state->open_count && i < TOLD_MAX; i++) {
-            fill(&told[i], &state->open[i]);
-            rows[answer.n_alarms++] = &told[i].row;
+            fill(&report[i], &state->open[i]);
+            rows[answer.n_alarms++] = &report[i].row;
         }
     }
     wf_pack(&answer.base, reply);

@@ -92,7 +92,7 @@ static bool read_mail(json_t *object, struct effect_mail *mail)
     mail->link_request = (uint32_t)request;
     mail->link_generation = (uint32_t)generation;
     mail->link_purpose = (uint8_t)purpose;
-    mail->hold = hold;
+    mail->never_resends = hold;
     return copy(mail->template_name, sizeof mail->template_name, template_name) &&
            copy(mail->to_person, sizeof mail->to_person, to) &&
            copy(mail->about_person, sizeof mail->about_person, about) &&

@@ -152,6 +152,6 @@ int desk_start(void *service, struct wf_worker *worker, struct wf_error *error)
     desk->service.store = wf_worker_store(worker);
     return page_site_listen(
         &desk->site, "desk_port",
-        (struct wf_http_front){.handler = on_request, .context = desk, .places = {DESK_PLACES}},
+        (struct wf_http_front){.handler = on_request, .context = desk, .slots = {DESK_PLACES}},
         error);
 }

@@ -35,14 +35,14 @@ enum reader_reason {
 
 /* A line of the list. */
 struct reader_seat {
-    char code[READER_CODE_MAX + 1]; /* empty: this place is free */
+    char code[READER_CODE_MAX + 1]; /* empty: this slot is free */
     char state[READER_WORD_MAX + 1];
     wf_date due, respond_by;
 };
 
 struct reader_session {
     uint8_t sha256[32];
-    wf_time until; /* 0: this place is free */
+    wf_time until; /* 0: this slot is free */
 };
 
 struct reader_state {

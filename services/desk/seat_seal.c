@@ -15,12 +15,12 @@ enum { KEY_SIZE = 32, SECRET_NAME = WF_ID_MAX + 24, VERSIONS_KEPT_MAX = 64 };
 /* Loads a stored key and unwraps it with desk-key.  If none is stored, `fresh` becomes the key; if
  * `fresh` is empty too, the result is WF_NOT_FOUND. */
 static int open_key(struct desk_service *service, const char *code, const char *name,
-                    const char *place, struct wf_bytes fresh, uint8_t key[static KEY_SIZE],
+                    const char *scope, struct wf_bytes fresh, uint8_t key[static KEY_SIZE],
                     struct wf_error *error)
 {
     struct wf_buffer sealed = {0}, opened = {0};
     int result = wf_store_secret(service->store, wf_partition(code), name, fresh, &sealed, error);
-    if (!result && (!wf_unseal(service->desk_key, place, wf_buffer_bytes(&sealed), &opened) ||
+    if (!result && (!wf_unseal(service->desk_key, scope, wf_buffer_bytes(&sealed), &opened) ||
                     opened.length != KEY_SIZE))
         result = wf_fail(error, WF_BROKEN, "a key of this seat does not open with desk-key");
     if (!result)
@@ -78,12 +78,12 @@ int seat_text_key(struct desk_service *service, const char *code, uint32_t versi
 int seat_open_text(struct desk_service *service, const char *code, uint32_t version,
                    struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error)
 {
-    char place[24];
+    char scope[24];
     uint8_t key[KEY_SIZE];
     if (seat_text_key(service, code, version, key, error))
         return -1;
-    (void)snprintf(place, sizeof place, "text/%u", version);
-    bool opened = wf_unseal(key, place, sealed, text);
+    (void)snprintf(scope, sizeof scope, "text/%u", version);
+    bool opened = wf_unseal(key, scope, sealed, text);
     explicit_bzero(key, sizeof key);
     return opened ? 0 : wf_fail(error, WF_BROKEN, "the text of this seat does not open");
 }
@@ -91,10 +91,10 @@ int seat_open_text(struct desk_service *service, const char *code, uint32_t vers
 /* ---- sheets ---- */
 
 static void sheet_names(const char *code, char name[static SECRET_NAME],
-                        char place[static SECRET_NAME])
+                        char scope[static SECRET_NAME])
 {
     (void)snprintf(name, SECRET_NAME, "sheet:%s", code);
-    (void)snprintf(place, SECRET_NAME, "sheet/%s", code);
+    (void)snprintf(scope, SECRET_NAME, "sheet/%s", code);
 }
 
 static int make_sheet_key(struct desk_service *service, const char *code,

@@ -130,9 +130,10 @@ struct ctl_instance {
     unsigned instance;
 };
 typedef void ctl_answered_f(void *context, size_t index, const struct ctl_answer *answer);
-int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_instance *places,
-                      size_t count, const ProtobufCMessage *payload, ctl_answered_f *answered,
-                      void *context, struct wf_error *error) WF_MUST_CHECK;
+int ctl_ask_everybody(struct ctl *ctl, enum wf_message message,
+                      const struct ctl_instance *instances, size_t count,
+                      const ProtobufCMessage *payload, ctl_answered_f *answered, void *context,
+                      struct wf_error *error) WF_MUST_CHECK;
 /* Sends many acts, 256 at a time and in no guaranteed order.  `make` fills in each act, including its own
  * key, and `done` gets its answer.  WF_AGAIN: some were not answered; it is safe to resend them under the
  * same keys. */
@@ -150,8 +151,8 @@ int ctl_act_all(struct ctl *ctl, size_t count, ctl_act_make_f *make, ctl_act_don
 unsigned ctl_instances(struct ctl *ctl, enum wf_service service);
 void ctl_client_close(struct ctl_client **client);
 
-/* Prints `said`, or {"done": true} with --json.  Returns CTL_OK. */
-int ctl_done(const struct ctl *ctl, const char *said);
+/* Prints `sentence`, or {"done": true} with --json.  Returns CTL_OK. */
+int ctl_done(const struct ctl *ctl, const char *sentence);
 /* Prints what went wrong and gives the exit code. */
 int ctl_complain(const struct wf_error *error);
 /* Prints the text as an error and returns `code`. */

@@ -340,9 +340,10 @@ int ctl_send(struct ctl *ctl, enum wf_message message, const char *to, const Pro
                    answer.reason[0] ? ctl_format(" (%s)", answer.reason) : "");
 }
 
-int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl_instance *places,
-                      size_t count, const ProtobufCMessage *payload, ctl_answered_f *answered,
-                      void *context, struct wf_error *error)
+int ctl_ask_everybody(struct ctl *ctl, enum wf_message message,
+                      const struct ctl_instance *instances, size_t count,
+                      const ProtobufCMessage *payload, ctl_answered_f *answered, void *context,
+                      struct wf_error *error)
 {
     struct wf_buffer packed = {0};
     struct wf_frame frame;
@@ -353,10 +354,10 @@ int ctl_ask_everybody(struct ctl *ctl, enum wf_message message, const struct ctl
     size_t open = count;
     wf_pack(payload, &packed);
     for (size_t i = 0; i < count; i++) {
-        frame_request(ctl, ++ctl->client->request, message, wf_service_name(places[i].service),
-                      places[i].instance, NULL, wf_buffer_bytes(&packed));
+        frame_request(ctl, ++ctl->client->request, message, wf_service_name(instances[i].service),
+                      instances[i].instance, NULL, wf_buffer_bytes(&packed));
         /* An unreachable instance simply counts as silent. */
-        (void)!wf_bus_send(bus, places[i].service, places[i].instance,
+        (void)!wf_bus_send(bus, instances[i].service, instances[i].instance,
                            wf_buffer_bytes(&ctl->client->frame), NULL);
     }
     wf_buffer_fini(&packed);

@@ -166,9 +166,9 @@ const char *ctl_moment(int64_t milliseconds)
     return ctl_format("%.10s %.8sZ", text, text + 11);
 }
 
-int ctl_done(const struct ctl *ctl, const char *said)
+int ctl_done(const struct ctl *ctl, const char *sentence)
 {
-    (void)puts(ctl->json ? "{\"done\":true}" : said);
+    (void)puts(ctl->json ? "{\"done\":true}" : sentence);
     return CTL_OK;
 }
 

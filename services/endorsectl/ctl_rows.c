@@ -41,7 +41,7 @@ static void take_row(void *rows, size_t index, const struct ctl_answer *answer)
 int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
 {
     Endorse__V1__Empty question = ENDORSE__V1__EMPTY__INIT;
-    struct ctl_instance places[PLACES_MAX];
+    struct ctl_instance instances[PLACES_MAX];
     size_t count = 0;
     if (ctl_installation_reach(ctl, error) < 0)
         return -1;
@@ -49,14 +49,14 @@ int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
         const char *program = wf_service_name(services[i]);
         for (unsigned instance = 0;
              instance < ctl_instances(ctl, services[i]) && count < PLACES_MAX; instance++) {
-            places[count++] = (struct ctl_instance){services[i], instance};
+            instances[count++] = (struct ctl_instance){services[i], instance};
             wf_append(rows, json_pack("{s:s,s:o,s:s,s:I}", "state", "silent", "name",
                                       json_sprintf("%s.%u", program, instance), "program", program,
                                       "instance", (json_int_t)instance));
         }
     }
-    return ctl_ask_everybody(ctl, WF_MESSAGE_STATUS, places, count, &question.base, take_row, rows,
-                             error);
+    return ctl_ask_everybody(ctl, WF_MESSAGE_STATUS, instances, count, &question.base, take_row,
+                             rows, error);
 }
 
 json_t *ctl_row_of(struct ctl *ctl, enum wf_service service, unsigned instance)

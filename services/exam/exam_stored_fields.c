@@ -175,7 +175,7 @@ static const struct record_member paper_rows[] = {
     RECORD(15, BOOL, paper, third_lost),
     RECORD(16, BOOL, paper, certified),
     RECORD(17, TEXT, paper, certificate),
-    RECORD_ENUM(18, paper, told, paper_state_name, PAPER_STATE_COUNT),
+    RECORD_ENUM(18, paper, reported, paper_state_name, PAPER_STATE_COUNT),
     RECORD(19, LONG, paper, since),
     RECORD(20, LONG, paper, resolved_at),
     RECORD(21, LONG, paper, gate_at),

@@ -236,39 +236,38 @@ static void on_request(void *context, const struct wf_http_request *request)
 }
 
 /* A portal is authenticated before its body is read, and counts as one client whatever its address. */
-static void on_head(void *context, const struct wf_http_request *request,
-                    struct wf_http_slot *place)
+static void on_head(void *context, const struct wf_http_request *request, struct wf_http_slot *slot)
 {
     struct gateway *gateway = context;
     struct http_params params;
     unsigned status = 0;
     const struct http_route *route = find_route(request, &params, &status);
-    size_t longest = place->longest_body == HTTP_BATCH_MAX ? HTTP_BATCH_MAX : HTTP_BODY_MAX;
-    place->longest_body = HTTP_BODY_MAX;
+    size_t longest = slot->longest_body == HTTP_BATCH_MAX ? HTTP_BATCH_MAX : HTTP_BODY_MAX;
+    slot->longest_body = HTTP_BODY_MAX;
     if (!route) {
         on_request(gateway, request);
         return;
     }
-    place->share = route->share;
+    slot->share = route->share;
     if (route->share == GATEWAY_UPLOADS)
-        place->longest_body = CHECKED_FILE_MAX;
+        slot->longest_body = CHECKED_FILE_MAX;
     if (route->share == GATEWAY_OWN_DOCUMENTS && is_renewal(route))
-        renew_admit_sheet(gateway, &params, place);
+        renew_admit_sheet(gateway, &params, slot);
     else if (route->share == GATEWAY_OWN_DOCUMENTS)
-        apply_admit_document(gateway, request, &params, place);
+        apply_admit_document(gateway, request, &params, slot);
     if (!is_for_portals(route))
         return;
     const struct portal_slot *portal = gateway_portal(gateway, request);
-    place->client = (uintptr_t)portal;
+    slot->client = (uintptr_t)portal;
     if (route->share == GATEWAY_DOCUMENTS) {
-        place->longest_body = route->post ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;
-        place->is_slow = true;
+        slot->longest_body = route->post ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;
+        slot->is_slow = true;
         return;
     }
-    place->longest_body = longest;
-    place->decodes = true;
+    slot->longest_body = longest;
+    slot->decodes = true;
     if (longest > HTTP_BODY_MAX)
-        place->share = GATEWAY_BATCHES;
+        slot->share = GATEWAY_BATCHES;
 }
 
 int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_store **renewal,
@@ -282,15 +281,15 @@ int gateway_start(struct gateway *gateway, struct wf_store **intake, struct wf_s
                                         .refuse = gateway_refuse,
                                         .allows_cors = allows_cors,
                                         .context = gateway,
-                                        .places = {[GATEWAY_PUBLIC] = 256,
-                                                   [GATEWAY_RATERS] = 256,
-                                                   [GATEWAY_PORTALS] = 512,
-                                                   [GATEWAY_BATCHES] = 64,
-                                                   [GATEWAY_OPERATIONS] = 32,
-                                                   [GATEWAY_UPLOADS] = 16,
-                                                   [GATEWAY_DOCUMENTS] = 16,
-                                                   [GATEWAY_APPLICANTS] = 256,
-                                                   [GATEWAY_OWN_DOCUMENTS] = 32},
+                                        .slots = {[GATEWAY_PUBLIC] = 256,
+                                                  [GATEWAY_RATERS] = 256,
+                                                  [GATEWAY_PORTALS] = 512,
+                                                  [GATEWAY_BATCHES] = 64,
+                                                  [GATEWAY_OPERATIONS] = 32,
+                                                  [GATEWAY_UPLOADS] = 16,
+                                                  [GATEWAY_DOCUMENTS] = 16,
+                                                  [GATEWAY_APPLICANTS] = 256,
+                                                  [GATEWAY_OWN_DOCUMENTS] = 32},
                                         .longest_upload = HTTP_UPLOAD_MAX};
     if (page_site_listen(&gateway->site, "http_port", front, error))
         return -1;

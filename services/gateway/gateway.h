@@ -99,7 +99,7 @@ struct page {
     struct apply_session *session; /* of an applicant's request (apply.h); owned */
 
     /* Of a portal's request (api.h). */
-    struct portal_slot *place;
+    struct portal_slot *portal_slot;
     json_t *body; /* NULL: it is no JSON object */
     bool has_credit;
     wf_time arrived; /* monotonic */

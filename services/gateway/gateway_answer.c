@@ -63,7 +63,7 @@ static void begin_run(struct page *page)
 
 static void show_failure(struct page *page, enum page_failure failure)
 {
-    if (page->place)
+    if (page->portal_slot)
         api_busy(page, 503, WF_SECOND, NULL);
     else if (failure == PAGE_NOTHING)
         gateway_show_message(page, 404, TEXT_NOT_FOUND, TEXT_NOT_FOUND_HELP, NULL);

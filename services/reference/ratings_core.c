@@ -8,14 +8,14 @@
 #include <string.h>
 
 /* The inputs and outputs of one step, and the request being handled. */
-struct turn {
+struct rater_step {
     const struct ratings_policy *policy;
     const struct wf_association *association; /* NULL: its policy is gone */
     const struct ratings_event *event;
     wf_time now;
     struct ratings_state *after;
     struct ratings_effects *effects;
-    int32_t place; /* in requests[] */
+    int32_t index; /* in requests[] */
 };
 
 static int32_t place_of(const struct ratings_state *state, uint32_t number)
@@ -46,10 +46,10 @@ bool ratings_link_is_over(const struct ratings_request *request, wf_time now)
 const struct ratings_request *ratings_by_link(const struct ratings_state *state, uint32_t number,
                                               uint32_t generation, wf_time now)
 {
-    int32_t place = place_of(state, number);
-    if (place < 0)
+    int32_t index = place_of(state, number);
+    if (index < 0)
         return NULL;
-    const struct ratings_request *request = &state->requests[place];
+    const struct ratings_request *request = &state->requests[index];
     bool good = (waits_for_rater(request) || takes_changes(request)) &&
                 request->generation == generation && !ratings_link_is_over(request, now);
     return good ? request : NULL;
@@ -57,8 +57,8 @@ const struct ratings_request *ratings_by_link(const struct ratings_state *state,
 
 const struct ratings_request *ratings_numbered(const struct ratings_state *state, uint32_t number)
 {
-    int32_t place = place_of(state, number);
-    return place < 0 ? NULL : &state->requests[place];
+    int32_t index = place_of(state, number);
+    return index < 0 ? NULL : &state->requests[index];
 }
 
 const struct ratings_request *ratings_latest(const struct ratings_state *state,
@@ -89,8 +89,8 @@ enum ratings_reason ratings_renewal_refused(const struct ratings_request *reques
 
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now)
 {
-    int32_t place = place_of(state, number);
-    const struct ratings_request *request = place < 0 ? NULL : &state->requests[place];
+    int32_t index = place_of(state, number);
+    const struct ratings_request *request = index < 0 ? NULL : &state->requests[index];
     return request && waits_for_rater(request) &&
            ratings_by_link(state, number, request->generation, now) && request->copied_at != 0 &&
            now - request->copied_at <= RATINGS_COPY_MINUTES * WF_MINUTE;
@@ -196,101 +196,101 @@ int32_t ratings_uncounted_from(const struct ratings_policy *policy,
 
 /* ---- rules ---- */
 
-static struct ratings_request *request_of(const struct turn *turn)
+static struct ratings_request *request_of(const struct rater_step *step)
 {
-    return &turn->after->requests[turn->place];
+    return &step->after->requests[step->index];
 }
 
 /* Withdraws unsent letters, which would now be out of date. */
-static void recall_letters(const struct turn *turn)
+static void recall_letters(const struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    char(*recall)[WF_ID_MAX + 1] = turn->effects->recall[turn->place];
+    struct ratings_request *request = request_of(step);
+    char(*recall)[WF_ID_MAX + 1] = step->effects->recall[step->index];
     memcpy(recall[0], request->late_letter, sizeof request->late_letter);
     /* Unless this event replaces it. */
-    if (strcmp(request->failed_letter, turn->event->letter) != 0)
+    if (strcmp(request->failed_letter, step->event->letter) != 0)
         memcpy(recall[1], request->failed_letter, sizeof request->failed_letter);
     memset(request->late_letter, 0, sizeof request->late_letter);
     memset(request->failed_letter, 0, sizeof request->failed_letter);
 }
 
-static void enter(const struct turn *turn, enum ratings_state_name state)
+static void enter(const struct rater_step *step, enum ratings_state_name state)
 {
-    request_of(turn)->state = state;
-    if (!waits_for_rater(request_of(turn)) && state != RATINGS_SILENT)
-        recall_letters(turn);
-    turn->effects->report[turn->place] = true;
+    request_of(step)->state = state;
+    if (!waits_for_rater(request_of(step)) && state != RATINGS_SILENT)
+        recall_letters(step);
+    step->effects->report[step->index] = true;
 }
 
-static void put_paper(const struct turn *turn)
+static void put_paper(const struct rater_step *step)
 {
-    request_of(turn)->paper = turn->event->paper;
-    request_of(turn)->change = (struct ratings_paper){0};
-    turn->effects->paper[turn->place] = RATINGS_PAPER_PUT;
+    request_of(step)->paper = step->event->paper;
+    request_of(step)->change = (struct ratings_paper){0};
+    step->effects->paper[step->index] = RATINGS_PAPER_PUT;
 }
 
-static void drop_paper(const struct turn *turn)
+static void drop_paper(const struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
+    struct ratings_request *request = request_of(step);
     if (!request->paper.length)
         return;
     memset(&request->paper, 0, sizeof request->paper);
-    turn->effects->paper[turn->place] = RATINGS_PAPER_DROP;
+    step->effects->paper[step->index] = RATINGS_PAPER_DROP;
 }
 
-static void drop_change(const struct turn *turn)
+static void drop_change(const struct rater_step *step)
 {
-    if (request_of(turn)->change.length)
-        turn->effects->paper[turn->place] = RATINGS_PAPER_DROP;
-    request_of(turn)->change = (struct ratings_paper){0};
+    if (request_of(step)->change.length)
+        step->effects->paper[step->index] = RATINGS_PAPER_DROP;
+    request_of(step)->change = (struct ratings_paper){0};
 }
 
 /* From now on an answer is final, and an expired link stays dead. */
-static struct wf_verdict rule_close(struct turn *turn)
+static struct wf_verdict rule_close(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
+    struct ratings_request *request = request_of(step);
     if (!request->may_change)
         return wf_ignored();
     request->may_change = false;
-    drop_change(turn);
+    drop_change(step);
     if (request->state == RATINGS_SILENT)
-        drop_paper(turn);
+        drop_paper(step);
     return wf_applied();
 }
 
 /* Makes the rater's earlier requests final, so that one person does not count twice. */
-static void close_earlier(const struct turn *turn)
+static void close_earlier(const struct rater_step *step)
 {
-    struct turn earlier = *turn;
-    for (earlier.place = 0; earlier.place < turn->place; earlier.place++) {
-        if (strcmp(request_of(&earlier)->rater_id, request_of(turn)->rater_id) == 0)
+    struct rater_step earlier = *step;
+    for (earlier.index = 0; earlier.index < step->index; earlier.index++) {
+        if (strcmp(request_of(&earlier)->rater_id, request_of(step)->rater_id) == 0)
             (void)rule_close(&earlier);
     }
 }
 
-static wf_time end_of_new_link(const struct turn *turn)
+static wf_time end_of_new_link(const struct rater_step *step)
 {
-    wf_date sent = wf_policy_local_date(turn->policy->book, turn->association, turn->now);
-    int32_t days = wf_policy_edition(turn->association, sent)->rating_link_days;
-    return wf_policy_midnight(turn->policy->book, turn->association, sent + days + 1);
+    wf_date sent = wf_policy_local_date(step->policy->book, step->association, step->now);
+    int32_t days = wf_policy_edition(step->association, sent)->rating_link_days;
+    return wf_policy_midnight(step->policy->book, step->association, sent + days + 1);
 }
 
-static void send_link(const struct turn *turn)
+static void send_link(const struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    recall_letters(turn);
+    struct ratings_request *request = request_of(step);
+    recall_letters(step);
     request->late_days = 0;
     request->generation++;
-    request->link_at = turn->now;
+    request->link_at = step->now;
     request->mailed_at = 0;
     request->copied_at = 0;
     request->reminders = 0;
-    const struct wf_edition *edition = edition_of(turn->policy, turn->association, request);
-    request->link_until = end_of_new_link(turn);
+    const struct wf_edition *edition = edition_of(step->policy, step->association, request);
+    request->link_until = end_of_new_link(step);
     request->promise = ratings_promise_of(
-        edition, wf_form_named(turn->policy->forms, request->form, request->form_version));
-    turn->effects->mail[turn->place] = RATINGS_MAIL_REQUEST;
-    enter(turn, request->paper.length ? RATINGS_OPENED : RATINGS_REQUESTED);
+        edition, wf_form_named(step->policy->forms, request->form, request->form_version));
+    step->effects->mail[step->index] = RATINGS_MAIL_REQUEST;
+    enter(step, request->paper.length ? RATINGS_OPENED : RATINGS_REQUESTED);
 }
 
 static bool is_same_application(const struct ratings_state *state,
@@ -303,10 +303,10 @@ static bool is_same_application(const struct ratings_state *state,
 }
 
 /* A rater who is asked again, as after a corrected category, keeps the language that they chose. */
-static void keep_language(const struct turn *turn)
+static void keep_language(const struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    for (const struct ratings_request *earlier = turn->after->requests; earlier < request;
+    struct ratings_request *request = request_of(step);
+    for (const struct ratings_request *earlier = step->after->requests; earlier < request;
          earlier++) {
         if (earlier->language[0] && strcmp(earlier->rater_id, request->rater_id) == 0)
             memcpy(request->language, earlier->language, sizeof request->language);
@@ -315,35 +315,35 @@ static void keep_language(const struct turn *turn)
 
 /* Adds a request and pins its form and items.  All requests must describe the same application.
  * See SPEC.md, "A new request". */
-static struct wf_verdict rule_ask(struct turn *turn)
+static struct wf_verdict rule_ask(struct rater_step *step)
 {
-    const struct ratings_event *event = turn->event;
-    struct ratings_state *after = turn->after;
-    turn->place = after->request_count;
+    const struct ratings_event *event = step->event;
+    struct ratings_state *after = step->after;
+    step->index = after->request_count;
     if (!event->request)
         return wf_refused(RATINGS_REQUEST_EXISTS);
-    if (turn->place == RATINGS_REQUESTS_MAX)
+    if (step->index == RATINGS_REQUESTS_MAX)
         return wf_refused(RATINGS_TOO_MANY);
-    turn->association = wf_policy_association(turn->policy->book, event->association);
-    if (!turn->association)
+    step->association = wf_policy_association(step->policy->book, event->association);
+    if (!step->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
     if (after->applicant_id[0] && !is_same_application(after, event))
         return wf_refused(RATINGS_APPLICATION_DIFFERS);
     const struct wf_form *form =
-        wf_form_named(turn->policy->forms, event->form, event->form_version);
+        wf_form_named(step->policy->forms, event->form, event->form_version);
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
     memcpy(after->applicant_id, event->applicant_id, sizeof after->applicant_id);
     memcpy(after->association, event->association, sizeof after->association);
     after->category = event->category;
     after->age_line = event->age_line;
-    struct ratings_request *request = request_of(turn);
+    struct ratings_request *request = request_of(step);
     after->request_count++;
     request->number = event->request;
     memcpy(request->rater_id, event->rater_id, sizeof request->rater_id);
     request->role = event->role;
     request->waived = event->waived;
-    request->asked_at = turn->now;
+    request->asked_at = step->now;
     memcpy(request->form, form->name, sizeof request->form);
     request->form_version = form->version;
     request->category = event->category;
@@ -351,112 +351,112 @@ static struct wf_verdict rule_ask(struct turn *turn)
     request->may_change = event->may_change;
     memcpy(request->language, event->language, sizeof request->language);
     if (event->is_corrected)
-        keep_language(turn);
-    close_earlier(turn);
-    send_link(turn);
+        keep_language(step);
+    close_earlier(step);
+    send_link(step);
     return wf_applied();
 }
 
-static struct wf_verdict rule_waive(struct turn *turn)
+static struct wf_verdict rule_waive(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    if (request->waived == turn->event->waived)
+    struct ratings_request *request = request_of(step);
+    if (request->waived == step->event->waived)
         return wf_ignored();
-    request->waived = turn->event->waived;
+    request->waived = step->event->waived;
     return wf_applied();
 }
 
 /* Tells an awaited rater of a withdrawal.  The courier drops that letter if the request never left.
  * See SPEC.md, "Letters". */
-static struct wf_verdict rule_cancel(struct turn *turn)
+static struct wf_verdict rule_cancel(struct rater_step *step)
 {
-    enum ratings_state_name state = request_of(turn)->state;
-    if (turn->event->is_withdrawn && (state == RATINGS_REQUESTED || state == RATINGS_OPENED))
-        turn->effects->mail[turn->place] = RATINGS_MAIL_WITHDRAWN;
-    drop_paper(turn);
-    enter(turn, RATINGS_CANCELLED);
+    enum ratings_state_name state = request_of(step)->state;
+    if (step->event->is_withdrawn && (state == RATINGS_REQUESTED || state == RATINGS_OPENED))
+        step->effects->mail[step->index] = RATINGS_MAIL_WITHDRAWN;
+    drop_paper(step);
+    enter(step, RATINGS_CANCELLED);
     return wf_applied();
 }
 
 /* Replaces the link.  A new address drops the draft, because someone else may have had the old one.
  * See SPEC.md, "A new address". */
-static struct wf_verdict rule_new_link(struct turn *turn)
+static struct wf_verdict rule_new_link(struct rater_step *step)
 {
-    if (!turn->association)
+    if (!step->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
-    if (turn->event->kind == RATINGS_EVENT_AGAIN &&
-        request_of(turn)->generation != turn->event->generation)
+    if (step->event->kind == RATINGS_EVENT_AGAIN &&
+        request_of(step)->generation != step->event->generation)
         return wf_ignored();
-    if (turn->event->kind == RATINGS_EVENT_ADDRESS)
-        drop_paper(turn);
-    send_link(turn);
+    if (step->event->kind == RATINGS_EVENT_ADDRESS)
+        drop_paper(step);
+    send_link(step);
     return wf_applied();
 }
 
 /* Ends the link after a change of address, so the old address cannot read or change the answers. */
-static struct wf_verdict rule_end_link(struct turn *turn)
+static struct wf_verdict rule_end_link(struct rater_step *step)
 {
-    if (!request_of(turn)->may_change)
+    if (!request_of(step)->may_change)
         return wf_ignored();
-    request_of(turn)->generation++;
+    request_of(step)->generation++;
     return wf_applied();
 }
 
 /* Emails the current link, or a new one if it has expired. */
-static struct wf_verdict rule_renew(struct turn *turn)
+static struct wf_verdict rule_renew(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    enum ratings_reason refused = ratings_renewal_refused(request, turn->now);
+    struct ratings_request *request = request_of(step);
+    enum ratings_reason refused = ratings_renewal_refused(request, step->now);
     if (refused != RATINGS_NO_REASON)
         return wf_refused((uint16_t)refused);
-    if (!turn->association)
+    if (!step->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
     if (takes_changes(request)) { /* only the link changes, not the edition or promise */
         request->generation++;
-        request->link_until = end_of_new_link(turn);
-    } else if (request->state == RATINGS_SILENT || ratings_link_is_over(request, turn->now)) {
-        send_link(turn);
+        request->link_until = end_of_new_link(step);
+    } else if (request->state == RATINGS_SILENT || ratings_link_is_over(request, step->now)) {
+        send_link(step);
     }
     request->renewals++;
-    request->renewed_at = turn->now;
-    turn->effects->mail[turn->place] = RATINGS_MAIL_LINK;
+    request->renewed_at = step->now;
+    step->effects->mail[step->index] = RATINGS_MAIL_LINK;
     return wf_applied();
 }
 
-static struct wf_verdict rule_note_mail(struct turn *turn)
+static struct wf_verdict rule_note_mail(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    if (request->generation != turn->event->generation || request->mailed_at)
+    struct ratings_request *request = request_of(step);
+    if (request->generation != step->event->generation || request->mailed_at)
         return wf_ignored();
-    request->mailed_at = turn->now;
+    request->mailed_at = step->now;
     return wf_applied();
 }
 
-static struct wf_verdict rule_bounce(struct turn *turn)
+static struct wf_verdict rule_bounce(struct rater_step *step)
 {
-    if (request_of(turn)->generation != turn->event->generation)
+    if (request_of(step)->generation != step->event->generation)
         return wf_ignored();
-    memcpy(request_of(turn)->failed_letter, turn->event->letter, sizeof turn->event->letter);
-    enter(turn, RATINGS_BOUNCED);
+    memcpy(request_of(step)->failed_letter, step->event->letter, sizeof step->event->letter);
+    enter(step, RATINGS_BOUNCED);
     return wf_applied();
 }
 
 /* Pauses the rater's deadlines until the letter is sent or fails. */
-static struct wf_verdict rule_wait_for_letter(struct turn *turn)
+static struct wf_verdict rule_wait_for_letter(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    if (request->generation != turn->event->generation || request->late_letter[0])
+    struct ratings_request *request = request_of(step);
+    if (request->generation != step->event->generation || request->late_letter[0])
         return wf_ignored();
-    memcpy(request->late_letter, turn->event->letter, sizeof request->late_letter);
+    memcpy(request->late_letter, step->event->letter, sizeof request->late_letter);
     return wf_applied();
 }
 
 /* Extends the link by the days a letter was delayed, even if the courier could not report the
  * delay earlier, and at least to the day that the letter named. */
-static bool extend_by_lost_days(const struct turn *turn)
+static bool extend_by_lost_days(const struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    const struct ratings_event *event = turn->event;
+    struct ratings_request *request = request_of(step);
+    const struct ratings_event *event = step->event;
     bool is_mail = event->kind == RATINGS_EVENT_MAILED || event->kind == RATINGS_EVENT_MAIL_FAILED;
     bool is_awaited = request->late_letter[0] && strcmp(request->late_letter, event->letter) == 0;
     bool was_delayed = event->days > 0 || event->named != 0;
@@ -465,75 +465,75 @@ static bool extend_by_lost_days(const struct turn *turn)
         return false;
     if (is_awaited)
         memset(request->late_letter, 0, sizeof request->late_letter);
-    if (!turn->association || !was_delayed)
+    if (!step->association || !was_delayed)
         return is_awaited;
     wf_date last =
-        wf_policy_local_date(turn->policy->book, turn->association, request->link_until - 1);
+        wf_policy_local_date(step->policy->book, step->association, request->link_until - 1);
     int32_t days = event->days + wf_days_short(last + event->days, event->named);
     if (days == 0)
         return is_awaited;
     request->late_days += days;
     request->link_until =
-        wf_policy_midnight(turn->policy->book, turn->association, last + days + 1);
+        wf_policy_midnight(step->policy->book, step->association, last + days + 1);
     return true;
 }
 
 /* Resends a failed letter with the same link.  See SPEC.md, "Letters". */
-static struct wf_verdict rule_mail_again(struct turn *turn)
+static struct wf_verdict rule_mail_again(struct rater_step *step)
 {
-    const struct ratings_request *request = request_of(turn);
-    if (turn->event->kind == RATINGS_EVENT_AGAIN && request->generation != turn->event->generation)
+    const struct ratings_request *request = request_of(step);
+    if (step->event->kind == RATINGS_EVENT_AGAIN && request->generation != step->event->generation)
         return wf_ignored();
-    turn->effects->mail[turn->place] =
+    step->effects->mail[step->index] =
         request->mailed_at ? RATINGS_MAIL_REMINDER : RATINGS_MAIL_REQUEST;
     return wf_applied();
 }
 
 /* Ends an expired link, or sends one letter for all reminders that are due. */
-static struct wf_verdict rule_pass_time(struct turn *turn)
+static struct wf_verdict rule_pass_time(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
+    struct ratings_request *request = request_of(step);
     if (request->late_letter[0])
         return wf_ignored();
-    if (turn->now >= request->link_until) {
+    if (step->now >= request->link_until) {
         if (!request->may_change) /* otherwise a new link restores the draft */
-            drop_paper(turn);
-        enter(turn, RATINGS_SILENT);
+            drop_paper(step);
+        enter(step, RATINGS_SILENT);
         return wf_applied();
     }
-    if (request->state == RATINGS_BOUNCED || !turn->association)
+    if (request->state == RATINGS_BOUNCED || !step->association)
         return wf_ignored();
     int32_t before = request->reminders;
-    while (next_reminder(turn->policy, turn->association, request) <= turn->now)
+    while (next_reminder(step->policy, step->association, request) <= step->now)
         request->reminders++;
     if (request->reminders == before)
         return wf_ignored();
-    turn->effects->mail[turn->place] = RATINGS_MAIL_REMINDER;
+    step->effects->mail[step->index] = RATINGS_MAIL_REMINDER;
     return wf_applied();
 }
 
-static struct wf_verdict rule_expire(struct turn *turn)
+static struct wf_verdict rule_expire(struct rater_step *step)
 {
-    if (turn->now < request_of(turn)->valid_until)
+    if (step->now < request_of(step)->valid_until)
         return wf_ignored();
-    drop_change(turn);
-    enter(turn, RATINGS_EXPIRED);
+    drop_change(step);
+    enter(step, RATINGS_EXPIRED);
     return wf_applied();
 }
 
-static struct wf_verdict rule_open_form(struct turn *turn)
+static struct wf_verdict rule_open_form(struct rater_step *step)
 {
-    enter(turn, RATINGS_OPENED);
+    enter(step, RATINGS_OPENED);
     return wf_applied();
 }
 
 /* WF_FORM_OK, or the first problem of the answers under the form the request was made with. */
-static struct wf_verdict check_answers(const struct turn *turn, bool draft)
+static struct wf_verdict check_answers(const struct rater_step *step, bool draft)
 {
-    const struct ratings_request *request = request_of(turn);
-    const struct ratings_event *event = turn->event;
+    const struct ratings_request *request = request_of(step);
+    const struct ratings_event *event = step->event;
     struct wf_form copy;
-    const struct wf_form *form = ratings_asked_form(turn->policy, request, &copy);
+    const struct wf_form *form = ratings_asked_form(step->policy, request, &copy);
     if (!form)
         return wf_refused(RATINGS_FORM_UNKNOWN);
     if (event->is_merged &&
@@ -547,109 +547,109 @@ static struct wf_verdict check_answers(const struct turn *turn, bool draft)
     return wf_applied();
 }
 
-static struct wf_verdict rule_save_draft(struct turn *turn)
+static struct wf_verdict rule_save_draft(struct rater_step *step)
 {
-    struct wf_verdict verdict = check_answers(turn, true);
+    struct wf_verdict verdict = check_answers(step, true);
     if (verdict.step != WF_APPLIED)
         return verdict;
-    put_paper(turn);
-    if (request_of(turn)->state != RATINGS_OPENED)
-        enter(turn, RATINGS_OPENED);
+    put_paper(step);
+    if (request_of(step)->state != RATINGS_OPENED)
+        enter(step, RATINGS_OPENED);
     return verdict;
 }
 
 /* The answer that was sent keeps counting until the change is sent too. */
-static struct wf_verdict rule_save_change(struct turn *turn)
+static struct wf_verdict rule_save_change(struct rater_step *step)
 {
-    struct wf_verdict verdict = check_answers(turn, true);
+    struct wf_verdict verdict = check_answers(step, true);
     if (verdict.step != WF_APPLIED)
         return verdict;
-    request_of(turn)->change = turn->event->paper;
-    turn->effects->paper[turn->place] = RATINGS_PAPER_PUT;
+    request_of(step)->change = step->event->paper;
+    step->effects->paper[step->index] = RATINGS_PAPER_PUT;
     return verdict;
 }
 
-static wf_time end_of_validity(const struct turn *turn, int32_t valid_days)
+static wf_time end_of_validity(const struct rater_step *step, int32_t valid_days)
 {
     if (!valid_days)
         return WF_NEVER;
-    wf_date answered = wf_policy_local_date(turn->policy->book, turn->association, turn->now);
-    return wf_policy_midnight(turn->policy->book, turn->association, answered + valid_days + 1);
+    wf_date answered = wf_policy_local_date(step->policy->book, step->association, step->now);
+    return wf_policy_midnight(step->policy->book, step->association, answered + valid_days + 1);
 }
 
 /* A valid answer counts unless too many items say "not enough information".  The recommendation
  * decides nothing.  See SPEC.md, "An answer". */
-static struct wf_verdict rule_judge(struct turn *turn)
+static struct wf_verdict rule_judge(struct rater_step *step)
 {
-    if (!turn->association)
+    if (!step->association)
         return wf_refused(RATINGS_ASSOCIATION_UNKNOWN);
-    struct wf_verdict verdict = check_answers(turn, false);
+    struct wf_verdict verdict = check_answers(step, false);
     if (verdict.step != WF_APPLIED)
         return verdict;
-    struct ratings_request *request = request_of(turn);
-    const struct wf_edition *edition = edition_of(turn->policy, turn->association, request);
-    request->not_enough = wf_form_not_enough(&turn->event->answers);
-    request->recommendation = turn->event->answers.recommendation;
-    request->answered_at = turn->now;
-    bool counts = request->not_enough < ratings_uncounted_from(turn->policy, turn->after, request);
-    request->valid_until = counts ? end_of_validity(turn, edition->rating_valid_days) : WF_NEVER;
-    put_paper(turn);
-    turn->effects->mail[turn->place] = RATINGS_MAIL_THANKS;
-    enter(turn, counts ? RATINGS_COMPLETED : RATINGS_NOT_COUNTABLE);
-    ratings_mark(turn->policy, turn->after, turn->place, &turn->event->answers, turn->effects);
+    struct ratings_request *request = request_of(step);
+    const struct wf_edition *edition = edition_of(step->policy, step->association, request);
+    request->not_enough = wf_form_not_enough(&step->event->answers);
+    request->recommendation = step->event->answers.recommendation;
+    request->answered_at = step->now;
+    bool counts = request->not_enough < ratings_uncounted_from(step->policy, step->after, request);
+    request->valid_until = counts ? end_of_validity(step, edition->rating_valid_days) : WF_NEVER;
+    put_paper(step);
+    step->effects->mail[step->index] = RATINGS_MAIL_THANKS;
+    enter(step, counts ? RATINGS_COMPLETED : RATINGS_NOT_COUNTABLE);
+    ratings_mark(step->policy, step->after, step->index, &step->event->answers, step->effects);
     return verdict;
 }
 
-static struct wf_verdict rule_decline(struct turn *turn)
+static struct wf_verdict rule_decline(struct rater_step *step)
 {
-    request_of(turn)->answered_at = turn->now;
-    put_paper(turn);
-    enter(turn, RATINGS_DECLINED);
+    request_of(step)->answered_at = step->now;
+    put_paper(step);
+    enter(step, RATINGS_DECLINED);
     return wf_applied();
 }
 
 /* The sealed bytes stay in the journal, under the application's key. */
-static struct wf_verdict rule_erase_reason(struct turn *turn)
+static struct wf_verdict rule_erase_reason(struct rater_step *step)
 {
-    if (request_of(turn)->is_reason_erased)
+    if (request_of(step)->is_reason_erased)
         return wf_ignored();
-    request_of(turn)->is_reason_erased = true;
+    request_of(step)->is_reason_erased = true;
     return wf_applied();
 }
 
 /* Lets an operator fetch the link for a few minutes.  The journal records who, when, and why.
  * See SPEC.md, "Copying a link". */
-static struct wf_verdict rule_copy_link(struct turn *turn)
+static struct wf_verdict rule_copy_link(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    if (ratings_link_is_over(request, turn->now))
+    struct ratings_request *request = request_of(step);
+    if (ratings_link_is_over(request, step->now))
         return wf_refused(RATINGS_LINK_NOT_VALID);
-    request->copied_at = turn->now;
+    request->copied_at = step->now;
     return wf_applied();
 }
 
 /* Lets one reader fetch the answer for a few minutes.  The journal records who. */
-static struct wf_verdict rule_note_reader(struct turn *turn)
+static struct wf_verdict rule_note_reader(struct rater_step *step)
 {
-    struct ratings_request *request = request_of(turn);
-    request->read_at = turn->now;
-    memcpy(request->reader, turn->event->reader, sizeof request->reader);
+    struct ratings_request *request = request_of(step);
+    request->read_at = step->now;
+    memcpy(request->reader, step->event->reader, sizeof request->reader);
     return wf_applied();
 }
 
-static struct wf_verdict rule_erase(struct turn *turn)
+static struct wf_verdict rule_erase(struct rater_step *step)
 {
-    recall_letters(turn);
-    turn->effects->paper[turn->place] = RATINGS_PAPER_DROP;
+    recall_letters(step);
+    step->effects->paper[step->index] = RATINGS_PAPER_DROP;
     return wf_applied();
 }
 
 /* ---- the grid ---- */
 
 #define FIXED_CELL(cell, verdict)                                                                  \
-    static struct wf_verdict rule_##cell(struct turn *turn)                                        \
+    static struct wf_verdict rule_##cell(struct rater_step *step)                                  \
     {                                                                                              \
-        (void)turn;                                                                                \
+        (void)step;                                                                                \
         return verdict;                                                                            \
     }
 FIXED_CELL(nothing, wf_ignored())
@@ -660,7 +660,7 @@ FIXED_CELL(refuse_link, wf_refused(RATINGS_LINK_NOT_VALID))
 FIXED_CELL(refuse_unanswered, wf_refused(RATINGS_NOT_ANSWERED))
 #undef FIXED_CELL
 
-typedef struct wf_verdict rule_f(struct turn *turn);
+typedef struct wf_verdict rule_f(struct rater_step *step);
 static rule_f *const cells[RATINGS_EVENT_COUNT][RATINGS_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(RATINGS_STATE_COUNT, rule_, __VA_ARGS__),
 #include "ratings_cells.def"
@@ -683,33 +683,33 @@ static bool comes_by_link(enum ratings_event_kind kind)
 }
 
 /* An event about one request. */
-static struct wf_verdict step_one(struct turn *turn)
+static struct wf_verdict step_one(struct rater_step *step)
 {
-    const struct ratings_event *event = turn->event;
-    int32_t place = place_of(turn->after, event->request);
+    const struct ratings_event *event = step->event;
+    int32_t index = place_of(step->after, event->request);
     enum ratings_state_name state = RATINGS_UNKNOWN;
-    if (place >= 0 && event->kind == RATINGS_EVENT_RENEWED)
-        place = place_of(turn->after,
-                         ratings_latest(turn->after, &turn->after->requests[place])->number);
-    if (place >= 0)
-        state = turn->after->requests[place].state;
+    if (index >= 0 && event->kind == RATINGS_EVENT_RENEWED)
+        index = place_of(step->after,
+                         ratings_latest(step->after, &step->after->requests[index])->number);
+    if (index >= 0)
+        state = step->after->requests[index].state;
     if (comes_by_link(event->kind) &&
-        !ratings_by_link(turn->after, event->request, event->generation, turn->now))
+        !ratings_by_link(step->after, event->request, event->generation, step->now))
         return wf_refused(RATINGS_LINK_NOT_VALID);
-    turn->place = place >= 0 ? place : 0;
+    step->index = index >= 0 ? index : 0;
     if (event->language[0])
-        memcpy(request_of(turn)->language, event->language, sizeof event->language);
-    bool is_given = place >= 0 && extend_by_lost_days(turn);
-    struct wf_verdict verdict = cells[event->kind][state](turn);
+        memcpy(request_of(step)->language, event->language, sizeof event->language);
+    bool is_given = index >= 0 && extend_by_lost_days(step);
+    struct wf_verdict verdict = cells[event->kind][state](step);
     return is_given && verdict.step == WF_IGNORED ? wf_applied() : verdict;
 }
 
 /* Runs an event on every request.  It is applied if any request applies it. */
-static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
+static struct wf_verdict step_all(struct rater_step *step, struct wf_verdict whole)
 {
-    for (int32_t i = 0; i < turn->after->request_count; i++) {
-        turn->place = i;
-        if (cells[turn->event->kind][request_of(turn)->state](turn).step == WF_APPLIED)
+    for (int32_t i = 0; i < step->after->request_count; i++) {
+        step->index = i;
+        if (cells[step->event->kind][request_of(step)->state](step).step == WF_APPLIED)
             whole = wf_applied();
     }
     return whole;
@@ -717,17 +717,17 @@ static struct wf_verdict step_all(struct turn *turn, struct wf_verdict whole)
 
 /* A new address or an erasure affects the latest request to that rater, and each that they
  * declined.  See SPEC.md, "A new address". */
-static struct wf_verdict step_rater(struct turn *turn)
+static struct wf_verdict step_rater(struct rater_step *step)
 {
     struct wf_verdict whole = wf_ignored();
     bool is_latest = true;
-    for (int32_t i = turn->after->request_count - 1; i >= 0; i--) {
-        const struct ratings_request *request = &turn->after->requests[i];
-        if (strcmp(request->rater_id, turn->event->rater_id) != 0 ||
+    for (int32_t i = step->after->request_count - 1; i >= 0; i--) {
+        const struct ratings_request *request = &step->after->requests[i];
+        if (strcmp(request->rater_id, step->event->rater_id) != 0 ||
             (!is_latest && request->state != RATINGS_DECLINED))
             continue;
-        turn->place = i;
-        struct wf_verdict verdict = cells[turn->event->kind][request->state](turn);
+        step->index = i;
+        struct wf_verdict verdict = cells[step->event->kind][request->state](step);
         if (is_latest || verdict.step == WF_APPLIED)
             whole = verdict;
         is_latest = false;
@@ -736,25 +736,25 @@ static struct wf_verdict step_rater(struct turn *turn)
 }
 
 /* Drops every request, so that no later step depends on the erased answers. */
-static struct wf_verdict step_erased(struct turn *turn)
+static struct wf_verdict step_erased(struct rater_step *step)
 {
-    struct wf_verdict verdict = step_all(turn, wf_ignored());
-    memset(turn->after->requests, 0, sizeof turn->after->requests);
-    turn->after->request_count = 0;
+    struct wf_verdict verdict = step_all(step, wf_ignored());
+    memset(step->after->requests, 0, sizeof step->after->requests);
+    step->after->request_count = 0;
     return verdict;
 }
 
-static struct wf_verdict step_event(struct turn *turn)
+static struct wf_verdict step_event(struct rater_step *step)
 {
-    if (turn->event->kind == RATINGS_EVENT_ERASED)
-        return step_erased(turn);
-    if (turn->event->kind == RATINGS_EVENT_TICK || turn->event->kind == RATINGS_EVENT_CLOSED)
-        return step_all(turn, wf_ignored());
-    if (turn->event->kind == RATINGS_EVENT_READ && !turn->event->request)
-        return step_all(turn, wf_refused(RATINGS_NOT_ANSWERED));
-    if (turn->event->kind == RATINGS_EVENT_ADDRESS || turn->event->kind == RATINGS_EVENT_RATER_GONE)
-        return step_rater(turn);
-    return step_one(turn);
+    if (step->event->kind == RATINGS_EVENT_ERASED)
+        return step_erased(step);
+    if (step->event->kind == RATINGS_EVENT_TICK || step->event->kind == RATINGS_EVENT_CLOSED)
+        return step_all(step, wf_ignored());
+    if (step->event->kind == RATINGS_EVENT_READ && !step->event->request)
+        return step_all(step, wf_refused(RATINGS_NOT_ANSWERED));
+    if (step->event->kind == RATINGS_EVENT_ADDRESS || step->event->kind == RATINGS_EVENT_RATER_GONE)
+        return step_rater(step);
+    return step_one(step);
 }
 
 struct wf_verdict ratings_step(const void *policy, const void *before, const void *event,
@@ -762,10 +762,10 @@ struct wf_verdict ratings_step(const void *policy, const void *before, const voi
 {
     struct ratings_state next = *(const struct ratings_state *)before;
     struct ratings_effects done = {0};
-    struct turn turn = {
+    struct rater_step step = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    turn.association = wf_policy_association(turn.policy->book, next.association);
-    struct wf_verdict verdict = step_event(&turn);
+    step.association = wf_policy_association(step.policy->book, next.association);
+    struct wf_verdict verdict = step_event(&step);
     if (verdict.step == WF_APPLIED) {
         *(struct ratings_state *)after = next;
         *(struct ratings_effects *)effects = done;
@@ -807,10 +807,10 @@ static const char *broken_request(const struct ratings_request *request)
     return NULL;
 }
 
-static bool is_twice(const struct ratings_state *state, int32_t place)
+static bool is_twice(const struct ratings_state *state, int32_t index)
 {
-    for (int32_t i = 0; i < place; i++)
-        if (state->requests[i].number == state->requests[place].number)
+    for (int32_t i = 0; i < index; i++)
+        if (state->requests[i].number == state->requests[index].number)
             return true;
     return false;
 }

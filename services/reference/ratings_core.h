@@ -50,7 +50,7 @@ struct ratings_paper {
 };
 
 struct ratings_request {
-    uint32_t number; /* 0: this place is free */
+    uint32_t number; /* 0: this slot is free */
     enum ratings_state_name state;
     char rater_id[WF_ID_MAX + 1];
     int32_t role; /* proto enum RaterRole */
@@ -205,7 +205,7 @@ int32_t ratings_uncounted_from(const struct ratings_policy *policy,
 /* ---- ratings_marks_core.c ---- */
 /* Stores an answer's mean in each section, then recomputes which answers are marked for the
  * reviewers.  See SPEC.md, "What reviewers should read first". */
-void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t place,
+void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t index,
                   const struct wf_form_answers *answers, struct ratings_effects *effects);
 enum wf_form_promise ratings_promise_of(const struct wf_edition *edition,
                                         const struct wf_form *form);

@@ -71,10 +71,10 @@ static bool stands_out(const struct ratings_policy *policy, const struct ratings
     return false;
 }
 
-void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t place,
+void ratings_mark(const struct ratings_policy *policy, struct ratings_state *state, int32_t index,
                   const struct wf_form_answers *answers, struct ratings_effects *effects)
 {
-    take_means(form_of(policy, &state->requests[place]), answers, state->requests[place].means);
+    take_means(form_of(policy, &state->requests[index]), answers, state->requests[index].means);
     for (int32_t i = 0; i < state->request_count; i++) {
         struct ratings_request *request = &state->requests[i];
         bool marked = stands_out(policy, state, request);

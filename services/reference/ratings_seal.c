@@ -102,34 +102,34 @@ static int make_key(struct ratings_service *service, const char *application, ui
         return wf_fail(error, cause.code, "%s", cause.text);
     if (check_request(service, application, number, error))
         return -1;
-    char place[PLACE_MAX];
+    char scope[PLACE_MAX];
     struct wf_buffer wrapped = {0};
     uint8_t fresh[KEY_SIZE];
     service->clock->entropy(service->clock, fresh, sizeof fresh);
-    (void)snprintf(place, sizeof place, "%s/key", application);
-    wf_seal(service->answers_key, place, (struct wf_bytes){fresh, sizeof fresh}, &wrapped);
+    (void)snprintf(scope, sizeof scope, "%s/key", application);
+    wf_seal(service->answers_key, scope, (struct wf_bytes){fresh, sizeof fresh}, &wrapped);
     explicit_bzero(fresh, sizeof fresh);
     int result = open_key(service, application, wf_buffer_bytes(&wrapped), key, error);
     wf_buffer_fini(&wrapped);
     return result;
 }
 
-static void paper_scope(const char *application, uint32_t number, char place[static PLACE_MAX])
+static void paper_scope(const char *application, uint32_t number, char scope[static PLACE_MAX])
 {
-    (void)snprintf(place, PLACE_MAX, "%s/%u", application, number);
+    (void)snprintf(scope, PLACE_MAX, "%s/%u", application, number);
 }
 
 int ratings_seal_text(struct ratings_service *service, const char *application, uint32_t number,
                       struct wf_bytes text, struct wf_buffer *sealed, struct wf_error *error)
 {
     uint8_t key[KEY_SIZE];
-    char place[PLACE_MAX];
+    char scope[PLACE_MAX];
     if (text.length > RATINGS_PAPER_MAX - WF_SEAL_EXTRA)
         return wf_fail(error, WF_INVALID, "The answers are longer than a form can be.");
     if (make_key(service, application, number, key, error))
         return -1;
-    paper_scope(application, number, place);
-    wf_seal(key, place, text, sealed);
+    paper_scope(application, number, scope);
+    wf_seal(key, scope, text, sealed);
     explicit_bzero(key, sizeof key);
     return 0;
 }
@@ -138,14 +138,14 @@ int ratings_unseal_text(struct ratings_service *service, const char *application
                         struct wf_bytes sealed, struct wf_buffer *text, struct wf_error *error)
 {
     uint8_t key[KEY_SIZE];
-    char place[PLACE_MAX];
+    char scope[PLACE_MAX];
     struct wf_error cause = {0};
     bool is_erased = false;
     bool has_key = !open_key(service, application, (struct wf_bytes){0}, key, &cause);
     if (!has_key && cause.code != WF_NOT_FOUND)
         return wf_fail(error, cause.code, "%s", cause.text);
-    paper_scope(application, number, place);
-    bool opened = has_key && wf_unseal(key, place, sealed, text);
+    paper_scope(application, number, scope);
+    bool opened = has_key && wf_unseal(key, scope, sealed, text);
     explicit_bzero(key, sizeof key);
     if (opened)
         return 0;

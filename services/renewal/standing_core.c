@@ -251,7 +251,7 @@ static bool notes_refused_fee(struct standing_work *work, struct wf_verdict verd
         work->after->phase == STANDING_ERASED)
         return false;
     standing_note_fee(work, (enum standing_reason)verdict.reason);
-    work->effects->told = verdict.reason;
+    work->effects->reason = verdict.reason;
     return true;
 }
 

@@ -356,7 +356,7 @@ enum standing_notice_state { /* stored */
 struct standing_notice {
     enum standing_notice_state state;
     wf_date on;
-    bool holds; /* the deadline can wait for it */
+    bool pauses_deadline; /* the deadline can wait for it */
 };
 
 /* The facts of one cycle: the current one or the previous one. */
@@ -566,7 +566,7 @@ extern const struct wf_sparse standing_layout;
 #define COUNT_OF_sanctions sanction_count
 #define COUNT_OF_recent_acts recent_act_count
 
-/* A set of designations has one bit for each place in their list.  THOSE is the set of those that pass a test. */
+/* A set of designations has one bit for each index in their list.  THOSE is the set of those that pass a test. */
 #define standing_bit(standing, one) (1u << INDEX_OF(one, designations, standing))
 /* clang-format off */
 #define THOSE(one, standing, test) __extension__({                                                 \
@@ -814,7 +814,7 @@ struct standing_effects {
     wf_time not_before;      /* the letters belong to the last recent act; 0: they leave at once */
     uint32_t canceled;       /* bits by index of the recent acts before the step */
     wf_date outage_until;    /* the new last day that an outage gave; 0: none */
-    uint16_t told;           /* why a stored fact has no effect yet; reported to the portal */
+    uint16_t reason;         /* why a stored fact has no effect yet; reported to the portal */
     bool reported_unchanged; /* report that reason as "unchanged", not as a refusal */
     uint16_t moves;          /* bits by index of designations that go to another standing */
     uint16_t corrected;      /* the bit of the designation that staff corrected */

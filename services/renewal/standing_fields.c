@@ -142,10 +142,10 @@ static const struct record_member head[] = {
     CYCLE(BOOL, had_notice_time, 240, 241, 242),
     CYCLE(INT, notices[STANDING_NOTICE_FEE].state, 243, 244, 245),
     CYCLE(INT, notices[STANDING_NOTICE_FEE].on, 246, 247, 248),
-    CYCLE(BOOL, notices[STANDING_NOTICE_FEE].holds, 249, 250, 251),
+    CYCLE(BOOL, notices[STANDING_NOTICE_FEE].pauses_deadline, 249, 250, 251),
     CYCLE(INT, notices[STANDING_NOTICE_MEMBERSHIP].state, 252, 253, 254),
     CYCLE(INT, notices[STANDING_NOTICE_MEMBERSHIP].on, 255, 256, 257),
-    CYCLE(BOOL, notices[STANDING_NOTICE_MEMBERSHIP].holds, 258, 259, 260),
+    CYCLE(BOOL, notices[STANDING_NOTICE_MEMBERSHIP].pauses_deadline, 258, 259, 260),
 };
 static const struct record_member designation[] = {
     RECORD(1, INT, standing_designation, category),

@@ -332,7 +332,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
     bool is_applied = verdict.step == WF_APPLIED;
     const struct standing *standing = is_applied ? after : before;
     struct standing_case at = standing_case_at(policy, standing, wf_plan_now(plan));
-    if (!is_applied || done->told != STANDING_BECAUSE_UNCHANGED)
+    if (!is_applied || done->reason != STANDING_BECAUSE_UNCHANGED)
         record(plan, standing_judge_event(policy, before, event, is_applied ? after : NULL,
                                           wf_plan_now(plan)));
     /* The grant is parked, so an operator hears of it and can retry it once the policy is there. */
@@ -356,7 +356,7 @@ int standing_plan(void *service, const void *before, const void *event, struct w
         pass_on_withdrawal(standing, what, plan);
     tell_opening(&at, before, plan);
     tell_forms(&at, before, plan);
-    tell_reason(&at, event, done->told, done->reported_unchanged, plan);
+    tell_reason(&at, event, done->reason, done->reported_unchanged, plan);
     if (done->audit_changed)
         note(standing, "audit", standing_audit_note(standing, event, done), plan);
     for (int32_t i = 0; i < done->mail_count; i++)

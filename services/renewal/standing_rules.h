@@ -230,7 +230,7 @@ void standing_recheck_last_renewal(struct standing_work *work, enum standing_los
 void standing_recheck_after_inactive(struct standing_work *work);
 /* Whether the last renewal of an inactive designation lacks something that was withdrawn meanwhile. */
 bool standing_has_lost_while_out(const struct standing_policy *policy,
-                                 const struct standing *standing, int32_t place, wf_date today);
+                                 const struct standing *standing, int32_t index, wf_date today);
 /* Whether the last renewal is complete with the dates of `was`, but not with those of `one`. */
 bool standing_was_spared(const struct standing_work *work, const struct standing *standing,
                          const struct standing_designation *one,
@@ -449,7 +449,7 @@ void standing_audit_ask_again(struct standing_work *work);
 void standing_audit_put_off(struct standing *standing);
 /* Postpones an audit once nothing is active. One that staff started is put on hold through a lapse
  * instead, and the person is told. */
-void standing_audit_hold(struct standing_work *work);
+void standing_audit_suspend(struct standing_work *work);
 /* Postpones an open audit when its renewal no longer stands, and tells the person. */
 void standing_audit_postpone(struct standing_work *work);
 /* Brings back the audit that was set aside, with its lost time. */
@@ -487,7 +487,7 @@ void standing_begin_pause(struct standing_work *work);
 /* ---- requirements/standing_notice_core.c.  A topic is an enum standing_notice_topic. ---- */
 standing_rule_f standing_keep_notice, standing_answer_notice;
 /* WF_NEED_... bits for which the deadline waits, if they are not met. */
-unsigned standing_notices_hold(const struct standing_cycle *cycle);
+unsigned standing_noticed_needs(const struct standing_cycle *cycle);
 /* The cycle that lacks the topic's requirement, and has a notice in that state; NULL: none. */
 struct standing_cycle *standing_noticed_cycle(const struct standing_work *work, int topic,
                                               enum standing_notice_state state);

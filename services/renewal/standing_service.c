@@ -46,7 +46,7 @@ static struct wf_verdict step(const void *policy, const void *before, const void
     if (((const struct standing *)before)->person[0] == '\0')
         return wf_refused(STANDING_BECAUSE_NOT_ENDORSED); /* there is no standing to store */
     memcpy(after, before, sizeof(struct standing));
-    done->told = STANDING_BECAUSE_UNCHANGED;
+    done->reason = STANDING_BECAUSE_UNCHANGED;
     done->reported_unchanged = true;
     return wf_applied();
 }

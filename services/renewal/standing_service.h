@@ -154,7 +154,7 @@ void standing_format_versions(const struct standing_case *at, struct wf_buffer *
  * person's copy is empty if nothing is held. */
 json_t *standing_shown(const struct standing_case *of, enum wf_audience audience, wf_time now);
 /* A designation's next renewal, for portals. */
-json_t *standing_renewal_shown(const struct standing_case *of, int32_t place);
+json_t *standing_renewal_shown(const struct standing_case *of, int32_t index);
 
 /* ---- standing_outcome_json.c: the caller frees each returned text ---- */
 struct standing_refusal {
@@ -165,15 +165,15 @@ struct standing_refusal {
 bool standing_refusal_note(const struct standing_case *at, const struct standing_event *event,
                            struct standing_refusal *refusal);
 /* How a form that was just received or accepted was judged; NULL if there is no policy. */
-char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted);
-char *standing_opened_note(const struct standing_case *at, int32_t place);
+char *standing_judged_note(struct standing_case at, int32_t index, bool is_accepted);
+char *standing_opened_note(const struct standing_case *at, int32_t index);
 char *standing_audit_note(const struct standing *after, const struct standing_event *event,
                           const struct standing_effects *effects);
 json_t *standing_date_json(wf_date date); /* 0 is null */
 struct standing_lists {
     json_t *requirements, *not_counted;
 };
-struct standing_lists standing_lists_with_form(const struct standing_case *at, int32_t place,
+struct standing_lists standing_lists_with_form(const struct standing_case *at, int32_t index,
                                                bool gives_rsc);
 json_t *standing_return_rules(const struct standing_case *at, const struct standing_return *needs);
 void standing_judged(const void *policy, const void *state, wf_time now, struct wf_buffer *json);

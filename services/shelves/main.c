@@ -25,14 +25,14 @@ struct reader {
     struct wf_error error;
 };
 
-static bool opens(struct wf_document_location place, const char *digits)
+static bool opens(struct wf_document_location location, const char *digits)
 {
     uint8_t key[32];
     struct wf_buffer content = {0};
     struct wf_error error = {0};
     bool is_whole = sodium_base642bin(key, sizeof key, digits, strlen(digits), NULL, NULL, NULL,
                                       sodium_base64_VARIANT_ORIGINAL) == 0 &&
-                    wf_document_read(place, key, &content, &error) == 0;
+                    wf_document_read(location, key, &content, &error) == 0;
     wf_buffer_fini(&content);
     return is_whole;
 }
@@ -42,8 +42,8 @@ static bool opens(struct wf_document_location place, const char *digits)
 static void add_row(struct reader *reader, const char *shelf, const struct document *document,
                     bool reads, json_t *rows)
 {
-    struct wf_document_location place = {wf_config_text(reader->config, "state_dir"), shelf,
-                                         document->file};
+    struct wf_document_location location = {wf_config_text(reader->config, "state_dir"), shelf,
+                                            document->file};
     struct wf_buffer key = {0};
     struct wf_about about = {0};
     bool has_failed =
@@ -55,7 +55,7 @@ static void add_row(struct reader *reader, const char *shelf, const struct docum
                             "association", about.association, "person", about.person, "application",
                             about.application, "size", document->size, "is_removed",
                             document->state == DOCUMENT_REMOVED, "is_whole",
-                            reads && !has_failed && opens(place, wf_buffer_string(&key))));
+                            reads && !has_failed && opens(location, wf_buffer_string(&key))));
     wf_buffer_fini(&key);
 }
 

@@ -140,10 +140,10 @@ static bool choose_role(struct page *page)
     if (staff_route_is_for_stand_ins(visit->route))
         allowed |= STAFF_STAND_IN;
     FOR_EACH_IN (grant, grants) {
-        const char *place = wf_text_in(grant, "association");
+        const char *scope = wf_text_in(grant, "association");
         unsigned role = (unsigned)wf_number_in(grant, "role");
-        bool is_here = strcmp(place, page->association) == 0 ||
-                       (role == STAFF_AUDITOR && page->policy && strcmp(place, STAFF_OPS) == 0);
+        bool is_here = strcmp(scope, page->association) == 0 ||
+                       (role == STAFF_AUDITOR && page->policy && strcmp(scope, STAFF_OPS) == 0);
         bool is_better =
             !page->role || role == chosen || (page->role != chosen && role < page->role);
         if (is_here && role & allowed && is_better) {

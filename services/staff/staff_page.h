@@ -85,7 +85,7 @@ struct staff_area {
 
 bool staff_is_at_ops(const struct page *page);
 const struct wf_edition *staff_edition(const struct page *page); /* the rules of today */
-unsigned staff_roles_here(const struct page *page); /* all that the person has at this place */
+unsigned staff_roles_here(const struct page *page); /* all that the person has at this scope */
 
 /* ---- asking and recording ---- */
 
@@ -95,7 +95,7 @@ const char *staff_name(struct page *page, const char *person);
 const char *staff_email(struct page *page, const char *person);
 /* [{"account", "person", "name", "email", "role"}]: who has one of these roles here.  NULL: not yet. */
 json_t *staff_colleagues(struct page *page, unsigned roles);
-/* The same, or with `everywhere` at all places that the asker may see. */
+/* The same, or with `everywhere` at all scopes that the asker may see. */
 json_t *staff_team(struct page *page, unsigned roles, bool everywhere);
 
 /* A view of intake/account/own_answers.c about this account; takes `arguments`, which may be NULL. */
@@ -212,7 +212,7 @@ void staff_alarm(struct page *page, const char *headline, const char *more, cons
 void staff_question(struct page *page, const char *question, const char *url);
 void staff_scope_name(struct page *page, const char *name); /* in place of the policy's */
 
-/* [{url, label, hint}] in their order, for this role and place. */
+/* [{url, label, hint}] in their order, for this role and scope. */
 json_t *staff_links(struct page *page, unsigned where);
 const char *staff_home(struct page *page, const char *association, unsigned role);
 

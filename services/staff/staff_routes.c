@@ -46,13 +46,13 @@ const struct staff_route *staff_route_find(bool is_post, const char *path,
     const struct staff_route *placeless = find(is_post, path, params);
     if (placeless || !g_str_has_prefix(path, "/staff/"))
         return placeless;
-    const char *place = path + strlen("/staff/");
-    size_t length = strcspn(place, "/");
+    const char *scope = path + strlen("/staff/");
+    size_t length = strcspn(scope, "/");
     if (!length || length > STAFF_SCOPE_MAX)
         return NULL;
-    (void)g_strlcpy(association, place, length + 1);
+    (void)g_strlcpy(association, scope, length + 1);
     g_autofree char *general =
-        g_strconcat(strcmp(association, STAFF_OPS) == 0 ? "/ops" : "/A", place + length, NULL);
+        g_strconcat(strcmp(association, STAFF_OPS) == 0 ? "/ops" : "/A", scope + length, NULL);
     return find(is_post, general, params);
 }
 
@@ -81,7 +81,7 @@ static bool is_listed(const struct staff_link *link, unsigned where, unsigned ro
 
 json_t *staff_links(struct page *page, unsigned where)
 {
-    const char *place = staff_is_at_ops(page) ? "/ops" : "/A";
+    const char *scope = staff_is_at_ops(page) ? "/ops" : "/A";
     /* A coordinator who is the registrar too has one menu. */
     unsigned roles = page->role;
     if (roles & STAFF_WITH_TODAY)
@@ -91,7 +91,7 @@ json_t *staff_links(struct page *page, unsigned where)
     for (const struct staff_area *const *area = staff_areas; *area; area++) {
         for (const struct staff_link *link = (*area)->links; link && link->path; link++) {
             const struct staff_route *route =
-                is_listed(link, where, roles) && g_str_has_prefix(link->path, place)
+                is_listed(link, where, roles) && g_str_has_prefix(link->path, scope)
                     ? find(false, link->path, &params)
                     : NULL;
             if (route && route->roles & roles &&
@@ -103,7 +103,7 @@ json_t *staff_links(struct page *page, unsigned where)
     for (const GSList *each = found; each; each = each->next) {
         const struct staff_link *link = each->data;
         wf_append(rows, json_pack("{s:s, s:s, s:s}", "url",
-                                  staff_url(page, "%s", link->path + strlen(place)), "label",
+                                  staff_url(page, "%s", link->path + strlen(scope)), "label",
                                   link->label, "hint", link->hint ? link->hint : ""));
     }
     return rows;

@@ -126,16 +126,16 @@ static bool may_take_long(enum staff_method method)
     return method == STAFF_DOCUMENT || method == STAFF_FILES;
 }
 
-static void admit(void *context, const struct wf_http_request *request, struct wf_http_slot *place)
+static void admit(void *context, const struct wf_http_request *request, struct wf_http_slot *slot)
 {
     enum staff_method method = method_of(request);
-    place->is_slow = may_take_long(method) && staff_was_signed_in(context, request);
+    slot->is_slow = may_take_long(method) && staff_was_signed_in(context, request);
     if (method == STAFF_UPLOAD || may_take_long(method))
-        place->share = place->is_slow && method == STAFF_DOCUMENT ? SHARE_DOCUMENTS : SHARE_UPLOADS;
+        slot->share = slot->is_slow && method == STAFF_DOCUMENT ? SHARE_DOCUMENTS : SHARE_UPLOADS;
     if (!may_take_long(method))
-        place->longest_body = method == STAFF_UPLOAD ? UPLOAD_MAX : FORM_MAX;
-    else if (method == STAFF_DOCUMENT || !place->is_slow)
-        place->longest_body = MIN(place->longest_body, HTTP_UPLOAD_MAX);
+        slot->longest_body = method == STAFF_UPLOAD ? UPLOAD_MAX : FORM_MAX;
+    else if (method == STAFF_DOCUMENT || !slot->is_slow)
+        slot->longest_body = MIN(slot->longest_body, HTTP_UPLOAD_MAX);
 }
 
 /* A route has matched the path, so it is one of our own. */
@@ -161,9 +161,9 @@ int staff_listen(struct staff_server *server, struct wf_error *error)
                                         .context = server,
                                         .longest_body = UPLOAD_MAX,
                                         .longest_upload = FILES_MAX,
-                                        .places = {[SHARE_PAGES] = PLACES,
-                                                   [SHARE_UPLOADS] = UPLOAD_PLACES,
-                                                   [SHARE_DOCUMENTS] = DOCUMENT_PLACES}};
+                                        .slots = {[SHARE_PAGES] = PLACES,
+                                                  [SHARE_UPLOADS] = UPLOAD_PLACES,
+                                                  [SHARE_DOCUMENTS] = DOCUMENT_PLACES}};
     return page_site_listen(&server->site, "staff_port", front, error);
 }
 

@@ -105,4 +105,4 @@ const struct page_style staff_style = {.size = sizeof(struct staff_visit),
                                        .cookie_prefix = "endorse-staff-",
                                        .cookie_path = "/staff",
                                        .restores_choices = true,
-                                       .is_patient = true};
+                                       .retries = true};

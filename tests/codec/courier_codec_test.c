@@ -426,7 +426,7 @@ START_TEST(format_1_needs_each_member_and_bounds_each_text)
     ck_assert(effect.attempt == 3 && effect.missing == 1 && effect.possibly_twice == 2 &&
               effect.requested == 4 && effect.due == 5);
     ck_assert(effect.mail.link_request == 6 && effect.mail.link_generation == 7 &&
-              effect.mail.link_purpose == 1 && effect.mail.hold);
+              effect.mail.link_purpose == 1 && effect.mail.never_resends);
     ck_assert(hook.attempt == 1 && hook.failures == 2 && hook.failing_since == 3 && hook.due == 4 &&
               hook.delivered == 5 && hook.unreported == 6);
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {

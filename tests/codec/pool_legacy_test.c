@@ -85,7 +85,7 @@ static void put_paper(struct pool_paper *paper, int format)
         PUT(slot->wanted, i < 2), PUT(slot->reader, i), PUT(slot->opened, i == 0);
         PUT(slot->choice, 4), PUT(slot->on, 198);
     }
-    PUT(paper->held_count, 1), PUT(paper->held->reader, 5);
+    PUT(paper->seating_count, 1), PUT(paper->seatings->reader, 5);
     PUT(paper->pinned_count, 1), PUT(paper->pinned->reader, 6);
     if (format == 2)
         PUT(paper->calibrates, true), PUT(paper->resting, true), PUT(paper->lent, 2);

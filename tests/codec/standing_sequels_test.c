@@ -168,7 +168,7 @@ static void note_figures(void)
     figures_note(&entry, &state);
     (void)g_hash_table_insert(entries, entry.person, &entry);
     note_json(figures_view(&roster, asked, &(struct wf_error){0}));
-    g_array_unref(entry.held);
+    g_array_unref(entry.designations);
     g_array_unref(entry.payments);
     g_free(entry.joined_to);
 }
@@ -211,7 +211,7 @@ static void note_summary(const struct standing_case *at)
     struct standing_work view = standing_view(at->policy, at->standing, at->today);
     static struct standing_account account;
     account = standing_account(&view);
-    NOTE(SHOWN, account.owed, account.debt, account.credit, account.held);
+    NOTE(SHOWN, account.owed, account.debt, account.credit, account.undecided);
     for (int32_t i = 0; i < state.payment_count; i++)
         NOTE(SHOWN, standing_payment_due(at, &account, i), account.uses[i].left);
     struct standing_unjoined lacks = standing_unjoined(at);

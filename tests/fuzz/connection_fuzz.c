@@ -193,7 +193,7 @@ static void send_as_body(struct wf_bytes body)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    const struct wf_http_front front = {.handler = handle, .admit = admit, .places = {2}};
+    const struct wf_http_front front = {.handler = handle, .admit = admit, .slots = {2}};
     const struct wf_bytes bytes = {data, size};
     struct visit whole = {.answers_later = size % 2}, cut = {.answers_later = !(size % 2)};
     WF_ASSERT(http || wf_http_open(&http, &front, NULL) == 0);

@@ -3,8 +3,8 @@
  * template with any bytes for its contents.  No page may carry markup that somebody sent. */
 #include "fuzz.h"
 
+#include "accepted_page.h"
 #include "gateway_page.h"
-#include "held_page.h"
 #include "mail_view.h"
 #include "ops_metrics.h"
 #include "page_site.h"
@@ -65,12 +65,12 @@ static void mail(const uint8_t *data, size_t size)
 
 static void cursor(const char *text)
 {
-    struct held_row row, again;
-    char written[HELD_CURSOR_MAX];
-    if (!held_cursor_read(text, &row))
+    struct accepted_row row, again;
+    char written[ACCEPTED_CURSOR_MAX];
+    if (!accepted_cursor_read(text, &row))
         return;
-    held_cursor_write(&row, written);
-    WF_ASSERT(held_cursor_read(written, &again) && held_order(&row, &again) == 0);
+    accepted_cursor_write(&row, written);
+    WF_ASSERT(accepted_cursor_read(written, &again) && accepted_order(&row, &again) == 0);
 }
 
 static void registry(const char *text)

@@ -10,7 +10,7 @@ static void look_at(const struct pool_replay *replay)
     for (size_t i = 0; i < report.fault_count; i++) {
         const struct pool_replay_fault *fault = &report.faults[i];
         WF_ASSERT(pool_replay_sentence(fault->kind)[0] && pool_replay_name(fault->kind)[0]);
-        WF_ASSERT(strlen(fault->handle) <= EXAM_ID_MAX && strlen(fault->said) <= EXAM_ID_MAX &&
+        WF_ASSERT(strlen(fault->handle) <= EXAM_ID_MAX && strlen(fault->recorded) <= EXAM_ID_MAX &&
                   strlen(fault->makes) <= EXAM_ID_MAX);
     }
     for (size_t i = 0; i < report.period_count; i++)

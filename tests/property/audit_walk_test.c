@@ -66,7 +66,7 @@ static void crash(void)
         audit_kit_cut(&world.kit, name, size - any((uint32_t)tail + 1));
     }
     audit_kit_start(&world.kit);
-    ck_assert_msg(!world.kit.resumed.is_altered, "%s", world.kit.resumed.place);
+    ck_assert_msg(!world.kit.resumed.is_altered, "%s", world.kit.resumed.location);
 }
 
 static void walk(void)

@@ -40,7 +40,7 @@ static bool effect_walk_step(struct effect *state, wf_time *now, unsigned *repor
     if (event.kind == EFFECT_ON_REQUESTED) {
         strcpy(event.mail.template_name, draw(4) ? "t" : "staff-link");
         strcpy(event.mail.to_person, "p");
-        event.mail.hold = draw(2);
+        event.mail.never_resends = draw(2);
         event.mail.announces = draw(2);
         event.mail.not_before = draw(3) ? 0 : *now + (wf_time)draw(1000) * WF_MINUTE;
         if (!draw(3)) {

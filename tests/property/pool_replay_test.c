@@ -206,7 +206,7 @@ START_TEST(a_row_that_was_given_to_another_is_named_though_the_chain_is_whole)
     ck_assert_uint_eq(fault->line, at + 1);
     ck_assert_str_eq(fault->handle, forged.handle);
     ck_assert_int_eq(fault->place, forged.place);
-    ck_assert_str_eq(fault->said, forged.is);
+    ck_assert_str_eq(fault->recorded, forged.is);
     ck_assert_str_eq(fault->makes, forged.was);
     for (size_t i = 0; i < report.fault_count; i++)
         ck_assert_int_ne(report.faults[i].kind, POOL_REPLAY_CHAIN);
@@ -303,7 +303,7 @@ START_TEST(a_reader_whom_no_plan_put_there_is_told)
     pool_lines_forge(&lines, at, change_wish, reader);
     struct pool_replay_report report = replay_lines();
     ck_assert(found(&report, POOL_REPLAY_UNPLANNED, at));
-    ck_assert_str_eq(report.faults[0].said, "R03");
+    ck_assert_str_eq(report.faults[0].recorded, "R03");
 }
 END_TEST
 
@@ -389,7 +389,7 @@ START_TEST(a_seat_that_no_plan_gave_is_told)
     ck_assert_uint_eq(report.fault_count, 1);
     ck_assert_int_eq(report.faults[0].kind, POOL_REPLAY_SEAT);
     ck_assert_str_eq(report.faults[0].seat, "AAAAAAAAAAAAA");
-    ck_assert_str_eq(report.faults[0].said, "R99");
+    ck_assert_str_eq(report.faults[0].recorded, "R99");
     ck_assert_str_eq(report.faults[0].handle, event_at(line_of_plan(0))->rows[0].handle);
 }
 END_TEST

@@ -134,7 +134,7 @@ static struct seen seen_of(const struct standing *standing)
                          standing_in_time_until(&view, one->term.due),
                          standing_last_day(&view, one->term.due),
                          owed_by(standing),
-                         account->owed - account->credit - account->held,
+                         account->owed - account->credit - account->undecided,
                          standing->phase == STANDING_GRACE};
 }
 
@@ -172,7 +172,7 @@ static int64_t amount_draw(void)
 static void all_money_is_accounted_for(void)
 {
     const struct standing_account *account = account_of(&state);
-    int64_t spent = account->credit + account->held;
+    int64_t spent = account->credit + account->undecided;
     for (int32_t i = 0; i < account->line_count; i++) {
         const struct standing_line *line = &account->lines[i];
         spent += line->paid;

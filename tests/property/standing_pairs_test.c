@@ -502,7 +502,7 @@ static struct seen seen_today(void)
                       .audit = state.audit >= STANDING_AUDIT_ASKED ? state.audit : 0,
                       .audit_until = state.audit_until,
                       .given = state.leave_until != 0 ? state.last.given : 0,
-                      .balance = account->owed - account->credit - account->held};
+                      .balance = account->owed - account->credit - account->undecided};
     if (standing_is_out(state.phase) && standing_out_since(&state) != 0)
         is.return_needs = standing_return_needs(&policy, &state, books.today).missing;
     EACH(i)

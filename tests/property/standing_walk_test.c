@@ -309,7 +309,7 @@ static void statement_agrees(const struct standing *state, wf_time now)
     struct standing_case at = standing_case_at(&policy, state, now);
     struct standing_statement *all = standing_statement_new(&at);
     ck_assert_int_eq(all->count > 0 ? all->rows[all->count - 1].balance : 0,
-                     all->account.owed - all->account.credit - all->account.held);
+                     all->account.owed - all->account.credit - all->account.undecided);
     free(all);
 }
 

@@ -54,7 +54,7 @@ static const char *doubt_of(const char *entry)
     struct requirement_list list = trial_judge();
     for (int32_t i = 0; i < list.doubt_count; i++) {
         if (list.doubts[i].of == REQUIREMENT_OF_ENTRIES &&
-            strcmp(trial.script.state.entries[list.doubts[i].place].id, entry) == 0)
+            strcmp(trial.script.state.entries[list.doubts[i].index].id, entry) == 0)
             return requirement_doubt_row(list.doubts[i].why)->code;
     }
     return "";

@@ -43,7 +43,7 @@ START_LOOP_TEST(every_case, 0, sizeof rows / sizeof rows[0])
     if (rows[_i].boot == OTHER)
         strcpy(now.boot, "two");
     struct wf_belief belief = wf_anchor_judge(&anchor, &now);
-    ck_assert_msg(belief.is_held == (rows[_i].detail != NULL), "%s", rows[_i].name);
+    ck_assert_msg(belief.is_stopped == (rows[_i].detail != NULL), "%s", rows[_i].name);
     ck_assert_str_eq(belief.detail, rows[_i].detail ? rows[_i].detail : "");
     ck_assert_msg(belief.wall - noon == rows[_i].business, "%s: %lld", rows[_i].name,
                   (long long)(belief.wall - noon));
@@ -54,7 +54,7 @@ START_TEST(without_an_anchor_all_is_believed)
 {
     struct wf_moment none = {0};
     struct wf_moment now = {.wall = noon, .since_boot = 5, .boot = "one"};
-    ck_assert(!wf_anchor_judge(&none, &now).is_held);
+    ck_assert(!wf_anchor_judge(&none, &now).is_stopped);
 }
 END_TEST
 

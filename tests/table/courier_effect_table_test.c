@@ -293,7 +293,7 @@ START_TEST(spec_2_4_no_result_is_resent_or_held)
     ck_assert_uint_eq(after.possibly_twice, 1);
     ck_assert_str_eq(after.detail, "no result");
 
-    before.mail.hold = true;
+    before.mail.never_resends = true;
     ck_assert_int_eq(effect_step(&open_policy, &before, &tick, late, &after, &effects).step,
                      WF_APPLIED);
     ck_assert_int_eq(after.state, EFFECT_UNCERTAIN);

@@ -122,7 +122,7 @@ static void told(int reader, enum pool_notice what)
     if (pool->readers[reader].lent.paper)
         memcpy(event->handle, pool->papers[pool->readers[reader].lent.paper - 1].handle,
                sizeof event->handle);
-    event->told = what;
+    event->notice_kind = what;
     step();
 }
 
@@ -400,7 +400,7 @@ START_TEST(what_leaves_the_shelf_is_taken_away)
     begin(POOL_EVENT_CALIBRATION); /* it was locked in the same moment */
     (void)strcpy(event->reader, "R0");
     (void)strcpy(event->handle, "old");
-    event->told = POOL_NOTICE_OUTSIDE;
+    event->notice_kind = POOL_NOTICE_OUTSIDE;
     step();
     ck_assert_int_eq(verdict.step, WF_IGNORED);
     ck_assert_int_eq(pool->readers[0].calibrations, 0);

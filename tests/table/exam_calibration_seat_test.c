@@ -192,9 +192,9 @@ START_LOOP_TEST(gone_is_told_to_the_pool_and_unseen_to_the_paper, 0, sizeof ends
     simple(ends[_i].last);
     ck_assert_int_eq(effects.calibration, SEAT_CALIBRATION_GONE);
     ck_assert_int_eq(effects.desk, SEAT_DESK_CLOSED);
-    ck_assert_int_eq(effects.told, ends[_i].days && ends[_i].before != SEAT_EVENT_OPENED
-                                       ? SEAT_NOTICE_UNSEEN
-                                       : SEAT_NOTICE_NOTHING);
+    ck_assert_int_eq(effects.notice_kind, ends[_i].days && ends[_i].before != SEAT_EVENT_OPENED
+                                              ? SEAT_NOTICE_UNSEEN
+                                              : SEAT_NOTICE_NOTHING);
 }
 END_TEST
 
@@ -262,7 +262,7 @@ static struct paper_effects done;
 static void release_paper(void)
 {
     memset(&paper, 0, sizeof paper);
-    paper.state = paper.told = PAPER_RELEASED;
+    paper.state = paper.reported = PAPER_RELEASED;
     paper.pack = small_pack();
     paper.round = paper.text_version = 1;
     for (int32_t i = 0; i < 2; i++) {

@@ -84,7 +84,7 @@ static bool is_of_locked(enum paper_event_kind kind)
 
 static void paper_in(enum paper_state_id state, enum paper_event_kind event, struct paper *paper)
 {
-    *paper = (struct paper){.state = state, .told = state};
+    *paper = (struct paper){.state = state, .reported = state};
     if (state == PAPER_UNKNOWN)
         return;
     bool of_locked = is_of_locked(event);

@@ -115,7 +115,7 @@ START_TEST(a_sheet_that_crossed_a_pause_or_a_new_text_is_locked)
 {
     struct seat seat = seat_in(SEAT_OPENED, SEAT_EVENT_SUBMITTED);
     (void)step_on(&seat, SEAT_EVENT_PAUSE, 0);
-    ck_assert_int_eq(step_on(&seat, SEAT_EVENT_SUBMITTED, 1).told, SEAT_NOTICE_SUBMITTED);
+    ck_assert_int_eq(step_on(&seat, SEAT_EVENT_SUBMITTED, 1).notice_kind, SEAT_NOTICE_SUBMITTED);
     ck_assert_int_eq(seat.state, SEAT_SUBMITTED);
     ck_assert_int_eq(step_on(&seat, SEAT_EVENT_RESUME, 2).desk,
                      SEAT_DESK_TEXT); /* or it waits on */
@@ -124,12 +124,12 @@ START_TEST(a_sheet_that_crossed_a_pause_or_a_new_text_is_locked)
 
     seat = seat_in(SEAT_OPENED, SEAT_EVENT_SUBMITTED);
     (void)step_on(&seat, SEAT_EVENT_RESUME, 2);
-    ck_assert_int_eq(step_on(&seat, SEAT_EVENT_SUBMITTED, 1).told, SEAT_NOTICE_SUBMITTED);
+    ck_assert_int_eq(step_on(&seat, SEAT_EVENT_SUBMITTED, 1).notice_kind, SEAT_NOTICE_SUBMITTED);
     ck_assert_uint_eq(seat.sheet.text_version, 1);
 
     seat = seat_in(SEAT_ACCEPTED, SEAT_EVENT_OPENED);
     (void)step_on(&seat, SEAT_EVENT_PAUSE, 0);
-    ck_assert_int_eq(step_on(&seat, SEAT_EVENT_OPENED, 1).told, SEAT_NOTICE_OPENED);
+    ck_assert_int_eq(step_on(&seat, SEAT_EVENT_OPENED, 1).notice_kind, SEAT_NOTICE_OPENED);
 }
 END_TEST
 

@@ -42,7 +42,7 @@ static void step_watcher(enum watcher_event_id kind, uint32_t number)
     world.watcher = after;
     (void)g_snprintf(world.told, sizeof world.told, "%s %d%s%s%s%s",
                      watcher_state_name((int)after.state), after.watch_count,
-                     did.ask || did.mails_link ? " ask" : "", did.tell ? " tell" : "",
+                     did.ask || did.mails_link ? " ask" : "", did.notify ? " tell" : "",
                      did.expired ? " expired" : "", did.forget ? " forget" : "");
 }
 

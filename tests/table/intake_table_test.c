@@ -234,7 +234,7 @@ static void make_operator(int kind)
 
 static const char *tell_operator(struct wf_buffer *did, struct wf_buffer *facts)
 {
-    if (effects.staff.tell)
+    if (effects.staff.publishes)
         wf_buffer_text(did, " card");
     wf_buffer_format(facts, "; key from %s", (const char *)state.staff.key);
     return operator_state_name(state.staff.state);

@@ -353,7 +353,7 @@ START_TEST(one_spare_reader_replaces_one_of_two_late_ones)
     pool.papers[0].slots[1] = pool.papers[0].slots[0];
     int first = pool.papers[0].slots[0].reader, second = (first + 1) % 3;
     pool.papers[0].slots[1].reader = second;
-    pool.papers[0].held[pool.papers[0].held_count++].reader = second;
+    pool.papers[0].seatings[pool.papers[0].seating_count++].reader = second;
     ck_assert(is_replaced(first));
     ck_assert(!is_replaced(second));
     ck_assert_msg(is_replaced(first), "the same question gets another answer");

@@ -269,7 +269,7 @@ START_TEST(what_was_stored_is_read)
     ck_assert_int_eq(pool_load(&pool->readers[0], (wf_date)(now / WF_DAY)), 3);
     ck_assert(pool->readers[0].owed);
     ck_assert(pool_was_seated(pool, &pool->papers[0], 0));
-    pool->papers[0].held_count = 0; /* by its writer too */
+    pool->papers[0].seating_count = 0; /* by its writer too */
     ck_assert(pool_was_seated(pool, &pool->papers[0], 0));
     ck_assert_int_eq(pool->papers[0].lent, 2);
     pool_write(pool, &new);
@@ -289,8 +289,8 @@ START_TEST(a_full_pool_replaces_no_one_whom_a_paper_names)
     pool->papers[0] = (struct pool_paper){
         .handle = "H",
         .slots = {{.reader = POOL_NOBODY}, {.reader = POOL_NOBODY}, {.opened = true}},
-        .held_count = 1,
-        .held = {{1}, {6}},
+        .seating_count = 1,
+        .seatings = {{1}, {6}},
         .pinned_count = 1,
         .pinned = {{2}},
         .passed_count = 1,

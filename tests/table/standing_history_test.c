@@ -452,7 +452,7 @@ START_TEST(a_payment_that_is_removed_after_a_transfer_is_shown_until_it_is_repla
     ck_assert_int_eq(wf_number_in(unsettled, "amount"), 4000);
     ck_assert_str_eq(wf_text_in(unsettled, "association"), "MI-AIMH");
     script_play("2027-03-01 fee renewal 40 p2 on 2026-11-01");
-    ck_assert_int_eq(effects.told, 0);
+    ck_assert_int_eq(effects.reason, 0);
     ck_assert(!standing_has_lost_while_out(&policy, &state, 0, day("2027-03-01")));
 }
 END_TEST
@@ -546,7 +546,7 @@ START_LOOP_TEST(a_list_counts_for_the_rate_only_in_its_season, 0, G_N_ELEMENTS(l
     struct roster_entry entry = {.person = state.person};
     live(lists[_i].life, "2027-06-01");
     figures_note(&entry, &state);
-    g_autoptr(GArray) held = entry.held, paid = entry.payments;
+    g_autoptr(GArray) held = entry.designations, paid = entry.payments;
     g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
     (void)g_hash_table_insert(entries, entry.person, &entry);
     struct roster roster = {.at = standing_case_at(&policy, &state, noon("2027-06-01")),

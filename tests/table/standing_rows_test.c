@@ -41,7 +41,7 @@ static void short_of(const char *today, const char *words, enum standing_reason 
 {
     ticks_until(today);
     script_act(words, today);
-    ck_assert_int_eq(effects.told, reason);
+    ck_assert_int_eq(effects.reason, reason);
 }
 
 /* Judged again with the last hours. */

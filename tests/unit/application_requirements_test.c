@@ -264,7 +264,7 @@ static const char *doubt_of(const char *entry)
     struct requirement_list list = judge();
     for (int32_t i = 0; i < list.doubt_count; i++) {
         bool is_entry = list.doubts[i].of == REQUIREMENT_OF_ENTRIES;
-        if (is_entry && strcmp(script.state.entries[list.doubts[i].place].id, entry) == 0)
+        if (is_entry && strcmp(script.state.entries[list.doubts[i].index].id, entry) == 0)
             return requirement_doubt_row(list.doubts[i].why)->code;
     }
     return "";

@@ -19,7 +19,7 @@ static int32_t entered_count, archived_count;
 
 static void begin(enum person_event_id kind)
 {
-    memset(&event, 0, offsetof(struct person_event, said));
+    memset(&event, 0, offsetof(struct person_event, joined));
     event.kind = kind;
     event.meta.self = wf_address_make(WF_INTAKE, "person", "p1");
 }

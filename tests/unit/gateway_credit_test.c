@@ -77,7 +77,7 @@ static void setup(void)
     gateway->worker = asker->worker;
     gateway->intake.store = mem_store_join(world.anchor, WF_INTAKE);
     const struct wf_http_front front = {
-        .address = "127.0.0.1", .handler = handle, .context = gateway, .places = {512}};
+        .address = "127.0.0.1", .handler = handle, .context = gateway, .slots = {512}};
     ck_assert_int_eq(wf_http_open(&gateway->site.http, &front, &error), 0);
     wf_arena_init(&arena, 1 << 20);
     put_card();

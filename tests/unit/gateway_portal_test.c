@@ -1,7 +1,7 @@
 /* links: wf_gateway wf_kit wf_http */
 /* GATEWAY 2.1, 2.3: who a portal is, how much it may send, and what is held of it. */
+#include "accepted_page.h"
 #include "check_main.h"
-#include "held_page.h"
 #include "portal_door.h"
 
 #include "mem_store.h"
@@ -194,21 +194,21 @@ static void hold(const char *subject_id, const char *event, int64_t at, uint64_t
 static const char *walk(int64_t since, size_t limit, const char *subject)
 {
     static char text[4096];
-    char cursor[HELD_CURSOR_MAX] = "";
+    char cursor[ACCEPTED_CURSOR_MAX] = "";
     struct wf_error error = {0};
     text[0] = '\0';
     for (int pages = 0; pages < 300; pages++) {
-        struct held_page page;
-        held_page_begin(&page, since, limit);
+        struct accepted_page page;
+        accepted_page_begin(&page, since, limit);
         page.subject = subject;
-        ck_assert(!*cursor || held_cursor_read(cursor, &page.after));
-        ck_assert_int_eq(held_page_read(&page, intake, "portal.one", &error), 0);
+        ck_assert(!*cursor || accepted_cursor_read(cursor, &page.after));
+        ck_assert_int_eq(accepted_page_read(&page, intake, "portal.one", &error), 0);
         for (size_t i = 0; i < page.count; i++)
             (void)strcat(strcat(text, strchr(page.rows[i].member, ' ')), "");
         bool last = page.count < limit;
         if (!last)
-            held_cursor_write(&page.rows[page.count - 1], cursor);
-        held_page_fini(&page);
+            accepted_cursor_write(&page.rows[page.count - 1], cursor);
+        accepted_page_fini(&page);
         if (last)
             return text;
     }
@@ -252,8 +252,8 @@ static const char *const bad_cursors[] = {
 
 START_LOOP_TEST(a_cursor_that_is_none_is_refused, 0, sizeof bad_cursors / sizeof bad_cursors[0])
 {
-    struct held_row row;
-    ck_assert(!held_cursor_read(bad_cursors[_i], &row));
+    struct accepted_row row;
+    ck_assert(!accepted_cursor_read(bad_cursors[_i], &row));
 }
 END_TEST
 

@@ -65,9 +65,9 @@ START_TEST(a_crash_replaces_the_silence_and_is_watched_for_a_day)
         note(at, "'at':100000");
     expect_only("program-silent", 100, 0);
     note(200, back);
-    ck_assert(health.findings[WF_CONDITION_PROGRAM_CRASHED].holds);
+    ck_assert(health.findings[WF_CONDITION_PROGRAM_CRASHED].applies);
     note(200 + 86400, back);
-    ck_assert(!health.findings[WF_CONDITION_PROGRAM_CRASHED].holds);
+    ck_assert(!health.findings[WF_CONDITION_PROGRAM_CRASHED].applies);
     expect_only(WF_INCIDENT_CRASH, 100, 195);
 }
 END_TEST

@@ -71,7 +71,7 @@ static void setup(void)
                                         .trusted_proxies = "127.0.0.9",
                                         .handler = on_request,
                                         .admit = on_head,
-                                        .places = {PLACES, PLACES}};
+                                        .slots = {PLACES, PLACES}};
     ck_assert_msg(wf_http_open(&http, &front, &error) == 0, "%s", error.text);
     waiting = handled = 0;
     seen_all[0] = '\0';

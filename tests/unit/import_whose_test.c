@@ -468,7 +468,7 @@ static char *judged(const struct test *test, char entry[static WF_ID_MAX + 1])
         memcpy(entry, import_row_at(&list, i)->whose.entry, WF_ID_MAX + 1);
     }
     (void)g_strlcpy(first_note, first->note ? first->note : "", sizeof first_note);
-    if (first->is_held)
+    if (first->is_on_record)
         g_string_append(said, first->is_outdated ? " (outdated)" : " (held)");
     if (first->whose.replaces.import)
         g_string_append_printf(said, " (replaces %d %d %d)", first->whose.replaces.endorsed,

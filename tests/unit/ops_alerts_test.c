@@ -9,7 +9,7 @@ static struct wf_health health;
 static bool is_notified(enum wf_condition condition, bool holds, wf_time minute)
 {
     health.now = WF_DAY + minute * WF_MINUTE;
-    health.findings[condition].holds = holds;
+    health.findings[condition].applies = holds;
     ops_alerts_note(&alerts, &health);
     return ops_alerts_has(&alerts, &health, condition);
 }

@@ -554,7 +554,7 @@ START_LOOP_TEST(a_join_is_proof_only_if_one_association_owns_both_records, 0, 2)
     link_as(LINKED_APPLICANT, WEST, "Two", false);
     begin(PERSON_EVENT_JOINING, BOTH);
     event->meta.from = wf_address_make(WF_INTAKE, "person", "other");
-    event->said = ended;
+    event->joined = ended;
     person_try_join(&rules.policy, event, rules.now, state, &effects);
     ck_assert_int_eq(state->other_count, 1);
     ck_assert_int_eq(tie_to("Two"), owns_both ? PERSON_OWN : PERSON_UNPROVEN);

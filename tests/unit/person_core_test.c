@@ -282,11 +282,11 @@ START_TEST(spec_3_8_hours_of_both_records_count_once_and_none_is_lost)
     struct person_event said = event_of(PERSON_EVENT_SAID, "");
     *state = (struct person_state){PERSON_KNOWN, .activity_count = 1, .activities = {course}};
     said.same_hours = true;
-    said.said = (struct person_state){
+    said.joined = (struct person_state){
         PERSON_JOINED, .joined = "p1", .activity_count = 3,
         .activities = {{"h1", 1, 200, .from = 90, .until = 90}, course, course}};
-    strcpy(said.said.activities[1].id, "h2");
-    strcpy(said.said.activities[2].id, "h3");
+    strcpy(said.joined.activities[1].id, "h2");
+    strcpy(said.joined.activities[2].id, "h3");
     step(&said);
     ck_assert_int_eq(state->activity_count, 3);
     ck_assert_str_eq(state->activities[1].id, "h1.002");
@@ -294,7 +294,7 @@ START_TEST(spec_3_8_hours_of_both_records_count_once_and_none_is_lost)
     /* Without anyone's word, only the same ID shows that two entries are one. */
     *state = (struct person_state){PERSON_KNOWN, .activity_count = 1, .activities = {course}};
     said.same_hours = false;
-    said.said.activities[0] = course;
+    said.joined.activities[0] = course;
     step(&said);
     ck_assert_int_eq(state->activity_count, 3);
     ck_assert_str_eq(state->activities[1].id, "h2");
@@ -672,8 +672,8 @@ START_TEST(spec_3_8_records_that_ended_in_each_other)
         ck_assert_int_eq(state->state, PERSON_JOINED);
         event.kind = PERSON_EVENT_SAID;
         memset(&event.is, 0, sizeof event.is);
-        event.said.state = PERSON_JOINED;
-        strcpy(event.said.joined, "p1");
+        event.joined.state = PERSON_JOINED;
+        strcpy(event.joined.joined, "p1");
         step(&event);
         ck_assert_int_eq(state->state, rows[i].state);
     }
@@ -705,9 +705,9 @@ START_TEST(spec_3_3_a_rating_against_them_outlasts_its_application_and_a_join)
     link.is.linked.ended = link.is.linked.is_opposed = true;
     step(&link);
     ck_assert(state->link_count == 0 && state->opposed_count == 1);
-    said.said = *state;
-    said.said.state = PERSON_JOINED;
-    strcpy(said.said.joined, "p1");
+    said.joined = *state;
+    said.joined.state = PERSON_JOINED;
+    strcpy(said.joined.joined, "p1");
     link.is.linked.is_opposed = false; /* its ratings were deleted */
     step(&link);
     ck_assert_int_eq(state->opposed_count, 0);
@@ -738,8 +738,8 @@ START_TEST(spec_3_8_the_applications_of_joined_records_keep_one_order)
 {
     struct person_event said = event_of(PERSON_EVENT_SAID, "");
     link_from("application", "own", false);
-    said.said = (struct person_state){PERSON_JOINED, .joined = "p1", .joint_count = 1,
-                                      .joint = {{"theirs", "One", LINKED_APPLICANT}}};
+    said.joined = (struct person_state){PERSON_JOINED, .joined = "p1", .joint_count = 1,
+                                        .joint = {{"theirs", "One", LINKED_APPLICANT}}};
     said.meta.from = wf_address_make(WF_INTAKE, "person", "p2");
     step(&said);
     link_from("application", "own-later", false);
@@ -769,12 +769,12 @@ START_TEST(spec_3_8_a_joined_record_reads_no_exams)
         memset(state, 0, sizeof *state);
         state->state = PERSON_KNOWN;
         strcpy(state->reader, i & 1 ? "r1" : "");
-        event.said.state = PERSON_JOINED;
-        strcpy(event.said.joined, "p1");
-        strcpy(event.said.reader, i & 2 ? "r2" : "");
+        event.joined.state = PERSON_JOINED;
+        strcpy(event.joined.joined, "p1");
+        strcpy(event.joined.reader, i & 2 ? "r2" : "");
         step(&event);
         ck_assert_int_eq(count_effects(PERSON_END_READER), i == 3);
-        ck_assert_str_eq(state->reader, i & 1 ? "r1" : event.said.reader);
+        ck_assert_str_eq(state->reader, i & 1 ? "r1" : event.joined.reader);
     }
 }
 END_TEST
@@ -896,7 +896,7 @@ static struct person_event said_by_other(void)
 {
     struct person_event event = event_of(PERSON_EVENT_SAID, "");
     memset(&event.is, 0, sizeof event.is);
-    strcpy(event.said.joined, "p1");
+    strcpy(event.joined.joined, "p1");
     say_address("portal/A", 1);
     return event;
 }
@@ -912,7 +912,7 @@ START_TEST(a_join_keeps_the_later_end_and_each_period_once)
         {"One", 2, 1, 9, 99, false, ""}, {"One", 1, 2, 9, 99, false, ""},
         {"One", 1, 1, 8, 99, false, ""}, {"One", 1, 1, 9, 99, true, ""}};
     struct person_event event = said_by_other();
-    struct person_state *said = &event.said;
+    struct person_state *said = &event.joined;
     for (int32_t i = 0; i < 4; i++) {
         state->enrolments[state->enrolment_count++] =
             (struct person_enrolment){"One", 1 + i / 2, 1 + i % 2, ends[i][0]};
@@ -941,7 +941,7 @@ END_TEST
 START_TEST(a_join_takes_no_more_than_fits)
 {
     struct person_event event = said_by_other();
-    struct person_state *said = &event.said;
+    struct person_state *said = &event.joined;
 #define FILL(name, max)                                                                            \
     for (int i = 0; i <= (max); i++) {                                                             \
         struct person_state *to = i < (max)-1 ? state : said;                                      \

@@ -239,8 +239,8 @@ START_TEST(a_join_does_not_bring_an_erased_person_back)
     person_associations_add(&event.is.join.erased, "One");
     ck_assert_str_eq(step(), "joined-erased");
     order(PERSON_EVENT_ERASURE, "portal/AB", "One");
-    begin(PERSON_EVENT_SAID, "")->said = state;
-    strcpy(event.said.joined, "p1");
+    begin(PERSON_EVENT_SAID, "")->joined = state;
+    strcpy(event.joined.joined, "p1");
     event.meta.from = wf_address_make(WF_INTAKE, "person", "p2");
     make("portal/AB", NULL, "portal/AB");
     step();

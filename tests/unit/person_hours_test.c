@@ -280,8 +280,8 @@ START_LOOP_TEST(spec_3_8_a_join_of_full_records_archives_the_oldest, 0, 2)
     fill(state, 'a', 10, days_apart);
     begin(PERSON_EVENT_SAID, "");
     event->meta.from = wf_address_make(WF_INTAKE, "person", "p2");
-    fill(&event->said, 'b', 10 + days_apart / 2, days_apart);
-    strcpy(event->said.joined, "p1");
+    fill(&event->joined, 'b', 10 + days_apart / 2, days_apart);
+    strcpy(event->joined.joined, "p1");
     step();
     ck_assert_int_eq(state->activity_count, PERSON_ACTIVITIES);
     ck_assert_int_eq(state->archived_count, PERSON_ACTIVITIES);
@@ -301,8 +301,8 @@ START_TEST(spec_3_6_the_provider_is_asked_before_the_hours_go_on)
     begin(PERSON_EVENT_PROVIDER_TOLD, "");
     step();
     ck_assert_int_eq(verdict.step, WF_IGNORED); /* it names no provider */
-    strcpy(event->is.told.provider, "p9");
-    event->is.told.spans[event->is.told.span_count++] =
+    strcpy(event->is.provided.provider, "p9");
+    event->is.provided.spans[event->is.provided.span_count++] =
         (struct person_span){.category = 6, .until = WF_NO_DATE};
     step();
     ck_assert_int_eq(count(PERSON_PASS_ACTIVITY), 1);
@@ -330,9 +330,9 @@ static uint32_t asked_at(const char *association, wf_date from, wf_date until)
     asker.activities[0] = (struct person_activity){
         .id = "h1", .rsc = 100, .from = from, .until = until, .provider = "p1", .is_asked = true};
     told = (struct person_event){.kind = PERSON_EVENT_PROVIDER_TOLD};
-    strcpy(told.is.told.provider, "p1");
-    told.is.told.span_count = state->span_count;
-    memcpy(told.is.told.spans, state->spans, sizeof told.is.told.spans);
+    strcpy(told.is.provided.provider, "p1");
+    told.is.provided.span_count = state->span_count;
+    memcpy(told.is.provided.spans, state->spans, sizeof told.is.provided.spans);
     memset(&passed, 0, sizeof passed);
     ck_assert_int_eq(person_step(&rules.policy, &asker, &told, rules.now, &heard, &passed).step,
                      WF_APPLIED);
@@ -352,8 +352,8 @@ static uint32_t asked_on(wf_date on)
 static void say_recognized(const char *as, bool is_undone)
 {
     begin(PERSON_EVENT_RECOGNIZED, "");
-    strcpy(event->is.recognized.told.association, "One");
-    strcpy(event->is.recognized.told.as, as);
+    strcpy(event->is.recognized.entry.association, "One");
+    strcpy(event->is.recognized.entry.as, as);
     event->is.recognized.is_undone = is_undone;
     step();
 }
@@ -361,9 +361,9 @@ static void say_recognized(const char *as, bool is_undone)
 static void say_linked(const char *person, wf_date until)
 {
     begin(PERSON_EVENT_PROVIDER_TOLD, "");
-    strcpy(event->is.told.provider, person);
-    strcpy(event->is.told.linked_at, "One");
-    event->is.told.spans[event->is.told.span_count++] = (struct person_span){
+    strcpy(event->is.provided.provider, person);
+    strcpy(event->is.provided.linked_at, "One");
+    event->is.provided.spans[event->is.provided.span_count++] = (struct person_span){
         .association = "Two", .category = 6, .from = today - 100, .until = until};
     step();
 }
@@ -413,9 +413,10 @@ END_TEST
 static void tell_provider(const char *provider, int32_t spans)
 {
     begin(PERSON_EVENT_PROVIDER_TOLD, "");
-    strcpy(event->is.told.provider, provider);
-    event->is.told.span_count = spans;
-    event->is.told.spans[0] = (struct person_span){"One", 6, 1, today - 25, WF_NO_DATE, false, ""};
+    strcpy(event->is.provided.provider, provider);
+    event->is.provided.span_count = spans;
+    event->is.provided.spans[0] =
+        (struct person_span){"One", 6, 1, today - 25, WF_NO_DATE, false, ""};
     step();
 }
 

@@ -167,13 +167,13 @@ static json_t *add_piece(json_t *pieces, const char *kind, const char *text, siz
     return piece;
 }
 
-static void add_hit(json_t *pieces, const struct check_choice *choice, size_t place,
+static void add_hit(json_t *pieces, const struct check_choice *choice, size_t index,
                     const char *text, size_t length)
 {
     json_t *piece = add_piece(
-        pieces, is_settled(choice->paper->hits[place]) ? "settled" : "proposed", text, length);
-    wf_put_number(piece, "number", (int64_t)place);
-    wf_put_flag(piece, "checked", choice->chosen[place]);
+        pieces, is_settled(choice->paper->hits[index]) ? "settled" : "proposed", text, length);
+    wf_put_number(piece, "number", (int64_t)index);
+    wf_put_flag(piece, "checked", choice->chosen[index]);
 }
 
 static json_t *pieces_of(const struct check_choice *choice, const Endorse__V1__PaperAnswer *answer,

@@ -295,7 +295,7 @@ unsigned wf_document_repeats(struct page *page)
     return upload->repeats + (upload->is_there && !upload->was_removed);
 }
 
-bool wf_document_end_turn(struct page *page)
+bool wf_document_next_file(struct page *page)
 {
     g_autoptr(GArray) files = page_uploads(page, WF_DOCUMENT_FILES);
     struct upload *upload = page_stashed(page);

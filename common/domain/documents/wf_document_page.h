@@ -47,7 +47,7 @@ unsigned wf_document_turn(struct page *page);
 unsigned wf_document_repeats(struct page *page);
 /* Call this when the current file is dealt with.  Returns true if it was the last; otherwise the
  * page runs again for the next file. */
-bool wf_document_end_turn(struct page *page);
+bool wf_document_next_file(struct page *page);
 /* What to say of a form that the server refused for its size, before any page saw it. */
 const char *wf_document_too_large(void);
 /* REMOVE or RESTORE. */

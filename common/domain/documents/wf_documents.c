@@ -32,20 +32,20 @@ void wf_documents_shelf(struct wf_documents_of of, char shelf[static WF_DOCUMENT
     (void)sodium_bin2hex(shelf, WF_DOCUMENT_HEX + 1, digest, WF_DOCUMENT_HEX / 2);
 }
 
-static char *folder_of(struct wf_document_location place)
+static char *folder_of(struct wf_document_location location)
 {
-    return g_strdup_printf("%s/documents/%c", place.state_dir, place.shelf[0]);
+    return g_strdup_printf("%s/documents/%c", location.state_dir, location.shelf[0]);
 }
 
-static char *path_of(struct wf_document_location place)
+static char *path_of(struct wf_document_location location)
 {
-    g_autofree char *folder = folder_of(place);
-    return g_strdup_printf("%s/%s-%s", folder, place.shelf, place.file);
+    g_autofree char *folder = folder_of(location);
+    return g_strdup_printf("%s/%s-%s", folder, location.shelf, location.file);
 }
 
-static bool sync_folder(struct wf_document_location place)
+static bool sync_folder(struct wf_document_location location)
 {
-    g_autofree char *path = folder_of(place);
+    g_autofree char *path = folder_of(location);
     int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     bool is_synced = folder >= 0 && fsync(folder) == 0;
     if (folder >= 0)
@@ -89,14 +89,14 @@ static bool put_sealed(int file, const uint8_t key[static 32], struct wf_bytes c
            put(file, (const uint8_t *)&head, sizeof head);
 }
 
-int wf_document_write(struct wf_document_location place, const uint8_t key[static 32],
+int wf_document_write(struct wf_document_location location, const uint8_t key[static 32],
                       struct wf_bytes content, struct wf_error *error)
 {
-    g_autofree char *path = path_of(place), *part = g_strconcat(path, ".XXXXXX", NULL);
+    g_autofree char *path = path_of(location), *part = g_strconcat(path, ".XXXXXX", NULL);
     int file = mkostemp(part, O_CLOEXEC);
     /* Gateway and workspace run as different users of one group. */
     bool is_written = file >= 0 && fchmod(file, 0640) == 0 && put_sealed(file, key, content) &&
-                      fsync(file) == 0 && rename(part, path) == 0 && sync_folder(place);
+                      fsync(file) == 0 && rename(part, path) == 0 && sync_folder(location);
     int cause = errno;
     if (file >= 0) {
         (void)close(file);
@@ -106,10 +106,10 @@ int wf_document_write(struct wf_document_location place, const uint8_t key[stati
                       : wf_fail(error, WF_AGAIN, "cannot write %s: %s", path, g_strerror(cause));
 }
 
-int wf_document_read(struct wf_document_location place, const uint8_t key[static 32],
+int wf_document_read(struct wf_document_location location, const uint8_t key[static 32],
                      struct wf_buffer *content, struct wf_error *error)
 {
-    g_autofree char *path = path_of(place);
+    g_autofree char *path = path_of(location);
     uint8_t sealed[SEALED_PIECE];
     STREAM(state) stream;
     uint8_t tag = 0;
@@ -135,26 +135,26 @@ int wf_document_read(struct wf_document_location place, const uint8_t key[static
     return is_good ? 0 : wf_fail(error, WF_BROKEN, "%s is damaged", path);
 }
 
-bool wf_document_is_lost(struct wf_document_location place)
+bool wf_document_is_lost(struct wf_document_location location)
 {
-    g_autofree char *path = path_of(place);
-    g_autofree char *mark =
-        g_strdup_printf("%s/damage/documents/%s-%s", place.state_dir, place.shelf, place.file);
+    g_autofree char *path = path_of(location);
+    g_autofree char *mark = g_strdup_printf("%s/damage/documents/%s-%s", location.state_dir,
+                                            location.shelf, location.file);
     return (access(path, F_OK) != 0 && errno == ENOENT) || access(mark, F_OK) == 0;
 }
 
-void wf_document_ask_for_check(struct wf_document_location place, const char *run_dir)
+void wf_document_ask_for_check(struct wf_document_location location, const char *run_dir)
 {
-    g_autofree char *path = g_strdup_printf("%s/check-%s", run_dir, place.shelf);
+    g_autofree char *path = g_strdup_printf("%s/check-%s", run_dir, location.shelf);
     int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (file >= 0)
         (void)close(file);
 }
 
-int wf_document_delete(struct wf_document_location place, struct wf_error *error)
+int wf_document_delete(struct wf_document_location location, struct wf_error *error)
 {
-    g_autofree char *path = folder_of(place);
-    g_autofree char *prefix = g_strconcat(place.shelf, "-", place.file, NULL);
+    g_autofree char *path = folder_of(location);
+    g_autofree char *prefix = g_strconcat(location.shelf, "-", location.file, NULL);
     DIR *folder = opendir(path);
     int cause = folder || errno == ENOENT ? 0 : errno;
     bool has_any = false;
@@ -167,7 +167,7 @@ int wf_document_delete(struct wf_document_location place, struct wf_error *error
     }
     if (folder)
         (void)closedir(folder);
-    if (has_any && !sync_folder(place))
+    if (has_any && !sync_folder(location))
         cause = errno;
     return cause ? wf_fail(error, WF_AGAIN, "cannot delete in %s: %s", path, g_strerror(cause)) : 0;
 }

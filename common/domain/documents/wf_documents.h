@@ -20,16 +20,16 @@ struct wf_document_location {
     const char *state_dir, *shelf, *file;
 };
 /* Returns once the file is on disk, or leaves nothing of it.  Any thread may call it. */
-int wf_document_write(struct wf_document_location place, const uint8_t key[static 32],
+int wf_document_write(struct wf_document_location location, const uint8_t key[static 32],
                       struct wf_bytes content, struct wf_error *error) WF_MUST_CHECK;
 /* Appends the content.  Fails if the file is missing, cut off, or changed. */
-int wf_document_read(struct wf_document_location place, const uint8_t key[static 32],
+int wf_document_read(struct wf_document_location location, const uint8_t key[static 32],
                      struct wf_buffer *content, struct wf_error *error) WF_MUST_CHECK;
 /* Whether the file is missing, or a check has found that it does not open.  Reads none of it. */
-bool wf_document_is_lost(struct wf_document_location place);
+bool wf_document_is_lost(struct wf_document_location location);
 /* Has the shelf checked now, and not only by the slow pass (services/admin/repair/SPEC.md). */
-void wf_document_ask_for_check(struct wf_document_location place, const char *run_dir);
+void wf_document_ask_for_check(struct wf_document_location location, const char *run_dir);
 /* Deletes the file, or with the file "" all of the shelf, and what a crash left of them.  A repeat changes nothing. */
-int wf_document_delete(struct wf_document_location place, struct wf_error *error) WF_MUST_CHECK;
+int wf_document_delete(struct wf_document_location location, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -109,24 +109,24 @@ static bool is_title(struct exam_reading *reading, const struct examinee *examin
 }
 
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
-                        const struct exam_line *line, enum exam_location place)
+                        const struct exam_line *line, enum exam_location location)
 {
     if (line->named || is_page_number(line->value))
         return true;
     if (line->label && !line->value[0])
-        return place == EXAM_ON_COVER;
+        return location == EXAM_ON_COVER;
     switch (line->label) {
     case EXAM_NAME_LABEL: /* A stranger's name on the cover was a question already. */
-        return (place == EXAM_ON_COVER && !is_prose(line->value)) ||
+        return (location == EXAM_ON_COVER && !is_prose(line->value)) ||
                wf_name_compare(examinee->name, line->value) != WF_NAME_OTHER;
     case EXAM_ID_LABEL:
         return strpbrk(line->value, "0123456789@") && exam_word_count(line->value) <= 3;
     case EXAM_OTHER_LABEL:
-        return place != EXAM_IN_ANSWER && !is_prose(line->value);
+        return location != EXAM_IN_ANSWER && !is_prose(line->value);
     case EXAM_NO_LABEL:
         break;
     }
-    return place != EXAM_IN_ANSWER && strlen(line->value) < LABELLED_BYTES &&
+    return location != EXAM_IN_ANSWER && strlen(line->value) < LABELLED_BYTES &&
            is_title(reading, examinee, line->value);
 }
 

@@ -273,21 +273,21 @@ static const char *after_prompt(struct parting *parting, const char *text)
 static void take_line(struct parting *parting, const char *text)
 {
     struct exam_line line = exam_line_of(parting->reading, text, parting->above);
-    enum exam_location place =
+    enum exam_location location =
         parting->text->len ? EXAM_IN_ANSWER
         : parting->essay->has_cover && !parting->has_heading && !parting->prompted
             ? EXAM_ON_COVER
             : EXAM_ABOVE_ANSWER;
     /* Names on the cover were already weighed when the file was matched to its examinee. */
-    if (line.named && place != EXAM_ON_COVER &&
+    if (line.named && location != EXAM_ON_COVER &&
         !json_object_get(line.named, wf_text_in(parting->examinee->row, "id")))
         parting->doubt = exam_format_text(parting->reading, TEXT_EXAM_NAMES_OTHER, {"text", text},
                                           {"name", parting->examinee->name});
-    if (exam_is_cover_line(parting->reading, parting->examinee, &line, place))
+    if (exam_is_cover_line(parting->reading, parting->examinee, &line, location))
         g_string_append_printf(parting->dropped, "%s%s", parting->dropped->len ? " / " : "", text);
     else
         write_line(parting, text);
-    parting->above = place == EXAM_ON_COVER && !line.value[0] ? line.label : EXAM_NO_LABEL;
+    parting->above = location == EXAM_ON_COVER && !line.value[0] ? line.label : EXAM_NO_LABEL;
 }
 
 /* Takes a heading, the exam's own text, or a line, and returns where the text goes on. */
@@ -530,8 +530,8 @@ void exam_read_document(struct exam_reading *reading, const json_t *file)
     for (char **line = margins; clues.count && *line; line++)
         exam_doubt_by_family(reading, &clues, *line);
     if (!clues.count && !clues.stranger)
-        clues.said = exam_keep(
-            reading, g_strjoin("; ", clues.said, exam_excerpt(reading, essay.text), NULL));
+        clues.summary = exam_keep(
+            reading, g_strjoin("; ", clues.summary, exam_excerpt(reading, essay.text), NULL));
     struct examinee *examinee = exam_whose(reading, &clues, essay.where);
     if (!examinee)
         return;

@@ -23,7 +23,7 @@ struct exam_reading {
     json_t *trial, *asked;
     struct examinee *examinees;
     size_t count;
-    json_t *index;   /* the places of examinees, by their IDs, addresses, and names */
+    json_t *index;   /* the indexes of examinees, by their IDs, addresses, and names */
     json_t *writers; /* by text: for which examinees and prompts it is given */
     json_t *titles;  /* by form: the words of its prompts' titles */
     json_t *
@@ -69,9 +69,9 @@ bool exam_confirm(struct exam_reading *reading, struct examinee *about, const ch
 enum { EXAM_CLUES = 12 };
 struct exam_clues {
     const json_t
-        *hits[EXAM_CLUES]; /* for each clue that fits anyone: their places, by application */
+        *hits[EXAM_CLUES]; /* for each clue that fits anyone: their indexes, by application */
     size_t count;
-    const char *said;     /* all of them, for a question */
+    const char *summary;  /* all of them, for a question */
     const char *stranger; /* a name that is no examinee's */
     const char *path;     /* the words of a file's name, without IDs */
 };
@@ -116,7 +116,7 @@ struct exam_line exam_line_of(struct exam_reading *reading, const char *line,
                               enum exam_label above);
 enum exam_location { EXAM_ON_COVER, EXAM_ABOVE_ANSWER, EXAM_IN_ANSWER };
 bool exam_is_cover_line(struct exam_reading *reading, const struct examinee *examinee,
-                        const struct exam_line *line, enum exam_location place);
+                        const struct exam_line *line, enum exam_location location);
 json_t *exam_passages_of(const json_t *form); /* a new list for each prompt */
 /* Skips the prompt's own passages at the start of `text`, and returns the rest.  Appends the letter of each skipped question
  * to `letters`, as a paragraph.  Sets `is_altered` if the text begins like a passage and then differs. */

@@ -142,8 +142,8 @@ static void add_clue(struct exam_reading *reading, struct exam_clues *clues, con
 {
     const char *shown = exam_excerpt(reading, text);
     add_hits(clues, hits);
-    clues->said =
-        clues->said ? exam_keep(reading, g_strjoin("; ", clues->said, shown, NULL)) : shown;
+    clues->summary =
+        clues->summary ? exam_keep(reading, g_strjoin("; ", clues->summary, shown, NULL)) : shown;
 }
 
 void exam_clue(struct exam_reading *reading, struct exam_clues *clues, const char *text,
@@ -190,7 +190,7 @@ void exam_clues_of_path(struct exam_reading *reading, struct exam_clues *clues, 
         g_string_append(all, rest->str + 1);
     }
     clues->path = exam_keep(reading, g_string_free(all, FALSE));
-    clues->said = path;
+    clues->summary = path;
 }
 
 /* ---- the judgement ---- */
@@ -266,7 +266,7 @@ void exam_doubt_by_family(struct exam_reading *reading, struct exam_clues *clues
         if (json_object_get(reading->index, last) && !import_rank(*word, particles))
             add_hits(clues, json_object_get(reading->index, any));
     }
-    if (clues->count > before && !strstr(clues->said, line))
+    if (clues->count > before && !strstr(clues->summary, line))
         add_clue(reading, clues, NULL, line);
 }
 
@@ -291,7 +291,7 @@ static struct examinee *sure_one(struct exam_reading *reading, const struct exam
 static json_t *likely_ones(struct exam_reading *reading, const struct exam_clues *clues)
 {
     json_t *options = json_object();
-    const char *words = exam_words(reading, clues->said ? clues->said : "");
+    const char *words = exam_words(reading, clues->summary ? clues->summary : "");
     for (int round = 0; round < 3 && json_object_size(reading->asked) < SEARCHES_MAX; round++) {
         for (size_t i = 0; i < reading->count && json_object_size(options) < LIKELY_MAX; i++) {
             const struct examinee *examinee = &reading->examinees[i];
@@ -314,7 +314,7 @@ struct examinee *exam_whose(struct exam_reading *reading, const struct exam_clue
     json_t *options = likely_ones(reading, clues);
     const char *text = exam_format_text(
         reading, json_object_size(options) ? TEXT_EXAM_WHO_UNSURE : TEXT_EXAM_WHO_UNKNOWN,
-        {"said", clues->said});
+        {"said", clues->summary});
     return exam_examinee(reading, exam_ask(reading, &(struct exam_question){where, text, options,
                                                                             .takes_anyone = true}));
 }

@@ -179,7 +179,7 @@ struct wf_bulk *import_bulk_of(const struct import_list *list, const struct impo
 
 /* Returns the place of the next row's first item. */
 static size_t take_result(struct import_list *list, struct import_row *row,
-                          const struct import_terms *terms, const json_t *items, size_t place,
+                          const struct import_terms *terms, const json_t *items, size_t index,
                           const char *way_back)
 {
     const json_t *item = NULL, *refused = NULL;
@@ -189,7 +189,7 @@ static size_t take_result(struct import_list *list, struct import_row *row,
             continue;
         if (begins_item(row, part, item == NULL)) {
             step = !item && needs_claim(row, terms);
-            item = json_array_get(items, place++);
+            item = json_array_get(items, index++);
         }
         bool is_change = wf_number_in(item, "changed") >> step++ & 1;
         has_changed |= is_change;
@@ -213,13 +213,13 @@ static size_t take_result(struct import_list *list, struct import_row *row,
         import_add_note(list, row, text);
     if (refused && has_changed && !row->is_there)
         import_format_left_behind(list, row, way_back);
-    return place;
+    return index;
 }
 
 void import_take_results(struct import_list *list, const struct import_terms *terms,
                          const json_t *items, const char *way_back)
 {
-    size_t place = 0;
+    size_t index = 0;
     for (guint i = 0; i < list->rows->len; i++)
-        place = take_result(list, import_row_at(list, i), terms, items, place, way_back);
+        index = take_result(list, import_row_at(list, i), terms, items, index, way_back);
 }

@@ -49,11 +49,11 @@ json_t *import_histories(const json_t *bulks, wf_time since);
 /* An Undo keeps endorsements that a later list has too, and they then wait for that list's release.
  * This counts them in the histories, for import_waiting(). False: an owner did not answer. */
 bool import_pass_on_waiting(const struct wf_bulk_port *port, json_t *histories);
-/* How many endorsements wait for the import's release. `held` is renewal's summary of the import.
+/* How many endorsements wait for the import's release. `standings` is renewal's summary of the import.
  * Either argument may be NULL. */
-static inline int64_t import_waiting(const json_t *held, const json_t *history)
+static inline int64_t import_waiting(const json_t *standings, const json_t *history)
 {
-    return (wf_flag_in(history, "isPassedOn") ? 0 : wf_number_in(held, "unreleased")) +
+    return (wf_flag_in(history, "isPassedOn") ? 0 : wf_number_in(standings, "unreleased")) +
            wf_number_in(history, "inherited");
 }
 /* When the Undo period begins if the import runs `now`: at its first run that is not undone. */

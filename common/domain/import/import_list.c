@@ -203,7 +203,7 @@ const char *import_choose(const struct import_reading *reading, struct import_ro
 
 const char *import_cell(const struct import_reading *reading, size_t row, enum import_column column)
 {
-    int32_t place = reading->list->columns[column];
+    int32_t index = reading->list->columns[column];
     if (g_hash_table_size(reading->corrections) > 0) {
         char about[48];
         (void)snprintf(about, sizeof about, "%u %s", wf_table_row_number(reading->table, row),
@@ -219,15 +219,15 @@ const char *import_cell(const struct import_reading *reading, size_t row, enum i
     const char *for_all = column == IMPORT_DATE    ? reading->meeting_day
                           : column == IMPORT_TITLE ? reading->meeting_title
                                                    : NULL;
-    if (place < 0)
+    if (index < 0)
         return for_all ? for_all : "";
-    return wf_table_cell(reading->table, row, (size_t)place);
+    return wf_table_cell(reading->table, row, (size_t)index);
 }
 
 const char *import_heading(const struct import_reading *reading, enum import_column column)
 {
-    int32_t place = reading->list->columns[column];
-    return place < 0 ? "" : import_column_title(reading->table, reading->list, (size_t)place);
+    int32_t index = reading->list->columns[column];
+    return index < 0 ? "" : import_column_title(reading->table, reading->list, (size_t)index);
 }
 
 void import_ask_cell(const struct import_reading *reading, struct import_row *row,
@@ -235,7 +235,7 @@ void import_ask_cell(const struct import_reading *reading, struct import_row *ro
                      const char *text)
 {
     import_list_ask(reading->list, row, code, option, text);
-    import_list_about(reading->list, column, import_cell(reading, row->place, column));
+    import_list_about(reading->list, column, import_cell(reading, row->index, column));
 }
 
 const char *import_correct_or_skip(const struct import_reading *reading,
@@ -293,19 +293,19 @@ static bool has_fact(const struct import_reading *reading, size_t row, enum impo
 static bool take_other_row(struct import_reading *reading, const struct import_row *row)
 {
     size_t filled = 0;
-    const char *text = first_text(reading->table, row->place, &filled);
+    const char *text = first_text(reading->table, row->index, &filled);
     g_autofree char *words = g_strdelimit(import_words(text), "0123456789", ' ');
-    bool is_person = has_fact(reading, row->place, IMPORT_EMAIL) ||
-                     has_fact(reading, row->place, IMPORT_ENDORSED);
-    bool is_bare = !is_person && !has_fact(reading, row->place, IMPORT_DATE);
+    bool is_person = has_fact(reading, row->index, IMPORT_EMAIL) ||
+                     has_fact(reading, row->index, IMPORT_ENDORSED);
+    bool is_bare = !is_person && !has_fact(reading, row->index, IMPORT_DATE);
     bool is_total =
         (!is_person && import_rank(words, "total|totals|sum|count|grandtotal|subtotal")) ||
         (is_bare && g_str_has_prefix(words, " total "));
-    bool has_number = *import_cell(reading, row->place, IMPORT_ID) && strpbrk(text, "0123456789") &&
+    bool has_number = *import_cell(reading, row->index, IMPORT_ID) && strpbrk(text, "0123456789") &&
                       !strchr(text, ' ');
     bool is_heading = filled < 2 || (is_bare && ((!*row->name && !has_number) ||
                                                  import_is_status(text, reading->answers->kind)));
-    if (!is_heading && !is_total && !repeats_header(reading, row->place))
+    if (!is_heading && !is_total && !repeats_header(reading, row->index))
         return false;
     const char *quoted = import_short(reading->list, text, 80);
     if (!import_assume(reading, row->number, "skipped",
@@ -314,9 +314,9 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
                                           is_total ? TEXT_IS_TOTAL : TEXT_NO_ONES_ROW,
                                           {"text", quoted})))
         return false;
-    if (is_heading && !is_total && !repeats_title(reading, row->place, text)) {
+    if (is_heading && !is_total && !repeats_title(reading, row->index, text)) {
         import_section_begin(reading, text);
-        g_array_append_val(reading->lines, row->place);
+        g_array_append_val(reading->lines, row->index);
     }
     return true;
 }
@@ -324,8 +324,8 @@ static bool take_other_row(struct import_reading *reading, const struct import_r
 /* The payer's name and address at Stripe may be anyone's, so the row is known by its description alone. */
 static bool is_card_payment(const struct import_reading *reading, size_t row)
 {
-    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
-        const char *found = strstr(wf_table_cell(reading->table, row, place), CARD_DESCRIPTION);
+    for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
+        const char *found = strstr(wf_table_cell(reading->table, row, index), CARD_DESCRIPTION);
         if (found &&
             strspn(found + strlen(CARD_DESCRIPTION), "0123456789abcdef") == CARD_ORDER_LENGTH)
             return true;
@@ -337,7 +337,7 @@ static void read_row(struct import_reading *reading, size_t at)
 {
     bool is_endorsed = reading->answers->kind == IMPORT_ENDORSEMENTS;
     struct import_row row = {.number = wf_table_row_number(reading->table, at),
-                             .place = at,
+                             .index = at,
                              .title = "",
                              .provider = "",
                              .why = ""};
@@ -372,9 +372,9 @@ static const char *find_above(const struct import_reading *reading, enum import_
     const struct import_list *list = reading->list;
     if (!list->is_of_meeting || list->header < 2 || list->columns[column] >= 0)
         return NULL;
-    for (size_t place = 0; place < wf_table_cells(reading->table, 0); place++) {
-        const char *title = wf_table_cell(reading->table, 0, place),
-                   *cell = wf_table_cell(reading->table, 1, place);
+    for (size_t index = 0; index < wf_table_cells(reading->table, 0); index++) {
+        const char *title = wf_table_cell(reading->table, 0, index),
+                   *cell = wf_table_cell(reading->table, 1, index);
         if (g_ascii_strcasecmp(title, heading) != 0 || !*cell)
             continue;
         import_remark(reading->list, 0,

@@ -107,7 +107,7 @@ struct import_answers {
     const char *sheet;     /* by name */
     const char *file_name; /* NULL: the name is not checked, as for scripts */
     bool is_on_page; /* the workspace: notes are skipped unasked, and unknown payers asked about */
-    const int32_t *places; /* of each column, or -1: replaces what the headings say */
+    const int32_t *positions; /* of each column, or -1: replaces what the headings say */
     const json_t
         *layouts; /* of earlier imports, newest first (import_layout.c); NULL for scripts */
     const GPtrArray *cells;     /* "57 endorsed-on=2/28/2019": corrections */
@@ -179,7 +179,7 @@ struct import_row { /* texts live as long as the list and its table */
     unsigned number;
     unsigned sibling;                    /* how many rows before it have the same number */
     unsigned same_as;                    /* another row with this person and endorsement, or 0 */
-    size_t place;                        /* in the table */
+    size_t index;                        /* in the table */
     const char *name, *email, *given_id; /* "" where there is none */
     char id[WF_ID_MAX + 1];              /* the person's ID, set by import_person_decide */
     /* Earlier rows of this name that may be the same person, and this person's first row if that is another. */
@@ -195,7 +195,7 @@ struct import_row { /* texts live as long as the list and its table */
     bool is_start_assumed; /* no one knows the day, and `endorsed` is what the rules count from */
     bool is_unlisted;      /* false: the list says nothing that keeps the person off the registry */
     unsigned
-        listing_question; /* the place + 1 of an open question about that, until they are sorted */
+        listing_question; /* the index + 1 of an open question about that, until they are sorted */
     bool is_for_earlier;  /* a payment for a renewal that was complete before the import */
     wf_date member_until; /* 0: none */
     struct { /* The days that other columns give for the membership's beginning, or 0. */
@@ -233,14 +233,14 @@ struct import_row { /* texts live as long as the list and its table */
     struct import_whose whose;
     bool mentions_death;   /* a cell or a heading may say that the person has died */
     bool is_marked_lapsed; /* the list itself says lapsed, as opposed to an answer */
-    bool is_renewing; /* an answer keeps it active, although its last day to renew has passed */
-    bool is_there;    /* this ID exists already */
-    bool is_known;    /* an existing person, whose name and address are kept */
-    bool is_endorsed; /* the person holds some endorsement here */
-    bool is_held;     /* this endorsement is on record as the row has it */
-    bool is_outdated; /* the record has a later date, so only the row's other parts are sent */
-    bool has_ended;   /* the row calls it active, and the record does not */
-    bool is_left_out; /* with the reason in `why` */
+    bool is_renewing;  /* an answer keeps it active, although its last day to renew has passed */
+    bool is_there;     /* this ID exists already */
+    bool is_known;     /* an existing person, whose name and address are kept */
+    bool is_endorsed;  /* the person holds some endorsement here */
+    bool is_on_record; /* this endorsement is on record as the row has it */
+    bool is_outdated;  /* the record has a later date, so only the row's other parts are sent */
+    bool has_ended;    /* the row calls it active, and the record does not */
+    bool is_left_out;  /* with the reason in `why` */
     const char *why;
     const char *note; /* about a row that comes in, or NULL */
     unsigned questions;
@@ -275,7 +275,7 @@ struct import_remark {
     GArray *rows;       /* unsigned; empty if it is about the whole list */
 };
 struct import_list {
-    int32_t columns[IMPORT_COLUMN_COUNT]; /* place, or -1 */
+    int32_t columns[IMPORT_COLUMN_COUNT]; /* index, or -1 */
     size_t header;                        /* row of the table */
     GArray *rows;                         /* struct import_row */
     GArray *questions;                    /* struct import_question */

@@ -26,7 +26,7 @@ struct import_reading {
     GHashTable *meanings, *corrections; /* the answers `readings` and `cells`, in lower case */
     GHashTable *left_out;               /* row numbers */
     GHashTable *persons;       /* the cells of each membership, payment, or entry of hours so far */
-    GHashTable *emails;        /* -> the place + 1 of the first row with it */
+    GHashTable *emails;        /* -> the index + 1 of the first row with it */
     GHashTable *ids;           /* -> struct import_holders */
     GHashTable *paybacks;      /* the ID of a payment -> struct import_payback */
     int32_t reference;         /* the column in which a refund names its payment's ID, or -1 */
@@ -38,8 +38,8 @@ struct import_reading {
     uint8_t watches[WF_TABLE_COLUMNS_MAX];  /* how import_row_status.c looks at each column */
     uint8_t contents[WF_TABLE_COLUMNS_MAX]; /* what import_note_columns.c expects in each column */
     struct import_unused unused[WF_TABLE_COLUMNS_MAX];
-    size_t methods; /* the place + 1 of the column that says how each payment was made */
-    size_t preferred[IMPORT_COLUMN_COUNT]; /* the place + 1 of a column that an answer puts first */
+    size_t methods; /* the index + 1 of the column that says how each payment was made */
+    size_t preferred[IMPORT_COLUMN_COUNT]; /* the index + 1 of a column that an answer puts first */
     GHashTable *harmless; /* lower-case headings whose notes an answer calls irrelevant */
     bool is_in_cents;
     bool has_consent;    /* a cell says that someone may be listed, so an empty one may mean no */
@@ -49,7 +49,7 @@ struct import_reading {
      * harmless. */
     const char *sheet, *title, *footnote;
     const char *file_name; /* NULL if harmless */
-    GArray *lines;         /* size_t: the places of headings and notes among the rows */
+    GArray *lines;         /* size_t: the indexes of headings and notes among the rows */
     int32_t section_ages;
     const char *meeting_day, *meeting_title; /* from above the headings of Zoom's report, or NULL */
     bool is_marked_active;                   /* the row's own status column says so */
@@ -111,7 +111,7 @@ struct import_remark *import_assume(const struct import_reading *reading, unsign
 void import_quote(struct import_list *list, struct import_remark *remark, const char *text);
 /* The heading, with the column's letter if it has none or repeats an earlier one. */
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
-                                size_t place);
+                                size_t index);
 void import_remark_sheets(const struct wf_table *table, struct import_list *list);
 void import_remark_columns(const struct import_reading *reading);
 /* Once all rows are read: the comments outside them, and the rows that a color sets apart. */
@@ -219,7 +219,7 @@ int32_t import_leave_months(const struct import_reading *reading);
 bool import_status_agrees(const char *text, const struct import_row *row, enum import_kind kind);
 /* Whether import_status_read() asks about this cell itself, or knows it as a good status. */
 bool import_status_covers(const struct import_reading *reading, const struct import_row *row,
-                          size_t place);
+                          size_t index);
 
 /* ---- import_note_columns.c ---- */
 void import_notes_survey(struct import_reading *reading);
@@ -250,7 +250,7 @@ void import_unused_survey(struct import_reading *reading);
 /* Whether an unrecognized heading, such as "Bday", rules out guessing the column from its cells. */
 bool import_heading_rules_out_guess(const char *heading, enum import_kind kind);
 /* Judges a date, an email address, a mark, or a percentage.  False: the cell is left to import_note_columns.c. */
-bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place);
+bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t index);
 
 /* ---- import_payment_purpose.c ---- */
 /* Which fee a payment is for, and whose.  False: it is for something else. */

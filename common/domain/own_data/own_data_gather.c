@@ -199,27 +199,27 @@ json_t *wf_own_data_gather(const struct wf_own_data_source *source)
     json_auto_t *hours = wf_flag_in(head, "showsHours") ? ask_hours(&gathering) : json_array();
     if (!gathering.is_whole)
         return NULL;
-    json_t *held = json_deep_copy(head);
-    (void)json_object_set(json_object_get(held, "person"), "hours", hours);
-    (void)json_object_del(held, "showsHours");
-    (void)json_object_del(held, "records");
+    json_t *data = json_deep_copy(head);
+    (void)json_object_set(json_object_get(data, "person"), "hours", hours);
+    (void)json_object_del(data, "showsHours");
+    (void)json_object_del(data, "records");
     if (json_array_size(notes) > 0)
-        (void)json_object_set(json_object_get(held, "person"), "notes", notes);
+        (void)json_object_set(json_object_get(data, "person"), "notes", notes);
     if (json_array_size(reasons) > 0)
-        (void)json_object_set(json_object_get(held, "person"), "declineReasons", reasons);
+        (void)json_object_set(json_object_get(data, "person"), "declineReasons", reasons);
     if (json_array_size(documents) > 0)
-        (void)json_object_set(json_object_get(held, "person"), "documents", documents);
+        (void)json_object_set(json_object_get(data, "person"), "documents", documents);
     (void)json_object_update_new(
-        held, json_pack("{s:O s:O s:O s:[s s s s s]}", "renewals", renewals, "applications",
+        data, json_pack("{s:O s:O s:O s:[s s s s s]}", "renewals", renewals, "applications",
                         applications, "staffActs", acts, "leftOut", TEXT_OUT_RATINGS,
                         TEXT_OUT_REVIEWS, TEXT_OUT_EXAM, TEXT_OUT_EMAILS, TEXT_OUT_EXAM_WORK));
-    return held;
+    return data;
 }
 
-void wf_own_data_add_exam_work(json_t *held, json_t *work)
+void wf_own_data_add_exam_work(json_t *data, json_t *work)
 {
-    json_t *left_out = json_object_get(held, "leftOut");
-    (void)json_object_set(held, "examWork", work);
+    json_t *left_out = json_object_get(data, "leftOut");
+    (void)json_object_set(data, "examWork", work);
     for (size_t i = 0; i < json_array_size(left_out); i++) {
         if (g_strcmp0(json_string_value(json_array_get(left_out, i)), TEXT_OUT_EXAM_WORK) == 0)
             (void)json_array_remove(left_out, i);
@@ -237,9 +237,9 @@ static void drop_notes(json_t *value)
         drop_notes(json_array_get(value, i));
 }
 
-json_t *wf_own_data_without_notes(const json_t *held)
+json_t *wf_own_data_without_notes(const json_t *data)
 {
-    json_t *copy = json_deep_copy(held);
+    json_t *copy = json_deep_copy(data);
     drop_notes(copy);
     wf_append(json_object_get(copy, "leftOut"), json_string(TEXT_OUT_NOTES));
     return copy;

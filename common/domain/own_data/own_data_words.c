@@ -31,10 +31,10 @@ static struct label label_of(const char *member)
     return (struct label){member, member, NULL};
 }
 
-static void say_value(const json_t *held, const char *member, const json_t *value, GString *out);
+static void say_value(const json_t *data, const char *member, const json_t *value, GString *out);
 
 /* A thing that has its own sentence needs no other words. */
-static void say_thing(const json_t *held, const json_t *thing, GString *out)
+static void say_thing(const json_t *data, const json_t *thing, GString *out)
 {
     const char *member = NULL, *between = "";
     const json_t *value = NULL;
@@ -46,18 +46,18 @@ static void say_thing(const json_t *held, const json_t *thing, GString *out)
     {
         const char *words = label_of(member).words;
         g_string_append_printf(out, "%s%s%s", between, words, words[0] ? ": " : "");
-        say_value(held, member, value, out);
+        say_value(data, member, value, out);
         between = "; ";
     }
 }
 
-static void say_text(const json_t *held, const char *member, const char *text, GString *out)
+static void say_text(const json_t *data, const char *member, const char *text, GString *out)
 {
     wf_date date = WF_NO_DATE;
     size_t from = out->len;
     const char *group = label_of(member).group, *words = group ? wf_label(group, text, NULL) : NULL;
     if (g_str_has_suffix(member, "On") && wf_date_parse(text, &date))
-        g_string_append(out, wf_day(wf_text_in(held, "locale"), date));
+        g_string_append(out, wf_day(wf_text_in(data, "locale"), date));
     else if (strcmp(member, "region") == 0 && strchr(text, '-'))
         g_string_append(out, strchr(text, '-') + 1); /* The country has a line of its own. */
     else if (words) /* The label of a letter begins with whom it is to. */
@@ -68,69 +68,69 @@ static void say_text(const json_t *held, const char *member, const char *text, G
         (void)g_strdelimit(out->str + from, "-", ' ');
 }
 
-static void say_value(const json_t *held, const char *member, const json_t *value, GString *out)
+static void say_value(const json_t *data, const char *member, const json_t *value, GString *out)
 {
     json_int_t number = json_integer_value(value);
     if (json_is_object(value))
-        say_thing(held, value, out);
+        say_thing(data, value, out);
     else if (json_is_string(value))
-        say_text(held, member, json_string_value(value), out);
+        say_text(data, member, json_string_value(value), out);
     else if (json_is_boolean(value))
         g_string_append(out, json_is_true(value) ? TEXT_YES : TEXT_NO);
     else if (g_str_has_suffix(member, "Hundredths"))
         g_string_append(out, wf_hundredths(number, TEXT_HOUR, TEXT_HOURS));
     else if (g_str_has_suffix(member, "Minor"))
         g_string_append(out,
-                        wf_money(wf_text_in(held, "locale"), wf_text_in(held, "currency"), number));
+                        wf_money(wf_text_in(data, "locale"), wf_text_in(data, "currency"), number));
     else
         g_string_append_printf(out, "%g", json_number_value(value));
 }
 
-static void add_row(const json_t *held, const char *member, const json_t *value, json_t *rows)
+static void add_row(const json_t *data, const char *member, const json_t *value, json_t *rows)
 {
     json_auto_t *lines = json_array();
     for (size_t i = 0; i < (json_is_array(value) ? json_array_size(value) : 1); i++) {
         g_autoptr(GString) line = g_string_new(NULL);
-        say_value(held, member, json_is_array(value) ? json_array_get(value, i) : value, line);
+        say_value(data, member, json_is_array(value) ? json_array_get(value, i) : value, line);
         wf_append(lines, json_string(line->str));
     }
     if (json_array_size(lines) > 0)
         wf_append(rows, json_pack("{s:s s:O}", "label", label_of(member).words, "lines", lines));
 }
 
-static void add_section(const json_t *held, const char *title, const json_t *part, json_t *sections)
+static void add_section(const json_t *data, const char *title, const json_t *part, json_t *sections)
 {
     json_auto_t *rows = json_array();
     const char *member = NULL;
     const json_t *value = NULL;
     json_object_foreach((json_t *)part, member, value)
     {
-        add_row(held, member, value, rows);
+        add_row(data, member, value, rows);
     }
     if (json_array_size(rows) > 0)
         wf_append(sections, json_pack("{s:s s:O}", "title", title, "rows", rows));
 }
 
-static void add_each(const json_t *held, const char *title, const char *member, json_t *sections)
+static void add_each(const json_t *data, const char *title, const char *member, json_t *sections)
 {
-    const json_t *parts = json_object_get(held, member);
+    const json_t *parts = json_object_get(data, member);
     for (size_t i = 0; i < json_array_size(parts); i++)
-        add_section(held, title, json_array_get(parts, i), sections);
+        add_section(data, title, json_array_get(parts, i), sections);
 }
 
-json_t *wf_own_data_sections(const json_t *held)
+json_t *wf_own_data_sections(const json_t *data)
 {
     json_t *sections = json_array();
-    json_auto_t *acts = json_pack("{s:O}", "staffActs", json_object_get(held, "staffActs"));
+    json_auto_t *acts = json_pack("{s:O}", "staffActs", json_object_get(data, "staffActs"));
     json_auto_t *about = json_pack(
-        "{s:O s:O s:O}", "associationName", json_object_get(held, "associationName"), "madeOn",
-        json_object_get(held, "madeOn"), "leftOut", json_object_get(held, "leftOut"));
-    add_section(held, TEXT_PERSON, json_object_get(held, "person"), sections);
-    add_each(held, TEXT_RENEWALS, "renewals", sections);
-    add_each(held, TEXT_APPLICATION, "applications", sections);
-    add_section(held, TEXT_EXAM_WORK, json_object_get(held, "examWork"), sections);
-    add_section(held, TEXT_ACTS, acts, sections);
-    add_section(held, TEXT_ABOUT, about, sections);
+        "{s:O s:O s:O}", "associationName", json_object_get(data, "associationName"), "madeOn",
+        json_object_get(data, "madeOn"), "leftOut", json_object_get(data, "leftOut"));
+    add_section(data, TEXT_PERSON, json_object_get(data, "person"), sections);
+    add_each(data, TEXT_RENEWALS, "renewals", sections);
+    add_each(data, TEXT_APPLICATION, "applications", sections);
+    add_section(data, TEXT_EXAM_WORK, json_object_get(data, "examWork"), sections);
+    add_section(data, TEXT_ACTS, acts, sections);
+    add_section(data, TEXT_ABOUT, about, sections);
     return sections;
 }
 
@@ -148,10 +148,10 @@ static void add_counted(json_t *lines, const char *text, size_t count, const cha
     wf_buffer_fini(&line);
 }
 
-json_t *wf_own_data_erasure(const json_t *held)
+json_t *wf_own_data_erasure(const json_t *data)
 {
-    const json_t *renewals = json_object_get(held, "renewals"),
-                 *applications = json_object_get(held, "applications");
+    const json_t *renewals = json_object_get(data, "renewals"),
+                 *applications = json_object_get(data, "applications");
     json_t *goes = json_pack("[s]", TEXT_GOES_NAME);
     size_t endorsements = 0, open = 0;
     for (size_t i = 0; i < json_array_size(renewals); i++)

@@ -25,13 +25,13 @@ struct wf_own_data_source {
 /* A new document, or NULL if any answer is missing. */
 json_t *wf_own_data_gather(const struct wf_own_data_source *source);
 /* Only for the terminal: what is held about them as an exam reader or redactor. */
-void wf_own_data_add_exam_work(json_t *held, json_t *work);
+void wf_own_data_add_exam_work(json_t *data, json_t *work);
 /* A new array: [{title, rows: [{label, lines: [text]}]}]. */
-json_t *wf_own_data_sections(const json_t *held);
+json_t *wf_own_data_sections(const json_t *data);
 
 /* What an erasure takes and leaves, as a new object: {goes: [text], stays: [text]}. */
-json_t *wf_own_data_erasure(const json_t *held);
+json_t *wf_own_data_erasure(const json_t *data);
 /* A new copy for a download that no one of the staff reads first. */
-json_t *wf_own_data_without_notes(const json_t *held);
+json_t *wf_own_data_without_notes(const json_t *data);
 
 #endif

@@ -24,18 +24,18 @@ json_t *wf_own_data_read_rating(void *context, const char *to, uint32_t request)
                      text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer->reason));
 }
 
-struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *held,
+struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *data,
                                          const char *person_name)
 {
     if (strcmp(page_field(page, "format"), "json") == 0) {
-        char *json = json_dumps(held, JSON_INDENT(2));
+        char *json = json_dumps(data, JSON_INDENT(2));
         const char *text = page_format(page, "%s\n", json);
         free(json);
         return (struct wf_own_data_file){"what-we-hold.json", "application/json", text};
     }
     json_auto_t *model =
         json_pack("{s:s s:s s:o}", "name", person_name, "holder",
-                  wf_text_in(held, "associationName"), "sections", wf_own_data_sections(held));
+                  wf_text_in(data, "associationName"), "sections", wf_own_data_sections(data));
     return (struct wf_own_data_file){"what-we-hold.html", "text/html; charset=utf-8",
                                      page_render(page, "held.html", model)};
 }

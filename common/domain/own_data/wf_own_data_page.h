@@ -12,7 +12,7 @@ struct wf_own_data_file {
     const char *name, *type, *text;
 };
 /* As JSON if the field "format" says so.  Otherwise it draws held.html, which the program must embed. */
-struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *held,
+struct wf_own_data_file wf_own_data_file(struct page *page, const json_t *data,
                                          const char *person_name);
 
 #endif

@@ -3,9 +3,9 @@
  * {intake:*}:s:person:*.  See proto/SPEC-doors.md, "Personal data".
  *
  * Stored: the aggregate's fields "name" and "email", each wf_seal'ed with the person's key and the
- * place
+ * scope
  * "<person id>/name" or "<person id>/email"; the key under s:person:<id>, sealed with "person-key"
- * for the place "<person id>/key". */
+ * for the scope "<person id>/key". */
 #ifndef WF_PEOPLE_H
 #define WF_PEOPLE_H
 

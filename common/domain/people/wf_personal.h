@@ -73,14 +73,14 @@ int wf_personal_show(struct wf_store *intake, const uint8_t master_key[static 32
                      struct wf_error *error) WF_MUST_CHECK;
 
 /* Appends a coordinator's note or words, or nothing after an erasure.  Earlier releases stored those in hexadecimal,
- * sealed under the person's own key for the place `what`. */
+ * sealed under the person's own key for the scope `what`. */
 int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[static 32],
                            const struct wf_about *about, const char *what, const char *stored,
                            struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 
 /* Appends the place beside a name on the registry.  Earlier releases stored it in base64, under the person's own key. */
 int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
-                              const char *person, const char *stored, struct wf_buffer *place,
+                              const char *person, const char *stored, struct wf_buffer *scope,
                               struct wf_error *error) WF_MUST_CHECK;
 
 /* Does wf_personal_show() in place to each "reason" in the tree that a person wrote.  A code of ours has a "text" beside it. */

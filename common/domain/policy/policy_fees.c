@@ -47,20 +47,20 @@ static bool read_change(const char *line, struct wf_fee_change *change)
 bool wf_fees_take(struct wf_fees *fees, const char *line)
 {
     struct wf_fee_change change = {0};
-    int32_t place = 0;
+    int32_t index = 0;
     if (!read_change(line, &change))
         return false;
     for (int32_t i = 0; i < fees->count; i++) {
         const struct wf_fee_change *known = &fees->changes[i];
         if (known->number == change.number)
             return true;
-        place += known->from < change.from ||
+        index += known->from < change.from ||
                  (known->from == change.from && known->number < change.number);
     }
     if (fees->count == WF_FEE_CHANGES_MAX)
         return false;
-    memmove(&fees->changes[place + 1], &fees->changes[place],
-            (size_t)(fees->count++ - place) * sizeof change);
-    fees->changes[place] = change;
+    memmove(&fees->changes[index + 1], &fees->changes[index],
+            (size_t)(fees->count++ - index) * sizeof change);
+    fees->changes[index] = change;
     return true;
 }

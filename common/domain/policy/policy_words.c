@@ -252,10 +252,10 @@ static int put_days(const struct wf_policy_key *key, int32_t *list, size_t item,
         list[0] = 0;
     if (is_none(item, text))
         return 0;
-    int32_t place = list_grow(key, list, WF_REMINDERS_MAX, error);
-    if (place < 0 || read_number(key, text, &value, error) != 0)
+    int32_t index = list_grow(key, list, WF_REMINDERS_MAX, error);
+    if (index < 0 || read_number(key, text, &value, error) != 0)
         return -1;
-    list[1 + place] = (int32_t)value;
+    list[1 + index] = (int32_t)value;
     return 0;
 }
 
@@ -266,8 +266,8 @@ static int put_dates(const struct wf_policy_key *key, struct wf_edition *edition
         edition->review_date_count = 0;
     if (is_none(item, text))
         return 0;
-    int32_t place = list_grow(key, &edition->review_date_count, WF_REVIEW_DATES_MAX, error);
-    return place < 0 ? -1 : read_day(key, text, &edition->review_dates[place], error);
+    int32_t index = list_grow(key, &edition->review_date_count, WF_REVIEW_DATES_MAX, error);
+    return index < 0 ? -1 : read_day(key, text, &edition->review_dates[index], error);
 }
 
 static int put_set(const struct wf_policy_key *key, uint16_t *set, size_t item, const char *text,
@@ -293,8 +293,8 @@ static int put_slot(const struct wf_policy_key *key, struct wf_category_policy *
     }
     if (is_none(item, text))
         return 0;
-    int32_t place = list_grow(key, &category->role_slots, WF_ROLE_SLOTS_MAX, error);
-    if (place < 0)
+    int32_t index = list_grow(key, &category->role_slots, WF_ROLE_SLOTS_MAX, error);
+    if (index < 0)
         return -1;
     unsigned roles = 0;
     for (const char *word = text;; word++) {
@@ -307,7 +307,7 @@ static int put_slot(const struct wf_policy_key *key, struct wf_category_policy *
         if (*word == '\0')
             break;
     }
-    category->role_slot[place] = (uint16_t)roles;
+    category->role_slot[index] = (uint16_t)roles;
     if ((roles & (roles - 1)) == 0)
         category->roles_required = (uint16_t)(category->roles_required | roles);
     return 0;

@@ -71,7 +71,7 @@ static void own_read(struct reading *reading, const char *name)
 {
     struct wf_policy_files *files = reading->files;
     struct wf_policy_source own;
-    int32_t place = files->book.count;
+    int32_t index = files->book.count;
     wf_policy_source_read(reading->folder, name, &files->network, &own);
     if (own.file != NULL)
         wf_policy_association_make(&files->network, &own, &files->book);
@@ -79,8 +79,8 @@ static void own_read(struct reading *reading, const char *name)
         wf_policy_source_free(&own);
         return;
     }
-    files->own[place] = own;
-    digest_make(files, &own, files->book.associations[place].digest);
+    files->own[index] = own;
+    digest_make(files, &own, files->book.associations[index].digest);
 }
 
 /* The associations' files build on network.conf, so they are read only if it is good. */

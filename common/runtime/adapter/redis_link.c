@@ -45,7 +45,7 @@ void redis_link_close(struct redis_link *link)
     link->context = NULL;
     link->pending = link->unsent = link->confirmed = 0;
     g_queue_clear(&link->batches);
-    g_queue_clear_full(&link->held, freeReplyObject);
+    g_queue_clear_full(&link->unread, freeReplyObject);
     wf_buffer_clear(&link->out);
 }
 
@@ -233,12 +233,12 @@ void redis_link_send(struct redis_link *link)
  * a WAIT releases the replies before it. */
 static int hold(struct redis_link *link, redisReply *reply, struct wf_error *error)
 {
-    if (link->held.length <= GPOINTER_TO_SIZE(g_queue_peek_head(&link->batches))) {
-        g_queue_push_tail(&link->held, reply);
+    if (link->unread.length <= GPOINTER_TO_SIZE(g_queue_peek_head(&link->batches))) {
+        g_queue_push_tail(&link->unread, reply);
         return 0;
     }
     int status = 0;
-    redisReply *mark = g_queue_pop_tail(&link->held);
+    redisReply *mark = g_queue_pop_tail(&link->unread);
     if (mark->type != REDIS_REPLY_INTEGER)
         status = redis_reply_fails(mark, "send a mark to a second machine", error);
     else if (reply->type != REDIS_REPLY_INTEGER)
@@ -277,7 +277,7 @@ static int next_reply(struct redis_link *link, int (*get)(redisContext *, void *
     }
     link->confirmed--;
     link->pending--;
-    *next = g_queue_pop_head(&link->held);
+    *next = g_queue_pop_head(&link->unread);
     return 0;
 }
 

@@ -30,8 +30,8 @@ struct redis_link {
     unsigned replicas;
     size_t unsent;    /* commands in `out` */
     GQueue batches;   /* number of commands in each batch whose WAIT is unanswered */
-    GQueue held;      /* replies that have not been returned to the caller yet */
-    size_t confirmed; /* how many of `held` the replicas have confirmed */
+    GQueue unread;    /* replies that have not been returned to the caller yet */
+    size_t confirmed; /* how many of `unread` the replicas have confirmed */
 };
 
 /* Copies the texts; opens nothing. */

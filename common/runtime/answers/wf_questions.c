@@ -86,7 +86,7 @@ static int set_clock(struct wf_worker *worker, const struct wf_ask_in *ask, stru
     }
     if (!worker->is_sandbox)
         return wf_fail(error, WF_DENIED, "the clock can be advanced in a sandbox only");
-    if (worker->is_held)
+    if (worker->is_clock_stopped)
         return wf_fail(error, WF_DENIED,
                        "the machine's clock has jumped: set it right, or say endorsectl clock "
                        "accept; then advance");

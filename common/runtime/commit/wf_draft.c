@@ -44,8 +44,9 @@ struct wf_commit *wf_draft_begin(struct wf_worker *worker, struct wf_work *work)
         commit->lane_sequence = work->sequence;
     }
     /* Only new work that its sender can retry may be refused for lack of memory. */
-    commit->must_fit = !work->is_from_parked && !work->operator_act &&
-                       (work->tell == WF_REPLY_TO_CALLER || work->tell == WF_REPLY_TO_PEER_REPLY);
+    commit->must_fit =
+        !work->is_from_parked && !work->operator_act &&
+        (work->reply_to == WF_REPLY_TO_CALLER || work->reply_to == WF_REPLY_TO_PEER_REPLY);
     if (work->is_from_parked) {
         char id[WF_DEAD_ID];
         wf_draft_dead_id(work, id);

@@ -292,7 +292,7 @@ void wf_settle_notify(struct wf_worker *worker, struct wf_work *work)
     wf_order_note_end(work);
     if (work->source != WF_WORK_TICK && !work->is_upgrade)
         count_end(worker, work);
-    switch (work->tell) {
+    switch (work->reply_to) {
     case WF_REPLY_TO_PEER_ACK:
         tell_ack(worker, work);
         break;

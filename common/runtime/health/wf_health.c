@@ -106,7 +106,7 @@ static struct wf_finding *find(struct wf_health *health, enum wf_condition condi
                                const char *detail)
 {
     struct wf_finding *finding = &health->findings[condition];
-    finding->holds = true;
+    finding->applies = true;
     if (since > 0 && (!finding->since || since < finding->since))
         finding->since = since;
     append(finding->detail, wf_condition_row(condition)->is_trouble ? "; " : ", ", detail);
@@ -217,7 +217,7 @@ static void judge_damage(const struct wf_snapshot *snapshot, struct wf_health *h
 {
     struct wf_finding own = health->findings[WF_CONDITION_AUDIT_DAMAGED];
     take_told(health, snapshot->damage);
-    if (own.holds)
+    if (own.applies)
         health->findings[WF_CONDITION_AUDIT_DAMAGED] = own;
 }
 
@@ -266,8 +266,8 @@ static void count_up(struct wf_health *health)
         struct wf_finding *finding = &health->findings[i];
         char number_and_rest[WF_HEALTH_DETAIL];
         const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
-        health->troubles += finding->holds && row->is_trouble;
-        health->watches += finding->holds && !row->is_trouble && !row->is_note;
+        health->troubles += finding->applies && row->is_trouble;
+        health->watches += finding->applies && !row->is_trouble && !row->is_note;
         if (finding->count <= 0)
             continue;
         (void)snprintf(number_and_rest, sizeof number_and_rest, "%lld %.*s%s",
@@ -335,7 +335,7 @@ json_t *wf_health_list(const struct wf_health *health)
         enum wf_condition condition = (enum wf_condition)(i % WF_CONDITION_COUNT);
         const struct wf_finding *finding = &health->findings[condition];
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (finding->holds && place_of(condition) == i / WF_CONDITION_COUNT)
+        if (finding->applies && place_of(condition) == i / WF_CONDITION_COUNT)
             wf_append(list,
                       json_pack("{s:s,s:s,s:s,s:s,s:I,s:s,s:o*}", "id", row->id, "kind",
                                 row->is_trouble ? "trouble" : "watch", "sentence", row->sentence,

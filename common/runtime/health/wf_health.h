@@ -37,7 +37,7 @@ struct wf_snapshot {
 };
 
 struct wf_finding {
-    bool holds;
+    bool applies;
     wf_time since; /* 0: unknown */
     int64_t count; /* sum of the counts that programs reported */
     char detail[WF_HEALTH_DETAIL];

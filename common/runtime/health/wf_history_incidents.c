@@ -125,7 +125,7 @@ static void hold_conditions(struct sample *sample)
     for (enum wf_condition condition = 0; condition < WF_CONDITION_COUNT; condition++) {
         const struct wf_finding *finding = &health->findings[condition];
         const char *id = wf_condition_row(condition)->id;
-        if (!(finding->holds || is_in_a_row(health, id)) || !is_recorded(health, condition) ||
+        if (!(finding->applies || is_in_a_row(health, id)) || !is_recorded(health, condition) ||
             is_explained(health, condition))
             continue;
         hold(sample, id, g_str_has_prefix(id, "program-") ? finding->detail : "", finding->since);

@@ -93,9 +93,9 @@ static void take_act(struct wf_worker *worker, struct wf_act_slot *slot)
     work->message_id = slot->act.message_id;
     work->happened = slot->act.happened;
     work->payload = slot->act.payload;
-    work->tell = slot->is_request ? WF_REPLY_TO_PEER_REPLY
-                 : slot->act.done ? WF_REPLY_TO_CALLER
-                                  : WF_REPLY_TO_NOBODY;
+    work->reply_to = slot->is_request ? WF_REPLY_TO_PEER_REPLY
+                     : slot->act.done ? WF_REPLY_TO_CALLER
+                                      : WF_REPLY_TO_NOBODY;
     work->peer = slot->peer;
     work->tag = slot->tag;
     work->traceparent = slot->traceparent;
@@ -111,7 +111,7 @@ static void take_acts(struct wf_worker *worker, size_t max)
     struct wf_act_slot **link = &worker->first_act;
     while (*link && max-- > 0 && worker->work_count < WF_BATCH_MAX) {
         struct wf_act_slot *slot = *link;
-        if (slot->not_before > worker->monotonic || wf_await_holds(worker, slot)) {
+        if (slot->not_before > worker->monotonic || wf_await_must_wait(worker, slot)) {
             link = &slot->next;
             continue;
         }
@@ -169,7 +169,7 @@ static void take_locals(struct wf_worker *worker, size_t max)
         struct wf_work *work = wf_work_new(worker);
         bool is_read = envelope && read_envelope(worker, envelope, work);
         WF_ASSERT(is_read); /* we packed it */
-        work->tell = WF_REPLY_TO_LOCAL_LANE;
+        work->reply_to = WF_REPLY_TO_LOCAL_LANE;
         work->tag = delivery;
     }
 }
@@ -178,7 +178,7 @@ static void take_ticks(struct wf_worker *worker, size_t max)
 {
     struct wf_timer timer;
     wf_timers_release(&worker->timers, worker->monotonic);
-    while (!worker->is_held && max-- > 0 && worker->work_count < WF_BATCH_MAX &&
+    while (!worker->is_clock_stopped && max-- > 0 && worker->work_count < WF_BATCH_MAX &&
            wf_timers_pop(&worker->timers, worker->business, &timer)) {
         struct wf_work *work = wf_work_new(worker);
         work->source = WF_WORK_TICK;
@@ -213,7 +213,7 @@ static bool takes_work(const struct wf_worker *worker)
 static void add_ack(struct wf_worker *worker, const struct wf_peer *peer, uint64_t delivery,
                     Endorse__V1__AckStatus status, uint32_t retry_after_ms)
 {
-    struct wf_work told = {.tell = WF_REPLY_TO_PEER_ACK,
+    struct wf_work told = {.reply_to = WF_REPLY_TO_PEER_ACK,
                            .peer = *peer,
                            .tag = delivery,
                            .reason = "",
@@ -256,7 +256,7 @@ static void take_envelope(struct wf_worker *worker, const struct wf_frame *frame
                 WF_BUSY_MS);
         return;
     }
-    work->tell = WF_REPLY_TO_PEER_ACK;
+    work->reply_to = WF_REPLY_TO_PEER_ACK;
     work->peer = frame->peer;
 }
 

@@ -235,7 +235,7 @@ static void take_act(struct wf_worker *worker, const struct wf_frame *frame,
     work->happened = request->time_ms;
     work->payload =
         (struct wf_bytes){.data = request->payload.data, .length = request->payload.len};
-    work->tell = WF_REPLY_TO_PEER_REPLY;
+    work->reply_to = WF_REPLY_TO_PEER_REPLY;
     work->peer = frame->peer;
     work->tag = request->request;
     wf_work_route(worker, work);

@@ -210,7 +210,7 @@ static wf_time wait_time(const struct wf_worker *worker, wf_time timeout)
         wake = sooner(wake, worker->reconnect_at);
     } else {
         wf_time due = wf_timers_next(&worker->timers);
-        if (due != WF_NEVER && !worker->is_draining && !worker->is_held)
+        if (due != WF_NEVER && !worker->is_draining && !worker->is_clock_stopped)
             wake = sooner(
                 wake, MAX(worker->monotonic + (due - worker->business), worker->deadlines_from));
         wake = sooner(wake, acts_wake(worker));

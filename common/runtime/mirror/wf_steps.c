@@ -72,11 +72,11 @@ static json_int_t version_of(const json_t *entry)
 
 static void add_entry(json_t *entries, json_t *entry)
 {
-    size_t place = 0;
-    while (version_of(json_array_get(entries, place)) > version_of(entry))
-        place++;
-    if (version_of(json_array_get(entries, place)) != version_of(entry))
-        (void)json_array_insert(entries, place, entry);
+    size_t index = 0;
+    while (version_of(json_array_get(entries, index)) > version_of(entry))
+        index++;
+    if (version_of(json_array_get(entries, index)) != version_of(entry))
+        (void)json_array_insert(entries, index, entry);
     json_decref(entry);
 }
 

@@ -11,7 +11,7 @@ static void tell(struct wf_belief *belief, const char *what, wf_time length)
     wf_time count = (length + unit / 2) / unit; /* rounded, so all programs agree */
     (void)snprintf(belief->detail, sizeof belief->detail, "%s %" PRId64 " %s%s", what, count,
                    is_days ? "day" : "hour", count == 1 ? "" : "s");
-    belief->is_held = true;
+    belief->is_stopped = true;
 }
 
 struct wf_belief wf_anchor_judge(const struct wf_moment *anchor, const struct wf_moment *now)

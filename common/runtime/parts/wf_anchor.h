@@ -13,7 +13,7 @@ enum { WF_ANCHOR_TEXT = 96, WF_CLOCK_DETAIL = 80 };
 #define WF_CLOCK_AWAY (45 * WF_DAY) /* a longer downtime needs confirming */
 
 struct wf_belief {
-    bool is_held;
+    bool is_stopped;
     wf_time wall;                 /* the time that business time is based on */
     char detail[WF_CLOCK_DETAIL]; /* what is wrong, for a person */
 };

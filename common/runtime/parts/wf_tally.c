@@ -3,13 +3,13 @@
 void wf_tally_init(struct wf_tally *tally)
 {
     tally->entries = g_sequence_new(g_free);
-    tally->places = g_hash_table_new(g_str_hash, g_str_equal);
+    tally->indexes = g_hash_table_new(g_str_hash, g_str_equal);
     tally->ready = tally->retry = 0;
 }
 
 void wf_tally_fini(struct wf_tally *tally)
 {
-    g_hash_table_destroy(tally->places);
+    g_hash_table_destroy(tally->indexes);
     g_sequence_free(tally->entries);
 }
 
@@ -28,13 +28,13 @@ static int by_age(const void *one_at, const void *other_at, void *unused)
 
 void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pending)
 {
-    GSequenceIter *place = g_hash_table_lookup(tally->places, id);
+    GSequenceIter *place = g_hash_table_lookup(tally->indexes, id);
     if (place) {
         const struct wf_pending *old = g_sequence_get(place);
         tally->ready -= old->ready;
         tally->retry -= old->retry;
         pending.since = MIN(pending.since, old->since);
-        (void)g_hash_table_remove(tally->places, id);
+        (void)g_hash_table_remove(tally->indexes, id);
         g_sequence_remove(place);
     }
     if (!pending.ready && !pending.retry)
@@ -44,13 +44,13 @@ void wf_tally_put(struct wf_tally *tally, const char *id, struct wf_pending pend
     (void)g_strlcpy(entry->id, id, sizeof entry->id);
     tally->ready += pending.ready;
     tally->retry += pending.retry;
-    (void)g_hash_table_insert(tally->places, entry->id,
+    (void)g_hash_table_insert(tally->indexes, entry->id,
                               g_sequence_insert_sorted(tally->entries, entry, by_age, NULL));
 }
 
 void wf_tally_set_since(struct wf_tally *tally, const char *id, wf_time since)
 {
-    GSequenceIter *place = g_hash_table_lookup(tally->places, id);
+    GSequenceIter *place = g_hash_table_lookup(tally->indexes, id);
     if (!place)
         return;
     ((struct wf_pending *)g_sequence_get(place))->since = since;

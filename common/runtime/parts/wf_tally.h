@@ -14,8 +14,8 @@ struct wf_tally_entry {
 
 /* Of one queue. */
 struct wf_tally {
-    GSequence *entries; /* the oldest first */
-    GHashTable *places; /* an aggregate's ID -> its place in `entries` */
+    GSequence *entries;  /* the oldest first */
+    GHashTable *indexes; /* an aggregate's ID -> its index in `entries` */
     int64_t ready, retry;
     int64_t total;                      /* done, ever */
     int64_t hour, hours[WF_DONE_HOURS]; /* done in that hour since 1970, and in each before it */

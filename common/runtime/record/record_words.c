@@ -69,7 +69,7 @@ static bool take_word(const struct record_member *member, uint8_t *at, const cha
 {
     struct wf_bytes run = wf_bytes_of(word);
     int64_t value = 0;
-    int32_t place = 0;
+    int32_t index = 0;
     switch (member->type) {
     case RECORD_TEXT:
         return run.length && (strcmp(word, "-") == 0 || record_put_run(member, at, run));
@@ -78,9 +78,9 @@ static bool take_word(const struct record_member *member, uint8_t *at, const cha
     case RECORD_NAMED:
         if (record_put_run(member, at, run))
             return true;
-        place = get_number(word, false, &value) && value < member->names ? (int32_t)value : -1;
-        memcpy(at, &place, sizeof place);
-        return place >= 0;
+        index = get_number(word, false, &value) && value < member->names ? (int32_t)value : -1;
+        memcpy(at, &index, sizeof index);
+        return index >= 0;
     case RECORD_INT:
     case RECORD_LONG:
     case RECORD_BYTE:

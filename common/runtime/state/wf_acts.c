@@ -143,7 +143,7 @@ static bool may_go(const struct wf_worker *worker, const struct wf_act_slot *slo
             is_quiet(worker, address, slot->batch));
 }
 
-bool wf_await_holds(struct wf_worker *worker, struct wf_act_slot *slot)
+bool wf_await_must_wait(struct wf_worker *worker, struct wf_act_slot *slot)
 {
     char address[WF_ADDRESS_MAX + 1];
     wf_address_format(&slot->act.to, address);

@@ -81,7 +81,7 @@ struct wf_work {
     const char *dead_act; /* DISCARDS: wf_work_act_key() of the act that is given up, or NULL */
     wf_time dead_since;   /* of the dead letter that is retried; 0: it has none yet */
 
-    enum wf_reply_to tell;
+    enum wf_reply_to reply_to;
     struct wf_peer peer;
     uint64_t tag;
     wf_act_done_f *done;

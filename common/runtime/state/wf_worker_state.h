@@ -42,7 +42,7 @@ struct wf_act_slot {
     struct wf_act act;
     wf_time not_before;     /* monotonic: the retry time after a WF_LATER */
     uint64_t tried_version; /* stamp of a commit that had no answer; 0: none */
-    uint64_t ticket;        /* its place in its aggregate's queue (wf_acts.c); 0: not waiting */
+    uint64_t ticket;        /* its index in its aggregate's queue (wf_acts.c); 0: not waiting */
     uint64_t batch;         /* the batch that must be on disk before the act is decided */
     wf_time wait_until;
     bool is_request; /* it came as a Request, which the next members answer */
@@ -105,7 +105,7 @@ struct wf_worker {
     /* time */
     wf_time monotonic, business, offset, offset_read_at;
     bool is_sandbox;
-    bool is_held;            /* the machine's clock jumped, so no deadline fires */
+    bool is_clock_stopped;   /* the machine's clock jumped, so no deadline fires */
     struct wf_moment anchor; /* when the clock was last trusted */
     wf_time next_anchor, next_pulse;
 
@@ -186,7 +186,7 @@ struct wf_worker {
 
     struct {
         wf_time next;  /* monotonic; WF_NEVER: nothing is left */
-        int64_t place; /* in each partition's list */
+        int64_t index; /* in each partition's list */
         bool waits_for_room;
     } upgrade;
 
@@ -253,7 +253,7 @@ void wf_await_open(struct wf_worker *worker);
 void wf_await_close(struct wf_worker *worker);
 /* Whether the act must stay in the queue, because earlier messages have not reached its
  * aggregate. */
-bool wf_await_holds(struct wf_worker *worker, struct wf_act_slot *slot);
+bool wf_await_must_wait(struct wf_worker *worker, struct wf_act_slot *slot);
 /* Moves a request that has to wait from the end of the batch into the queue. True if it did; the
  * work then answers no one. */
 bool wf_await_takes(struct wf_worker *worker, const struct wf_work *work);

@@ -10,9 +10,9 @@ static const wf_time batch_every = 20;
 static const wf_time look_again = 10 * WF_SECOND;
 
 /* A member of the list is "<kind>/<id>". */
-static void take_member(void *addresses, struct wf_bytes member, int64_t place)
+static void take_member(void *addresses, struct wf_bytes member, int64_t index)
 {
-    (void)place;
+    (void)index;
     g_ptr_array_add(addresses, g_strndup((const char *)member.data, member.length));
 }
 
@@ -32,11 +32,11 @@ int wf_upgrade_turn(struct wf_worker *worker, struct wf_error *error)
     g_autoptr(GPtrArray) members = g_ptr_array_new_with_free_func(g_free);
     for (unsigned p = 0; p < WF_PARTITIONS; p++)
         owned[p] = wf_owns(worker, p);
-    if (wf_store_zsets(worker->store, owned, WF_UPGRADE_INDEX, worker->upgrade.place, 1,
+    if (wf_store_zsets(worker->store, owned, WF_UPGRADE_INDEX, worker->upgrade.index, 1,
                        take_member, members, error))
         return -1;
     if (!members->len) {
-        if (worker->upgrade.place)
+        if (worker->upgrade.index)
             wf_log(WF_LOG_CHECKPOINTS, "state=done");
         worker->upgrade.next = WF_NEVER;
         return 0;
@@ -49,12 +49,12 @@ int wf_upgrade_turn(struct wf_worker *worker, struct wf_error *error)
     json_int_t max = wf_number_in(store, "most");
     bool waits = max && wf_number_in(store, "used") >= max / 100 * WF_STORE_FILLING_PERCENT;
     worker->upgrade.waits_for_room = waits;
-    if (waits ? !was_waiting : was_waiting || !worker->upgrade.place)
+    if (waits ? !was_waiting : was_waiting || !worker->upgrade.index)
         wf_log(WF_LOG_CHECKPOINTS, "state=%s", waits ? "waiting-for-memory" : "writing");
     worker->upgrade.next = worker->monotonic + (waits ? look_again : batch_every);
     if (waits)
         return 0;
-    worker->upgrade.place++;
+    worker->upgrade.index++;
     worker->work_count = 0;
     for (guint i = 0; i < members->len; i++) {
         struct wf_address address;

@@ -7,13 +7,14 @@ static const wf_time ask_every = WF_SECOND;
 
 static void hold(struct wf_worker *worker, const struct wf_belief *belief)
 {
-    if (belief->is_held != worker->is_held) {
-        worker->is_held = belief->is_held;
+    if (belief->is_stopped != worker->is_clock_stopped) {
+        worker->is_clock_stopped = belief->is_stopped;
         worker->next_anchor = 0;
-        wf_log(belief->is_held ? WF_LOG_CLOCK_MOVED : WF_LOG_CLOCK_RIGHT, "text=%s",
+        wf_log(belief->is_stopped ? WF_LOG_CLOCK_MOVED : WF_LOG_CLOCK_RIGHT, "text=%s",
                belief->detail);
     }
-    wf_worker_condition(worker, WF_CONDITION_CLOCK_MOVED, belief->is_held ? belief->detail : NULL);
+    wf_worker_condition(worker, WF_CONDITION_CLOCK_MOVED,
+                        belief->is_stopped ? belief->detail : NULL);
 }
 
 void wf_clock_guard_read(struct wf_worker *worker)
@@ -26,9 +27,9 @@ void wf_clock_guard_read(struct wf_worker *worker)
     struct wf_moment now;
     worker->clock->moment(worker->clock, &now);
     struct wf_belief belief = wf_anchor_judge(&worker->anchor, &now);
-    if (belief.is_held || worker->is_held)
+    if (belief.is_stopped || worker->is_clock_stopped)
         hold(worker, &belief);
-    if (!belief.is_held && worker->anchor.wall)
+    if (!belief.is_stopped && worker->anchor.wall)
         worker->anchor = now; /* so small corrections never add up to a jump */
     worker->business = belief.wall + worker->offset;
 }
@@ -76,13 +77,13 @@ int wf_clock_guard_turn(struct wf_worker *worker, struct wf_error *error)
     struct wf_moment stored;
     if (!has_deadlines(worker) || worker->monotonic < worker->next_anchor)
         return 0;
-    worker->next_anchor = worker->monotonic + (worker->is_held ? ask_every : note_every);
-    if (!worker->is_held)
+    worker->next_anchor = worker->monotonic + (worker->is_clock_stopped ? ask_every : note_every);
+    if (!worker->is_clock_stopped)
         return note(worker, error);
     if (read_anchor(worker, &stored, error))
         return -1;
     worker->clock->moment(worker->clock, &now);
-    if (stored.wall && !wf_anchor_judge(&stored, &now).is_held) {
+    if (stored.wall && !wf_anchor_judge(&stored, &now).is_stopped) {
         worker->anchor = stored;
         wf_clock_guard_read(worker);
     }
@@ -92,7 +93,7 @@ int wf_clock_guard_turn(struct wf_worker *worker, struct wf_error *error)
 int wf_clock_guard_accept(struct wf_worker *worker, struct wf_error *error)
 {
     struct wf_moment held = worker->anchor;
-    if (!worker->is_held)
+    if (!worker->is_clock_stopped)
         return 0;
     worker->clock->moment(worker->clock, &worker->anchor);
     if (note(worker, error)) {

@@ -174,7 +174,7 @@ int wf_resume_all(struct wf_worker *worker, struct wf_error *error)
 {
     worker->dead_count = worker->parked_count = 0;
     worker->stuck_since = 0;
-    worker->upgrade.place = 0;
+    worker->upgrade.index = 0;
     worker->upgrade.next = owns_aggregates(worker) ? 0 : WF_NEVER;
     if (wf_store_clock_offset(worker->store, &worker->offset, error) ||
         wf_beat_recall(worker, error) || wf_clock_guard_load(worker, error) ||

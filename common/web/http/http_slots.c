@@ -17,25 +17,25 @@ static struct tally *find(struct tally *tallies, uint64_t client)
     return &tallies[at];
 }
 
-int http_slots_yield(const struct http_slots *places, unsigned share)
+int http_slots_yield(const struct http_slots *slots, unsigned share)
 {
     struct tally tallies[TABLE];
     int found = -1;
     unsigned max = 0;
     memset(tallies, 0, sizeof tallies);
     for (int i = 0; i < HTTP_SLOTS_MAX; i++) {
-        if (!places->seats[i].taken || places->seats[i].share != share)
+        if (!slots->seats[i].taken || slots->seats[i].share != share)
             continue;
-        struct tally *tally = find(tallies, places->seats[i].client);
-        tally->client = places->seats[i].client;
+        struct tally *tally = find(tallies, slots->seats[i].client);
+        tally->client = slots->seats[i].client;
         tally->held++;
     }
     for (int i = 0; i < HTTP_SLOTS_MAX; i++) {
-        const struct http_seat *seat = &places->seats[i];
+        const struct http_seat *seat = &slots->seats[i];
         if (!seat->taken || seat->share != share || !seat->yields)
             continue;
         unsigned held = find(tallies, seat->client)->held;
-        if (held > max || (held == max && seat->turn < places->seats[found].turn)) {
+        if (held > max || (held == max && seat->arrival < slots->seats[found].arrival)) {
             max = held;
             found = i;
         }
@@ -43,20 +43,20 @@ int http_slots_yield(const struct http_slots *places, unsigned share)
     return found;
 }
 
-int http_slots_take(struct http_slots *places, int number, unsigned share, uint64_t client)
+int http_slots_take(struct http_slots *slots, int number, unsigned share, uint64_t client)
 {
-    http_slots_leave(places, number);
-    places->seats[number] = (struct http_seat){.taken = true,
-                                               .yields = true,
-                                               .share = (uint8_t)share,
-                                               .client = client,
-                                               .turn = ++places->turns};
-    return ++places->held[share] > places->max[share] ? http_slots_yield(places, share) : -1;
+    http_slots_leave(slots, number);
+    slots->seats[number] = (struct http_seat){.taken = true,
+                                              .yields = true,
+                                              .share = (uint8_t)share,
+                                              .client = client,
+                                              .arrival = ++slots->arrivals};
+    return ++slots->used[share] > slots->max[share] ? http_slots_yield(slots, share) : -1;
 }
 
-void http_slots_leave(struct http_slots *places, int number)
+void http_slots_leave(struct http_slots *slots, int number)
 {
-    if (places->seats[number].taken)
-        places->held[places->seats[number].share]--;
-    places->seats[number] = (struct http_seat){0};
+    if (slots->seats[number].taken)
+        slots->used[slots->seats[number].share]--;
+    slots->seats[number] = (struct http_seat){0};
 }

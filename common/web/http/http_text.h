@@ -40,7 +40,7 @@ struct http_route {
     bool post;           /* else GET and HEAD */
     const char *pattern; /* "/rate/{}/questions" */
     http_route_f *serve;
-    unsigned share; /* of the places: wf_http_slot */
+    unsigned share; /* of the slots: wf_http_slot */
 };
 /* The row that serves a request, or NULL with *status 404, or 405 when only the method is wrong. */
 const struct http_route *http_route_find(const struct http_route *routes, size_t count,

@@ -364,13 +364,13 @@ static void read_body(struct wf_http *http, struct connection *connection)
 }
 
 /* False: the request has been answered. */
-static bool admit(struct wf_http *http, struct connection *connection, struct wf_http_slot *place)
+static bool admit(struct wf_http *http, struct connection *connection, struct wf_http_slot *slot)
 {
     if (!http->front.admit)
         return true;
     struct wf_http_request request = request_of(http, connection);
     connection->is_called = true;
-    http->front.admit(http->front.context, &request, place);
+    http->front.admit(http->front.context, &request, slot);
     connection->is_called = false;
     if (connection->ticket)
         return true;
@@ -419,9 +419,9 @@ static void begin_request(struct wf_http *http, struct connection *connection)
     struct http_address client =
         http_address_behind(&http->trusted, &connection->peer,
                             http_head_last(&connection->head, block, "X-Forwarded-For"));
-    struct wf_http_slot place = {.client = http_address_client(&client),
-                                 .longest_body = connection->frame.max};
-    connection->client = place.client;
+    struct wf_http_slot slot = {.client = http_address_client(&client),
+                                .longest_body = connection->frame.max};
+    connection->client = slot.client;
     connection->is_cut = connection->frame.chunked || connection->frame.length;
     connection->path = http_path_decode(target, strcspn(target, "?"));
     if (!connection->path) {
@@ -433,15 +433,15 @@ static void begin_request(struct wf_http *http, struct connection *connection)
         answer_preflight(http, connection);
         return;
     }
-    if (!admit(http, connection, &place))
+    if (!admit(http, connection, &slot))
         return;
-    connection->decodes = place.decodes;
-    set_pace(http, connection, place.is_slow);
-    connection->longest_body = place.longest_body;
-    if (!take_place(http, connection, place.share, place.client))
+    connection->decodes = slot.decodes;
+    set_pace(http, connection, slot.is_slow);
+    connection->longest_body = slot.longest_body;
+    if (!take_place(http, connection, slot.share, slot.client))
         refuse(http, connection, 503, TEXT_BUSY);
-    else if (connection->frame.length > place.longest_body)
-        refuse(http, connection, 413, http_guard_too_large(place.longest_body));
+    else if (connection->frame.length > slot.longest_body)
+        refuse(http, connection, 413, http_guard_too_large(slot.longest_body));
     else
         begin_body(http, connection);
 }
@@ -598,8 +598,8 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     struct http_networks trusted;
     unsigned places = LOBBY_PLACES;
     for (unsigned i = 0; i < WF_HTTP_SHARES_MAX; i++)
-        places += front->places[i];
-    WF_ASSERT(front->places[0] && places < HTTP_SLOTS_MAX);
+        places += front->slots[i];
+    WF_ASSERT(front->slots[0] && places < HTTP_SLOTS_MAX);
     if (http_networks_read(front->trusted_proxies ? front->trusted_proxies : "", &trusted, error))
         return -1;
     int listener = http_listen(front->address, front->port, error);
@@ -616,7 +616,7 @@ int wf_http_open(struct wf_http **out, const struct wf_http_front *front, struct
     http->port = http_listen_port(listener);
     http->is_on_loopback = http_listen_is_loopback(listener);
     http->sweep_at = WF_NEVER;
-    memcpy(http->places.max, front->places, sizeof front->places);
+    memcpy(http->places.max, front->slots, sizeof front->slots);
     http->places.max[LOBBY] = LOBBY_PLACES;
     http->epoll = epoll_create1(EPOLL_CLOEXEC);
     struct epoll_event event = {.events = EPOLLIN, .data.u64 = LISTENER};
@@ -643,7 +643,7 @@ struct wf_http_counts wf_http_counts(const struct wf_http *http)
 {
     struct wf_http_counts counts = http->counts;
     for (unsigned i = 0; i < WF_HTTP_SHARES_MAX; i++)
-        counts.connections += http->places.held[i];
+        counts.connections += http->places.used[i];
     return counts;
 }
 

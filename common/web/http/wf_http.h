@@ -63,7 +63,7 @@ struct wf_http_slot {
 /* Called after the headers and before the body.  It either assigns the share or answers at once, in
  * which case the body is not read. */
 typedef void wf_http_admit_f(void *context, const struct wf_http_request *request,
-                             struct wf_http_slot *place);
+                             struct wf_http_slot *slot);
 
 /* Called before the server sends a refusal of its own, a JSON problem that lies in `body`.  It may put a page in its
  * place.  The request's path may be as it came, and it has no headers unless they are well formed. */
@@ -80,7 +80,7 @@ struct wf_http_front {
     wf_http_refuse_f *refuse;              /* may be NULL */
     bool (*allows_cors)(const char *path); /* whether other sites may read it; NULL: none */
     void *context;
-    unsigned places[WF_HTTP_SHARES_MAX]; /* of each share */
+    unsigned slots[WF_HTTP_SHARES_MAX];  /* of each share */
     size_t longest_body, longest_upload; /* as in http_guard_within() */
 };
 

@@ -36,8 +36,8 @@ static size_t number_at(const uint8_t *catalog, size_t offset)
 
 static const char *text_at(const uint8_t *catalog, size_t table, size_t row)
 {
-    size_t place = number_at(catalog, table) + row * MO_ROW + sizeof(uint32_t);
-    return (const char *)catalog + number_at(catalog, place);
+    size_t index = number_at(catalog, table) + row * MO_ROW + sizeof(uint32_t);
+    return (const char *)catalog + number_at(catalog, index);
 }
 
 const char *wf_in(const char *locale, const char *english)

@@ -215,7 +215,7 @@ static void await_result(struct call *call)
 
 static bool is_patient(const struct call *call)
 {
-    return page_base(call->page)->site->style->is_patient;
+    return page_base(call->page)->site->style->retries;
 }
 
 static void take_result(struct call *call, const struct wf_outcome *outcome)

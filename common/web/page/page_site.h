@@ -28,7 +28,7 @@ struct page_style {
 
     const char *cookie_prefix, *cookie_path; /* the path is that without TLS */
     bool restores_choices; /* boxes, radio buttons, and options are checked as they were sent */
-    bool is_patient; /* a busy owner is asked again, and so is one who has only stored an act */
+    bool retries; /* a busy owner is asked again, and so is one who has only stored an act */
 };
 
 struct page_site {

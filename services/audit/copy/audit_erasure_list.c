@@ -22,7 +22,7 @@
 #define ORDER(name) ENDORSE__V1__READER_ORDER_KIND__READER_ORDER_##name
 
 struct noting {
-    const struct audit_line *place;
+    const struct audit_line *location;
     const Endorse__V1__JournalLine *line;
     const char *id;
     struct wf_buffer text;
@@ -34,7 +34,7 @@ static void add_change(struct noting *noting, const char *right, const char *val
     if (line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED &&
         strncmp(line->key, AUDIT_REPEATED, strlen(AUDIT_REPEATED)) != 0)
         wf_buffer_format(&noting->text, "[%s %" PRIu64 "-%" PRIu64 " %s %s %s]\n",
-                         noting->place->stream, noting->place->ms, noting->place->n,
+                         noting->location->stream, noting->location->ms, noting->location->n,
                          line->aggregate, right, value);
 }
 
@@ -219,11 +219,11 @@ static int append(int folder, const char *text, uint64_t ms, struct wf_error *er
     return result;
 }
 
-int audit_list_note(int folder, const struct audit_line *place,
+int audit_list_note(int folder, const struct audit_line *location,
                     const Endorse__V1__JournalLine *line, struct wf_error *error)
 {
     const char *slash = strchr(line->aggregate, '/');
-    struct noting noting = {.place = place, .line = line, .id = slash ? slash + 1 : NULL};
+    struct noting noting = {.location = location, .line = line, .id = slash ? slash + 1 : NULL};
     for (size_t i = 0; noting.id && i < sizeof notes / sizeof notes[0]; i++) {
         const struct wf_message_row *row = wf_message_row(notes[i].message);
         struct wf_arena arena;
@@ -236,8 +236,9 @@ int audit_list_note(int folder, const struct audit_line *place,
             notes[i].note(&noting, payload);
         wf_arena_fini(&arena);
     }
-    int result =
-        noting.text.length ? append(folder, wf_buffer_string(&noting.text), place->ms, error) : 0;
+    int result = noting.text.length
+                     ? append(folder, wf_buffer_string(&noting.text), location->ms, error)
+                     : 0;
     wf_buffer_fini(&noting.text);
     return result;
 }

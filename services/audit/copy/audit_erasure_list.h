@@ -13,7 +13,7 @@
 
 /* Lists the line if it is an erasure or a change of access. Call it before the line is copied: a
  * crash may then list something twice, but misses nothing. */
-int audit_list_note(int folder, const struct audit_line *place,
+int audit_list_note(int folder, const struct audit_line *location,
                     const Endorse__V1__JournalLine *line, struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -431,11 +431,11 @@ int audit_writer_flush(struct audit_writer *writer, wf_time now, bool anyway,
 
 /* ---- resuming ---- */
 
-static int raise_altered_alarm(struct audit_writer *writer, wf_time now, const char *place,
+static int raise_altered_alarm(struct audit_writer *writer, wf_time now, const char *location,
                                struct wf_error *error)
 {
     struct audit_alarm alarm = {.kind = AUDIT_ALARM_COPY_ALTERED, .stream = AUDIT_NO_STREAM};
-    (void)snprintf(alarm.detail, sizeof alarm.detail, "%s", place);
+    (void)snprintf(alarm.detail, sizeof alarm.detail, "%s", location);
     if (audit_writer_alarm(writer, now, &alarm, error))
         return -1;
     return audit_writer_flush(writer, now, true, error);
@@ -458,7 +458,7 @@ static int continue_streams(struct audit_writer *writer, const struct audit_stat
 }
 
 static int begin_generation(struct audit_writer *writer, uint64_t generation, wf_time now,
-                            const char *place, struct wf_error *error)
+                            const char *location, struct wf_error *error)
 {
     struct audit_state *before = writer->state;
     bool had_alarms = writer->reached.alarms > 0;
@@ -470,7 +470,7 @@ static int begin_generation(struct audit_writer *writer, uint64_t generation, wf
     if (!status && writer->reached.file)
         status = audit_writer_note(writer, now, &writer->reached, "audit", error);
     if (!status)
-        status = raise_altered_alarm(writer, now, place, error);
+        status = raise_altered_alarm(writer, now, location, error);
     /* A repair acknowledges the alarm above by itself. Open alarms of the older generation need an
      * operator, so they get a second alarm. */
     if (!status && had_alarms)
@@ -481,22 +481,22 @@ static int begin_generation(struct audit_writer *writer, uint64_t generation, wf
     return status;
 }
 
-int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char *place,
+int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char *location,
                             struct wf_error *error)
 {
     if (!writer->reached.file && (writer->is_visitor || writer->is_refilled))
-        return audit_writer_begin_after_loss(writer, now, place, error);
+        return audit_writer_begin_after_loss(writer, now, location, error);
     uint64_t last = MAX(writer->state->generation, audit_generation_of(writer->reached.file));
-    return begin_generation(writer, last + 1, now, place, error);
+    return begin_generation(writer, last + 1, now, location, error);
 }
 
-int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *place,
+int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *location,
                                   struct wf_error *error)
 {
     /* Leave a margin: more generations may have begun since a check recorded `avoided`. */
     uint64_t last = MAX(writer->state->generation, writer->avoided) + AUDIT_SEAM / 2;
     writer->reached = (struct audit_mark){.alarms = writer->reached.alarms};
-    return begin_generation(writer, (last / AUDIT_SEAM + 1) * AUDIT_SEAM + 1, now, place, error);
+    return begin_generation(writer, (last / AUDIT_SEAM + 1) * AUDIT_SEAM + 1, now, location, error);
 }
 
 void audit_writer_avoid(struct audit_writer *writer, uint64_t generation)
@@ -530,11 +530,12 @@ static int settle(struct audit_writer *writer, wf_time now, uint64_t length, con
     bool is_short = is_further(&writer->reached, &found);
     bool is_torn = !is_short && (!reason || audit_scan_is_torn(&writer->scan, writer->key.public));
     if (is_short && !reason)
-        (void)snprintf(resumed->place, sizeof resumed->place, "%s: the end of the copy is missing",
+        (void)snprintf(resumed->location, sizeof resumed->location,
+                       "%s: the end of the copy is missing",
                        audit_name_of(writer->reached.file).text);
     if (reason)
-        (void)snprintf(resumed->place, sizeof resumed->place, "%s at %" PRIu64 ": %s", name, length,
-                       reason);
+        (void)snprintf(resumed->location, sizeof resumed->location, "%s at %" PRIu64 ": %s", name,
+                       length, reason);
     if (reason && is_torn && fstat(writer->scan.file, &file) == 0)
         resumed->cut = (uint64_t)file.st_size - length;
     resumed->is_done = true;
@@ -543,7 +544,7 @@ static int settle(struct audit_writer *writer, wf_time now, uint64_t length, con
     if (is_torn && found.point.records && writer->state->records == found.point.records)
         writer->reached = found;
     int status = is_torn ? open_last(writer, length, error)
-                         : audit_writer_begin_anew(writer, now, resumed->place, error);
+                         : audit_writer_begin_anew(writer, now, resumed->location, error);
     audit_scan_close(&writer->scan);
     /* A crash while a new generation starts must not lose the alarm that explains it. */
     if (!status && writer->state->generation > 1 && !writer->state->alarm_number)

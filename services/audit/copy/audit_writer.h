@@ -44,10 +44,10 @@ int audit_writer_mark(struct audit_writer *writer, struct wf_error *error) WF_MU
 /* What the writer found in the folder when it started. */
 struct audit_resumed {
     bool is_done;
-    uint64_t cut;     /* bytes of a torn tail that were cut off */
-    bool is_altered;  /* a new generation was begun */
-    bool is_refilled; /* a repair has filled a lost folder, which may have held more */
-    char place[160];  /* where the copy was torn or altered: "0001-000002.log at 1234: reason" */
+    uint64_t cut;       /* bytes of a torn tail that were cut off */
+    bool is_altered;    /* a new generation was begun */
+    bool is_refilled;   /* a repair has filled a lost folder, which may have held more */
+    char location[160]; /* where the copy was torn or altered: "0001-000002.log at 1234: reason" */
 };
 /* Reads about `budget` bytes of the existing files.  Call it until is_done before writing anything. */
 int audit_writer_resume(struct audit_writer *writer, wf_time now, uint64_t budget,
@@ -79,12 +79,12 @@ int audit_writer_settle_altered(struct audit_writer *writer, wf_time now, const 
 /* Syncs all records and signs a checkpoint. With no new records, it does so only if `anyway`. */
 int audit_writer_flush(struct audit_writer *writer, wf_time now, bool anyway,
                        struct wf_error *error) WF_MUST_CHECK;
-/* Starts a new generation, because the current one was found altered at `place`. */
-int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char *place,
+/* Starts a new generation, because the current one was found altered at `location`. */
+int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char *location,
                             struct wf_error *error) WF_MUST_CHECK;
 /* Starts a new generation after files of unknown extent were lost. It skips generation numbers,
  * since the lost files may turn up again. See SPEC-copy.md, "Seams". */
-int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *place,
+int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *location,
                                   struct wf_error *error) WF_MUST_CHECK;
 /* Names a generation that lost files may have reached, so it is skipped. Call it before
  * resuming. */

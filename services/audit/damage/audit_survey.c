@@ -106,10 +106,10 @@ void audit_survey_fini(struct audit_survey *survey)
     g_clear_pointer(&survey->damage, g_array_unref);
 }
 
-static uint64_t id_at(const struct audit_survey *survey, guint place)
+static uint64_t id_at(const struct audit_survey *survey, guint index)
 {
-    return place < survey->files->len
-               ? ((const struct audit_file *)survey->files->pdata[place])->is.id
+    return index < survey->files->len
+               ? ((const struct audit_file *)survey->files->pdata[index])->is.id
                : 0;
 }
 
@@ -129,16 +129,16 @@ static guint place_of(const struct audit_survey *survey, uint64_t id)
 
 struct audit_file *audit_survey_file(const struct audit_survey *survey, uint64_t id)
 {
-    guint place = place_of(survey, id);
-    return id && id_at(survey, place) == id ? survey->files->pdata[place] : NULL;
+    guint index = place_of(survey, id);
+    return id && id_at(survey, index) == id ? survey->files->pdata[index] : NULL;
 }
 
 void audit_survey_put(struct audit_survey *survey, struct audit_file *file)
 {
-    guint place = place_of(survey, file->is.id);
-    if (id_at(survey, place) == file->is.id)
-        g_ptr_array_remove_index(survey->files, place);
-    g_ptr_array_insert(survey->files, (gint)place, file);
+    guint index = place_of(survey, file->is.id);
+    if (id_at(survey, index) == file->is.id)
+        g_ptr_array_remove_index(survey->files, index);
+    g_ptr_array_insert(survey->files, (gint)index, file);
 }
 
 int audit_survey_take(struct audit_survey *survey, int folder, const uint8_t *public_key,

@@ -131,8 +131,8 @@ int audit_judge_damage(struct audit *audit, struct wf_error *error)
     if (before != audit->files)
         wf_worker_report(audit->worker);
     if (own && audit_generation_of(own->file) == state->generation) {
-        g_autofree char *place = name_damage(own);
-        return audit_begin_anew(audit, place, error);
+        g_autofree char *location = name_damage(own);
+        return audit_begin_anew(audit, location, error);
     }
     if (note_found(audit, survey, error))
         return -1;

@@ -66,7 +66,7 @@ static void name_place(const struct audit_reread *reread, const char *reason,
     char name[AUDIT_FILE_NAME];
     audit_file_name(reread->generation, reread->scan.number, name);
     result->is_altered = true;
-    (void)snprintf(result->place, sizeof result->place, "%s at %" PRIu64 ": %.90s", name,
+    (void)snprintf(result->location, sizeof result->location, "%s at %" PRIu64 ": %.90s", name,
                    reread->scan.begin, reason);
 }
 

@@ -23,8 +23,8 @@ void audit_reread_close(struct audit_reread *reread);
 
 struct audit_reread_result {
     uint64_t rounds, lines;
-    bool is_altered; /* the copy's files were changed: `place` says where */
-    char place[160];
+    bool is_altered; /* the copy's files were changed: `location` says where */
+    char location[160];
 };
 /* Compares the next `max` copied lines with Redis, and writes an alarm for a difference. Call it
  * after a flush. It fails like audit_follow_step. */

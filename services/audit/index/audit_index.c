@@ -265,9 +265,9 @@ void audit_index_doubt(struct audit_index *index, wf_time before)
         index->is_current = false;
 }
 
-bool audit_table_doubt(struct audit_index *index, int64_t place)
+bool audit_table_doubt(struct audit_index *index, int64_t location)
 {
-    int64_t file = (int64_t)audit_table_file(place);
+    int64_t file = (int64_t)audit_table_file(location);
     index->is_current = false;
     if (index->pass.walk.file && index->pass.walk.file->is.id == (uint64_t)file)
         index->pass.checked = 0;
@@ -317,16 +317,16 @@ int audit_index_portals(struct audit_index *index, wf_date since, audit_portal_f
 
 /* ---- reading lines ---- */
 
-bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
+bool audit_table_line(struct audit_index *index, int64_t location, int64_t digest,
                       struct audit_line *line)
 {
     struct audit_record record = {.size = FIRST_PIECE};
     enum audit_reading reading = AUDIT_READ_SHORT;
-    int file = audit_file_open(index->folder, audit_table_file(place));
+    int file = audit_file_open(index->folder, audit_table_file(location));
     if (file < 0)
         return false;
     for (int piece = 0; piece < 2 && reading == AUDIT_READ_SHORT; piece++) {
-        audit_file_read(file, (uint64_t)place & ((UINT64_C(1) << AUDIT_OFFSET_BITS) - 1),
+        audit_file_read(file, (uint64_t)location & ((UINT64_C(1) << AUDIT_OFFSET_BITS) - 1),
                         record.size, &index->record);
         reading = audit_record_read(wf_buffer_bytes(&index->record), &record);
     }
@@ -339,14 +339,14 @@ bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
 static bool read_row(struct audit_index *index, unsigned stream, sqlite3_stmt *row,
                      struct audit_line *line)
 {
-    int64_t place = sqlite3_column_int64(row, 2);
-    if (audit_table_line(index, place, sqlite3_column_int64(row, 3), line)) {
+    int64_t location = sqlite3_column_int64(row, 2);
+    if (audit_table_line(index, location, sqlite3_column_int64(row, 3), line)) {
         line->is_unproved = !sqlite3_column_int(row, 4);
         return true;
     }
-    if (audit_table_doubt(index, place))
+    if (audit_table_doubt(index, location))
         (void)audit_table_done(AUDIT_BIND(index, DROP_LINE, stream, sqlite3_column_int64(row, 0),
-                                          sqlite3_column_int64(row, 1), place));
+                                          sqlite3_column_int64(row, 1), location));
     return false;
 }
 
@@ -366,16 +366,17 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
     size_t count = 0;
     *is_all = true;
     while (*is_all && sqlite3_step(row) == SQLITE_ROW) {
-        struct audit_location place = {sqlite3_column_int64(row, 0), sqlite3_column_int64(row, 1)};
+        struct audit_location location = {sqlite3_column_int64(row, 0),
+                                          sqlite3_column_int64(row, 1)};
         struct audit_line found;
         char name[WF_ADDRESS_MAX + 1];
         /* Several generations may have a line.  The first that can be read is given. */
-        if ((place.aggregate == last.aggregate && place.line == last.line) ||
+        if ((location.aggregate == last.aggregate && location.line == last.line) ||
             !read_row(index, query->stream, row, &found) || !audit_table_name(found.line, name) ||
             (is_one && strcmp(name, query->aggregate) != 0))
             continue;
-        last = place;
-        *is_all = count++ < query->max && each(context, &found, &place);
+        last = location;
+        *is_all = count++ < query->max && each(context, &found, &location);
     }
     return sqlite3_reset(row) == SQLITE_OK ? 0 : audit_table_fails(index, "read", error);
 }

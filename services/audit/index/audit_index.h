@@ -59,7 +59,7 @@ struct audit_query {
 };
 /* `line` is the packed JournalLine, borrowed for the call.  Return false to stop without taking it. */
 typedef bool audit_found_f(void *context, const struct audit_line *line,
-                           const struct audit_location *place);
+                           const struct audit_location *location);
 /* Sets *is_all if no lines remain. */
 int audit_index_lines(struct audit_index *index, const struct audit_query *query,
                       audit_found_f *each, void *context, bool *is_all,

@@ -18,9 +18,9 @@ static inline int64_t audit_table_location(uint64_t id, uint64_t offset)
     uint64_t file = audit_generation_of(id) << AUDIT_FILE_BITS | audit_number_of(id);
     return (int64_t)(file << AUDIT_OFFSET_BITS | offset);
 }
-static inline uint64_t audit_table_file(int64_t place)
+static inline uint64_t audit_table_file(int64_t location)
 {
-    uint64_t file = (uint64_t)place >> AUDIT_OFFSET_BITS;
+    uint64_t file = (uint64_t)location >> AUDIT_OFFSET_BITS;
     return audit_file_id(file >> AUDIT_FILE_BITS, file & ((1u << AUDIT_FILE_BITS) - 1));
 }
 
@@ -92,11 +92,11 @@ int64_t audit_table_short_hash(const uint8_t *hash);
 int64_t audit_table_number(const char *text);
 /* Copies the aggregate's name, which is the first field of a packed line. */
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1]);
-/* Reads the line at `place`. False if the file no longer has a block with that digest there. */
-bool audit_table_line(struct audit_index *index, int64_t place, int64_t digest,
+/* Reads the line at `location`. False if the file no longer has a block with that digest there. */
+bool audit_table_line(struct audit_index *index, int64_t location, int64_t digest,
                       struct audit_line *line);
-/* Schedules a recheck of the file that contains `place`. */
-bool audit_table_doubt(struct audit_index *index, int64_t place);
+/* Schedules a recheck of the file that contains `location`. */
+bool audit_table_doubt(struct audit_index *index, int64_t location);
 void audit_table_free_numbers(void *numbers);
 
 #endif

@@ -78,7 +78,7 @@ static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_byte
 }
 
 static bool take_line(void *context, const struct audit_line *line,
-                      const struct audit_location *place)
+                      const struct audit_location *location)
 {
     struct page *page = context;
     size_t used = page->reply->length - page->begin;
@@ -94,7 +94,7 @@ static bool take_line(void *context, const struct audit_line *line,
             page->unproved[page->unproved_count++] = page->count;
         page->count++;
     }
-    page->last = *place;
+    page->last = *location;
     return true;
 }
 

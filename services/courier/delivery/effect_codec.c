@@ -125,7 +125,7 @@ int effect_decode_requested(void *service, const ProtobufCMessage *payload, void
     take_arguments(&reader, message, which, kept);
     event->is_paced = message->is_paced;
     event->is_delayed = message->is_delayed;
-    kept->hold = which->hold;
+    kept->never_resends = which->never_resends;
     const char *deadline = effect_deadline(which->name, 0);
     kept->announces =
         deadline && !lacks_optional_deadline(message, deadline) && !is_renewal_unopened(message);
@@ -263,7 +263,7 @@ static const struct record_member mail[] = {
     RECORD(6, INT, effect, mail.link_request),
     RECORD(7, INT, effect, mail.link_generation),
     RECORD(8, BYTE, effect, mail.link_purpose),
-    RECORD(9, BOOL, effect, mail.hold),
+    RECORD(9, BOOL, effect, mail.never_resends),
     RECORD_ENUM(10, effect, mail.asker.service, service_name, WF_SERVICE_COUNT),
     RECORD(11, TEXT, effect, mail.asker.kind),
     RECORD(12, TEXT, effect, mail.asker.id),
@@ -322,12 +322,13 @@ static json_t *mail_json(const struct effect_mail *sent)
         wf_address_format(&sent->asker, asker);
     for (int32_t i = 0; i < sent->argument_count; i++)
         wf_append(list, json_pack("[ss]", sent->arguments[i].name, sent->arguments[i].value));
-    json_t *object = json_pack(
-        "{s:s s:s s:s s:s s:s s:I s:I s:I s:b s:s s:o}", "template", sent->template_name, "to",
-        sent->to_person, "about", sent->about_person, "association", sent->association,
-        "linkApplication", sent->link_application, "linkRequest", (json_int_t)sent->link_request,
-        "linkGeneration", (json_int_t)sent->link_generation, "linkPurpose",
-        (json_int_t)sent->link_purpose, "hold", sent->hold, "asker", asker, "arguments", list);
+    json_t *object =
+        json_pack("{s:s s:s s:s s:s s:s s:I s:I s:I s:b s:s s:o}", "template", sent->template_name,
+                  "to", sent->to_person, "about", sent->about_person, "association",
+                  sent->association, "linkApplication", sent->link_application, "linkRequest",
+                  (json_int_t)sent->link_request, "linkGeneration",
+                  (json_int_t)sent->link_generation, "linkPurpose", (json_int_t)sent->link_purpose,
+                  "hold", sent->never_resends, "asker", asker, "arguments", list);
     return object ? object : json_object(); /* a stored text is not UTF-8 */
 }
 

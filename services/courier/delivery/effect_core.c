@@ -116,7 +116,7 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
 static struct wf_verdict doubt(const struct work *work)
 {
     work->after->possibly_twice++;
-    if (work->after->mail.hold || work->after->unwanted)
+    if (work->after->mail.never_resends || work->after->unwanted)
         return finish(work, EFFECT_UNCERTAIN);
     return wait_or_give_up(work);
 }

@@ -55,7 +55,7 @@ struct effect_mail {
     uint8_t link_purpose; /* the protocol's LinkPurpose */
     struct effect_argument arguments[EFFECT_ARGUMENTS_MAX];
     int32_t argument_count;
-    bool hold;                      /* the template forbids a second mail after an unknown result */
+    bool never_resends;             /* the template forbids a second mail after an unknown result */
     bool announces;                 /* it names a deadline that moves if it is late */
     wf_time not_before;             /* 0: it leaves at once */
     bool has_no_portal;             /* its application was entered by hand */

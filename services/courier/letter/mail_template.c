@@ -17,7 +17,7 @@ enum { RESEND = false, HOLD = true };
 
 static const struct mail_template rows[] = {
 #define TEMPLATE(its_name, policy, link, its_arguments)                                            \
-    {.name = its_name, .hold = policy, .has_link = link, .arguments = its_arguments},
+    {.name = its_name, .never_resends = policy, .has_link = link, .arguments = its_arguments},
 #include "templates.def"
 #undef TEMPLATE
 };

@@ -13,7 +13,7 @@ struct mail_templates; /* all of them, immutable */
 
 struct mail_template {
     const char *name;
-    bool hold; /* do not resend after an unknown result */
+    bool never_resends; /* do not resend after an unknown result */
     bool has_link;
     const char *arguments; /* names, separated by spaces; "name?" may be left out */
     char *text;            /* the file, cut at its line ends where needed */

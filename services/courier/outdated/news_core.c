@@ -87,25 +87,25 @@ struct news news_of(const struct effect_mail *mail)
     }
     if (strcmp(mail->template_name, "application-rater") == 0)
         memcpy(news.matter, mail->about_person, WF_ID_MAX);
-    if ((news.row.tells & (REVIEW | NO_REVIEW)) && !news.matter[0]) /* of an earlier release */
-        news.row = (struct news_row){.tells = LASTING};
+    if ((news.row.announces & (REVIEW | NO_REVIEW)) && !news.matter[0]) /* of an earlier release */
+        news.row = (struct news_row){.announces = LASTING};
     return news;
 }
 
 bool news_needs_endorsement(const struct effect_mail *mail)
 {
-    return (news_of(mail).row.tells & (IN | OUT | AUDIT)) != 0;
+    return (news_of(mail).row.announces & (IN | OUT | AUDIT)) != 0;
 }
 
 bool news_needs_application(const struct effect_mail *mail)
 {
-    return (news_of(mail).row.tells & OPEN) != 0;
+    return (news_of(mail).row.announces & OPEN) != 0;
 }
 
 bool news_only_asks(const struct effect_mail *mail)
 {
     struct news_row row = news_of(mail).row;
-    return (row.tells & DATES) && !row.corrects;
+    return (row.announces & DATES) && !row.corrects;
 }
 
 static bool contains(const char *text, const char *part)
@@ -123,14 +123,14 @@ static bool are_apart(const struct news *one, const struct news *other)
 /* Whether `newer` makes `older` obsolete.  It must cover all of the older letter's endorsements. */
 static bool ends(const struct news *newer, const struct news *older)
 {
-    return newer->written > older->written && (newer->row.ends & older->row.tells) &&
+    return newer->written > older->written && (newer->row.ends & older->row.announces) &&
            !are_apart(newer, older) &&
            (!newer->categories[0] || contains(newer->categories, older->categories));
 }
 
 static bool corrects(const struct news *newer, const struct news *older)
 {
-    return ends(newer, older) && (newer->row.corrects & older->row.tells);
+    return ends(newer, older) && (newer->row.corrects & older->row.announces);
 }
 
 static bool is_corrected(const struct news *letter, const struct news *others, size_t count)
@@ -162,17 +162,17 @@ struct news_verdict news_judge(const struct news *letter, const struct news *oth
         if (are_apart(letter, other))
             continue;
         if (other->written > letter->written) {
-            verdict.is_extended |= (other->row.tells & MORE_TIME) != 0;
+            verdict.is_extended |= (other->row.announces & MORE_TIME) != 0;
             verdict.is_dropped |= corrects(other, letter) ||
                                   (ends(other, letter) && !is_corrected(other, others, count));
             verdict.is_overtaken |= other->may_have_left;
         } else if (other->may_have_left) {
-            knows_of_renewal |= (other->row.tells & DUE) != 0;
-            was_told |= (letter->row.corrects & other->row.tells) != 0;
-        } else if ((other->row.tells & IN) || is_displaced(other, letter, others, count)) {
+            knows_of_renewal |= (other->row.announces & DUE) != 0;
+            was_told |= (letter->row.corrects & other->row.announces) != 0;
+        } else if ((other->row.announces & IN) || is_displaced(other, letter, others, count)) {
             verdict.lacks_original |= corrects(letter, other);
             is_needed |=
-                !corrects(letter, other) || !(other->row.tells & TRACELESS) ||
+                !corrects(letter, other) || !(other->row.announces & TRACELESS) ||
                 (letter->categories[0] && strcmp(letter->categories, other->categories) != 0);
         }
     }

@@ -9,7 +9,7 @@
 
 /* Sets of topics; news.def explains them. */
 struct news_row {
-    uint32_t tells, ends, corrects;
+    uint32_t announces, ends, corrects;
 };
 
 struct news {

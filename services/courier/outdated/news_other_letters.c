@@ -28,7 +28,7 @@ static char *index_of(const struct effect_mail *mail)
 void effect_news_plan(const struct effect_event *event, const struct effect *after, bool is_removed,
                       struct wf_plan *plan)
 {
-    if ((event->kind != EFFECT_ON_REQUESTED && !is_removed) || !news_of(&after->mail).row.tells)
+    if ((event->kind != EFFECT_ON_REQUESTED && !is_removed) || !news_of(&after->mail).row.announces)
         return;
     g_autofree char *name = index_of(&after->mail);
     wf_time written = event->meta.happened > 0 ? event->meta.happened : after->requested;
@@ -181,7 +181,7 @@ int effect_news_judge(struct courier *courier, const char *id, struct effect *ef
     bool is_old = wf_worker_now(worker) - written >= WF_DAY;
     *verdict = (struct news_verdict){
         .is_old = is_old, .missed_on = news_date_missed(&effect->mail, written_on, today)};
-    if (!letter.row.tells || (is_fresh && !letter.row.corrects))
+    if (!letter.row.announces || (is_fresh && !letter.row.corrects))
         return 0;
     g_autofree char *name = index_of(&effect->mail);
     g_autoptr(GArray) loads = g_array_new(FALSE, FALSE, sizeof(struct wf_load));

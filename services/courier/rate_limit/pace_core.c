@@ -52,9 +52,9 @@ static unsigned sum(const unsigned counts[static PACE_RANKS])
     return counts[PACE_STAFF] + counts[PACE_PUBLIC] + counts[PACE_CASE] + counts[PACE_BULK];
 }
 
-static struct pace_use *use_at(const struct pace *pace, size_t place)
+static struct pace_use *use_at(const struct pace *pace, size_t index)
 {
-    return &pace->log[place % pace->log_size];
+    return &pace->log[index % pace->log_size];
 }
 
 static wf_time oldest_ends(const struct pace *pace, enum pace_span span)
@@ -71,8 +71,8 @@ static void forget_oldest(struct pace *pace, enum pace_span span)
 /* Shifts the recorded times back with the clock.  Left in the future, they would block letters. */
 static void go_back(struct pace *pace, wf_time by)
 {
-    for (size_t place = pace->first[PACE_DAY]; place < pace->end; place++)
-        use_at(pace, place)->at -= by;
+    for (size_t index = pace->first[PACE_DAY]; index < pace->end; index++)
+        use_at(pace, index)->at -= by;
     pace->refused_at -= by;
     pace->paused_until -= by;
     pace->learned.until -= by;

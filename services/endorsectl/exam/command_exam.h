@@ -17,7 +17,7 @@ json_t *ctl_desk_people(struct ctl *ctl, const char *person, struct wf_error *er
 int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person,
                              struct wf_error *error) WF_MUST_CHECK;
 /* Adds their work at the desk, if any, to a person's copy (wf_own_data.h). */
-int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held,
+int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *data,
                          struct wf_error *error) WF_MUST_CHECK;
 
 /* Writes what `stats --json` prints as a page with plots. */

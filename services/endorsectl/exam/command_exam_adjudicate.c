@@ -109,10 +109,10 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
 {
     struct rules_counts counts;
     struct adjudicate_result *results = calloc(file->count, sizeof *results);
-    size_t *places = calloc(file->count, sizeof *places);
-    WF_ASSERT(results && places);
+    size_t *indexes = calloc(file->count, sizeof *indexes);
+    WF_ASSERT(results && indexes);
     int code = CTL_OK;
-    if (rules_apply(pack, file, results, places, &counts, error)) {
+    if (rules_apply(pack, file, results, indexes, &counts, error)) {
         code = -1;
     } else if (!ctl->json) {
         ctl_exam_warn(file, NULL);
@@ -120,13 +120,13 @@ static int answer(const struct ctl *ctl, const struct adjudicate_pack *pack,
     } else {
         json_t *value = counts_json(pack, &counts), *lines = json_array();
         for (size_t i = 0; i < counts.rows; i++)
-            wf_append(lines, result_json(pack, &file->rows[places[i]], &results[i]));
+            wf_append(lines, result_json(pack, &file->rows[indexes[i]], &results[i]));
         wf_put(value, "results", lines);
         ctl_exam_warn(file, value);
         ctl_json_new(value);
     }
     free(results);
-    free(places);
+    free(indexes);
     return code;
 }
 

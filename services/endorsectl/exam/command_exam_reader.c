@@ -44,7 +44,7 @@ int ctl_desk_warn_of_erasure(struct ctl *ctl, const char *person, struct wf_erro
     return rows ? 0 : -1;
 }
 
-int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held, struct wf_error *error)
+int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *data, struct wf_error *error)
 {
     json_auto_t *rows = ctl_desk_people(ctl, person, error);
     if (json_array_size(rows) == 0)
@@ -57,7 +57,7 @@ int ctl_desk_add_to_copy(struct ctl *ctl, const char *person, json_t *held, stru
         else
             (void)json_object_update(work, json_object_get(row, "enrollment"));
     }
-    wf_own_data_add_exam_work(held, work);
+    wf_own_data_add_exam_work(data, work);
     ctl_prose(stderr, 0, TEXT_COPY_IS_SECRET);
     return 0;
 }

@@ -49,14 +49,14 @@ static const char *answer_text(const Endorse__V1__RedactionShown *shown, const c
     return "";
 }
 
-static json_t *hit_json(const Endorse__V1__RedactionShown *shown, size_t place)
+static json_t *hit_json(const Endorse__V1__RedactionShown *shown, size_t index)
 {
-    const Endorse__V1__RedactionHit *hit = shown->hits[place];
+    const Endorse__V1__RedactionHit *hit = shown->hits[index];
     const char *text = answer_text(shown, hit->prompt);
     size_t length = strlen(text);
     size_t begin = hit->begin < length ? hit->begin : length;
     size_t end = hit->end < length ? hit->end : length;
-    return json_pack("{s:i,s:s,s:i,s:i,s:s%,s:s,s:s,s:b}", "number", (int)place + 1, "prompt",
+    return json_pack("{s:i,s:s,s:i,s:i,s:s%,s:s,s:s,s:b}", "number", (int)index + 1, "prompt",
                      hit->prompt, "begin", (int)hit->begin, "end", (int)hit->end, "text",
                      text + begin, end > begin ? end - begin : 0, "kind", hit->kind, "rule",
                      hit->rule, "certain", (int)hit->certain);
@@ -119,13 +119,13 @@ static int put_span(struct spans *spans, const char *prompt, unsigned begin, uns
 {
     if (spans->count == SPANS)
         return wf_fail(error, WF_CONFIG, "You can remove at most %d passages at once.", SPANS);
-    size_t place = spans->count++;
-    endorse__v1__redaction_span__init(&spans->rows[place]);
-    spans->rows[place].prompt = (char *)ctl_format("%s", prompt);
-    spans->rows[place].begin = begin;
-    spans->rows[place].end = end;
-    spans->rows[place].placeholder = (char *)ctl_format("%s", placeholder);
-    spans->list[place] = &spans->rows[place];
+    size_t index = spans->count++;
+    endorse__v1__redaction_span__init(&spans->rows[index]);
+    spans->rows[index].prompt = (char *)ctl_format("%s", prompt);
+    spans->rows[index].begin = begin;
+    spans->rows[index].end = end;
+    spans->rows[index].placeholder = (char *)ctl_format("%s", placeholder);
+    spans->list[index] = &spans->rows[index];
     return 0;
 }
 

@@ -125,10 +125,10 @@ static json_t *fault_json(const struct pool_replay_fault *fault)
         return row;
     wf_put_number(row, "place", fault->place);
     if (fault->kind == POOL_REPLAY_READER) {
-        wf_put_text(row, "journal", fault->said);
+        wf_put_text(row, "journal", fault->recorded);
         wf_put_text(row, "seed", fault->makes);
     } else {
-        wf_put_text(row, "reader", fault->said);
+        wf_put_text(row, "reader", fault->recorded);
     }
     if (fault->seat[0])
         wf_put_text(row, "seat", fault->seat);
@@ -219,14 +219,15 @@ static void print_fault(const struct pool_replay_fault *fault)
         (void)printf("line %" PRIu64 ", %s: ", fault->line, ctl_moment(fault->at));
     if (fault->kind == POOL_REPLAY_READER)
         (void)printf("paper %s, place %d: the journal gives %s, the seed gives %s\n", fault->handle,
-                     fault->place, reader_or_nobody(fault->said), reader_or_nobody(fault->makes));
+                     fault->place, reader_or_nobody(fault->recorded),
+                     reader_or_nobody(fault->makes));
     else if (fault->kind == POOL_REPLAY_UNPLANNED)
         (void)printf(
             "paper %s, place %d: %s has it, but no plan in this journal assigned it to them\n",
-            fault->handle, fault->place, fault->said);
+            fault->handle, fault->place, fault->recorded);
     else if (fault->kind == POOL_REPLAY_SEAT)
         (void)printf("paper %s, place %d: opened for %s, but no plan assigned it to them\n",
-                     fault->handle, fault->place, fault->said);
+                     fault->handle, fault->place, fault->recorded);
     else if (fault->handle[0])
         (void)printf("paper %s: %s\n", fault->handle, pool_replay_sentence(fault->kind));
     else

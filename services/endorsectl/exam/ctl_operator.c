@@ -66,15 +66,15 @@ static int seal_act(struct ctl *ctl, const struct ctl_operator *who, enum wf_mes
     const ProtobufCFieldDescriptor *field =
         protobuf_c_message_descriptor_get_field_by_name(act->descriptor, "seal");
     WF_ASSERT(field);
-    struct wf_operator_scope place = {.type = wf_message_row(message)->type, .aggregate = to};
+    struct wf_operator_scope scope = {.type = wf_message_row(message)->type, .aggregate = to};
     if (ctl_installation_read(ctl, error) < 0 || read_key(who, secret, error) < 0 ||
-        ctl_business_time(ctl, &place.time, error) < 0)
+        ctl_business_time(ctl, &scope.time, error) < 0)
         return -1;
-    wf_operator_sign(secret, &place, act, made->signature);
+    wf_operator_sign(secret, &scope, act, made->signature);
     sodium_memzero(secret, sizeof secret);
     endorse__v1__operator_seal__init(&made->seal);
     made->seal.operator_ = (char *)(uintptr_t)who->id;
-    made->seal.time_ms = place.time;
+    made->seal.time_ms = scope.time;
     made->seal.signature =
         (ProtobufCBinaryData){.data = made->signature, .len = sizeof made->signature};
     const ProtobufCMessage *base = &made->seal.base;

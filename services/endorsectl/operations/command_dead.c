@@ -29,10 +29,10 @@ struct listing {
     struct ctl_instance place; /* that is being asked */
 };
 
-static json_t *letter_json(struct ctl_instance place, const Endorse__V1__DeadLetter *letter)
+static json_t *letter_json(struct ctl_instance instance, const Endorse__V1__DeadLetter *letter)
 {
     return json_pack("{s:s,s:s,s:i,s:s,s:I,s:s,s:s,s:s,s:s,s:i}", "id", letter->id, "program",
-                     wf_service_name(place.service), "instance", (int)place.instance, "time",
+                     wf_service_name(instance.service), "instance", (int)instance.instance, "time",
                      ctl_moment(letter->time_ms), "time_ms", (json_int_t)letter->time_ms,
                      "aggregate", letter->aggregate, "type", letter->type, "from", letter->from,
                      "cause", letter->cause, "behind", (int)letter->behind);
@@ -50,29 +50,30 @@ static const char *take_slice(void *context, const void *answer)
     return page->cursor;
 }
 
-static int add_letters(struct ctl *ctl, struct ctl_instance place, struct listing *listing,
+static int add_letters(struct ctl *ctl, struct ctl_instance instance, struct listing *listing,
                        struct wf_error *error)
 {
     Endorse__V1__DeadList question = ENDORSE__V1__DEAD_LIST__INIT;
     const struct ctl_slices list = {WF_MESSAGE_DEAD_LIST, &question.base,
                                     &question.cursor,     &endorse__v1__dead_page__descriptor,
                                     take_slice,           listing};
-    listing->place = place;
-    return ctl_query_slices(ctl, &list, wf_service_name(place.service), place.instance, error);
+    listing->place = instance;
+    return ctl_query_slices(ctl, &list, wf_service_name(instance.service), instance.instance,
+                            error);
 }
 
-static int add_discarded(struct ctl *ctl, struct ctl_instance place, struct listing *listing,
+static int add_discarded(struct ctl *ctl, struct ctl_instance instance, struct listing *listing,
                          struct wf_error *error)
 {
     Endorse__V1__DeadCards question = ENDORSE__V1__DEAD_CARDS__INIT;
-    const char *program = wf_service_name(place.service);
+    const char *program = wf_service_name(instance.service);
     question.find = (char *)listing->record;
-    json_auto_t *cards = ctl_ask_json(ctl, WF_MESSAGE_DEAD_CARDS, program, place.instance,
+    json_auto_t *cards = ctl_ask_json(ctl, WF_MESSAGE_DEAD_CARDS, program, instance.instance,
                                       ctl_random_key(), &question.base, error);
     FOR_EACH_IN (row, json_object_get(cards, "discarded")) {
         wf_put_text(row, "program", program);
         wf_put_text(row, "until", ctl_moment(wf_number_in(row, "keptUntil")));
-        wf_put_number(row, "instance", place.instance);
+        wf_put_number(row, "instance", instance.instance);
         if (strstr(wf_text_in(row, "detail"), listing->cause))
             (void)json_array_append(listing->rows, row);
     }

@@ -119,9 +119,9 @@ static const char *lost_secret(const struct ctl *ctl, const json_t *rows)
 static const char *part_line(const struct wf_health *health, enum wf_condition one,
                              enum wf_condition other, const char *well)
 {
-    enum wf_condition worse = health->findings[one].holds ? one : other;
+    enum wf_condition worse = health->findings[one].applies ? one : other;
     const struct wf_finding *finding = &health->findings[worse];
-    if (!finding->holds)
+    if (!finding->applies)
         return well;
     return ctl_format("%s%s%s", wf_condition_row(worse)->sentence, *finding->detail ? " " : "",
                       finding->detail);
@@ -146,10 +146,10 @@ static void check_installation_json(const struct ctl *ctl, struct wf_health *hea
         g_compute_checksum_for_string(G_CHECKSUM_SHA256, "installation.json", -1);
     json_auto_t *spare =
         json_load_file(ctl_format("%s/damage/spare/%.32s", ctl->state_dir, name), 0, NULL);
-    if (!health->troubles || health->all.reported || finding->holds || !spare ||
+    if (!health->troubles || health->all.reported || finding->applies || !spare ||
         json_equal(spare, ctl->installation))
         return;
-    finding->holds = true;
+    finding->applies = true;
     (void)g_strlcpy(finding->detail, TEXT_DESCRIPTION_DAMAGED, sizeof finding->detail);
     health->troubles++;
 }
@@ -180,7 +180,7 @@ static void print_part(const char *label, const char *text)
 /* What the agent knows of each machine.  NULL on a single machine, and while no agent keeps it current. */
 static json_t *machines_of(struct ctl *ctl, const struct wf_health *health)
 {
-    if (health->findings[WF_CONDITION_AGENT_STOPPED].holds)
+    if (health->findings[WF_CONDITION_AGENT_STOPPED].applies)
         return NULL;
     json_auto_t *report = json_load_file(
         ctl_format("%s/machines.json", ctl_installation_text(ctl, "run_dir")), 0, NULL);
@@ -225,8 +225,8 @@ static void print_waiting(const struct wf_health *health)
 static void add_materials(struct ctl *ctl, const struct wf_health *health, json_t *value)
 {
     if (!wf_health_live_row(health, WF_INTAKE, 0) ||
-        health->findings[WF_CONDITION_STORE_AWAY].holds ||
-        health->findings[WF_CONDITION_COPIES_UNCONFIRMED].holds)
+        health->findings[WF_CONDITION_STORE_AWAY].applies ||
+        health->findings[WF_CONDITION_COPIES_UNCONFIRMED].applies)
         return;
     wf_put(value, "materials", json_incref(ctl_material_notices(ctl)));
 }
@@ -299,8 +299,8 @@ int ctl_status(struct ctl *ctl, struct wf_error *error)
         part_line(&health, WF_CONDITION_RULES_REFUSED, WF_CONDITION_RULES_DIFFER, digest);
     const char *audit =
         part_line(&health, WF_CONDITION_AUDIT_STOPPED,
-                  health.findings[WF_CONDITION_AUDIT_DAMAGED].holds ? WF_CONDITION_AUDIT_DAMAGED
-                                                                    : WF_CONDITION_AUDIT_ALARM,
+                  health.findings[WF_CONDITION_AUDIT_DAMAGED].applies ? WF_CONDITION_AUDIT_DAMAGED
+                                                                      : WF_CONDITION_AUDIT_ALARM,
                   audit_without_trouble(&health));
     json_auto_t *value = json_pack(
         "{s:b,s:I,s:I,s:I,s:i,s:s,s:s,s:o,s:s,s:O}", "well", !health.troubles, "waiting",

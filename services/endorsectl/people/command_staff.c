@@ -153,9 +153,9 @@ static void record_at_each(struct ctl *ctl, const json_t *roles, const char *wha
 {
     g_autoptr(GHashTable) places = g_hash_table_new(g_str_hash, g_str_equal);
     for (size_t i = 0; i < json_array_size(roles); i++) {
-        const char *place = wf_text_in(json_array_get(roles, i), "association");
-        if (g_hash_table_add(places, (char *)place))
-            ctl_record_group(ctl, place, what, member->about, people, reason);
+        const char *scope = wf_text_in(json_array_get(roles, i), "association");
+        if (g_hash_table_add(places, (char *)scope))
+            ctl_record_group(ctl, scope, what, member->about, people, reason);
     }
     if (!json_array_size(roles))
         ctl_record(ctl, STAFF_OPS, what, member->about, reason);

@@ -97,11 +97,11 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
 /* In the order of their names. */
 static void add_case(json_t *cases, json_t *added)
 {
-    size_t place = json_array_size(cases);
-    while (place > 0 && strcmp(wf_text_in(json_array_get(cases, place - 1), "aggregate"),
+    size_t index = json_array_size(cases);
+    while (index > 0 && strcmp(wf_text_in(json_array_get(cases, index - 1), "aggregate"),
                                wf_text_in(added, "aggregate")) > 0)
-        place--;
-    (void)json_array_insert_new(cases, place, added);
+        index--;
+    (void)json_array_insert_new(cases, index, added);
 }
 
 static json_t *find_case(json_t *cases, const json_t *row)

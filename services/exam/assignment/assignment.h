@@ -59,7 +59,7 @@ void assignment_keep(struct assignment_plan *plan, const struct assignment_exam 
 /* Fills the empty places of an exam from assignment_keep; returns how many stay empty. */
 uint32_t assignment_complete(struct assignment_plan *plan, uint32_t exam);
 /* Marks a reading as opened, so that it is never moved. */
-void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t place);
+void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t slot);
 /* When readers are short, takes them from exams that cannot be completed and completes others with
  * them.  Call assignment_repair next, which hands out what is left. */
 void assignment_gather(struct assignment_plan *plan);

@@ -111,13 +111,13 @@ static uint32_t reach_from_pool(struct assignment_plan *plan, uint32_t exam,
     return NONE;
 }
 
-static uint32_t reach_exam(struct assignment_plan *plan, uint32_t exam, uint32_t place,
+static uint32_t reach_exam(struct assignment_plan *plan, uint32_t exam, uint32_t slot,
                            struct assignment_limit limit)
 {
     struct assignment_search *search = &plan->search;
     if (search->exam[exam].stamp == search->stamp)
         return NONE;
-    search->exam[exam] = (struct assignment_trace){search->stamp, place};
+    search->exam[exam] = (struct assignment_trace){search->stamp, slot};
     search->exams[search->exam_count++] = exam;
     return plan->exams[exam].listed ? reach_from_list(plan, exam, limit)
                                     : reach_from_pool(plan, exam, limit);
@@ -128,11 +128,11 @@ static uint32_t spread(struct assignment_plan *plan, struct assignment_limit lim
 {
     struct assignment_search *search = &plan->search;
     for (uint32_t i = 0; i < search->queued; i++) {
-        uint32_t place = plan->head[search->queue[i]];
-        for (; place != NONE; place = plan->places[place].next) {
-            if (plan->places[place].opened)
+        uint32_t slot = plan->head[search->queue[i]];
+        for (; slot != NONE; slot = plan->slots[slot].next) {
+            if (plan->slots[slot].opened)
                 continue;
-            uint32_t end = reach_exam(plan, plan->places[place].exam, place, limit);
+            uint32_t end = reach_exam(plan, plan->slots[slot].exam, slot, limit);
             if (end != NONE)
                 return end;
         }
@@ -146,17 +146,17 @@ static void move_along(struct assignment_plan *plan, uint32_t end)
     struct assignment_search *search = &plan->search;
     for (uint32_t reviewer = end; search->reviewer[reviewer].from != NONE;) {
         uint32_t exam = search->reviewer[reviewer].from;
-        uint32_t place = search->exam[exam].from, before = NONE;
-        if (place == NONE) { /* the exam that lacked a reader */
-            place = plan->first[exam];
-            while (plan->reader[place] != NONE)
-                place++;
+        uint32_t slot = search->exam[exam].from, before = NONE;
+        if (slot == NONE) { /* the exam that lacked a reader */
+            slot = plan->first[exam];
+            while (plan->reader[slot] != NONE)
+                slot++;
         } else {
-            before = plan->reader[place];
-            assignment_take(plan, place);
+            before = plan->reader[slot];
+            assignment_take(plan, slot);
             plan->moves++;
         }
-        assignment_give(plan, place, reviewer);
+        assignment_give(plan, slot, reviewer);
         if (before == NONE)
             return;
         reviewer = before;

@@ -40,7 +40,7 @@ struct assignment_slot {
 struct assignment_trace {
     uint32_t stamp;
     uint32_t
-        from; /* for an exam, the place that led to it; for a reviewer, the exam; NONE: the start */
+        from; /* for an exam, the slot that led to it; for a reviewer, the exam; NONE: the start */
 };
 
 struct assignment_search {
@@ -65,14 +65,14 @@ struct assignment_heap {
 
 struct assignment_plan {
     const struct assignment_reviewer *reviewers;
-    uint32_t reviewer_count, exam_count, place_count, room;
+    uint32_t reviewer_count, exam_count, slot_count, room;
     uint8_t seed[ASSIGNMENT_SEED];
     struct assignment_exam *exams;
-    uint32_t *first;  /* by exam: its first place; its other places follow */
-    uint32_t *reader; /* by place */
-    struct assignment_slot *places;
+    uint32_t *first;  /* by exam: its first slot; its other slots follow */
+    uint32_t *reader; /* by slot */
+    struct assignment_slot *slots;
     struct assignment_burden *burdens;
-    uint32_t *head; /* by reviewer: the first place in their list */
+    uint32_t *head; /* by reviewer: the first slot in their list */
     uint32_t draws;
     struct assignment_pool pools[ASSIGNMENT_CATEGORIES_MAX];
     uint64_t *pairs; /* hash table of pair counts (assignment_pairs.c) */
@@ -84,8 +84,8 @@ struct assignment_plan {
 };
 
 /* assignment_plan.c */
-void assignment_give(struct assignment_plan *plan, uint32_t place, uint32_t reviewer);
-void assignment_take(struct assignment_plan *plan, uint32_t place);
+void assignment_give(struct assignment_plan *plan, uint32_t slot, uint32_t reviewer);
+void assignment_take(struct assignment_plan *plan, uint32_t slot);
 bool assignment_has_reviewer(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
 bool assignment_may_read(const struct assignment_plan *plan, uint32_t exam, uint32_t reviewer);
 bool assignment_list_has(const struct assignment_list *list, uint32_t item);
@@ -103,12 +103,12 @@ uint32_t assignment_pair_slot_times(const struct assignment_plan *plan, size_t s
 void assignment_pair_count(struct assignment_plan *plan, uint32_t a, uint32_t b, int by);
 void assignment_swap_pairs(struct assignment_plan *plan);
 /* The highest pair count among the exam's readers. */
-uint32_t assignment_most_often(const struct assignment_plan *plan, uint32_t exam);
+uint32_t assignment_max_pair_count(const struct assignment_plan *plan, uint32_t exam);
 /* Whether both readings are unopened and their readers may trade exams. */
 bool assignment_can_swap(const struct assignment_plan *plan, uint32_t a, uint32_t b);
-/* Whether, after swapping the readers of `place` and `other`, every pair on the exam of `place` would meet
+/* Whether, after swapping the readers of `slot` and `other`, every pair on the exam of `slot` would meet
  * fewer than `before` times. */
-bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t place, uint32_t other,
+bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t slot, uint32_t other,
                               uint32_t before);
 void assignment_swap(struct assignment_plan *plan, uint32_t a, uint32_t b);
 /* Exams of the same category stand together in `order`, from begins[c] to begins[c + 1]. */
@@ -138,7 +138,7 @@ void assignment_level(struct assignment_plan *plan);
 /* assignment_slot.c */
 enum {
     ASSIGNMENT_PAIR_ROUNDS = 64
-}; /* round 0 places an exam, 1 to 64 swap pairs, later ones balance severity */
+}; /* round 0 slots an exam, 1 to 64 swap pairs, later ones balance severity */
 enum {
     ASSIGNMENT_WORDS = 64
 }; /* four ChaCha blocks: with vector instructions they cost less than two single ones */

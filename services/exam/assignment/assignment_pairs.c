@@ -75,7 +75,7 @@ void assignment_pair_count(struct assignment_plan *plan, uint32_t a, uint32_t b,
     *pair += (uint64_t)by;
 }
 
-uint32_t assignment_most_often(const struct assignment_plan *plan, uint32_t exam)
+uint32_t assignment_max_pair_count(const struct assignment_plan *plan, uint32_t exam)
 {
     const uint32_t *reader = assignment_readers(plan, exam);
     uint32_t max = 0;
@@ -91,10 +91,10 @@ uint32_t assignment_most_often(const struct assignment_plan *plan, uint32_t exam
 
 bool assignment_can_swap(const struct assignment_plan *plan, uint32_t a, uint32_t b)
 {
-    uint32_t exam_a = plan->places[a].exam, exam_b = plan->places[b].exam;
+    uint32_t exam_a = plan->slots[a].exam, exam_b = plan->slots[b].exam;
     uint32_t reader_a = plan->reader[a], reader_b = plan->reader[b];
     return exam_a != exam_b && reader_a != NONE && reader_b != NONE && reader_a != reader_b &&
-           !plan->places[a].opened && !plan->places[b].opened &&
+           !plan->slots[a].opened && !plan->slots[b].opened &&
            !assignment_has_reviewer(plan, exam_a, reader_b) &&
            !assignment_has_reviewer(plan, exam_b, reader_a) &&
            assignment_may_read(plan, exam_a, reader_b) &&
@@ -111,20 +111,20 @@ void assignment_swap(struct assignment_plan *plan, uint32_t a, uint32_t b)
 }
 
 /* A reader who is on both exams does not meet the newcomer any more often than before. */
-bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t place, uint32_t other,
+bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t slot, uint32_t other,
                               uint32_t before)
 {
-    uint32_t exam = plan->places[place].exam, first = plan->first[exam];
+    uint32_t exam = plan->slots[slot].exam, first = plan->first[exam];
     uint32_t newcomer = plan->reader[other], end = first + plan->exams[exam].demand;
     for (uint32_t i = first; i < end; i++) {
         uint32_t reader = plan->reader[i];
-        if (i == place || reader == NONE)
+        if (i == slot || reader == NONE)
             continue;
-        uint32_t parted = assignment_has_reviewer(plan, plan->places[other].exam, reader);
+        uint32_t parted = assignment_has_reviewer(plan, plan->slots[other].exam, reader);
         if (assignment_pair_times(plan, newcomer, reader) + 1 - parted >= before)
             return false;
         for (uint32_t j = first; j < i; j++)
-            if (j != place && plan->reader[j] != NONE &&
+            if (j != slot && plan->reader[j] != NONE &&
                 assignment_pair_times(plan, plan->reader[j], reader) >= before)
                 return false;
     }
@@ -138,8 +138,8 @@ static bool try_swap(struct assignment_plan *plan, uint32_t exam, uint32_t other
     uint32_t b = plan->first[other] + (word >> 8) % plan->exams[other].demand;
     if (!assignment_can_swap(plan, a, b))
         return false;
-    uint32_t before = assignment_most_often(plan, exam),
-             beside = assignment_most_often(plan, other);
+    uint32_t before = assignment_max_pair_count(plan, exam),
+             beside = assignment_max_pair_count(plan, other);
     before = beside > before ? beside : before;
     if (!assignment_swap_is_rarer(plan, a, b, before) ||
         !assignment_swap_is_rarer(plan, b, a, before))
@@ -178,7 +178,7 @@ static uint64_t swap_round(struct assignment_plan *plan, const uint32_t *order,
         if (assignment_pair_slot_times(plan, i) > max)
             max = assignment_pair_slot_times(plan, i);
     for (uint32_t exam = 0; exam < plan->exam_count; exam++) {
-        if (assignment_most_often(plan, exam) < max)
+        if (assignment_max_pair_count(plan, exam) < max)
             continue;
         const uint32_t *begin = &begins[plan->exams[exam].category];
         assignment_keyed_words(plan, plan->exams[exam].handle, round, 0, words);

@@ -151,13 +151,13 @@ static bool is_unread(const struct assignment_plan *plan, uint32_t exam)
 static void choose(struct assignment_plan *plan, uint32_t exam, struct candidate *candidates,
                    size_t count)
 {
-    uint32_t place = plan->first[exam], end = place + plan->exams[exam].demand;
-    for (; place < end && count > 0; place++) {
-        if (plan->reader[place] != NONE)
+    uint32_t slot = plan->first[exam], end = slot + plan->exams[exam].demand;
+    for (; slot < end && count > 0; slot++) {
+        if (plan->reader[slot] != NONE)
             continue;
         size_t best = is_unread(plan, exam) ? best_alone(candidates, count)
                                             : best_beside(plan, exam, candidates, count);
-        assignment_give(plan, place, candidates[best].reviewer);
+        assignment_give(plan, slot, candidates[best].reviewer);
         candidates[best] = candidates[--count];
     }
 }
@@ -174,10 +174,10 @@ static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_
     const struct assignment_exam *wanted = &plan->exams[exam];
     const struct assignment_burden *burdens = plan->burdens;
     uint32_t signature = assignment_signature(&wanted->tokens);
-    uint32_t place = plan->first[exam], end = place + wanted->demand;
-    for (; place < end; place++) {
+    uint32_t slot = plan->first[exam], end = slot + wanted->demand;
+    for (; slot < end; slot++) {
         uint32_t best = NONE;
-        if (plan->reader[place] != NONE)
+        if (plan->reader[slot] != NONE)
             continue;
         for (uint32_t i = 0; i < from.count; i++) {
             uint32_t reviewer = from.items[i];
@@ -188,7 +188,7 @@ static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_
         }
         if (best == NONE)
             return;
-        assignment_give(plan, place, best);
+        assignment_give(plan, slot, best);
     }
 }
 

@@ -64,7 +64,7 @@ struct assignment_plan *assignment_new(const struct assignment_reviewer *reviewe
     plan->exams = blank(room, sizeof *plan->exams);
     plan->first = blank(room, sizeof *plan->first);
     plan->reader = blank(places, sizeof *plan->reader);
-    plan->places = blank(places, sizeof *plan->places);
+    plan->slots = blank(places, sizeof *plan->slots);
     plan->head = blank(reviewer_count, sizeof *plan->head);
     memset(plan->head, 0xff, reviewer_count * sizeof *plan->head);
     plan->search.exam = blank(room, sizeof *plan->search.exam);
@@ -90,7 +90,7 @@ void assignment_free(struct assignment_plan *plan)
         free(plan->pools[i].roomy.items);
     }
     void *const owned[] = {plan->exams,           plan->first,        plan->reader,
-                           plan->places,          plan->burdens,      plan->head,
+                           plan->slots,           plan->burdens,      plan->head,
                            plan->pairs,           plan->search.exam,  plan->search.exams,
                            plan->search.reviewer, plan->search.queue, plan->search.roomy.items,
                            plan->heap.items,      plan->heap.at,      plan};
@@ -173,46 +173,46 @@ bool assignment_has_reviewer(const struct assignment_plan *plan, uint32_t exam, 
     return false;
 }
 
-static void count_pairs(struct assignment_plan *plan, uint32_t place, int by)
+static void count_pairs(struct assignment_plan *plan, uint32_t slot, int by)
 {
-    uint32_t exam = plan->places[place].exam, first = plan->first[exam];
+    uint32_t exam = plan->slots[slot].exam, first = plan->first[exam];
     for (uint32_t other = first; other < first + plan->exams[exam].demand; other++)
-        if (other != place && plan->reader[other] != NONE)
-            assignment_pair_count(plan, plan->reader[place], plan->reader[other], by);
+        if (other != slot && plan->reader[other] != NONE)
+            assignment_pair_count(plan, plan->reader[slot], plan->reader[other], by);
 }
 
-void assignment_give(struct assignment_plan *plan, uint32_t place, uint32_t reviewer)
+void assignment_give(struct assignment_plan *plan, uint32_t slot, uint32_t reviewer)
 {
     uint32_t first = plan->head[reviewer];
-    plan->reader[place] = reviewer;
-    plan->places[place].prior = NONE;
-    plan->places[place].next = first;
+    plan->reader[slot] = reviewer;
+    plan->slots[slot].prior = NONE;
+    plan->slots[slot].next = first;
     if (first != NONE)
-        plan->places[first].prior = place;
-    plan->head[reviewer] = place;
+        plan->slots[first].prior = slot;
+    plan->head[reviewer] = slot;
     plan->burdens[reviewer].load++;
-    count_pairs(plan, place, 1);
+    count_pairs(plan, slot, 1);
 }
 
-void assignment_take(struct assignment_plan *plan, uint32_t place)
+void assignment_take(struct assignment_plan *plan, uint32_t slot)
 {
-    uint32_t reviewer = plan->reader[place];
-    uint32_t prior = plan->places[place].prior, next = plan->places[place].next;
-    count_pairs(plan, place, -1);
+    uint32_t reviewer = plan->reader[slot];
+    uint32_t prior = plan->slots[slot].prior, next = plan->slots[slot].next;
+    count_pairs(plan, slot, -1);
     if (prior == NONE)
         plan->head[reviewer] = next;
     else
-        plan->places[prior].next = next;
+        plan->slots[prior].next = next;
     if (next != NONE)
-        plan->places[next].prior = prior;
+        plan->slots[next].prior = prior;
     plan->burdens[reviewer].load--;
-    plan->reader[place] = NONE;
+    plan->reader[slot] = NONE;
 }
 
-void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t place)
+void assignment_open(struct assignment_plan *plan, uint32_t exam, uint32_t slot)
 {
-    WF_ASSERT(exam < plan->exam_count && place < plan->exams[exam].demand);
-    plan->places[plan->first[exam] + place].opened = true;
+    WF_ASSERT(exam < plan->exam_count && slot < plan->exams[exam].demand);
+    plan->slots[plan->first[exam] + slot].opened = true;
 }
 
 const uint32_t *assignment_readers(const struct assignment_plan *plan, uint32_t exam)
@@ -226,11 +226,11 @@ static uint32_t enter(struct assignment_plan *plan, const struct assignment_exam
               exam->category < ASSIGNMENT_CATEGORIES_MAX);
     uint32_t number = plan->exam_count++;
     plan->exams[number] = *exam;
-    plan->first[number] = plan->place_count;
+    plan->first[number] = plan->slot_count;
     plan->proved_capacity = 0; /* a new exam invalidates the proved optimum */
     for (uint32_t i = 0; i < exam->demand; i++) {
-        plan->reader[plan->place_count] = NONE;
-        plan->places[plan->place_count++].exam = number;
+        plan->reader[plan->slot_count] = NONE;
+        plan->slots[plan->slot_count++].exam = number;
     }
     return number;
 }
@@ -264,9 +264,9 @@ static void release_if_incomplete(struct assignment_plan *plan, uint32_t exam)
     uint32_t first = plan->first[exam];
     if (!assignment_has_reviewer(plan, exam, NONE))
         return;
-    for (uint32_t place = first; place < first + plan->exams[exam].demand; place++)
-        if (plan->reader[place] != NONE && !plan->places[place].opened)
-            assignment_take(plan, place);
+    for (uint32_t slot = first; slot < first + plan->exams[exam].demand; slot++)
+        if (plan->reader[slot] != NONE && !plan->slots[slot].opened)
+            assignment_take(plan, slot);
 }
 
 void assignment_gather(struct assignment_plan *plan)

@@ -84,11 +84,11 @@ static void take_reached(const struct assignment_plan *plan, uint8_t *seen,
     certificate->reviewers = calloc((size_t)search->queued + 1, sizeof(uint32_t));
     WF_ASSERT(certificate->exams && certificate->reviewers);
     for (uint32_t i = 0; i < search->queued; i++) {
-        uint32_t reviewer = search->queue[i], place = plan->head[reviewer];
+        uint32_t reviewer = search->queue[i], slot = plan->head[reviewer];
         certificate->reviewers[certificate->reviewer_count++] = reviewer;
         certificate->room += plan->reviewers[reviewer].capacity;
-        for (; place != NONE; place = plan->places[place].next) /* an opened reading cannot move */
-            certificate->room -= search->exam[plan->places[place].exam].stamp != search->stamp;
+        for (; slot != NONE; slot = plan->slots[slot].next) /* an opened reading cannot move */
+            certificate->room -= search->exam[plan->slots[slot].exam].stamp != search->stamp;
     }
     for (uint32_t i = 0; i < search->exam_count; i++) {
         uint32_t exam = search->exams[i];

@@ -11,16 +11,16 @@ struct balance {
     uint32_t *order, begins[ASSIGNMENT_CATEGORIES_MAX + 1];
 };
 
-/* Adds up |severity + severity| over the exam's pairs of readers, as if `newcomer` held `place`.
+/* Adds up |severity + severity| over the exam's pairs of readers, as if `newcomer` held `slot`.
  * With NONE, the exam is taken as it is. */
 static uint64_t sums_of(const struct assignment_plan *plan, const int32_t *severities,
-                        uint32_t exam, uint32_t place, uint32_t newcomer)
+                        uint32_t exam, uint32_t slot, uint32_t newcomer)
 {
     uint32_t first = plan->first[exam], readers[ASSIGNMENT_DEMAND_MAX], count = 0;
     uint64_t sums = 0;
     for (uint32_t i = first; i < first + plan->exams[exam].demand; i++)
-        if (i == place || plan->reader[i] != NONE)
-            readers[count++] = i == place ? newcomer : plan->reader[i];
+        if (i == slot || plan->reader[i] != NONE)
+            readers[count++] = i == slot ? newcomer : plan->reader[i];
     for (uint32_t i = 0; i < count; i++)
         for (uint32_t j = 0; j < i; j++)
             sums += (uint64_t)abs(severities[readers[i]] + severities[readers[j]]);
@@ -32,7 +32,7 @@ static uint64_t sums_of(const struct assignment_plan *plan, const int32_t *sever
 static bool is_nearer(const struct balance *balance, uint32_t a, uint32_t b)
 {
     const struct assignment_plan *plan = balance->plan;
-    uint32_t exam = plan->places[a].exam, other = plan->places[b].exam;
+    uint32_t exam = plan->slots[a].exam, other = plan->slots[b].exam;
     if (plan->reader[a] == NONE || plan->reader[b] == NONE)
         return false;
     return sums_of(plan, balance->severities, exam, a, plan->reader[b]) +
@@ -50,8 +50,8 @@ static bool try_swap(const struct balance *balance, uint32_t exam, uint32_t othe
     uint32_t b = plan->first[other] + (word >> 8) % plan->exams[other].demand;
     if (!is_nearer(balance, a, b) || !assignment_can_swap(plan, a, b))
         return false;
-    uint32_t max = assignment_most_often(plan, exam);
-    uint32_t beside = assignment_most_often(plan, other);
+    uint32_t max = assignment_max_pair_count(plan, exam);
+    uint32_t beside = assignment_max_pair_count(plan, other);
     max = beside > max ? beside : max;
     if (!assignment_swap_is_rarer(plan, a, b, max + 1) ||
         !assignment_swap_is_rarer(plan, b, a, max + 1))

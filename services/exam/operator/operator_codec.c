@@ -61,13 +61,13 @@ static bool is_signed(const struct exam_service *service, const struct operator_
     if (!card->known || card->revoked || seal->signature.len != WF_OPERATOR_SIGNATURE)
         return false;
     wf_address_format(&meta->self, address);
-    struct wf_operator_scope place = {.type = wf_message_row((enum wf_message)meta->message)->type,
+    struct wf_operator_scope scope = {.type = wf_message_row((enum wf_message)meta->message)->type,
                                       .aggregate = address,
                                       .time = seal->time_ms};
     if (wf_is_staff(meta->actor))
-        place.key = meta->message_id;
+        scope.key = meta->message_id;
     wf_time now = service->worker ? wf_worker_now(service->worker) : seal->time_ms;
-    return wf_operator_verify(card->public_key, &place, act, seal->signature.data, now, &error) ==
+    return wf_operator_verify(card->public_key, &scope, act, seal->signature.data, now, &error) ==
            0;
 }
 

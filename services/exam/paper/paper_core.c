@@ -1100,8 +1100,8 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     memset(next.votes + next.vote_count, 0,
            (size_t)(PAPER_MEMBERS_MAX - next.vote_count) * sizeof next.votes[0]);
     paper_note_waits(before, &next, now);
-    if (strcmp(paper_word(&next), word_of(next.told)) != 0) {
-        next.told = told_state(&next);
+    if (strcmp(paper_word(&next), word_of(next.reported)) != 0) {
+        next.reported = told_state(&next);
         next.since = now;
         done.waiting = paper_word(&next)[0] != '\0';
     }

@@ -133,8 +133,8 @@ struct paper {
     bool third_lost; /* no third sheet can count, so a committee decides */
     bool certified;  /* the pool has said why no one can be found */
     char certificate[EXAM_CERTIFICATE_MAX + 1];
-    enum paper_state_id told;     /* the state last reported to intake */
-    wf_time since;                /* when `told` last changed */
+    enum paper_state_id reported; /* the state last reported to intake */
+    wf_time since;                /* when `reported` last changed */
     wf_time released_at;          /* the latest release */
     bool forgotten;               /* the text was deleted */
     wf_time resolved_at, gate_at; /* gate_at: when the gate was last asked, 0: not yet */

@@ -123,13 +123,13 @@ static void decode_told(struct wf_payload_reader *reader, const Endorse__V1__Rea
     EXAM_NEED(reader, event->reader, from, reader);
     switch (from->kind) {
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OPENED:
-        event->told = POOL_NOTICE_OPENED;
+        event->notice_kind = POOL_NOTICE_OPENED;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_GONE:
-        event->told = POOL_NOTICE_GONE;
+        event->notice_kind = POOL_NOTICE_GONE;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION:
-        event->told = from->within ? POOL_NOTICE_WITHIN : POOL_NOTICE_OUTSIDE;
+        event->notice_kind = from->within ? POOL_NOTICE_WITHIN : POOL_NOTICE_OUTSIDE;
         break;
     case ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE:
         event->kind = POOL_EVENT_OVERDUE;

@@ -186,11 +186,11 @@ static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
 
 static void pool_note_held(struct pool_paper *paper, int32_t reader)
 {
-    for (int32_t i = 0; i < paper->held_count; i++)
-        if (paper->held[i].reader == reader)
+    for (int32_t i = 0; i < paper->seating_count; i++)
+        if (paper->seatings[i].reader == reader)
             return;
-    if (paper->held_count < POOL_SEATS_MAX)
-        paper->held[paper->held_count++].reader = reader;
+    if (paper->seating_count < POOL_SEATS_MAX)
+        paper->seatings[paper->seating_count++].reader = reader;
 }
 
 /* Charges a seat, work or calibration, to the reader's capacity and remembers the writer (invariant
@@ -525,16 +525,16 @@ static struct wf_verdict rule_take_told(const struct pool_turn *turn)
     int32_t at = pool_paper_of(turn->pool, event->handle);
     struct pool_reader *reader = who == POOL_NOBODY ? NULL : &turn->pool->readers[who];
     if (!reader || at < 0 || reader->lent.paper != at + 1 ||
-        (event->told == POOL_NOTICE_OPENED && reader->lent.opened))
+        (event->notice_kind == POOL_NOTICE_OPENED && reader->lent.opened))
         return wf_ignored();
-    if (event->told == POOL_NOTICE_OPENED) {
+    if (event->notice_kind == POOL_NOTICE_OPENED) {
         reader->lent.opened = true;
         reader->missed = 0;
         return wf_applied();
     }
-    if (event->told != POOL_NOTICE_GONE) {
+    if (event->notice_kind != POOL_NOTICE_GONE) {
         reader->lent.opened = true; /* a judged seat keeps using capacity */
-        judge(turn, reader, event->told == POOL_NOTICE_WITHIN);
+        judge(turn, reader, event->notice_kind == POOL_NOTICE_WITHIN);
     }
     forget_lent(reader);
     pool_changed(turn);
@@ -694,8 +694,8 @@ static bool is_named(const struct pool *pool, int32_t reader)
         for (int32_t place = 0; paper->handle[0] && place < EXAM_SLOTS; place++)
             if (paper->slots[place].reader == reader)
                 return true;
-        if (has(paper->held, paper->held_count, reader) || pool_passed_at(paper, reader) >= 0 ||
-            has(paper->pinned, paper->pinned_count, reader))
+        if (has(paper->seatings, paper->seating_count, reader) ||
+            pool_passed_at(paper, reader) >= 0 || has(paper->pinned, paper->pinned_count, reader))
             return true;
     }
     return false;
@@ -824,8 +824,9 @@ static void empty_places(const struct pool_turn *turn, struct pool_paper *paper)
 static void free_offered(struct pool *pool, int32_t at)
 {
     const struct pool_paper *paper = &pool->papers[at];
-    for (int32_t i = 0; pool->rules.version >= POOL_RULES_FREEING && i < paper->held_count; i++) {
-        int32_t who = paper->held[i].reader;
+    for (int32_t i = 0; pool->rules.version >= POOL_RULES_FREEING && i < paper->seating_count;
+         i++) {
+        int32_t who = paper->seatings[i].reader;
         bool is_offered =
             pool->readers[who].lent.paper == at + 1 && !pool->readers[who].lent.opened;
         for (int32_t place = 0; place < EXAM_SLOTS; place++)
@@ -874,8 +875,8 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
     struct pool *pool = turn->pool;
     if (pool->rules.version < POOL_RULES_FREEING)
         return;
-    for (int32_t i = paper->held_count; i-- > 0;) {
-        int32_t who = paper->held[i].reader;
+    for (int32_t i = paper->seating_count; i-- > 0;) {
+        int32_t who = paper->seatings[i].reader;
         if (is_among_held(turn->event, pool->readers[who].id)) {
             each_author(pool, paper, who, add_author);
         } else if (!pool_has_slot(paper, who) &&
@@ -883,8 +884,8 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
             if (paper->calibrates) /* do not offer them this calibration again */
                 pass_over(paper, who, turn->today);
             each_author(pool, paper, who, drop_author);
-            paper->held[i] = paper->held[--paper->held_count];
-            paper->held[paper->held_count].reader = 0;
+            paper->seatings[i] = paper->seatings[--paper->seating_count];
+            paper->seatings[paper->seating_count].reader = 0;
         }
     }
 }

@@ -157,8 +157,8 @@ struct pool_paper {
     int32_t token_count;
     struct pool_token tokens[EXAM_TOKENS_MAX];
     struct pool_slot slots[EXAM_SLOTS];
-    int32_t held_count;
-    struct pool_seating held[POOL_SEATS_MAX];
+    int32_t seating_count;
+    struct pool_seating seatings[POOL_SEATS_MAX];
     int32_t pinned_count;
     struct pool_seating pinned[POOL_PINNED_MAX];
     int32_t passed_count; /* the earliest first */
@@ -246,7 +246,7 @@ struct pool_event {
     wf_date due, scores_due;
     /* For a seat's report: */
     char handle[EXAM_ID_MAX + 1];
-    enum pool_notice told;
+    enum pool_notice notice_kind;
     /* For a plan: */
     uint64_t plan;
     wf_date made_on; /* WF_NO_DATE: the day it was committed */

@@ -174,7 +174,7 @@ static void take_paper(struct cursor *cursor, struct pool_paper *paper)
         paper->slots[i].choice = (uint64_t)take_long(cursor);
         paper->slots[i].on = take_int(cursor);
     }
-    paper->held_count = take_held(cursor, paper->held, POOL_SEATS_MAX);
+    paper->seating_count = take_held(cursor, paper->seatings, POOL_SEATS_MAX);
     paper->pinned_count = take_held(cursor, paper->pinned, POOL_PINNED_MAX);
     if (cursor->format < 2)
         return;

@@ -156,7 +156,7 @@ static const struct record_member paper_rows[] = {
     RECORD(6, LONG, pool_paper, choice),
     RECORD(7, BOOL, pool_paper, lacking),
     RECORD(8, INT, pool_paper, token_count),
-    RECORD(9, INT, pool_paper, held_count),
+    RECORD(9, INT, pool_paper, seating_count),
     RECORD(10, INT, pool_paper, pinned_count),
     RECORD(11, BOOL, pool_paper, calibrates),
     RECORD(12, BOOL, pool_paper, resting),
@@ -167,7 +167,7 @@ static const struct record_member paper_rows[] = {
     SLOT(2),
 };
 enum { PAPER_TOKENS = 40 };
-#define HELD(at) RECORD(100 + (at), INT, pool_paper, held[at].reader)
+#define HELD(at) RECORD(100 + (at), INT, pool_paper, seatings[at].reader)
 #define PINNED(at) RECORD(140 + (at), INT, pool_paper, pinned[at].reader)
 #define PASSED(at)                                                                                 \
     RECORD(200 + 2 * (at), INT, pool_paper, passed[at].reader),                                    \
@@ -182,7 +182,7 @@ _Static_assert(COUNT(held_rows) == POOL_SEATS_MAX && COUNT(pinned_rows) == POOL_
 static struct record_table lists_of_paper(const struct pool_paper *paper, struct rows *rows)
 {
     rows->count = 0;
-    add_rows(rows, held_rows, paper->held_count);
+    add_rows(rows, held_rows, paper->seating_count);
     add_rows(rows, pinned_rows, paper->pinned_count);
     add_rows(rows, passed_rows, 2 * paper->passed_count);
     add_run(rows, PAPER_TOKENS, offsetof(struct pool_paper, tokens), paper->token_count);
@@ -192,7 +192,7 @@ static struct record_table lists_of_paper(const struct pool_paper *paper, struct
 static bool paper_is_bounded(const struct pool_paper *paper)
 {
     return is_within(paper->token_count, EXAM_TOKENS_MAX) &&
-           is_within(paper->held_count, POOL_SEATS_MAX) &&
+           is_within(paper->seating_count, POOL_SEATS_MAX) &&
            is_within(paper->passed_count, POOL_PASSED_MAX) &&
            is_within(paper->pinned_count, POOL_PINNED_MAX);
 }

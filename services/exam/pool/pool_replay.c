@@ -110,7 +110,7 @@ static void find_row(struct pool_replay *replay, enum pool_replay_kind kind, con
     struct pool_replay_fault *fault = find_fault(replay, kind);
     fault->place = place;
     (void)g_strlcpy(fault->handle, handle, sizeof fault->handle);
-    (void)g_strlcpy(fault->said, said, sizeof fault->said);
+    (void)g_strlcpy(fault->recorded, said, sizeof fault->recorded);
     (void)g_strlcpy(fault->makes, makes, sizeof fault->makes);
 }
 

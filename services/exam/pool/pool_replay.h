@@ -34,10 +34,10 @@ struct pool_replay_fault {
     wf_time at;
     /* For POOL_REPLAY_READER and the kinds after it: */
     char handle[EXAM_ID_MAX + 1];
-    int32_t place;               /* 0: about the paper */
-    char said[EXAM_ID_MAX + 1];  /* reader in the journal; empty: no one */
-    char makes[EXAM_ID_MAX + 1]; /* reader by the seed; empty: no one */
-    char seat[EXAM_CODE + 1];    /* of SEAT */
+    int32_t place;                  /* 0: about the paper */
+    char recorded[EXAM_ID_MAX + 1]; /* reader in the journal; empty: no one */
+    char makes[EXAM_ID_MAX + 1];    /* reader by the seed; empty: no one */
+    char seat[EXAM_CODE + 1];       /* of SEAT */
 };
 
 /* The period of one seed.  The first has no seed if plans were made before any reader enrolled. */

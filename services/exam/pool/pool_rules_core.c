@@ -156,7 +156,7 @@ static bool has_read(const struct pool *pool, const struct pool_reader *who,
 bool pool_was_seated(const struct pool *pool, const struct pool_paper *paper, int32_t reader)
 {
     const struct pool_reader *who = &pool->readers[reader];
-    return has(paper->held, paper->held_count, reader) || has_read(pool, who, paper);
+    return has(paper->seatings, paper->seating_count, reader) || has_read(pool, who, paper);
 }
 
 bool pool_is_silent(const struct pool *pool, const struct pool_reader *reader, wf_date today)

@@ -79,7 +79,7 @@ static void count(const struct adjudicate_pack *pack, const struct scores_row *r
 }
 
 int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
-                struct adjudicate_result *results, size_t *places, struct rules_counts *counts,
+                struct adjudicate_result *results, size_t *indexes, struct rules_counts *counts,
                 struct wf_error *error)
 {
     struct adjudicate_sheet sheets[3];
@@ -95,7 +95,7 @@ int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
             if (take_sheet(pack, file, row, reader, &sheets[reader], error))
                 return -1;
         adjudicate(pack, sheets, &results[counts->rows]);
-        places[counts->rows++] = i;
+        indexes[counts->rows++] = i;
         count(pack, row, &results[counts->rows - 1], counts);
     }
     if (counts->rows == 0)

@@ -15,11 +15,11 @@ struct rules_counts {
     size_t pairs_compared, pairs_matched; /* those that two sheets within tolerance decided */
 };
 
-/* Adjudicates each row of the pack's set.  `results` and `places` need file->count entries;
- * counts->rows are filled, and `places` gets each one's index in file->rows.  WF_INVALID: a score
+/* Adjudicates each row of the pack's set.  `results` and `indexes` need file->count entries;
+ * counts->rows are filled, and `indexes` gets each one's index in file->rows.  WF_INVALID: a score
  * is outside the rubric.  A total that contradicts its traits is added to the file's warnings. */
 int rules_apply(const struct adjudicate_pack *pack, struct scores_file *file,
-                struct adjudicate_result *results, size_t *places, struct rules_counts *counts,
+                struct adjudicate_result *results, size_t *indexes, struct rules_counts *counts,
                 struct wf_error *error) WF_MUST_CHECK;
 
 #endif

@@ -130,7 +130,7 @@ static void tell(const struct turn *turn, enum seat_notice_kind told, const char
 {
     if (turn->after->calibration && told != SEAT_NOTICE_QUESTIONED && told != SEAT_NOTICE_UNSEEN)
         return;
-    turn->effects->told = told;
+    turn->effects->notice_kind = told;
     memcpy(turn->effects->why, why, strlen(why) + 1);
 }
 

@@ -125,7 +125,7 @@ enum seat_calibration {
 };
 struct seat_effects {
     enum seat_desk desk;
-    enum seat_notice_kind told;
+    enum seat_notice_kind notice_kind;
     int32_t notice; /* proto enum ReaderNoticeKind; 0: none */
     enum seat_calibration calibration;
     enum seat_pool pool;

@@ -142,15 +142,15 @@ static void tell_paper(const struct outgoing *out)
     Endorse__V1__SeatSubmitted sheet = ENDORSE__V1__SEAT_SUBMITTED__INIT;
     Endorse__V1__SeatScore scores[ADJUDICATE_CRITERIA_MAX], *rows[ADJUDICATE_CRITERIA_MAX];
     char *comments[EXAM_COMMENTS_MAX];
-    if (out->effects->told == SEAT_NOTICE_NOTHING)
+    if (out->effects->notice_kind == SEAT_NOTICE_NOTHING)
         return;
-    message.kind = (Endorse__V1__SeatToldKind)out->effects->told;
+    message.kind = (Endorse__V1__SeatToldKind)out->effects->notice_kind;
     message.place = out->after->place;
     message.why = (char *)out->effects->why;
     message.known = (Endorse__V1__WriterKnown)out->after->known;
     message.text_version = out->after->text_version;
     message.prompt = (char *)out->event->prompt;
-    if (out->effects->told == SEAT_NOTICE_SUBMITTED) {
+    if (out->effects->notice_kind == SEAT_NOTICE_SUBMITTED) {
         fill_sheet(out->after, &sheet, scores, rows, comments);
         message.sheet = &sheet;
         message.has_feedback = out->after->words.feedback[0] != '\0';

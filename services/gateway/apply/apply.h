@@ -40,7 +40,7 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
                  const struct http_params *params, page_f *serve);
 /* Only someone who is signed in gets the room and the time for a document. */
 void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
-                          const struct http_params *params, struct wf_http_slot *place);
+                          const struct http_params *params, struct wf_http_slot *slot);
 /* These open a page.  Unless they return true, they have answered the request or the page waits.
  * Only apply_open_site() works without a sign-in. */
 bool apply_open_site(struct page *page, struct visit *visit);
@@ -81,8 +81,8 @@ json_t *apply_categories(const struct visit *visit);
 void apply_check_standing(struct visit *visit);
 /* Sets "category" and "ageLine" from the form's field.  False: it has a problem. */
 bool apply_read_category(const struct visit *visit, json_t *data);
-const char *apply_category_code(const struct visit *visit, const json_t *holder);
-const char *apply_category_title(const struct visit *visit, const json_t *holder);
+const char *apply_category_code(const struct visit *visit, const json_t *object);
+const char *apply_category_title(const struct visit *visit, const json_t *object);
 /* Puts a value into the form, as if it had been sent. */
 void apply_fill(struct page *page, const char *name, const char *value);
 /* Keeps the form from overwriting a newer change, and takes `stored` (page_merge.h). */

@@ -173,30 +173,30 @@ static json_t *covering(const json_t *entries, const char *code, const char *nam
     return list;
 }
 
-static void serve_one(struct visit *visit, const json_t *entries, json_t *items, size_t place)
+static void serve_one(struct visit *visit, const json_t *entries, json_t *items, size_t index)
 {
     struct page *page = visit->page;
-    json_t *model = visit->model, *item = json_array_get(items, place);
+    json_t *model = visit->model, *item = json_array_get(items, index);
     const char *code = wf_text_in(item, "code");
     if (!page->web.is_post) {
         wf_put(page->web.fields, "entry", covering(entries, code, "entryId"));
         wf_put(page->web.fields, "was", covering(entries, code, "entryId"));
     } else {
         save_and_go_on(visit, entries, page_keep(page, json_pack("[O]", item)), "item",
-                       wf_text_in(json_array_get(items, place + 1), "code"));
+                       wf_text_in(json_array_get(items, index + 1), "code"));
     }
     wf_put_flag(item, "is_here", true);
     wf_put(model, "track", json_incref(items));
     wf_put(model, "competency", json_incref(item));
-    wf_put(model, "before", place ? json_incref(json_array_get(items, place - 1)) : NULL);
-    wf_put_text(model, "after", wf_text_in(json_array_get(items, place + 1), "code"));
-    wf_put_number(model, "place", (int64_t)place + 1);
+    wf_put(model, "before", index ? json_incref(json_array_get(items, index - 1)) : NULL);
+    wf_put_text(model, "after", wf_text_in(json_array_get(items, index + 1), "code"));
+    wf_put_number(model, "place", (int64_t)index + 1);
     wf_put(model, "was", json_copy(page_fields(page, "was")));
     wf_put(model, "groups", groups_of(visit, entries));
     wf_put_flag(model, "has_boxes", ANY_IN(entry, entries, can_change(entry)));
     apply_show(visit, "apply_competency.html",
                page_format_text(page, apply_in(visit, TEXT_COMPETENCY_PLACE),
-                                {"place", wf_number((int64_t)place + 1)},
+                                {"place", wf_number((int64_t)index + 1)},
                                 {"total", wf_number(wf_number_in(model, "total"))}));
 }
 
@@ -229,12 +229,12 @@ static void add_picked(struct visit *visit, const json_t *entries, const json_t 
 
 /* An area takes two steps: picking the entries that bear on it, which saves nothing, and checking its competencies. */
 static void serve_area(struct visit *visit, const json_t *entries, const json_t *areas,
-                       size_t place)
+                       size_t index)
 {
     struct page *page = visit->page;
-    json_t *model = visit->model, *area = json_array_get(areas, place),
+    json_t *model = visit->model, *area = json_array_get(areas, index),
            *items = json_object_get(area, "items");
-    const char *next = wf_text_in(json_array_get(areas, place + 1), "area");
+    const char *next = wf_text_in(json_array_get(areas, index + 1), "area");
     bool are_few = SUM_IN(one, entries, can_change(one)) <= UNPICKED_MAX;
     if (page->web.is_post && page_field(page, "save")[0])
         save_and_go_on(visit, entries, items, "area", next);
@@ -253,7 +253,7 @@ static void serve_area(struct visit *visit, const json_t *entries, const json_t 
     wf_put_flag(model, "can_pick", !are_few);
     wf_put(model, "this_area", json_incref(area));
     wf_put_text(model, "next_area", next);
-    wf_put_number(model, "place", (int64_t)place + 1);
+    wf_put_number(model, "place", (int64_t)index + 1);
     wf_put_number(model, "area_count", (int64_t)json_array_size(areas));
     apply_show(visit, "apply_area.html", wf_text_in(area, "area_title"));
 }

@@ -121,7 +121,7 @@ static bool upload(struct visit *visit, struct wf_document_visit *shelf)
                                                 .data = json_pack("{s:s s:s}", "entryId", degree,
                                                                   "documentId", id),
                                                 .number = wf_document_turn(page)})) &&
-           wf_document_end_turn(page);
+           wf_document_next_file(page);
 }
 
 static const char *words_of_upload(struct page *page)

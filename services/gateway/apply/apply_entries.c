@@ -289,13 +289,13 @@ json_t *apply_list(const struct visit *visit, const json_t *entries)
     json_t *kept = json_array();
     struct wf_hours hours = {0};
     FOR_EACH_IN (entry, entries) {
-        size_t place = json_array_size(kept);
+        size_t index = json_array_size(kept);
         if (wf_flag_in(entry, "dropped"))
             continue;
-        while (place > 0 &&
-               strcmp(first_day_of(json_array_get(kept, place - 1)), first_day_of(entry)) > 0)
-            place--;
-        (void)json_array_insert(kept, place, entry);
+        while (index > 0 &&
+               strcmp(first_day_of(json_array_get(kept, index - 1)), first_day_of(entry)) > 0)
+            index--;
+        (void)json_array_insert(kept, index, entry);
         wf_hours_add(&hours, wf_hours_of(wf_number_in(entry, "hoursHundredths")));
     }
     return json_pack("{s:o s:i s:s}", "kept", kept, "count", (int)json_array_size(kept), "total",

@@ -160,7 +160,7 @@ void serve_fit(struct page *page)
     json_t *said = page_keep(page, json_object());
     if (!api_query_only(page, names) || !api_admit(page, 1, PORTAL_CREDIT, NULL))
         return;
-    if (!association || !portal_may_speak_for(page->place, association->id)) {
+    if (!association || !portal_may_speak_for(page->portal_slot, association->id)) {
         (void)api_refuse(page, 404, TEXT_FIT_NO_ASSOCIATION, NULL, "not-found");
         return;
     }

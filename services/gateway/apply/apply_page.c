@@ -145,17 +145,17 @@ json_t *apply_choices(const struct visit *visit, const char *group)
     return choices;
 }
 
-const char *apply_category_code(const struct visit *visit, const json_t *holder)
+const char *apply_category_code(const struct visit *visit, const json_t *object)
 {
     return page_format(visit->page, "%s-%s",
-                       wf_category_code((int)wf_number_in(holder, "category")),
-                       wf_age_line_code((int)wf_number_in(holder, "age_line")));
+                       wf_category_code((int)wf_number_in(object, "category")),
+                       wf_age_line_code((int)wf_number_in(object, "age_line")));
 }
 
-const char *apply_category_title(const struct visit *visit, const json_t *holder)
+const char *apply_category_title(const struct visit *visit, const json_t *object)
 {
-    return wf_category_title(visit->edition, (int)wf_number_in(holder, "category"),
-                             (int)wf_number_in(holder, "age_line"));
+    return wf_category_title(visit->edition, (int)wf_number_in(object, "category"),
+                             (int)wf_number_in(object, "age_line"));
 }
 
 json_t *apply_categories(const struct visit *visit)

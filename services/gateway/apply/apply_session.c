@@ -52,7 +52,7 @@ void apply_start(struct gateway *gateway)
     style.begin_run = begin_run;
     style.cookie_prefix = "my-";
     style.cookie_path = "/my";
-    style.restores_choices = style.is_patient = true;
+    style.restores_choices = style.retries = true;
     gateway->own_site = (struct page_site){.style = &style,
                                            .worker = gateway->worker,
                                            .http = gateway->site.http,
@@ -143,17 +143,17 @@ void apply_serve(struct gateway *gateway, const struct wf_http_request *request,
 }
 
 void apply_admit_document(struct gateway *gateway, const struct wf_http_request *request,
-                          const struct http_params *params, struct wf_http_slot *place)
+                          const struct http_params *params, struct wf_http_slot *slot)
 {
     struct apply_session session = {0};
     read_cookie(gateway, request, params->values[0], &session);
     if (!session.sign_in.email[0]) {
-        place->share = GATEWAY_APPLICANTS;
+        slot->share = GATEWAY_APPLICANTS;
         return;
     }
-    place->client = g_str_hash(session.sign_in.email);
-    place->longest_body = request->method == WF_HTTP_POST ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;
-    place->is_slow = true;
+    slot->client = g_str_hash(session.sign_in.email);
+    slot->longest_body = request->method == WF_HTTP_POST ? HTTP_UPLOAD_MAX : HTTP_BODY_MAX;
+    slot->is_slow = true;
 }
 
 /* ---- opening a page ---- */

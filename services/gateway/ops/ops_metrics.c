@@ -117,7 +117,7 @@ static void conditions(const struct wf_health *health, struct wf_buffer *text)
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
         wf_buffer_format(text, "endorse_condition{id=\"%s\",kind=\"%s\"} %d\n", row->id,
-                         row->is_trouble ? "trouble" : "watch", health->findings[i].holds);
+                         row->is_trouble ? "trouble" : "watch", health->findings[i].applies);
     }
 }
 

@@ -65,9 +65,9 @@ void serve_readyz(void *context, const struct wf_http_request *request,
     const char *text = "the registry is being read\n";
     (void)params;
     judge(gateway, &health);
-    if (health.findings[WF_CONDITION_COPIES_UNCONFIRMED].holds) {
+    if (health.findings[WF_CONDITION_COPIES_UNCONFIRMED].applies) {
         text = "no second machine confirms\n";
-    } else if (health.findings[WF_CONDITION_STORE_AWAY].holds) {
+    } else if (health.findings[WF_CONDITION_STORE_AWAY].applies) {
         text = "the store does not answer\n";
     } else if (gateway->registry.ready || wf_config_number(gateway->config, "replicas_confirm")) {
         status = 200;

@@ -12,14 +12,14 @@ enum { LIMIT_DEFAULT = 100, LIMIT_MAX = 500 };
 void api_serve(struct gateway *gateway, const struct wf_http_request *request,
                const struct http_params *params, page_f *serve, bool takes_file)
 {
-    struct portal_slot *place = gateway_portal(gateway, request);
+    struct portal_slot *slot = gateway_portal(gateway, request);
     struct wf_http_request head = *request;
-    if (!place)
+    if (!slot)
         return;
     struct page *page = page_create(&gateway->site, serve);
     page->gateway = gateway;
     page->web.params = *params;
-    page->place = place;
+    page->portal_slot = slot;
     page->arrived = gateway->monotonic;
     const char *type = wf_http_header(request, "Content-Type");
     page->body = request->body.length && !takes_file
@@ -35,12 +35,12 @@ void api_release(struct page *page)
 {
     json_decref(page->body);
     if (page->has_credit)
-        portal_done(page->place);
+        portal_done(page->portal_slot);
 }
 
 void api_act_as_portal(struct page *page)
 {
-    page->actor = page_format(page, "portal/%s", page->place->id);
+    page->actor = page_format(page, "portal/%s", page->portal_slot->id);
 }
 
 /* ---- answers ---- */
@@ -204,12 +204,12 @@ bool api_admit(struct page *page, unsigned cost, unsigned max, const char *if_to
     for (const GList *link = page->gateway->site.pages.head; link && max < PORTAL_CREDIT;
          link = link->next) {
         const struct page *other = link->data;
-        others +=
-            other->has_credit && other->place == page->place && other->web.serve == page->web.serve;
+        others += other->has_credit && other->portal_slot == page->portal_slot &&
+                  other->web.serve == page->web.serve;
     }
     if (others >= max)
         return api_busy(page, 429, 0, if_too_many);
-    page->has_credit = portal_take_batch(page->place, page->gateway->monotonic, cost);
+    page->has_credit = portal_take_batch(page->portal_slot, page->gateway->monotonic, cost);
     return page->has_credit || api_busy(page, 429, 0, NULL);
 }
 

@@ -19,16 +19,17 @@ static bool begin(struct page *page, struct wf_document_visit *visit)
     *visit =
         (struct wf_document_visit){.page = page,
                                    .of = {is_person ? "" : id, is_person ? id : "", association},
-                                   .portal = page->place->id,
+                                   .portal = page->portal_slot->id,
                                    .reviewer = ""};
     api_act_as_portal(page);
-    if (!portal_may_send(page->place, wf_message_row(is_person ? WF_MESSAGE_AUDIT_ANSWERED
-                                                               : WF_MESSAGE_TRANSCRIPT_RECEIVED)
-                                          ->type))
+    if (!portal_may_send(
+            page->portal_slot,
+            wf_message_row(is_person ? WF_MESSAGE_AUDIT_ANSWERED : WF_MESSAGE_TRANSCRIPT_RECEIVED)
+                ->type))
         return api_refuse(page, 403, TEXT_DOCUMENTS_NOT_ALLOWED, NULL, "type-not-allowed");
     if (is_person && !association[0])
         return api_refuse(page, 400, TEXT_DOCUMENTS_WHERE, "association", "missing");
-    if (is_person && !portal_may_speak_for(page->place, association))
+    if (is_person && !portal_may_speak_for(page->portal_slot, association))
         return api_refuse(page, 403, TEXT_DOCUMENTS_WHERE, "association",
                           "association-not-allowed");
     if (!wf_id_is_valid(id) || (document[0] && !wf_id_is_valid(document)))

@@ -1,7 +1,7 @@
 /* GET /v1/events and GET /v1/outcomes.  See SPEC.md, "`GET /v1/events`" and "`GET /v1/outcomes`". */
 
+#include "accepted_page.h"
 #include "api.h"
-#include "held_page.h"
 #include "wf_arena.h"
 #include "wf_cloudevent.h"
 #include "wf_format_text.h"
@@ -37,7 +37,7 @@ static bool check_subject(struct page *page)
 /* ---- what is held ---- */
 
 /* False: the request has been answered. */
-static bool held_query(struct page *page, struct held_page *held)
+static bool held_query(struct page *page, struct accepted_page *held)
 {
     const char *place = api_parameter(page, "after") ? "after" : "cursor",
                *time = api_parameter(page, "since");
@@ -50,28 +50,29 @@ static bool held_query(struct page *page, struct held_page *held)
         return false;
     if (strlen(page_field(page, "source")) > 256)
         return api_refuse(page, 400, TEXT_BAD_QUERY, "source", "invalid");
-    held_page_begin(held, since, (size_t)limit);
+    accepted_page_begin(held, since, (size_t)limit);
     held->subject = api_parameter(page, "subject");
     return check_subject(page) && (!page_field(page, place)[0] ||
-                                   held_cursor_read(page_field(page, place), &held->after) ||
+                                   accepted_cursor_read(page_field(page, place), &held->after) ||
                                    api_refuse(page, 400, TEXT_BAD_CURSOR, place, "invalid"));
 }
 
 void serve_held(struct page *page)
 {
     struct gateway *gateway = page->gateway;
-    struct held_page held = {0};
+    struct accepted_page held = {0};
     struct wf_error error = {0};
     if (api_query_only(page, "after limit since subject source cursor") &&
         held_query(page, &held)) {
-        if (gateway_read_went(gateway, &gateway->intake,
-                              held_page_read(&held, gateway->intake.store, page->place->id, &error),
-                              &error))
-            api_send(page, 200, held_page_json(&held, api_parameter(page, "source")));
+        if (gateway_read_went(
+                gateway, &gateway->intake,
+                accepted_page_read(&held, gateway->intake.store, page->portal_slot->id, &error),
+                &error))
+            api_send(page, 200, accepted_page_json(&held, api_parameter(page, "source")));
         else
             (void)api_busy(page, 503, RETRY_MS, TEXT_UNREADABLE);
     }
-    held_page_fini(&held);
+    accepted_page_fini(&held);
 }
 
 /* ---- outcomes ---- */
@@ -205,9 +206,9 @@ static void begin_outcomes(struct page *page)
     if (wanted.cause && (!wf_text_is_key(wanted.cause) || strlen(wanted.cause) > WF_ID_MAX)) {
         (void)api_refuse(page, 400, TEXT_BAD_CAUSE, "cause", "invalid");
     } else if (api_limit(page, &wanted.limit) && (!wanted.type || check_type(page, wanted.type))) {
-        memcpy(wanted.portal, page->place->id, sizeof wanted.portal);
+        memcpy(wanted.portal, page->portal_slot->id, sizeof wanted.portal);
         wanted.found = json_array();
-        wanted.restored = restored_json(page->place->card);
+        wanted.restored = restored_json(page->portal_slot->card);
         page_stash(page, g_memdup2(&wanted, sizeof wanted), release);
         page_pause(page, WF_NEVER);
         read_outcomes(page_stashed(page));

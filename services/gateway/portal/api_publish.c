@@ -62,18 +62,18 @@ static bool allows_association(const void *place, const char *association)
 }
 
 /* Says why the portal may not send a valid event, and what it may send.  False: it may. */
-static bool is_denied(const struct portal_slot *place, const char *type,
+static bool is_denied(const struct portal_slot *slot, const char *type,
                       const struct wf_door_event *door, struct event_end *end,
                       struct wf_buffer *text)
 {
-    const Endorse__V1__PortalCard *card = place->card;
+    const Endorse__V1__PortalCard *card = slot->card;
     struct wf_buffer names = {0};
-    if (!portal_may_send(place, type)) {
+    if (!portal_may_send(slot, type)) {
         *end = (struct event_end){.field = "type", .reason = "type-not-allowed"};
         wf_format_list(&names, (const char *const *)card->allowed_types, card->n_allowed_types);
         wf_buffer_format(text, "%s ", TEXT_TYPE_NOT_ALLOWED);
         wf_format_text(text, TEXT_TYPES_ALLOWED, {"names", wf_buffer_string(&names)});
-    } else if (!wf_door_event_is_allowed(door, allows_association, place)) {
+    } else if (!wf_door_event_is_allowed(door, allows_association, slot)) {
         *end = (struct event_end){.field = "association", .reason = "association-not-allowed"};
         wf_format_list(&names, (const char *const *)card->associations, card->n_associations);
         wf_buffer_format(text, "%s ", TEXT_ASSOCIATION_NOT_ALLOWED);
@@ -141,19 +141,19 @@ static void send_unknown_token(struct gateway *gateway, const struct wf_http_req
 struct portal_slot *gateway_portal(struct gateway *gateway, const struct wf_http_request *request)
 {
     struct wf_error error = {0};
-    struct portal_slot *place = NULL;
+    struct portal_slot *slot = NULL;
     enum portal_answer answer = PORTAL_UNREADABLE;
     if (!gateway->intake.lost) {
         answer = portal_door_ask(&gateway->portals, gateway->intake.store,
                                  wf_http_header(request, "Authorization"), gateway->monotonic,
-                                 &place, &error);
+                                 &slot, &error);
         if (error.code != WF_LIMIT)
             (void)gateway_read_went(gateway, &gateway->intake, answer == PORTAL_UNREADABLE ? -1 : 0,
                                     &error);
     }
     switch (answer) {
     case PORTAL_KNOWN:
-        return place;
+        return slot;
     case PORTAL_UNKNOWN:
         gateway_event_count(gateway, EVENT_DENIED);
         send_unknown_token(gateway, request);
@@ -630,10 +630,10 @@ void serve_publish(void *context, const struct wf_http_request *request,
 {
     struct gateway *gateway = context;
     const char *key = wf_http_header(request, "Idempotency-Key");
-    struct portal_slot *place = gateway_portal(gateway, request);
+    struct portal_slot *slot = gateway_portal(gateway, request);
     bool is_dry = false;
     (void)params;
-    if (!place || !read_dry_run(gateway, request, &is_dry))
+    if (!slot || !read_dry_run(gateway, request, &is_dry))
         return;
     int count = check_request(gateway, request, key);
     if (count < 0)
@@ -641,7 +641,7 @@ void serve_publish(void *context, const struct wf_http_request *request,
     struct batch *batch = calloc(1, sizeof *batch + (size_t)count * sizeof batch->events[0]);
     WF_ASSERT(batch);
     *batch = (struct batch){
-        .gateway = gateway, .ticket = request->ticket, .place = place, .is_dry = is_dry};
+        .gateway = gateway, .ticket = request->ticket, .place = slot, .is_dry = is_dry};
     if (!(mode_of(request) == MODE_BATCH ? read_batch(batch, request->body, (unsigned)count)
                                          : read_single(batch, request)))
         return;

@@ -35,7 +35,7 @@ static void read_ratings(struct page *page, const char *application, uint32_t af
     const char *ratings = page_format(page, "reference/ratings/%s", application);
     asked.reviewer_id = read.reviewer_id = wanted.reviewer_id =
         (char *)page_field(page, "reviewer");
-    asked.portal = page->place->id;
+    asked.portal = page->portal_slot->id;
     wanted.after = after;
     api_act_as_portal(page);
     if (!is_granted(page, page_query(page, &(struct page_call){
@@ -70,7 +70,7 @@ void serve_ratings(struct page *page)
     int64_t after = 0;
     if (!api_query_only(page, "reviewer after"))
         return;
-    if (!page->place->card->reads_ratings)
+    if (!page->portal_slot->card->reads_ratings)
         (void)api_refuse(page, 403, TEXT_RATINGS_NOT_ALLOWED, NULL, "ratings-not-allowed");
     else if (!wf_id_is_valid(application) || !wf_id_is_valid(page_field(page, "reviewer")))
         (void)api_refuse(page, 400, TEXT_REVIEWER_NEEDED,

@@ -43,11 +43,11 @@ static bool begin(struct reading *reading)
         return false;
     g_auto(GStrv) names = g_strsplit(reading->parameters, " ", PARAMETERS_MAX);
     endorse__v1__portal_read__init(question);
-    question->portal = page->place->id;
+    question->portal = page->portal_slot->id;
     question->associations = reading->associations;
     question->parameters = reading->given_list;
     for (int32_t i = 0; i < book->count; i++) {
-        if (portal_may_speak_for(page->place, book->associations[i].id))
+        if (portal_may_speak_for(page->portal_slot, book->associations[i].id))
             reading->associations[question->n_associations++] = (char *)book->associations[i].id;
     }
     for (char **name = names; *name; name++) {
@@ -308,7 +308,7 @@ void serve_associations(struct page *page)
         wf_append(rows, json_pack("{s:s s:s}", "id", one->id, "name", one->name));
     }
     json_t *body = page_keep(page, json_pack("{s:o s:s}", "associations", rows, "idPrefix",
-                                             page->place->card->id_prefix));
+                                             page->portal_slot->card->id_prefix));
     api_put_next(body, NULL);
     send_body(page, body);
 }

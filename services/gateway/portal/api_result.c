@@ -31,8 +31,8 @@ static void send_result(struct page *page, const Endorse__V1__EventRequest *even
     struct wf_error error = {0};
     struct wf_arena arena;
     wf_arena_init(&arena, WF_RESULT_ARENA);
-    int status =
-        wf_result_read(gateway->intake.store, page->place->id, event, &arena, &receipt, &error);
+    int status = wf_result_read(gateway->intake.store, page->portal_slot->id, event, &arena,
+                                &receipt, &error);
     if (error.code == WF_NOT_FOUND) {
         (void)api_refuse(page, 404, error.text, NULL, "not-found");
     } else if (gateway_read_went(gateway, &gateway->intake, status, &error)) {

@@ -22,7 +22,7 @@ static struct page_call call_of(struct page *page, enum wf_message message,
         message == WF_MESSAGE_DELIVERIES_WANTED ? "courier/endpoint" : "intake/portal";
     api_act_as_portal(page);
     return (struct page_call){.message = message,
-                              .to = page_format(page, "%s/%s", owner, page->place->id),
+                              .to = page_format(page, "%s/%s", owner, page->portal_slot->id),
                               .payload = payload,
                               .is_optional = true};
 }

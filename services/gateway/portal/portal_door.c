@@ -27,8 +27,8 @@ bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
 static struct portal_slot *find(struct portal_door *door, const char *id)
 {
     for (unsigned i = 0; i < PORTAL_SLOTS; i++) {
-        if (strcmp(door->places[i].id, id) == 0)
-            return &door->places[i];
+        if (strcmp(door->slots[i].id, id) == 0)
+            return &door->slots[i];
     }
     return NULL;
 }
@@ -39,10 +39,10 @@ static struct portal_slot *take_place(struct portal_door *door, const char *id, 
 {
     struct portal_slot *oldest = NULL;
     for (unsigned i = 0; i < PORTAL_SLOTS; i++) {
-        struct portal_slot *place = &door->places[i];
-        if (!place->unanswered && (!oldest || !*place->id || place->used_at < oldest->used_at))
-            oldest = place;
-        if (!*place->id)
+        struct portal_slot *slot = &door->slots[i];
+        if (!slot->unanswered && (!oldest || !*slot->id || slot->used_at < oldest->used_at))
+            oldest = slot;
+        if (!*slot->id)
             break;
     }
     if (!oldest)
@@ -73,21 +73,21 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
         wf_buffer_append(&wanted->card, value.data, value.length);
 }
 
-static int read_card(struct portal_slot *place, struct wf_store *intake, wf_time now,
+static int read_card(struct portal_slot *slot, struct wf_store *intake, wf_time now,
                      struct wf_error *error)
 {
-    struct wanted wanted = {.id = place->id};
-    if (now - place->read_at < PORTAL_CARD_MS)
+    struct wanted wanted = {.id = slot->id};
+    if (now - slot->read_at < PORTAL_CARD_MS)
         return 0;
     int result =
-        wf_store_hash(intake, wf_partition(place->id), "portals", take_card, &wanted, error);
+        wf_store_hash(intake, wf_partition(slot->id), "portals", take_card, &wanted, error);
     if (result == 0) {
-        wf_arena_clear(&place->arena);
+        wf_arena_clear(&slot->arena);
         struct wf_bytes packed = wf_buffer_bytes(&wanted.card);
         const void *card =
-            packed.length ? wf_unpack(no_card.base.descriptor, packed, &place->arena) : NULL;
-        place->card = card ? card : &no_card;
-        place->read_at = now;
+            packed.length ? wf_unpack(no_card.base.descriptor, packed, &slot->arena) : NULL;
+        slot->card = card ? card : &no_card;
+        slot->read_at = now;
     }
     wf_buffer_fini(&wanted.card);
     return result;
@@ -116,76 +116,76 @@ enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *in
     struct wf_bytes token;
     if (!portal_token_read(authorization, id, &token))
         return PORTAL_UNKNOWN;
-    struct portal_slot *place = find(door, id);
-    if (!place)
-        place = take_place(door, id, now);
-    if (!place) {
+    struct portal_slot *slot = find(door, id);
+    if (!slot)
+        slot = take_place(door, id, now);
+    if (!slot) {
         (void)wf_fail(error, WF_LIMIT, "more than %d portals wait for answers", PORTAL_SLOTS);
         return PORTAL_UNREADABLE;
     }
-    place->used_at = now;
-    if (read_card(place, intake, now, error) != 0)
+    slot->used_at = now;
+    if (read_card(slot, intake, now, error) != 0)
         return PORTAL_UNREADABLE;
-    enum portal_answer answer = judge(place->card, token);
-    if (place->card == &no_card && !place->unanswered)
-        place->id[0] = '\0'; /* guessed IDs must not fill the cache */
-    *found = answer == PORTAL_KNOWN ? place : NULL;
+    enum portal_answer answer = judge(slot->card, token);
+    if (slot->card == &no_card && !slot->unanswered)
+        slot->id[0] = '\0'; /* guessed IDs must not fill the cache */
+    *found = answer == PORTAL_KNOWN ? slot : NULL;
     return answer;
 }
 
-bool portal_may_send(const struct portal_slot *place, const char *type)
+bool portal_may_send(const struct portal_slot *slot, const char *type)
 {
-    const Endorse__V1__PortalCard *card = place->card;
+    const Endorse__V1__PortalCard *card = slot->card;
     bool may = card != &no_card && card->n_allowed_types == 0;
     for (size_t i = 0; !may && i < card->n_allowed_types; i++)
         may = strncmp(type, card->allowed_types[i], strlen(card->allowed_types[i])) == 0;
     return may;
 }
 
-bool portal_may_speak_for(const struct portal_slot *place, const char *association)
+bool portal_may_speak_for(const struct portal_slot *slot, const char *association)
 {
     bool may = false;
-    for (size_t i = 0; !may && i < place->card->n_associations; i++)
-        may = strcmp(association, place->card->associations[i]) == 0;
+    for (size_t i = 0; !may && i < slot->card->n_associations; i++)
+        may = strcmp(association, slot->card->associations[i]) == 0;
     return may;
 }
 
 /* Events a second are thousandths of an event a millisecond. */
-static int64_t tokens_at(const struct portal_slot *place, wf_time now)
+static int64_t tokens_at(const struct portal_slot *slot, wf_time now)
 {
-    int64_t max = place->rate * PORTAL_BURST_S * 1000;
-    int64_t tokens = place->tokens + (now - place->filled_at) * place->rate;
+    int64_t max = slot->rate * PORTAL_BURST_S * 1000;
+    int64_t tokens = slot->tokens + (now - slot->filled_at) * slot->rate;
     return tokens < max ? tokens : max;
 }
 
-struct portal_quota portal_quota(const struct portal_slot *place, wf_time now)
+struct portal_quota portal_quota(const struct portal_slot *slot, wf_time now)
 {
-    int64_t tokens = tokens_at(place, now), max = place->rate * PORTAL_BURST_S;
+    int64_t tokens = tokens_at(slot, now), max = slot->rate * PORTAL_BURST_S;
     return (struct portal_quota){.max = max,
                                  .left = tokens > 0 ? tokens / 1000 : 0,
-                                 .until_full = (max * 1000 - tokens) / place->rate,
-                                 .until_next = tokens < 1000 ? (1000 - tokens) / place->rate : 0};
+                                 .until_full = (max * 1000 - tokens) / slot->rate,
+                                 .until_next = tokens < 1000 ? (1000 - tokens) / slot->rate : 0};
 }
 
-bool portal_take_batch(struct portal_slot *place, wf_time now, unsigned events)
+bool portal_take_batch(struct portal_slot *slot, wf_time now, unsigned events)
 {
-    place->tokens = tokens_at(place, now);
-    place->filled_at = now;
-    if (place->tokens < 1000 || place->unanswered >= PORTAL_CREDIT)
+    slot->tokens = tokens_at(slot, now);
+    slot->filled_at = now;
+    if (slot->tokens < 1000 || slot->unanswered >= PORTAL_CREDIT)
         return false;
-    place->tokens -= (int64_t)events * 1000;
-    place->unanswered++;
+    slot->tokens -= (int64_t)events * 1000;
+    slot->unanswered++;
     return true;
 }
 
-void portal_done(struct portal_slot *place)
+void portal_done(struct portal_slot *slot)
 {
-    WF_ASSERT(place->unanswered > 0);
-    place->unanswered--;
+    WF_ASSERT(slot->unanswered > 0);
+    slot->unanswered--;
 }
 
 void portal_door_fini(struct portal_door *door)
 {
     for (unsigned i = 0; i < PORTAL_SLOTS; i++)
-        wf_arena_fini(&door->places[i].arena);
+        wf_arena_fini(&door->slots[i].arena);
 }

@@ -30,7 +30,7 @@ struct portal_slot {
 };
 
 struct portal_door {
-    struct portal_slot places[PORTAL_SLOTS];
+    struct portal_slot slots[PORTAL_SLOTS];
     int64_t rate; /* 0: PORTAL_RATE */
 };
 
@@ -47,21 +47,21 @@ bool portal_token_read(const char *authorization, char id[static WF_ID_MAX + 1],
 /* *place is set for PORTAL_KNOWN; it stays while its portal has unanswered events. */
 enum portal_answer portal_door_ask(struct portal_door *door, struct wf_store *intake,
                                    const char *authorization, wf_time now,
-                                   struct portal_slot **place, struct wf_error *error);
+                                   struct portal_slot **slot, struct wf_error *error);
 /* Is the type among those that the portal may send? */
-bool portal_may_send(const struct portal_slot *place, const char *type);
+bool portal_may_send(const struct portal_slot *slot, const char *type);
 /* May the portal speak for that association? */
-bool portal_may_speak_for(const struct portal_slot *place, const char *association);
+bool portal_may_speak_for(const struct portal_slot *slot, const char *association);
 /* Takes one credit, which portal_done gives back, and one token per event.  The bucket may go negative.  False: too
  * many. */
-bool portal_take_batch(struct portal_slot *place, wf_time now, unsigned events);
+bool portal_take_batch(struct portal_slot *slot, wf_time now, unsigned events);
 /* What is left in the bucket, for the RateLimit headers. */
 struct portal_quota {
     int64_t max, left;              /* events */
     wf_time until_full, until_next; /* ms */
 };
-struct portal_quota portal_quota(const struct portal_slot *place, wf_time now);
-void portal_done(struct portal_slot *place);
+struct portal_quota portal_quota(const struct portal_slot *slot, wf_time now);
+void portal_done(struct portal_slot *slot);
 void portal_door_fini(struct portal_door *door);
 
 #endif

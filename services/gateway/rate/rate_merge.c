@@ -109,11 +109,11 @@ void rate_seen(const struct wf_form *form, const struct rate_input *stored, uint
 }
 
 /* 0 past the end. */
-static uint32_t number_at(const char *seen, size_t place)
+static uint32_t number_at(const char *seen, size_t index)
 {
     char digits[DIGITS + 1] = "";
-    if (strlen(seen) >= DIGITS * (place + 1))
-        memcpy(digits, seen + DIGITS * place, DIGITS);
+    if (strlen(seen) >= DIGITS * (index + 1))
+        memcpy(digits, seen + DIGITS * index, DIGITS);
     return (uint32_t)strtoul(digits, NULL, 16);
 }
 

@@ -7,27 +7,26 @@
 /* By the clock that dates the documents, so none outlasts a jump of it in either direction. */
 static const wf_time kept_for = 30 * WF_SECOND;
 
-static unsigned row_of(const char *place)
+static unsigned row_of(const char *key)
 {
-    return g_str_hash(place) % GATEWAY_KEPT_SLOTS;
+    return g_str_hash(key) % GATEWAY_KEPT_SLOTS;
 }
 
-const char *gateway_kept_find(const struct gateway_kept *kept, const char *place, wf_time now)
+const char *gateway_kept_find(const struct gateway_kept *kept, const char *key, wf_time now)
 {
-    unsigned row = row_of(place);
+    unsigned row = row_of(key);
     bool is_here = kept->rows[row].text && kept->rows[row].until > now &&
-                   kept->rows[row].until <= now + kept_for &&
-                   strcmp(kept->rows[row].place, place) == 0;
+                   kept->rows[row].until <= now + kept_for && strcmp(kept->rows[row].key, key) == 0;
     return is_here ? kept->rows[row].text : NULL;
 }
 
-void gateway_kept_put(struct gateway_kept *kept, const char *place, const char *text, wf_time now)
+void gateway_kept_put(struct gateway_kept *kept, const char *key, const char *text, wf_time now)
 {
-    unsigned row = row_of(place);
+    unsigned row = row_of(key);
     g_free(kept->rows[row].text);
     kept->rows[row].text = g_strdup(text);
     kept->rows[row].until = now + kept_for;
-    (void)snprintf(kept->rows[row].place, sizeof kept->rows[row].place, "%s", place);
+    (void)snprintf(kept->rows[row].key, sizeof kept->rows[row].key, "%s", key);
 }
 
 bool gateway_kept_may_ask(struct gateway_kept *kept, wf_time now)

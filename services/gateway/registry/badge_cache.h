@@ -11,7 +11,7 @@ enum { GATEWAY_KEPT_SLOTS = 256, GATEWAY_KEPT_KEY_MAX = 79, GATEWAY_ASKS_A_SECON
 
 struct gateway_kept {
     struct {
-        char place[GATEWAY_KEPT_KEY_MAX + 1];
+        char key[GATEWAY_KEPT_KEY_MAX + 1];
         char *text; /* owned */
         wf_time until;
     } rows[GATEWAY_KEPT_SLOTS]; /* indexed by hash; a collision evicts the older entry */
@@ -20,8 +20,8 @@ struct gateway_kept {
 };
 
 /* Returns NULL on a miss.  The text is valid until the next put. */
-const char *gateway_kept_find(const struct gateway_kept *kept, const char *place, wf_time now);
-void gateway_kept_put(struct gateway_kept *kept, const char *place, const char *text, wf_time now);
+const char *gateway_kept_find(const struct gateway_kept *kept, const char *key, wf_time now);
+void gateway_kept_put(struct gateway_kept *kept, const char *key, const char *text, wf_time now);
 /* Counts a request to intake.  Returns false once this second's limit is reached. */
 bool gateway_kept_may_ask(struct gateway_kept *kept, wf_time now);
 void gateway_kept_fini(struct gateway_kept *kept);

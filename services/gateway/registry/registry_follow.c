@@ -105,8 +105,8 @@ void serve_watcher(struct page *page)
     watch = page_stashed(page);
     json_t *model = registry_about(page, watch ? gateway_find_entry(gateway, watch->handle) : NULL);
     wf_put_flag(model, "is_over", !watch);
-    wf_put_flag(model, "is_open", watch && !watch->told);
-    wf_put_flag(model, "is_running", watch && watch->told);
+    wf_put_flag(model, "is_open", watch && !watch->notified_of);
+    wf_put_flag(model, "is_running", watch && watch->notified_of);
     unsigned status = page->web.is_post ? answer_watch(page, model, &link) : 200;
     page_show_status(page, status, "watcher.html", TEXT_FOLLOW, json_incref(model));
 }

@@ -54,7 +54,7 @@ static struct registry_listing agreed(const struct registry_page *page,
         *registry_preferences_listing(page->preferences, entry->handle);
     listing.shows_number &= page->namesakes_by == WF_NAMESAKES_BY_NUMBER;
     if (page->namesakes_by != WF_NAMESAKES_BY_LOCATION || entry->row.is_unlisted)
-        listing.place[0] = '\0';
+        listing.location[0] = '\0';
     return listing;
 }
 
@@ -65,8 +65,8 @@ static void add_apart(json_t *row, const struct registry_page *page,
     char number[WF_ENTRY_NUMBER];
     struct registry_listing listing = agreed(page, entry);
     struct wf_buffer text = {0};
-    wf_buffer_text(&text,
-                   listing.shows_number ? wf_entry_number(entry->handle, number) : listing.place);
+    wf_buffer_text(&text, listing.shows_number ? wf_entry_number(entry->handle, number)
+                                               : listing.location);
     if (is_active(entry) && entry->row.since != WF_NO_DATE &&
         (!page->query || *page->query->name || registry_has_namesake(entry))) {
         wf_buffer_text(&text, text.length ? "\n" : "");
@@ -321,7 +321,7 @@ static json_t *entry_json(const struct registry_page *page, const struct registr
     wf_put_text(row, "status", is_active(entry) ? "active" : "inactive");
     wf_put_optional(row, "since", since);
     wf_put_optional(row, "renewalDue", page->hides_due ? "" : due);
-    wf_put_optional(row, "place", listing.place);
+    wf_put_optional(row, "place", listing.location);
     wf_put_optional(row, "number",
                     listing.shows_number ? wf_entry_number(entry->handle, number) : "");
     if (is_active(entry) && *entry->handle)
@@ -393,7 +393,7 @@ json_t *registry_entry_model(const struct registry_entry *entry, const struct re
     wf_put_text(model, "association_name", page->name);
     wf_put_text(model, "line", wf_in(page->locale, lists[entry->row.line].title));
     wf_put_text(model, "number", wf_entry_number(entry->handle, number));
-    wf_put_text(model, "place", listing.place);
+    wf_put_text(model, "place", listing.location);
     wf_put_flag(model, "shows_number", listing.shows_number);
     wf_put_flag(model, "has_namesake", registry_has_namesake(entry));
     wf_put_flag(model, "is_listed", !entry->row.is_unlisted);

@@ -81,7 +81,7 @@ static void add_watch(GArray *watches, const char *row)
     if (g_strv_length(words) < WORDS)
         return;
     struct registry_watch watch = {.link.request = (uint32_t)strtoul(words[NUMBER], NULL, 10),
-                                   .told = (unsigned)strtoul(words[TOLD], NULL, 10)};
+                                   .notified_of = (unsigned)strtoul(words[TOLD], NULL, 10)};
     (void)g_strlcpy(watch.link.id, words[WATCHER], sizeof watch.link.id);
     (void)g_strlcpy(watch.association, words[ASSOCIATION], sizeof watch.association);
     (void)g_strlcpy(watch.handle, words[HANDLE], sizeof watch.handle);
@@ -102,7 +102,8 @@ static int open_listing(struct gateway *gateway, const char *row, struct wf_erro
     opened = g_malloc0(sizeof *opened + strlen(row) + 1);
     memcpy(opened->row, row, strlen(row) + 1);
     opened->listing.shows_number = words[SHOWS_NUMBER][0] == '1';
-    (void)g_strlcpy(opened->listing.place, wf_buffer_string(&place), sizeof opened->listing.place);
+    (void)g_strlcpy(opened->listing.location, wf_buffer_string(&place),
+                    sizeof opened->listing.location);
     (void)g_hash_table_insert(gateway->preferences->listings, g_strdup(words[HANDLE]), opened);
     wf_buffer_fini(&place);
     return 0;
@@ -162,10 +163,10 @@ static void report(struct page *page)
     const struct registry_watch *watch = page_stashed(page);
     Endorse__V1__WatchNamed seen = ENDORSE__V1__WATCH_NAMED__INIT;
     seen.number = watch->link.request;
-    seen.shown = watch->told;
+    seen.shown = watch->notified_of;
     (void)page_act(page,
-                   &(struct page_call){.message = watch->told ? WF_MESSAGE_WATCH_SEEN
-                                                              : WF_MESSAGE_WATCH_STOPPED,
+                   &(struct page_call){.message = watch->notified_of ? WF_MESSAGE_WATCH_SEEN
+                                                                     : WF_MESSAGE_WATCH_STOPPED,
                                        .to = page_format(page, "intake/watcher/%s", watch->link.id),
                                        .payload = &seen.base});
 }
@@ -179,8 +180,8 @@ static bool report_change(struct gateway *gateway, struct registry_watch *watch)
     struct registry_watch seen = *watch;
     const struct registry_entry *entry = registry_list_find(list, watch->handle);
     bool is_unlisted = entry && entry->row.is_unlisted;
-    seen.told = is_unlisted ? 0 : registry_shown(entry);
-    if (!is_unlisted && (!watch->told || seen.told == watch->told))
+    seen.notified_of = is_unlisted ? 0 : registry_shown(entry);
+    if (!is_unlisted && (!watch->notified_of || seen.notified_of == watch->notified_of))
         return false;
     watch->retry_at = gateway->monotonic + GATEWAY_ASK_MS;
     struct page *work = page_create(&gateway->site, report);

@@ -12,13 +12,13 @@ struct registry_preferences;
 enum { REGISTRY_LOCATION_MAX = 120 };
 struct registry_listing {
     bool shows_number;
-    char place[REGISTRY_LOCATION_MAX + 1];
+    char location[REGISTRY_LOCATION_MAX + 1];
 };
 struct registry_watch {
     struct wf_link link; /* the watcher, and the watch's number */
     char association[REGISTRY_ASSOCIATION_MAX + 1], handle[REGISTRY_HANDLE_TEXT];
-    unsigned told;    /* enum wf_shown; 0: not confirmed */
-    wf_time retry_at; /* monotonic */
+    unsigned notified_of; /* enum wf_shown; 0: not confirmed */
+    wf_time retry_at;     /* monotonic */
 };
 
 struct registry_preferences *registry_preferences_create(void);

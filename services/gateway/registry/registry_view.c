@@ -163,8 +163,8 @@ static void make_unknown(struct registry_list *list, struct registry_entry *entr
 /* Puts a named entry into lists and searches, unless it has ended or is unlisted. */
 static void show(struct registry_list *list, struct registry_entry *entry)
 {
-    entry->place = is_by_link_only(&entry->row) ? REGISTRY_BY_LINK_ONLY : REGISTRY_TO_SORT;
-    if (entry->place == REGISTRY_BY_LINK_ONLY)
+    entry->visibility = is_by_link_only(&entry->row) ? REGISTRY_BY_LINK_ONLY : REGISTRY_TO_SORT;
+    if (entry->visibility == REGISTRY_BY_LINK_ONLY)
         return;
     entry->name_id = wf_names_add(list->names, entry->name, entry);
     list->counts[is_active(entry)][entry->row.line]++;
@@ -174,28 +174,28 @@ static void show(struct registry_list *list, struct registry_entry *entry)
 
 static void hide(struct registry_list *list, struct registry_entry *entry)
 {
-    if (entry->place == REGISTRY_BY_LINK_ONLY)
+    if (entry->visibility == REGISTRY_BY_LINK_ONLY)
         return;
-    list->is_stale |= entry->place == REGISTRY_SHOWN;
+    list->is_stale |= entry->visibility == REGISTRY_SHOWN;
     list->counts[is_active(entry)][entry->row.line]--;
     wf_names_remove(list->names, entry->name_id);
 }
 
 static void drop_name(struct registry_list *list, struct registry_entry *entry)
 {
-    if (entry->place == REGISTRY_NAMELESS)
+    if (entry->visibility == REGISTRY_NAMELESS)
         return;
     hide(list, entry);
     make_unknown(list, entry);
     free_name(entry);
-    entry->place = REGISTRY_NAMELESS;
+    entry->visibility = REGISTRY_NAMELESS;
 }
 
 static void leave(struct registry_list *list, struct slice *slice, struct registry_entry *entry)
 {
     drop_name(list, entry);
     slice->wanting -= entry->wants_name;
-    entry->place = REGISTRY_GONE;
+    entry->visibility = REGISTRY_GONE;
     append(&list->gone, entry);
 }
 
@@ -216,8 +216,9 @@ static void stay(struct registry_list *list, struct registry_entry *entry, struc
     entry->is_spared = entry->has_died && strcmp(row.status, "inactive") == 0;
     if (entry->is_spared)
         (void)g_strlcpy(row.status, "ended", sizeof row.status);
-    bool moves = entry->place != REGISTRY_NAMELESS && (strcmp(entry->row.status, row.status) != 0 ||
-                                                       entry->row.is_unlisted != row.is_unlisted);
+    bool moves =
+        entry->visibility != REGISTRY_NAMELESS &&
+        (strcmp(entry->row.status, row.status) != 0 || entry->row.is_unlisted != row.is_unlisted);
     if (moves)
         hide(list, entry);
     entry->row = row;
@@ -390,7 +391,7 @@ static void refresh(struct registry_list *list)
         struct shown *sorted = list->sorted[order];
         kept = 0;
         for (size_t i = 0; i < list->sorted_count; i++) {
-            if (sorted[i].entry->place == REGISTRY_SHOWN)
+            if (sorted[i].entry->visibility == REGISTRY_SHOWN)
                 sorted[kept++] = shown_of(sorted[i].entry);
         }
     }
@@ -404,9 +405,9 @@ static void take_fresh(struct registry_list *list)
     size_t kept = 0;
     for (size_t i = 0; i < list->to_sort.count; i++) {
         struct registry_entry *entry = list->to_sort.rows[i];
-        if (entry->place != REGISTRY_TO_SORT)
+        if (entry->visibility != REGISTRY_TO_SORT)
             continue;
-        entry->place = REGISTRY_SHOWN;
+        entry->visibility = REGISTRY_SHOWN;
         list->to_sort.rows[kept++] = entry;
     }
     list->to_sort.count = kept;

@@ -56,7 +56,7 @@ struct registry_entry {
     unsigned home;                     /* partition of the person */
     bool wants_name;                   /* has not been named, or must be named again */
     char handle[REGISTRY_HANDLE_TEXT]; /* its public name; "" until it has been named */
-    enum registry_visibility place;
+    enum registry_visibility visibility;
     char *name;                   /* owned; NULL or "" while unknown: then not shown */
     char *keys[REGISTRY_ORDERS];  /* owned; for sorting */
     uint32_t name_id;             /* in the index of names */

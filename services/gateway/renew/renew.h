@@ -33,7 +33,7 @@ void renew_serve(struct gateway *gateway, const struct wf_http_request *request,
                  const struct http_params *params, page_f *serve);
 /* Only someone whose link has not run out gets the room and the time for a spreadsheet. */
 void renew_admit_sheet(struct gateway *gateway, const struct http_params *params,
-                       struct wf_http_slot *place);
+                       struct wf_http_slot *slot);
 /* True if the link is valid, and both owners have answered. */
 bool renew_open(struct page *page, struct renewal *renewal);
 const char *renew_person(const struct renewal *renewal);

@@ -47,17 +47,17 @@ void renew_serve(struct gateway *gateway, const struct wf_http_request *request,
 }
 
 void renew_admit_sheet(struct gateway *gateway, const struct http_params *params,
-                       struct wf_http_slot *place)
+                       struct wf_http_slot *slot)
 {
     struct wf_link link;
     if (!wf_renew_link_open(gateway->person_key, params->values[0], &link) ||
         wf_time_to_utc_date(wf_worker_now(gateway->worker)) > (wf_date)link.request) {
-        place->share = GATEWAY_PUBLIC;
+        slot->share = GATEWAY_PUBLIC;
         return;
     }
-    place->client = g_str_hash(link.id);
-    place->longest_body = HTTP_UPLOAD_MAX;
-    place->is_slow = true;
+    slot->client = g_str_hash(link.id);
+    slot->longest_body = HTTP_UPLOAD_MAX;
+    slot->is_slow = true;
 }
 
 static void begin(struct renewal *renewal, struct page *page, const char *association)

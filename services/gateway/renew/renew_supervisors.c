@@ -34,7 +34,7 @@ void renew_add_supervisors(struct renewal *renewal)
     FOR_EACH_IN (row, rows) {
         const char *name = wf_text_in(row, "name"), *label = name;
         json_t *choice = json_copy(row);
-        size_t place = 0;
+        size_t index = 0;
         if (SUM_IN(other, rows, wf_names_are_same(name, wf_text_in(other, "name"))) > 1)
             label = page_format_text(
                 page, wf_in(page->web.locale, TEXT_RENEW_LAST_WITH), {"name", name},
@@ -42,9 +42,9 @@ void renew_add_supervisors(struct renewal *renewal)
         wf_put_text(choice, "label", label);
         wf_put_text(choice, "value",
                     apply_id_for(&renewal->visit, "pick", wf_text_in(row, "id")) + strlen("P-"));
-        while (wf_number_in(json_array_get(choices, place), "until") > wf_number_in(row, "until"))
-            place++;
-        (void)json_array_insert_new(choices, place, choice);
+        while (wf_number_in(json_array_get(choices, index), "until") > wf_number_in(row, "until"))
+            index++;
+        (void)json_array_insert_new(choices, index, choice);
     }
     wf_put(renewal->visit.model, "supervisors", choices);
 }

@@ -168,7 +168,7 @@ static bool begin_move(struct page *page)
     *gateway->move = (struct clock_move){
         .is_moving = true, .is_watched = true, .target = target, .stopped_at = gateway->monotonic};
     (void)g_snprintf(gateway->move->actor, sizeof gateway->move->actor, "portal/%s",
-                     page->place->id);
+                     page->portal_slot->id);
     struct page *work = page_create(&gateway->site, go_on);
     work->gateway = gateway;
     page_run(work);

@@ -31,7 +31,7 @@ static void release(void *stashed)
 static const struct page_answer *ask_owner(struct page *page, struct mail_case *its_case)
 {
     Endorse__V1__OwnerAsked asked = ENDORSE__V1__OWNER_ASKED__INIT;
-    asked.portal = page->place->id;
+    asked.portal = page->portal_slot->id;
     asked.association = its_case->association;
     api_act_as_portal(page);
     return page_query(page,

@@ -71,7 +71,7 @@ static const struct record_collection collections[] = {
                       NULL),
     RECORD_COLLECTION("used", account_state, used_count, used, ACCOUNT_LINKS, used, NULL),
     RECORD_COLLECTION("aside", account_state, aside_count, aside, ACCOUNT_MARKS, mark, NULL),
-    RECORD_COLLECTION("told", account_state, notified_count, told, ACCOUNT_MARKS, mark, NULL),
+    RECORD_COLLECTION("told", account_state, notified_count, emailed, ACCOUNT_MARKS, mark, NULL),
 };
 
 static bool take_sealed(struct account_sealed *to, const uint8_t *bytes, size_t length)

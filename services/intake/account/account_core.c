@@ -50,18 +50,18 @@ static struct wf_verdict rule_refuse_active(struct work *work)
 
 static int32_t find_tie(const struct account_state *account, const char *person)
 {
-    int32_t place = 0;
-    while (place < account->tie_count && strcmp(account->ties[place].person, person) != 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < account->tie_count && strcmp(account->ties[index].person, person) != 0)
+        index++;
+    return index;
 }
 
 /* Earlier releases kept a record's ID only with the role. */
 enum account_tie_kind account_tie_of(const struct account_state *account, const char *person)
 {
-    int32_t place = find_tie(account, person);
-    if (place < account->tie_count)
-        return (enum account_tie_kind)account->ties[place].kind;
+    int32_t index = find_tie(account, person);
+    if (index < account->tie_count)
+        return (enum account_tie_kind)account->ties[index].kind;
     for (int32_t i = 0; person[0] && i < account->grant_count; i++) {
         if (strcmp(account->grants[i].person, person) == 0)
             return ACCOUNT_TIED;
@@ -73,12 +73,12 @@ enum account_tie_kind account_tie_of(const struct account_state *account, const 
 static bool set_tie(struct account_state *after, const char person[static WF_ID_MAX + 1],
                     enum account_tie_kind kind)
 {
-    int32_t place = find_tie(after, person);
-    if (!person[0] || place == ACCOUNT_TIES)
+    int32_t index = find_tie(after, person);
+    if (!person[0] || index == ACCOUNT_TIES)
         return !person[0];
-    after->tie_count += place == after->tie_count;
-    memcpy(after->ties[place].person, person, sizeof after->ties[place].person);
-    after->ties[place].kind = kind;
+    after->tie_count += index == after->tie_count;
+    memcpy(after->ties[index].person, person, sizeof after->ties[index].person);
+    after->ties[index].kind = kind;
     return true;
 }
 
@@ -156,19 +156,19 @@ static bool fits_its_place(const struct work *work)
             grant->role == STAFF_ADVISOR);
 }
 
-static bool is_everywhere(const char *place)
+static bool is_everywhere(const char *scope)
 {
-    return strcmp(place, STAFF_OPS) == 0 || strcmp(place, STAFF_NETWORK) == 0;
+    return strcmp(scope, STAFF_OPS) == 0 || strcmp(scope, STAFF_NETWORK) == 0;
 }
 
 /* True if the grant and `roles` together would let one person link an exam paper to its writer.  A
  * role that sees papers conflicts with a registrar anywhere, and in the same scope with the roles
  * that see when an application's exam changes. */
-static bool unblinds(const struct account_grant *grant, uint32_t roles, const char *place)
+static bool unblinds(const struct account_grant *grant, uint32_t roles, const char *scope)
 {
     uint32_t naming = STAFF_REGISTRAR;
-    if (is_everywhere(place) || is_everywhere(grant->association) ||
-        strcmp(place, grant->association) == 0)
+    if (is_everywhere(scope) || is_everywhere(grant->association) ||
+        strcmp(scope, grant->association) == 0)
         naming |= STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR | STAFF_OPERATIONS;
     return (grant->role & STAFF_BLIND && roles & naming) ||
            (grant->role & naming && roles & STAFF_BLIND);
@@ -245,15 +245,15 @@ static void forget_marks_here(const struct work *work, struct account_mark *mark
 static void remember_place(const struct work *work)
 {
     struct account_state *after = work->after;
-    int32_t place = 0;
-    while (place < after->former_count && !is_here(work, after->former[place].association))
-        place++;
-    if (place == ACCOUNT_GRANTS)
+    int32_t index = 0;
+    while (index < after->former_count && !is_here(work, after->former[index].association))
+        index++;
+    if (index == ACCOUNT_GRANTS)
         return;
-    after->former_count += place == after->former_count;
-    memcpy(after->former[place].association, work->event->grant.association,
+    after->former_count += index == after->former_count;
+    memcpy(after->former[index].association, work->event->grant.association,
            sizeof after->former[0].association);
-    after->former[place].roles |= work->event->grant.role;
+    after->former[index].roles |= work->event->grant.role;
 }
 
 static struct wf_verdict rule_end(struct work *work)
@@ -268,7 +268,7 @@ static struct wf_verdict rule_end(struct work *work)
     remember_place(work);
     if (grant->role & (STAFF_WITH_TODAY | STAFF_OPERATIONS)) {
         forget_marks_here(work, after->aside, &after->aside_count);
-        forget_marks_here(work, after->told, &after->notified_count);
+        forget_marks_here(work, after->emailed, &after->notified_count);
     }
     DROP(grant, grants, after);
     memset(after->sessions, 0, sizeof after->sessions);
@@ -281,9 +281,9 @@ static struct wf_verdict rule_end(struct work *work)
 static struct wf_verdict say_tie(struct work *work, enum account_tie_kind kind)
 {
     const struct account_event *event = work->event;
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     if (wf_is_staff(event->meta.actor) && !is_by_owner(event) &&
-        !account_roles_at(work->after, wf_staff_association(event->meta.actor, place)) &&
+        !account_roles_at(work->after, wf_staff_association(event->meta.actor, scope)) &&
         !(account_roles_at(work->after, STAFF_OPS) & STAFF_AUDITOR))
         return wf_refused(ACCOUNT_REASON_ELSEWHERE);
     if (!event->grant.person[0] || account_tie_of(work->after, event->grant.person) == kind)
@@ -475,16 +475,16 @@ static int32_t find_session(const struct account_state *account, const uint8_t s
 bool account_has_session(const struct account_state *account, const uint8_t sha256[static 32],
                          wf_time wall)
 {
-    int32_t place = find_session(account, sha256);
-    return place >= 0 && wall < account->sessions[place].until;
+    int32_t index = find_session(account, sha256);
+    return index >= 0 && wall < account->sessions[index].until;
 }
 
 static struct wf_verdict rule_sign_out(struct work *work)
 {
-    int32_t place = find_session(work->after, work->event->session);
-    if (place < 0)
+    int32_t index = find_session(work->after, work->event->session);
+    if (index < 0)
         return wf_ignored();
-    DROP(&work->after->sessions[place], sessions, work->after);
+    DROP(&work->after->sessions[index], sessions, work->after);
     return wf_applied();
 }
 
@@ -553,7 +553,8 @@ static struct wf_verdict rule_choose(struct work *work)
 static bool was_told(const struct work *work, uint32_t line)
 {
     for (int32_t i = 0; i < work->after->notified_count; i++) {
-        if (work->after->told[i].line == line && is_here(work, work->after->told[i].association))
+        if (work->after->emailed[i].line == line &&
+            is_here(work, work->after->emailed[i].association))
             return true;
     }
     return false;
@@ -572,9 +573,9 @@ static int32_t count_news(const struct work *work)
 static void remember_told(struct work *work)
 {
     struct account_state *after = work->after;
-    forget_marks_here(work, after->told, &after->notified_count);
+    forget_marks_here(work, after->emailed, &after->notified_count);
     for (int32_t i = 0; i < work->event->line_count && after->notified_count < ACCOUNT_MARKS; i++)
-        after->told[after->notified_count++] = mark_here(work, work->event->lines[i]);
+        after->emailed[after->notified_count++] = mark_here(work, work->event->lines[i]);
 }
 
 static struct wf_verdict rule_tell_waiting(struct work *work)

@@ -98,7 +98,7 @@ struct account_state {
     struct account_grant grants[ACCOUNT_GRANTS];
     struct account_session sessions[ACCOUNT_SESSIONS];
     struct account_link used[ACCOUNT_LINKS];
-    struct account_mark aside[ACCOUNT_MARKS], told[ACCOUNT_MARKS];
+    struct account_mark aside[ACCOUNT_MARKS], emailed[ACCOUNT_MARKS];
 };
 #define COUNT_OF_ties tie_count
 #define COUNT_OF_grants grant_count

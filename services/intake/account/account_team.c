@@ -78,9 +78,9 @@ static void add_matching(json_t *team, const json_t *grants, const char *associa
                          uint32_t roles)
 {
     FOR_EACH_IN (grant, grants) {
-        const char *place = json_string_value(json_object_get(grant, "association"));
+        const char *scope = json_string_value(json_object_get(grant, "association"));
         if ((wf_number_in(grant, "role") & roles) &&
-            (!association[0] || strcmp(place, association) == 0))
+            (!association[0] || strcmp(scope, association) == 0))
             wf_append(team, json_copy(grant));
     }
 }

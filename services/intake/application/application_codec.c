@@ -125,7 +125,7 @@ static const struct record_member head[] = {
     RECORD(160, LONG, application_state, gathered.until),
     RECORD(162, INT, application_state, gathered.fees),
     RECORD(163, BOOL, application_state, gathered.has_answer),
-    RECORD(164, TEXT, application_state, gathered.told),
+    RECORD(164, TEXT, application_state, gathered.known),
 };
 static const struct record_member exam[] = {
     RECORD(1, INT, application_exam, step),
@@ -165,7 +165,7 @@ static const struct record_member exam[] = {
     RECORD(35, BOOL, application_exam, is_two_unreleased),
     RECORD(36, INT, application_exam, first_result_on),
     RECORD(37, TEXT, application_exam, venue.time),
-    RECORD(38, TEXT, application_exam, venue.place),
+    RECORD(38, TEXT, application_exam, venue.location),
     RECORD(39, TEXT, application_exam, sitting_form),
     RECORD(45, INT, application_exam, pass_percent),
     RECORD(46, INT, application_exam, admitted_from),
@@ -191,7 +191,7 @@ static const struct record_member attempt[] = {
     RECORD(18, INT, application_attempt, resolution),
     RECORD(19, BOOL, application_attempt, is_doubted),
     RECORD(20, BOOL, application_attempt, is_appealed),
-    RECORD(21, INT, application_attempt, untold),
+    RECORD(21, INT, application_attempt, unsent_news),
     RECORD(22, TEXT, application_attempt, essays),
     RECORD(23, INT, application_attempt, gained),
     RECORD(24, INT, application_attempt, spared),

@@ -143,7 +143,7 @@ struct application_comment {
 };
 /* When and where a sitting is, in the words that the examinee's letter has. */
 struct application_venue {
-    char time[61], place[201];
+    char time[61], location[201];
 };
 struct application_exam {
     int32_t step;    /* enum exam_step */
@@ -206,7 +206,7 @@ struct application_attempt {
     char paper[EXAM_HANDLE + 1];
     uint32_t resolution;
     bool is_doubted, is_appealed;
-    int32_t untold;               /* enum exam_news: not yet told to the examinee */
+    int32_t unsent_news;          /* enum exam_news: not yet told to the examinee */
     char essays[EXAM_HANDLE + 1]; /* the handle of its own essays, wherever their results go */
     int32_t gained; /* the parts that were passed elsewhere, or in an attempt that is not kept */
     int32_t spared;
@@ -676,7 +676,7 @@ struct application_state {
         wf_time until;                  /* when the letter leaves; 0: none waits */
         int32_t fees;                   /* how many of the last payments it acknowledges */
         bool has_answer;                /* to a notice */
-        char told[THINGS + 1];          /* how each thing stood when the applicant last knew */
+        char known[THINGS + 1];         /* how each thing stood when the applicant last knew */
     } gathered;
     /* For an application that was sent back: when staff last added evidence, when a letter that
      * asks for an answer failed, and when staff last wrote a note. */

@@ -351,7 +351,7 @@ DECODING(sitting, ExamScheduled)
 {
     PAYLOAD_FIELD(reader, is->sitting.exam, exam_scheduled, from, exam_id);
     PAYLOAD_FIELD(reader, is->sitting.venue.time, exam_scheduled, from, sitting_time);
-    PAYLOAD_FIELD(reader, is->sitting.venue.place, exam_scheduled, from, sitting_place);
+    PAYLOAD_FIELD(reader, is->sitting.venue.location, exam_scheduled, from, sitting_place);
     PAYLOAD_FIELD(reader, is->sitting.form, exam_scheduled, from, form);
     is->sitting.is_held = from->hold_results;
     PAYLOAD_DATE(reader, is->sitting.on, from, sitting_on);

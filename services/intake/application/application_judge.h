@@ -17,10 +17,10 @@ bool application_judge_on(const struct intake_policy *policy, const struct appli
 bool application_count_waiting(const struct intake_policy *policy,
                                const struct application_state *state, wf_time now,
                                bool with_questions, struct requirement_list *list);
-/* Whether the raters who are awaited can meet the requirement at that place of the list. */
+/* Whether the raters who are awaited can meet the requirement at that index of the list. */
 bool application_is_coming(const struct intake_policy *policy,
                            const struct application_state *state, wf_time now,
-                           const struct requirement_list *list, int32_t place);
+                           const struct requirement_list *list, int32_t index);
 /* Judges a submitted application as an approval today would, or an approved one as its approval
  * did, with the corrections since. */
 bool application_judge_approval(const struct intake_policy *policy,
@@ -35,7 +35,7 @@ struct wf_payment application_fee_money(const struct application_fee *fee);
 enum wf_method application_fee_method(const struct application_fee *fee);
 /* What a payment brings to its fee.  A portal's refund, and one after the approval, take nothing off that. */
 int64_t application_fee_counted(const struct application_fee *fee);
-/* In place of a requirement's code, it asks for a scholarship toward all fees. */
+/* In index of a requirement's code, it asks for a scholarship toward all fees. */
 #define APPLICATION_ALL_FEES "fees"
 bool application_is_scholarship(const struct application_exception *exception);
 /* Staff may still waive this requirement, by its code, or undo its waiver. */
@@ -110,7 +110,7 @@ bool application_passed_undecided(const struct application_state *state);
 bool application_is_coordinators(const struct intake_policy *policy,
                                  const struct application_state *state);
 bool application_awaits_reviewer(const struct intake_policy *policy,
-                                 const struct application_state *state, int32_t place);
+                                 const struct application_state *state, int32_t index);
 
 /* Whom the application waits for.  Lists and reminders both use this, so that they agree. */
 struct application_needs {

@@ -46,12 +46,12 @@ static void tell(struct planning *planning, const struct application_effect *eff
     const struct intake_policy *policy = &planning->intake->policy;
     outcome_plan_add(
         &planning->outcomes,
-        (struct told){.outcome = effect->outcome.id,
-                      .portal = effect->outcome.portal[0] ? effect->outcome.portal
-                                                          : planning->after->portal,
-                      .cause = effect->event,
-                      .data = application_outcome(policy, planning->after, effect, planning->event,
-                                                  wf_plan_now(planning->outcomes.plan))});
+        (struct outcome_report){
+            .outcome = effect->outcome.id,
+            .portal = effect->outcome.portal[0] ? effect->outcome.portal : planning->after->portal,
+            .cause = effect->event,
+            .data = application_outcome(policy, planning->after, effect, planning->event,
+                                        wf_plan_now(planning->outcomes.plan))});
 }
 
 /* ---- reference ---- */
@@ -455,13 +455,13 @@ static void refuse(struct planning *planning, const struct application_state *be
     if (event->kind == APPLICATION_EVENT_SUBMITTED)
         refusal.outcome.day = event->is.submission.on;
     memcpy(refusal.event, event->meta.message_id, sizeof refusal.event);
-    outcome_plan_add(
-        &planning->outcomes,
-        (struct told){.outcome = INTAKE_OUTCOME_EVENT_REFUSED,
-                      .portal = event->meta.actor,
-                      .cause = event->meta.message_id,
-                      .data = application_answer(&planning->intake->policy, before, &refusal, type,
-                                                 wf_plan_now(planning->outcomes.plan))});
+    outcome_plan_add(&planning->outcomes,
+                     (struct outcome_report){
+                         .outcome = INTAKE_OUTCOME_EVENT_REFUSED,
+                         .portal = event->meta.actor,
+                         .cause = event->meta.message_id,
+                         .data = application_answer(&planning->intake->policy, before, &refusal,
+                                                    type, wf_plan_now(planning->outcomes.plan))});
 }
 
 /* The index holds only what never changes, so only the registration pays for a write. */
@@ -512,7 +512,7 @@ static int application_plan(void *service, const void *before, const void *event
                                 .before = before,
                                 .after = after,
                                 .id = told->meta.self.id};
-    outcome_plan_hold(&planning.outcomes);
+    outcome_plan_accept(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
         refuse(&planning, before, (enum application_reason_id)verdict.reason);
         return 0;

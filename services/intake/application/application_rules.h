@@ -141,7 +141,7 @@ struct application_effect *application_send_outcome(struct application_work *wor
                                                     enum intake_outcome outcome);
 void application_mail(struct application_work *work, enum application_mail_id mail, wf_date day);
 /* Tells the applicant that a rating is not coming, if they can still name another rater. */
-void application_mail_about_rater(struct application_work *work, int32_t place);
+void application_mail_about_rater(struct application_work *work, int32_t index);
 /* Ends each step with the letters and reminders that follow from its result, whichever rule led there. */
 struct wf_verdict application_follow_up(struct application_work *work, struct wf_verdict verdict);
 /* Sends the reminder if it is due; true if it was. */
@@ -213,7 +213,7 @@ enum application_reason_id application_add_provider(struct application_work *wor
 /* Replaces the person's known endorsements with those in the event; true if they differ. */
 bool application_take_spans(struct application_work *work);
 /* A reviewer who was assigned earlier has not decided. */
-bool application_earlier_waits(const struct application_state *state, int32_t place);
+bool application_earlier_waits(const struct application_state *state, int32_t index);
 void application_forget_reviews(struct application_state *state);
 
 /* Applies the waiting review events once no submission waits, and refuses those that timed out. */
@@ -227,7 +227,7 @@ void application_unconfirm(struct application_state *state, const struct applica
 
 /* Stores the reported sanction unless a newer report is known.  True if the sanction changed. */
 bool application_take_sanction(struct application_work *work,
-                               const struct application_sanction *told);
+                               const struct application_sanction *sanction);
 enum application_reason_id application_why_barred(const struct application_state *state);
 /* Sends the letters that follow the registration, if they are due. */
 void application_welcome(struct application_work *work);

@@ -266,16 +266,16 @@ static void report(struct bulk_run *run)
 }
 
 /* Items for one record keep their order, so each waits for the one before it. */
-static bool is_behind_another(const struct bulk_run *run, size_t place)
+static bool is_behind_another(const struct bulk_run *run, size_t index)
 {
     for (const struct bulk_run *earlier = run->intake->bulk->runs; earlier != run->next;
          earlier = earlier->next) {
-        size_t count = earlier == run                      ? place
+        size_t count = earlier == run                      ? index
                        : strcmp(earlier->id, run->id) == 0 ? earlier->count
                                                            : 0;
         for (size_t i = 0; i < count; i++) {
             if (earlier->tasks[i].phase != FINISHED &&
-                strcmp(earlier->tasks[i].item->id, run->tasks[place].item->id) == 0)
+                strcmp(earlier->tasks[i].item->id, run->tasks[index].item->id) == 0)
                 return true;
         }
     }

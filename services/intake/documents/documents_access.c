@@ -228,7 +228,7 @@ static int list_all(const struct visit *visit, const struct documents *documents
     wf_put(answer, "removals", removals);
     for (int32_t i = 0; documents && i < documents->count; i++) {
         const struct document *one = &documents->list[i];
-        size_t place = json_array_size(rows);
+        size_t index = json_array_size(rows);
         /* A reviewer learns that a document is gone, but not its name. */
         if (one->state == DOCUMENT_REMOVED && !visit->portal[0] && !visit->applicant[0])
             wf_append(removals,
@@ -239,9 +239,9 @@ static int list_all(const struct visit *visit, const struct documents *documents
         if ((one->state == DOCUMENT_KEPT || (one->state == DOCUMENT_REMOVED && !visit->reviewer)) &&
             add_row(visit, one, rows, error))
             return -1;
-        if (json_array_size(rows) > place &&
+        if (json_array_size(rows) > index &&
             wf_document_is_lost((struct wf_document_location){state_dir, shelf, one->file}))
-            wf_put_flag(json_array_get(rows, place), "fileLost", true);
+            wf_put_flag(json_array_get(rows, index), "fileLost", true);
     }
     return 0;
 }

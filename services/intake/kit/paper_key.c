@@ -25,9 +25,9 @@ void paper_name_make(const uint8_t entropy[static 32], const char *what,
     name[PAPER_NAME] = '\0';
 }
 
-void paper_scope(char place[static PAPER_SCOPE_MAX], const char *handle, const char *what)
+void paper_scope(char scope[static PAPER_SCOPE_MAX], const char *handle, const char *what)
 {
-    (void)snprintf(place, PAPER_SCOPE_MAX, "%.26s/%.20s", handle, what);
+    (void)snprintf(scope, PAPER_SCOPE_MAX, "%.26s/%.20s", handle, what);
 }
 
 static void secret_name(char name[static PAPER_SCOPE_MAX], const char *handle)
@@ -39,19 +39,19 @@ int paper_key(struct wf_store *store, const uint8_t essay_key[static PAPER_KEY],
               const uint8_t *fresh, uint8_t key[static PAPER_KEY], struct wf_error *error)
 {
     char name[PAPER_SCOPE_MAX];
-    char place[PAPER_SCOPE_MAX];
+    char scope[PAPER_SCOPE_MAX];
     struct wf_buffer wrapped = {0};
     struct wf_buffer found = {0};
     struct wf_buffer opened = {0};
     int result = -1;
     secret_name(name, handle);
-    paper_scope(place, handle, "key");
+    paper_scope(scope, handle, "key");
     if (fresh)
-        wf_seal(essay_key, place, (struct wf_bytes){.data = fresh, .length = PAPER_KEY}, &wrapped);
+        wf_seal(essay_key, scope, (struct wf_bytes){.data = fresh, .length = PAPER_KEY}, &wrapped);
     if (wf_store_secret(store, wf_partition(handle), name, wf_buffer_bytes(&wrapped), &found,
                         error) < 0)
         goto done;
-    if (!wf_unseal(essay_key, place, wf_buffer_bytes(&found), &opened) ||
+    if (!wf_unseal(essay_key, scope, wf_buffer_bytes(&found), &opened) ||
         opened.length != PAPER_KEY) {
         (void)wf_fail(error, WF_BROKEN, "the key of a paper does not open with essay-key");
         goto done;

@@ -25,6 +25,6 @@ int paper_key_forget(struct wf_store *store, const char *handle,
 
 /* "<handle>/<what>", what a text is sealed for. */
 enum { PAPER_SCOPE_MAX = PAPER_NAME + 24 };
-void paper_scope(char place[static PAPER_SCOPE_MAX], const char *handle, const char *what);
+void paper_scope(char scope[static PAPER_SCOPE_MAX], const char *handle, const char *what);
 
 #endif

@@ -425,7 +425,7 @@ struct person_event {
         } join;
         struct person_claim ruled;
         struct {
-            struct person_death told;
+            struct person_death entry;
             bool is_undone;
             char watcher[WF_ID_MAX + 1]; /* of their email address, or "" */
         } death;
@@ -441,7 +441,7 @@ struct person_event {
         } hours;
         struct person_span verified; /* VERIFIED; VERIFIED_WITHDRAWN omits `until` */
         struct {
-            struct person_recognition told;
+            struct person_recognition entry;
             bool is_undone;
         } recognized;
         struct {
@@ -462,10 +462,10 @@ struct person_event {
             uint32_t categories;
             char linked_at[32], continues_as[WF_ID_MAX + 1]; /* it answers a link, and no hours */
             char unchecked_at[32];
-        } told;
+        } provided;
     } is;
     /* Only for SAID: a joined record, without links and standings.  For other events, it is not even zeroed. */
-    struct person_state said;
+    struct person_state joined;
 };
 
 enum person_effect_id {
@@ -559,8 +559,8 @@ const struct person_recognition *person_recognition_at(const struct person_state
 enum person_reason_id person_why_cannot_be_joined(const struct person_state *state);
 /* The record that goes on after all joins, or "" if this one does. */
 const char *person_continues_as(const struct person_state *state);
-/* Previews a join: changes `state` as if the record in `said` had been joined into it. */
-void person_try_join(const struct intake_policy *policy, const struct person_event *said,
+/* Previews a join: changes `state` as if the record in `handed` had been joined into it. */
+void person_try_join(const struct intake_policy *policy, const struct person_event *handed,
                      wf_time now, struct person_state *state, struct person_effects *effects);
 /* Returns the membership in an association, or NULL. */
 const struct person_membership *person_membership_at(const struct person_state *state,
@@ -594,6 +594,6 @@ wf_time person_erasure_due(const struct person_state *state, const char *associa
 /* Returns the link's index, or -1. */
 int32_t person_find_link(const struct person_link *links, int32_t count,
                          const struct person_link *link);
-void person_cut_link(struct person_link *links, int32_t *count, int32_t place);
+void person_cut_link(struct person_link *links, int32_t *count, int32_t index);
 
 #endif

@@ -142,8 +142,8 @@ DECODING(standing, StandingChanged)
 
 DECODING(death, DeathRecorded)
 {
-    PAYLOAD_FIELD(reader, event->is.death.told.association, death_recorded, from, association);
-    PAYLOAD_DATE(reader, event->is.death.told.on, from, on);
+    PAYLOAD_FIELD(reader, event->is.death.entry.association, death_recorded, from, association);
+    PAYLOAD_DATE(reader, event->is.death.entry.on, from, on);
     PAYLOAD_TEXT(reader, event->is.death.watcher, from, watcher_id);
     event->is.death.is_undone = from->is_undone;
 }
@@ -279,7 +279,7 @@ DECODING(verified_withdrawn, EndorsementWithdrawn)
 
 DECODING(recognized, PersonRecognized)
 {
-    struct person_recognition *told = &event->is.recognized.told;
+    struct person_recognition *told = &event->is.recognized.entry;
     PAYLOAD_FIELD(reader, told->association, person_recognized, from, association);
     PAYLOAD_FIELD(reader, told->as, person_recognized, from, endorsed_id);
     event->is.recognized.is_undone = from->is_undone;
@@ -323,14 +323,14 @@ DECODING(provider_asked, ProviderAsked)
 
 DECODING(provider_told, ProviderTold)
 {
-    PAYLOAD_TEXT(reader, event->is.told.activity, from, activity_id);
-    event->is.told.categories = from->categories;
-    PAYLOAD_TEXT(reader, event->is.told.provider, from, provider_id);
-    PAYLOAD_TEXT(reader, event->is.told.linked_at, from, linked_at);
-    PAYLOAD_TEXT(reader, event->is.told.continues_as, from, continues_as);
-    PAYLOAD_TEXT(reader, event->is.told.unchecked_at, from, unchecked_at);
+    PAYLOAD_TEXT(reader, event->is.provided.activity, from, activity_id);
+    event->is.provided.categories = from->categories;
+    PAYLOAD_TEXT(reader, event->is.provided.provider, from, provider_id);
+    PAYLOAD_TEXT(reader, event->is.provided.linked_at, from, linked_at);
+    PAYLOAD_TEXT(reader, event->is.provided.continues_as, from, continues_as);
+    PAYLOAD_TEXT(reader, event->is.provided.unchecked_at, from, unchecked_at);
     for (size_t i = 0; i < from->n_endorsed && i < PERSON_SPANS; i++) {
-        struct person_span *span = &event->is.told.spans[event->is.told.span_count++];
+        struct person_span *span = &event->is.provided.spans[event->is.provided.span_count++];
         span->category = (int32_t)from->endorsed[i]->category;
         span->age_line = (int32_t)from->endorsed[i]->age_line;
         PAYLOAD_TEXT(reader, span->association, from->endorsed[i], association);
@@ -433,8 +433,8 @@ DECODING(said, PersonSaid)
                                         .length = from->fields[i]->value.len});
     wf_fields_sort(&fields);
     event->same_hours = from->alike_are_same;
-    memset(&event->said, 0, sizeof event->said);
-    if (person_read(&fields, &event->said, reader->error))
+    memset(&event->joined, 0, sizeof event->joined);
+    if (person_read(&fields, &event->joined, reader->error))
         reader->bad = true;
     wf_fields_fini(&fields);
 }

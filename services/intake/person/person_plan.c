@@ -398,10 +398,10 @@ static void standing_id(const struct person_planning *person, const char *associ
     (void)snprintf(id, WF_ID_MAX + 1, "%s~%s", association, person->id);
 }
 
-static bool is_first_there(const struct person_state *state, int32_t place)
+static bool is_first_there(const struct person_state *state, int32_t index)
 {
-    for (int32_t i = 0; i < place; i++) {
-        if (strcmp(state->standings[i].association, state->standings[place].association) == 0)
+    for (int32_t i = 0; i < index; i++) {
+        if (strcmp(state->standings[i].association, state->standings[index].association) == 0)
             return false;
     }
     return true;
@@ -599,13 +599,13 @@ static void put_reader(struct wf_plan *plan, const struct person_state *after,
  * sign-in address stays with the record that has it. */
 static void person_end_reader(struct wf_plan *plan, const struct person_event *event)
 {
-    const struct person_state *said = &event->said;
+    const struct person_state *joined = &event->joined;
     Endorse__V1__ReaderPut message = ENDORSE__V1__READER_PUT__INIT;
     Endorse__V1__ExamReaderEnrolled none = ENDORSE__V1__EXAM_READER_ENROLLED__INIT; /* not active */
     message.person_id =
-        (char *)(said->sign_in.length > 0 ? event->meta.from.id : event->meta.self.id);
+        (char *)(joined->sign_in.length > 0 ? event->meta.from.id : event->meta.self.id);
     message.enrolled = &none;
-    wf_plan_send(plan, WF_MESSAGE_READER_PUT, said->reader, &message.base);
+    wf_plan_send(plan, WF_MESSAGE_READER_PUT, joined->reader, &message.base);
 }
 
 /* ---- the other record of a joined person ---- */
@@ -638,18 +638,18 @@ static void person_send_said(struct person_planning *person, const struct person
 {
     Endorse__V1__PersonSaid message = ENDORSE__V1__PERSON_SAID__INIT;
     struct wf_fields fields = {0};
-    struct person_state *said = malloc(sizeof *said);
-    WF_ASSERT(said);
-    *said = *state;
-    person_take_applications(said, state);
-    said->link_count = said->standing_count = said->other_count = said->change_count = 0;
-    if (strcmp(to, said->joined) != 0)
-        said->activity_count = 0;
-    if (said->activity_count > UNFOLDED_HOURS_MAX)
-        person_write_folded(said, &fields);
+    struct person_state *joined = malloc(sizeof *joined);
+    WF_ASSERT(joined);
+    *joined = *state;
+    person_take_applications(joined, state);
+    joined->link_count = joined->standing_count = joined->other_count = joined->change_count = 0;
+    if (strcmp(to, joined->joined) != 0)
+        joined->activity_count = 0;
+    if (joined->activity_count > UNFOLDED_HOURS_MAX)
+        person_write_folded(joined, &fields);
     else
-        person_write(said, &fields);
-    free(said);
+        person_write(joined, &fields);
+    free(joined);
     Endorse__V1__StoredField *rows = calloc(fields.count, sizeof *rows);
     Endorse__V1__StoredField **list = calloc(fields.count, sizeof *list);
     WF_ASSERT(rows && list);
@@ -785,9 +785,9 @@ static void person_registry_plan(const struct person_state *before,
 static void tell(struct person_planning *person, enum intake_outcome outcome, const char *portal,
                  const char *cause, json_t *data)
 {
-    outcome_plan_add(
-        &person->outcomes,
-        (struct told){.outcome = outcome, .portal = portal, .cause = cause, .data = data});
+    outcome_plan_add(&person->outcomes,
+                     (struct outcome_report){
+                         .outcome = outcome, .portal = portal, .cause = cause, .data = data});
 }
 
 /* An erased person's key is destroyed by a job after the commit. */
@@ -1096,7 +1096,7 @@ int person_plan(void *service, const void *before, const void *event, struct wf_
                                        .book = ((const struct intake *)service)->policy.book};
     (void)error;
     if (!told->meta.from.kind[0]) /* a forwarded event is listed where it first arrived */
-        outcome_plan_hold(&planning.outcomes);
+        outcome_plan_accept(&planning.outcomes);
     if (verdict.step == WF_REFUSED) {
         tell_refusal(&planning, (enum person_reason_id)verdict.reason);
         /* Sealing the refused event created a new key, which must go too. */
@@ -1127,7 +1127,7 @@ const struct wf_machine person_machine = {
     .state_size = sizeof(struct person_state),
     .event_size = sizeof(struct person_event),
     .effects_size = sizeof(struct person_effects),
-    .event_tail = sizeof(struct person_event) - offsetof(struct person_event, said),
+    .event_tail = sizeof(struct person_event) - offsetof(struct person_event, joined),
     .effects_tail = sizeof(struct person_effects) - offsetof(struct person_effects, list),
     .layout = &person_layout,
     .step = person_step,

@@ -56,7 +56,7 @@ bool person_set_contact(struct person_state *state, const struct person_contact 
 person_rule person_rule_contact;
 person_rule person_rule_remark;
 /* In a join, copies the phone numbers and mailing addresses that the continuing record lacks. */
-void person_take_contacts(struct person_state *after, const struct person_state *said);
+void person_take_contacts(struct person_state *after, const struct person_state *joined);
 
 /* ---- person_email_change_core.c ---- */
 bool person_is_same_text(const struct person_sealed *one, const struct person_sealed *other);
@@ -109,7 +109,7 @@ void person_note_keeper(struct person_work *work);
 void person_forget_replaced(struct person_state *state);
 /* Gives the record to an association that had it without proof, once all others have erased the person. */
 void person_hand_over(struct person_work *work, const char *association);
-void person_take_claims(struct person_state *after, const struct person_state *said);
+void person_take_claims(struct person_state *after, const struct person_state *joined);
 /* Compares a name or an address from a portal that may not change it, and keeps the finding. */
 person_rule person_compare_only;
 /* The same for the keeper.  False: it means someone else, and its event was refused. */
@@ -125,7 +125,7 @@ void person_note_letter_during_hold(struct person_work *work, const char *associ
 void person_end_hold(struct person_work *work, const char *association);
 /* Ends the holds of these associations, except of those that mean someone else by the ID. */
 void person_end_holds(struct person_work *work, const struct person_associations *associations);
-void person_take_holds(struct person_state *after, const struct person_state *said);
+void person_take_holds(struct person_state *after, const struct person_state *joined);
 
 /* ---- person_links_core.c ---- */
 /* Notifies the links that have this role.  A NULL association means all associations. */
@@ -187,7 +187,7 @@ person_rule person_rule_standing_fact;
 person_rule person_rule_transferred;
 person_rule person_rule_verified;
 person_rule person_rule_verified_withdrawn;
-void person_drop_span(struct person_state *state, int32_t place);
+void person_drop_span(struct person_state *state, int32_t index);
 /* Tells the portals of the person's applications at the association, or their keeper if there are
  * none. */
 void person_notify_portals(struct person_work *work, enum person_effect_id kind, int32_t index,
@@ -220,7 +220,7 @@ person_rule person_rule_schedule;
 person_rule person_rule_erasure_due;
 wf_time person_erasure_deadline(const struct person_state *state);
 /* A joined record is erased wherever the continuing one is. */
-void person_follow_erasures(struct person_work *work, const struct person_state *said);
+void person_follow_erasures(struct person_work *work, const struct person_state *joined);
 person_rule person_rule_key_destroyed;
 
 /* ---- person_join_core.c ---- */
@@ -236,7 +236,7 @@ void person_pass_death(struct person_work *work, const char *association);
 /* When a link ends, remembers an application that a death ended, so that an Undo can reopen it. */
 void person_note_closed(struct person_state *state, const struct person_link *link);
 void person_drop_death(struct person_state *state, const char *association);
-/* Copies the deaths of the continuing record (`said`) to a record that was joined into it. */
-void person_follow_deaths(struct person_work *work, const struct person_state *said);
+/* Copies the deaths of the continuing record (`joined`) to a record that was joined into it. */
+void person_follow_deaths(struct person_work *work, const struct person_state *joined);
 
 #endif

@@ -64,7 +64,7 @@ void person_format_link(const struct person_link *link, bool ended, struct wf_bu
 
 static void say_recognized(const struct person_event *event, struct wf_buffer *out)
 {
-    const struct person_recognition *told = &event->is.recognized.told;
+    const struct person_recognition *told = &event->is.recognized.entry;
     wf_format_text(out,
                    event->is.recognized.is_undone ? TEXT_RECOGNITION_UNDONE
                    : told->as[0]                  ? TEXT_RECOGNIZED
@@ -172,7 +172,7 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
         break;
     case PERSON_EVENT_DEATH:
         wf_format_text(out, told->is.death.is_undone ? TEXT_DEATH_UNDONE : TEXT_DEATH_RECORDED,
-                       {"association", told->is.death.told.association});
+                       {"association", told->is.death.entry.association});
         break;
     case PERSON_EVENT_BOUNCED:
         wf_buffer_text(out, TEXT_BOUNCED);
@@ -258,14 +258,16 @@ void person_format_event(const void *event, const char *locale, struct wf_buffer
             wf_format_text(out, TEXT_PROVIDER_ASKED, {"entry", told->is.asked.activity});
         break;
     case PERSON_EVENT_PROVIDER_TOLD:
-        if (told->is.told.provider[0])
-            wf_format_text(out, told->is.told.linked_at[0] ? TEXT_LINKED_TOLD : TEXT_PROVIDER_TOLD,
-                           {"provider", told->is.told.provider},
-                           {"count", wf_number(told->is.told.span_count)});
+        if (told->is.provided.provider[0])
+            wf_format_text(out,
+                           told->is.provided.linked_at[0] ? TEXT_LINKED_TOLD : TEXT_PROVIDER_TOLD,
+                           {"provider", told->is.provided.provider},
+                           {"count", wf_number(told->is.provided.span_count)});
         else
-            wf_format_text(
-                out, told->is.told.categories ? TEXT_PROVIDER_ENDORSED : TEXT_PROVIDER_NOT_ENDORSED,
-                {"entry", told->is.told.activity});
+            wf_format_text(out,
+                           told->is.provided.categories ? TEXT_PROVIDER_ENDORSED
+                                                        : TEXT_PROVIDER_NOT_ENDORSED,
+                           {"entry", told->is.provided.activity});
         break;
     case PERSON_EVENT_RULED:
         wf_format_text(

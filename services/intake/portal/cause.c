@@ -20,21 +20,21 @@ static const char *kind_of(const char *origin)
 }
 
 /* An event that the machine names wins over the origin: a held event, or a submission that a later fact completed. */
-const char *cause_add(const struct outcome_plan *outcomes, const struct told *told,
+const char *cause_add(const struct outcome_plan *outcomes, const struct outcome_report *report,
                       char room[static WF_ORIGIN])
 {
     const struct wf_address *self = &outcomes->meta->self;
     char **origin = g_strsplit(wf_plan_origin(outcomes->plan, room), " ", WORDS);
-    bool is_own = g_strv_length(origin) == WORDS && strcmp(origin[PORTAL], told->portal) == 0 &&
-                  (!told->cause[0] || strcmp(told->cause, origin[EVENT]) == 0);
-    (void)g_strlcpy(room, is_own ? origin[EVENT] : told->cause, WF_ORIGIN);
+    bool is_own = g_strv_length(origin) == WORDS && strcmp(origin[PORTAL], report->portal) == 0 &&
+                  (!report->cause[0] || strcmp(report->cause, origin[EVENT]) == 0);
+    (void)g_strlcpy(room, is_own ? origin[EVENT] : report->cause, WF_ORIGIN);
     json_t *cause = json_pack("{s:s}", "kind", room[0] ? "event" : kind_of(origin[PORTAL]));
     if (room[0]) {
         wf_put(cause, "event", json_string(room));
         wf_put(cause, "subject",
                is_own ? json_string(origin[SUBJECT]) : json_sprintf("%s/%s", self->kind, self->id));
     }
-    wf_put(told->data, "causedBy", cause);
+    wf_put(report->data, "causedBy", cause);
     g_strfreev(origin);
     return room;
 }

@@ -349,20 +349,20 @@ void door_reply(const struct door_call *call, unsigned body, const struct wf_buf
 /* ---- held events ---- */
 
 /* A cursor: `given` events with this timestamp have been returned from this partition. */
-struct held_place {
+struct accepted_slot {
     unsigned partition;
     int64_t score;
     size_t given;
 };
-struct held_page {
+struct accepted_page {
     struct wf_buffer *bytes;
-    struct held_place place; /* of the next one */
-    size_t skip;             /* of the first instant */
-    int64_t first;           /* that instant */
+    struct accepted_slot place; /* of the next one */
+    size_t skip;                /* of the first instant */
+    int64_t first;              /* that instant */
     size_t room;
 };
 
-static bool read_cursor(const char *text, struct held_place *place)
+static bool read_cursor(const char *text, struct accepted_slot *place)
 {
     int end = 0;
     if (!text[0])
@@ -375,7 +375,7 @@ static bool read_cursor(const char *text, struct held_place *place)
 /* Member "<subject> <event id>". */
 static void take_held(void *context, struct wf_bytes member, int64_t score)
 {
-    struct held_page *page = context;
+    struct accepted_page *page = context;
     Endorse__V1__HeldEvent event = ENDORSE__V1__HELD_EVENT__INIT;
     Endorse__V1__HeldEvent *events[] = {&event};
     Endorse__V1__HeldPage one = ENDORSE__V1__HELD_PAGE__INIT;
@@ -410,8 +410,8 @@ static int door_held(struct wf_store *store, const char *portal,
                      struct wf_error *error)
 {
     Endorse__V1__HeldPage end = ENDORSE__V1__HELD_PAGE__INIT;
-    struct held_page items = {.bytes = page, .room = door_page_size(request->limit)};
-    struct held_place *place = &items.place;
+    struct accepted_page items = {.bytes = page, .room = door_page_size(request->limit)};
+    struct accepted_slot *place = &items.place;
     char name[WF_ID_MAX + 8];
     char cursor[64] = "";
     place->score = request->since_ms;
@@ -426,8 +426,8 @@ static int door_held(struct wf_store *store, const char *portal,
         result = wf_store_zset(store, place->partition, name, place->score, items.room + items.skip,
                                take_held, &items, error);
         if (items.room > 0)
-            *place =
-                (struct held_place){.partition = place->partition + 1, .score = request->since_ms};
+            *place = (struct accepted_slot){.partition = place->partition + 1,
+                                            .score = request->since_ms};
     }
     if (wf_store_end_walk(store, result, error))
         return -1;

@@ -78,22 +78,23 @@ static Endorse__V1__ResultKind result_told_by(enum intake_outcome outcome)
     return kinds[outcome];
 }
 
-static void note_result(struct outcome_plan *outcomes, const struct told *told, char *data_json)
+static void note_result(struct outcome_plan *outcomes, const struct outcome_report *report,
+                        char *data_json)
 {
     Endorse__V1__EventResult result = ENDORSE__V1__EVENT_RESULT__INIT;
-    result.kind = result_told_by(told->outcome);
-    if (result.kind == RESULT(UNSPECIFIED) || !told->cause[0])
+    result.kind = result_told_by(report->outcome);
+    if (result.kind == RESULT(UNSPECIFIED) || !report->cause[0])
         return;
-    result.reason = (char *)wf_text_in(told->data, "reason");
-    result.text = (char *)wf_text_in(told->data, "text");
+    result.reason = (char *)wf_text_in(report->data, "reason");
+    result.text = (char *)wf_text_in(report->data, "text");
     if (wf_plan_is_dry(outcomes->plan))
         result.details_json = data_json;
-    wf_plan_result(outcomes->plan, told->portal, told->cause, &result.base);
+    wf_plan_result(outcomes->plan, report->portal, report->cause, &result.base);
 }
 
 /* ---- accepted events and outcomes ---- */
 
-void outcome_plan_hold(struct outcome_plan *outcomes)
+void outcome_plan_accept(struct outcome_plan *outcomes)
 {
     const char *portal = portal_id(outcomes->meta->actor);
     char subject[WF_ADDRESS_MAX + 1];
@@ -126,39 +127,39 @@ void outcome_plan_effect_id(struct outcome_plan *outcomes, char id[static 33])
 }
 
 /* Staff have no log of outcomes: their page, or a bulk act, waits for the result. */
-static void tell_staff(struct outcome_plan *outcomes, const struct told *told)
+static void tell_staff(struct outcome_plan *outcomes, const struct outcome_report *report)
 {
-    char *data = json_dumps(told->data, JSON_COMPACT);
+    char *data = json_dumps(report->data, JSON_COMPACT);
     WF_ASSERT(data);
-    note_result(outcomes, told, data);
+    note_result(outcomes, report, data);
     free(data);
 }
 
-void outcome_plan_add(struct outcome_plan *outcomes, struct told told)
+void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report report)
 {
     Endorse__V1__OutcomeRecorded message = ENDORSE__V1__OUTCOME_RECORDED__INIT;
-    const char *portal = portal_id(told.portal);
+    const char *portal = portal_id(report.portal);
     char subject[WF_ADDRESS_MAX + 1];
     char id[33];
-    if (wf_awaits_result(told.portal, told.cause))
-        tell_staff(outcomes, &told);
+    if (wf_awaits_result(report.portal, report.cause))
+        tell_staff(outcomes, &report);
     if (!portal) {
-        json_decref(told.data);
+        json_decref(report.data);
         return;
     }
-    if (wf_is_staff(outcomes->meta->actor) && strcmp(told.cause, outcomes->meta->message_id) == 0)
-        told.cause = ""; /* the portal sent no such event */
+    if (wf_is_staff(outcomes->meta->actor) && strcmp(report.cause, outcomes->meta->message_id) == 0)
+        report.cause = ""; /* the portal sent no such event */
     struct wf_address to = wf_address_make(WF_INTAKE, "portal", portal);
     char cause[WF_ORIGIN];
-    message.cause = (char *)cause_add(outcomes, &told, cause);
-    char *data = json_dumps(told.data, JSON_COMPACT);
+    message.cause = (char *)cause_add(outcomes, &report, cause);
+    char *data = json_dumps(report.data, JSON_COMPACT);
     WF_ASSERT(data);
-    note_result(outcomes, &told, data);
-    json_decref(told.data);
+    note_result(outcomes, &report, data);
+    json_decref(report.data);
     subject_of(&outcomes->meta->self, subject);
     outcome_plan_effect_id(outcomes, id);
     message.id = id;
-    message.type = (char *)intake_outcome_type(told.outcome);
+    message.type = (char *)intake_outcome_type(report.outcome);
     message.subject = subject;
     message.time_ms = wf_plan_now(outcomes->plan);
     message.data_json = data;
@@ -174,10 +175,10 @@ void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, c
     if (!wf_is_staff(actor))
         return;
     json_t *data = json_pack("{s:s, s:s}", "type", type, "staffId", wf_staff_account(actor));
-    outcome_plan_add(outcomes, (struct told){.outcome = INTAKE_OUTCOME_STAFF_ACTED,
-                                             .portal = portal,
-                                             .cause = "",
-                                             .data = data});
+    outcome_plan_add(outcomes, (struct outcome_report){.outcome = INTAKE_OUTCOME_STAFF_ACTED,
+                                                       .portal = portal,
+                                                       .cause = "",
+                                                       .data = data});
 }
 
 json_t *outcome_plan_refusal(const char *event, const char *type, const char *reason,

@@ -16,7 +16,7 @@ struct outcome_plan {
     unsigned ordinal; /* of the next effect that needs an id */
 };
 
-struct told {
+struct outcome_report {
     enum intake_outcome outcome;
     const char *portal; /* "portal/<id>"; a staff actor gets only the result, others nothing */
     const char *cause;  /* id of the portal's event, or "" */
@@ -27,12 +27,12 @@ const char *intake_outcome_type(enum intake_outcome outcome);
 
 /* Lists the current event among its portal's accepted events, in held:<portal>. Its result is
  * "applied" unless the plan later says otherwise. */
-void outcome_plan_hold(struct outcome_plan *outcomes);
+void outcome_plan_accept(struct outcome_plan *outcomes);
 /* The current event is judged later: in this aggregate (NULL), or in the record `judge` of the same kind. */
 void outcome_plan_pending(struct outcome_plan *outcomes, const char *judge);
 /* Adds an outcome.  One that reports on the event that caused it also becomes that event's
  * result. */
-void outcome_plan_add(struct outcome_plan *outcomes, struct told told);
+void outcome_plan_add(struct outcome_plan *outcomes, struct outcome_report report);
 /* Tells the owning portal of an applied act, if the actor is staff. */
 void outcome_plan_staff_act(struct outcome_plan *outcomes, const char *portal, const char *actor,
                             const char *type);

@@ -139,14 +139,14 @@ static void log_outcome(struct planning *planning)
 
 /* The notice goes into the outcome log, so the portal finds it by polling or once its webhook is set
  * again. */
-static void tell_portal(struct planning *planning, struct told told)
+static void tell_portal(struct planning *planning, struct outcome_report report)
 {
     struct outcome_plan outcomes = {.plan = planning->plan, .meta = &planning->event->meta};
     char portal[WF_ADDRESS_MAX + 1];
     (void)snprintf(portal, sizeof portal, "portal/%s", planning->id);
-    told.portal = portal;
-    told.cause = "";
-    outcome_plan_add(&outcomes, told);
+    report.portal = portal;
+    report.cause = "";
+    outcome_plan_add(&outcomes, report);
 }
 
 static void tell_given_up(struct planning *planning)
@@ -156,7 +156,8 @@ static void tell_given_up(struct planning *planning)
     wf_put_number(data, "undeliveredFrom", (json_int_t)after->delivered + 1);
     wf_put(data, "answer", json_string(after->webhook_answer));
     wf_put(data, "text", json_string(TEXT_WEBHOOK_STOPPED));
-    tell_portal(planning, (struct told){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED, .data = data});
+    tell_portal(planning,
+                (struct outcome_report){.outcome = INTAKE_OUTCOME_WEBHOOK_STOPPED, .data = data});
 }
 
 static void tell_restored(struct planning *planning)
@@ -168,7 +169,8 @@ static void tell_restored(struct planning *planning)
     json_t *data =
         json_pack("{s:s,s:s,s:I,s:s}", "restoredAt", at, "resendSince", since, "lastKept",
                   (json_int_t)restored->last_kept, "text", TEXT_SERVICE_RESTORED);
-    tell_portal(planning, (struct told){.outcome = INTAKE_OUTCOME_SERVICE_RESTORED, .data = data});
+    tell_portal(planning,
+                (struct outcome_report){.outcome = INTAKE_OUTCOME_SERVICE_RESTORED, .data = data});
 }
 
 static void push_webhook(struct planning *planning)

@@ -208,45 +208,45 @@ static json_t *open_log(SHOWING *at, wf_show_f *view)
 /* ---- evidence ---- */
 
 static const char *doubt_of(const struct requirement_list *list, enum requirement_of of,
-                            int32_t place)
+                            int32_t index)
 {
     for (int32_t i = list->doubt_count; i-- > 0;) {
-        if (list->doubts[i].of == of && list->doubts[i].place == place)
+        if (list->doubts[i].of == of && list->doubts[i].index == index)
             return requirement_doubt_row(list->doubts[i].why)->text;
     }
     return NULL;
 }
 
-static void say_entry_doubt(const SHOWING *at, int32_t place, const char *locale,
+static void say_entry_doubt(const SHOWING *at, int32_t index, const char *locale,
                             struct wf_buffer *text)
 {
     FOR_EACH (doubt, doubts, at->list) {
-        if (doubt->of == REQUIREMENT_OF_ENTRIES && doubt->place == place)
+        if (doubt->of == REQUIREMENT_OF_ENTRIES && doubt->index == index)
             requirements_format_doubt(at->state, at->list, doubt, locale, text);
     }
 }
 
 /* True if an earlier supervision entry overlaps this one.  The rules count both, so it is
  * flagged. */
-static bool overlaps_earlier(const SHOWING *at, int32_t place)
+static bool overlaps_earlier(const SHOWING *at, int32_t index)
 {
-    const struct application_entry *all = at->state->entries, *is = &all[place];
-    for (int32_t i = 0; is->kind == ENTRY_RSC && !is->withdrawn && i < place; i++) {
+    const struct application_entry *all = at->state->entries, *is = &all[index];
+    for (int32_t i = 0; is->kind == ENTRY_RSC && !is->withdrawn && i < index; i++) {
         if (all[i].kind == ENTRY_RSC && !all[i].withdrawn && all[i].group == is->group &&
             all[i].from <= is->until && is->from <= all[i].until &&
             !doubt_of(at->list, REQUIREMENT_OF_ENTRIES, i) &&
             strcmp(application_who_provided(at->state, all[i].provider),
                    application_who_provided(at->state, is->provider)) == 0)
-            return !doubt_of(at->list, REQUIREMENT_OF_ENTRIES, place);
+            return !doubt_of(at->list, REQUIREMENT_OF_ENTRIES, index);
     }
     return false;
 }
 
 /* The text of the doubt RATING_NOT_NEW, or NULL. A rater's other doubts show in other members. */
-static const char *age_doubt_of(const struct requirement_list *list, int32_t place)
+static const char *age_doubt_of(const struct requirement_list *list, int32_t index)
 {
     const char *text = requirement_doubt_row(REQUIREMENT_DOUBT_RATING_NOT_NEW)->text;
-    return list && doubt_of(list, REQUIREMENT_OF_RATERS, place) == text ? text : NULL;
+    return list && doubt_of(list, REQUIREMENT_OF_RATERS, index) == text ? text : NULL;
 }
 
 static bool is_vetted_on_record(const SHOWING *at, const struct application_rater *rater)
@@ -257,7 +257,7 @@ static bool is_vetted_on_record(const SHOWING *at, const struct application_rate
 
 static int32_t doubts_left_out(const SHOWING *at)
 {
-    size_t named = json_array_size(json_object_get(at->told, "notCounted"));
+    size_t named = json_array_size(json_object_get(at->reported, "notCounted"));
     return at->list ? at->list->doubt_count - (int32_t)named : 0;
 }
 
@@ -389,11 +389,11 @@ static wf_date day_to_judge(const SHOWING *at)
 static void judge_for_portal(SHOWING *at, struct requirement_list *list)
 {
     if (at->state->removed_on) { /* Nothing is left to judge, but portals expect the members. */
-        at->told = json_pack("{s:[] s:[]}", "requirements", "notCounted");
+        at->reported = json_pack("{s:[] s:[]}", "requirements", "notCounted");
     } else if (application_judge_on(at->policy, at->state, day_to_judge(at), at->now, list)) {
         at->list = list;
-        at->told = json_object();
-        requirements_put_outcome(at->told, at->state, list, ID_BYTES);
+        at->reported = json_object();
+        requirements_put_outcome(at->reported, at->state, list, ID_BYTES);
     }
 }
 
@@ -667,14 +667,14 @@ static json_t *words_to_applicant(SHOWING *at)
     return list;
 }
 
-static void say_missing(const SHOWING *at, int32_t place, struct wf_buffer *text)
+static void say_missing(const SHOWING *at, int32_t index, struct wf_buffer *text)
 {
     struct requirement_list one = *at->list;
     (void)application_count_waiting(at->policy, at->state, at->now, true, &one);
-    if (one.results[place].met)
+    if (one.results[index].met)
         one = *at->list;
     for (int32_t i = 0; i < one.count; i++)
-        one.results[i].met = i != place;
+        one.results[i].met = i != index;
     (void)g_strlcpy(one.locale, at->locale, sizeof one.locale);
     requirements_format_missing(at->state, &one, text);
 }
@@ -689,22 +689,22 @@ static bool is_in_question(const SHOWING *at, const char *person, bool is_rater)
     return false;
 }
 
-static bool is_entry_in_question(const SHOWING *at, int32_t place)
+static bool is_entry_in_question(const SHOWING *at, int32_t index)
 {
-    return requirements_question_of_entry(at->state, at->list, place) != QUESTION_NONE &&
-           is_in_question(at, at->state->entries[place].provider, false);
+    return requirements_question_of_entry(at->state, at->list, index) != QUESTION_NONE &&
+           is_in_question(at, at->state->entries[index].provider, false);
 }
 
-static bool is_rater_in_question(const SHOWING *at, int32_t place)
+static bool is_rater_in_question(const SHOWING *at, int32_t index)
 {
-    return requirements_miss_endorsement(at->list, place) &&
-           is_in_question(at, at->state->raters[place].id, true);
+    return requirements_miss_endorsement(at->list, index) &&
+           is_in_question(at, at->state->raters[index].id, true);
 }
 
 /* True if the coordinator's confirmation of a rater or provider could meet this requirement. */
-static bool is_with_coordinator(const SHOWING *at, int32_t place)
+static bool is_with_coordinator(const SHOWING *at, int32_t index)
 {
-    enum requirement_id id = at->list->results[place].id;
+    enum requirement_id id = at->list->results[index].id;
     struct requirement_list hoped = *at->list;
     bool is = false;
     for (int32_t i = 0; id == REQUIREMENT_ENDORSED_RATERS && i < at->state->rater_count; i++)
@@ -712,7 +712,7 @@ static bool is_with_coordinator(const SHOWING *at, int32_t place)
     return is || (at->brief->question_count > 0 && id != REQUIREMENT_ENDORSED_RATERS &&
                   !application_is_reported(at->state, application_topic_of(id)) &&
                   application_count_waiting(at->policy, at->state, at->now, true, &hoped) &&
-                  hoped.results[place].met);
+                  hoped.results[index].met);
 }
 
 static bool is_counted(const struct requirement_list *list, int32_t entry)
@@ -809,7 +809,7 @@ json_t *application_view(struct application_showing at, enum read_part part)
     json_decref(at.details);
     json_decref(at.competencies);
     json_decref(at.reviewed);
-    json_decref(at.told);
+    json_decref(at.reported);
     json_decref(at.steps);
     wf_buffer_fini(&at.text);
     return at.has_failed ? NULL : json_incref(object);

@@ -168,7 +168,7 @@ static json_t *part_json(struct application_showing *file)
                   : is_advisor ? TO_ADVISOR
                                : TO_COORDINATOR;
     at.brief = brief;
-    at.place = read_progress_of(file->asked, brief);
+    at.progress = read_progress_of(file->asked, brief);
     at.after = wf_text_in(file->asked->arguments, "after");
     return application_view(at, row->part);
 }

@@ -340,7 +340,7 @@ static json_t *row_json(const struct listing *listing, const struct row *row)
         .asked = asked,
         .brief = row->brief,
         .paid = paid_as(listing, row->brief, argument(listing, "event")),
-        .place = row->place};
+        .progress = row->place};
     if (asked->question->role == STAFF_REVIEWER) {
         at.audience = TO_REVIEWER_LIST;
         at.listed = own_review(asked, row->brief);

@@ -81,7 +81,7 @@ static void put_hours(const struct looking *at, json_t *answer)
     if (is_supervision)
         put_provider(at, answer, wf_text_in(at->row, "provider"));
     const struct person_link *open = NULL;
-    for (int32_t place = 0; (open = person_next_application(&at->person, &place));) {
+    for (int32_t index = 0; (open = person_next_application(&at->person, &index));) {
         if (strcmp(open->association, at->association) == 0)
             wf_put_flag(answer, "isApplying", true);
     }
@@ -201,7 +201,7 @@ static int put_applications(struct looking *at, bool is_hours, json_t *answer,
     const json_t *mark = NULL;
     wf_put(answer, "fees", json_array());
     const struct person_link *open = NULL;
-    for (int32_t place = 0; (open = person_next_application(&at->person, &place));)
+    for (int32_t index = 0; (open = person_next_application(&at->person, &index));)
         wf_put_flag(ids, open->application, true);
     for (int32_t i = 0; i < at->person.standing_count; i++)
         wf_put_flag(ids, at->person.standings[i].application, true);
@@ -218,8 +218,8 @@ static int put_applications(struct looking *at, bool is_hours, json_t *answer,
 /* For an import's Undo: sets "editedFrom" if the hours that it would withdraw were edited since. */
 static void put_edited(const struct looking *at, json_t *answer)
 {
-    int32_t place = person_find_activity(&at->person, wf_text_in(at->row, "entry"));
-    const struct person_activity *one = place < 0 ? NULL : &at->person.activities[place];
+    int32_t index = person_find_activity(&at->person, wf_text_in(at->row, "entry"));
+    const struct person_activity *one = index < 0 ? NULL : &at->person.activities[index];
     if (one && (one->is_edited || one->is_restated))
         wf_put_number(answer, "editedFrom", one->from);
 }

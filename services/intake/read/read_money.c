@@ -15,7 +15,7 @@
 /* One payment or scholarship of an application. */
 struct source {
     const char *id;
-    int32_t place;
+    int32_t index;
 };
 
 static bool asks_for(const struct read_asked *asked, enum wf_view view)
@@ -68,11 +68,11 @@ static int find_sources(const struct read_asked *asked, GArray *sources, struct 
 
 /* Like the board's figures, the book leaves out what an earlier release took in another currency. */
 static json_t *payment_row(const struct read_asked *asked, const struct application_state *state,
-                           int32_t place)
+                           int32_t index)
 {
-    const struct application_fee *fee = &state->fees[place];
+    const struct application_fee *fee = &state->fees[index];
     struct wf_payment money = application_fee_money(fee);
-    if (place >= state->fee_count ||
+    if (index >= state->fee_count ||
         strcmp(fee->currency, wf_policy_edition(asked->association, asked->today)->currency) != 0)
         return NULL;
     json_t *row = wf_cash_row(asked->arguments, state->removed_on ? "" : fee->payment,
@@ -105,13 +105,13 @@ static int64_t covered_by(const struct read_asked *asked, const struct applicati
 
 /* {id, fund, on, minor, status, category, ageLine} */
 static json_t *scholarship_row(const struct read_asked *asked,
-                               const struct application_state *state, int32_t place)
+                               const struct application_state *state, int32_t index)
 {
     const char *status = state->state == APPLICATION_ENDORSED       ? "endorsed"
                          : application_state_is_final(state->state) ? "closed"
                                                                     : "open";
     FOR_EACH (one, exceptions, state) {
-        if (application_is_scholarship(one) && place-- == 0)
+        if (application_is_scholarship(one) && index-- == 0)
             return json_pack("{s:s s:s s:i s:I s:s s:i s:i}", "id", one->id, "fund", one->fund,
                              "on", one->on, "minor", (json_int_t)covered_by(asked, state, one),
                              "status", status, "category", state->registration.category, "ageLine",
@@ -148,8 +148,8 @@ json_t *read_money(const struct read_asked *asked, struct wf_error *error)
         if (source->id != loaded && load(asked, loaded = source->id, state, error))
             return NULL;
         json_t *row = asks_for(asked, WF_VIEW_FILES_BOOK)
-                          ? payment_row(asked, state, source->place)
-                          : scholarship_row(asked, state, source->place);
+                          ? payment_row(asked, state, source->index)
+                          : scholarship_row(asked, state, source->index);
         if (!row)
             continue;
         wf_put_text(row, "application", source->id);

@@ -46,11 +46,11 @@ static void add_application(void *context, const char *id, const struct read_bri
                             "age_line", brief->age_line, "is_open",
                             !application_state_is_final(brief->state), "is_return",
                             brief->is_return, "registeredOn", json_date(brief->registered_on));
-    size_t place = 0;
-    while (strcmp(wf_text_in(json_array_get(rows, place), "registeredOn"),
+    size_t index = 0;
+    while (strcmp(wf_text_in(json_array_get(rows, index), "registeredOn"),
                   wf_text_in(row, "registeredOn")) > 0)
-        place++;
-    (void)json_array_insert_new(rows, place, row);
+        index++;
+    (void)json_array_insert_new(rows, index, row);
 }
 
 static json_t *person_json(const struct read_asked *asked, const struct person_entry *entry,

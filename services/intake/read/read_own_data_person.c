@@ -87,7 +87,7 @@ static int add_choice(const struct person_showing *at, const struct person_stand
         result = listing_read(&load.fields, &listing, error);
     if (result == 0)
         result = wf_personal_open_location(wf_worker_store(intake->worker), intake->person_key,
-                                           at->id, listing.choice.place, &place, error);
+                                           at->id, listing.choice.location, &place, error);
     if (place.length > 0 || listing.choice.shows_number)
         wf_append(choices,
                   json_pack("{s:s* s:b}", "place", place.length ? wf_buffer_string(&place) : NULL,

@@ -188,7 +188,7 @@ static bool is_applying(const struct viewing *viewing, const struct person_entry
     if (viewing_load(viewing, entry->id, &(struct wf_error){0}))
         return false;
     const struct person_link *open = NULL;
-    for (int32_t place = 0; (open = person_next_application(state, &place));)
+    for (int32_t index = 0; (open = person_next_application(state, &index));)
         is |= strcmp(open->association, viewing->association) == 0;
     return is;
 }
@@ -241,7 +241,7 @@ static json_t *match_json(const struct viewing *viewing, const json_t *row,
     return json_pack("{s:s s:b s:b s:b s:o s:s* s:s* s:o*}", "id", id, "isOfNumber",
                      number->is_of_number, "isThere", there || is_portals, "isIncomplete",
                      there && (!there->name[0] || !there->email[0]), "matches",
-                     matches_json(viewing, row, viewing_entry(viewing, number->holder)), "name",
+                     matches_json(viewing, row, viewing_entry(viewing, number->owner)), "name",
                      there ? there->name : NULL, "email",
                      there ? viewing_email(viewing, there) : NULL, "hasDied",
                      has_died_here(viewing, there) ? json_true() : NULL);

@@ -212,7 +212,7 @@ static json_t *view_log(void *context, const json_t *asked, struct wf_error *err
 static json_t *list_doubles(const struct person_state *state, const struct person_event *event)
 {
     g_autoptr(GString) ids = g_string_new(NULL);
-    FOR_EACH (one, activities, &event->said) {
+    FOR_EACH (one, activities, &event->joined) {
         if (person_join_skips(state, event, one))
             g_string_append_printf(ids, "%s ", one->id);
     }
@@ -225,10 +225,10 @@ static json_t *try_join(const struct viewing *viewing, const char *id, const cha
 {
     if (viewing_load(viewing, other, error))
         return NULL;
-    event->said = *viewing->state;
+    event->joined = *viewing->state;
     event->meta.self = wf_address_make(WF_INTAKE, "person", id);
     event->meta.from = wf_address_make(WF_INTAKE, "person", other);
-    (void)g_strlcpy(event->said.joined, id, sizeof event->said.joined);
+    (void)g_strlcpy(event->joined.joined, id, sizeof event->joined.joined);
     if (viewing_load(viewing, id, error))
         return NULL;
     json_t *doubles = list_doubles(viewing->state, event);

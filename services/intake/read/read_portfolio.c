@@ -66,7 +66,7 @@ void read_format_competencies(const struct application_showing *at, const json_t
 
 /* The places of the entries that are asked for, by kind.  -1: the cursor names none. */
 static int32_t choose(const struct application_showing *at,
-                      int32_t places[static APPLICATION_ENTRIES])
+                      int32_t indexes[static APPLICATION_ENTRIES])
 {
     const struct application_state *state = at->state;
     bool has_begun = !at->after[0];
@@ -77,7 +77,7 @@ static int32_t choose(const struct application_showing *at,
             (at->entry && at->entry[0] && strcmp(state->entries[i].id, at->entry) != 0))
             continue;
         if (has_begun)
-            places[count++] = i;
+            indexes[count++] = i;
         else
             has_begun = strcmp(state->entries[i].id, at->after) == 0;
     }
@@ -86,18 +86,18 @@ static int32_t choose(const struct application_showing *at,
 
 json_t *read_entries(struct application_showing *at, wf_show_f *view)
 {
-    int32_t places[APPLICATION_ENTRIES], count = choose(at, places);
+    int32_t indexes[APPLICATION_ENTRIES], count = choose(at, indexes);
     if (count < 0) {
         (void)wf_fail(at->error, WF_INVALID, "the cursor names no entry");
         return NULL;
     }
     size_t max = MIN((size_t)count, at->limit ? at->limit : PAGE_ENTRIES), bytes = 0, n = 0;
     at->competencies = list_of(at);
-    at->details = application_details_open(at->intake, at->id, at->state, places, max, at->error);
+    at->details = application_details_open(at->intake, at->id, at->state, indexes, max, at->error);
     if (!at->details)
         return NULL;
     for (size_t i = 0; i < max; i++) {
-        const struct application_entry *entry = &at->state->entries[places[i]];
+        const struct application_entry *entry = &at->state->entries[indexes[i]];
         if (application_details_hide_erased(at->intake, entry->provider,
                                             at->state->registration.association,
                                             json_object_get(at->details, entry->id), at->error))
@@ -107,12 +107,12 @@ json_t *read_entries(struct application_showing *at, wf_show_f *view)
     json_t *page = at->audience == TO_PORTAL ? json_pack("{s:o s:n}", "entries", rows, "next")
                                              : json_pack("{s:o}", "rows", rows);
     for (; n < max && bytes < READ_PAGE_BYTES; n++) {
-        json_t *row = view(at, places[n]);
+        json_t *row = view(at, indexes[n]);
         bytes += json_dumpb(row, NULL, 0, JSON_COMPACT);
         wf_append(rows, row);
     }
     if (n < (size_t)count) {
-        const char *cursor = at->state->entries[places[n - 1]].id;
+        const char *cursor = at->state->entries[indexes[n - 1]].id;
         wf_put_text(page, "next", cursor);
     }
     return page;
@@ -131,13 +131,13 @@ static json_t *codes_in(const json_t *details)
 /* Counting opens every entry, so pages get it only if they ask for it. */
 json_t *read_competencies(struct application_showing *at)
 {
-    int32_t places[APPLICATION_ENTRIES];
+    int32_t indexes[APPLICATION_ENTRIES];
     at->competencies = list_of(at);
     if (at->audience != TO_PORTAL && !wf_flag_in(at->asked->arguments, "counted"))
         return json_incref(at->competencies);
     at->after = "";
-    at->details = application_details_open(at->intake, at->id, at->state, places,
-                                           (size_t)choose(at, places), at->error);
+    at->details = application_details_open(at->intake, at->id, at->state, indexes,
+                                           (size_t)choose(at, indexes), at->error);
     if (!at->details)
         return NULL;
     const json_t *items = json_object_get(at->competencies, "items");

@@ -19,7 +19,7 @@ struct application_showing {
     struct intake *intake;          /* opens sealed texts; NULL in lists, and for operators */
     const struct read_asked *asked; /* for the workspace and the applicant */
     const struct read_brief *brief; /* likewise */
-    struct read_progress place;     /* for coordinators */
+    struct read_progress progress;  /* for coordinators */
     const struct application_reviewer *own; /* the reviewer who reads the file */
     const struct read_reviewer *listed;     /* the reviewer who reads their list */
     int64_t paid;                           /* in the list behind a figure of fees */
@@ -34,7 +34,7 @@ struct application_showing {
     /* Scratch values that the view computes for itself. */
     json_t *details, *competencies, *reviewed;
     const struct requirement_list *list;
-    json_t *told, *steps;
+    json_t *reported, *steps;
     struct wf_buffer text;
     bool has_failed;
 };

@@ -68,7 +68,7 @@ void standing_cycle_settle(struct standing_work *work)
     if (!is_kept)
         restore_earlier_cycle(work);
     if (due == 0) {
-        standing_audit_hold(work);
+        standing_audit_suspend(work);
         standing_rest(work);
         if (standing_overdue_due(after) != 0)
             resume_way_back(work);

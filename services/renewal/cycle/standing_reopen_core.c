@@ -142,10 +142,10 @@ static unsigned lacks_for_last(const struct standing_work *work, const struct st
 
 /* Whether this step took something from a designation's last renewal. A renewal without a form has
  * no date, so it is judged both as of its due date and as of today. */
-static bool has_lost(const struct standing_work *work, int32_t place)
+static bool has_lost(const struct standing_work *work, int32_t index)
 {
-    const struct standing_designation *is = &work->after->designations[place],
-                                      *was = &work->before->designations[place];
+    const struct standing_designation *is = &work->after->designations[index],
+                                      *was = &work->before->designations[index];
     unsigned lacks = lacks_for_last(work, work->after, is),
              lacked = lacks_for_last(work, work->before, was);
     if (standing_cycle_of(work->after, is->last.due)->due == 0)
@@ -203,12 +203,12 @@ static void as_if_back(struct standing *back, struct standing_designation *one)
 }
 
 bool standing_has_lost_while_out(const struct standing_policy *policy,
-                                 const struct standing *standing, int32_t place, wf_date today)
+                                 const struct standing *standing, int32_t index, wf_date today)
 {
-    if (standing->designations[place].lost_while_out == 0)
+    if (standing->designations[index].lost_while_out == 0)
         return false;
     struct standing back = *standing;
-    struct standing_designation *one = &back.designations[place];
+    struct standing_designation *one = &back.designations[index];
     as_if_back(&back, one);
     if (one->last.due == 0)
         return false;
@@ -218,7 +218,7 @@ bool standing_has_lost_while_out(const struct standing_policy *policy,
     unsigned lost = 0;
     for (unsigned loss = 0; loss < sizeof needs / sizeof needs[0]; loss++)
         lost |= (one->lost_while_out >> loss & 1) != 0 ? needs[loss] : 0;
-    return (lacks_for_last(&view, &back, &back.designations[place]) & lost) != 0;
+    return (lacks_for_last(&view, &back, &back.designations[index]) & lost) != 0;
 }
 
 /* If a renewal reopens here, the letter that says "active again" must name its deadline, not the

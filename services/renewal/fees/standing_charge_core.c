@@ -295,12 +295,12 @@ void standing_keep_charge(struct standing_work *work, const struct standing_char
 {
     struct standing *after = work->after;
     make_room(work);
-    int32_t place = after->charge_count++;
-    for (; place > 0 && after->charges[place - 1].kind != STANDING_CHARGE_EARLIER &&
-           day_of(&after->charges[place - 1]) > day_of(charge);
-         place--)
-        after->charges[place] = after->charges[place - 1];
-    memcpy(&after->charges[place], charge, sizeof *charge);
+    int32_t index = after->charge_count++;
+    for (; index > 0 && after->charges[index - 1].kind != STANDING_CHARGE_EARLIER &&
+           day_of(&after->charges[index - 1]) > day_of(charge);
+         index--)
+        after->charges[index] = after->charges[index - 1];
+    memcpy(&after->charges[index], charge, sizeof *charge);
 }
 
 struct standing_charge *standing_find_charge(const struct standing *standing, wf_date due)

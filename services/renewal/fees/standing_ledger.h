@@ -22,7 +22,7 @@ struct standing_use {
     int64_t left, surcharge, gift;
     int64_t earlier;    /* paid a renewal from before the import */
     int64_t given_back; /* was refunded, and still counts for a renewal that stands */
-    bool is_held;       /* what is left pays nothing until the coordinator says so */
+    bool is_undecided;  /* what is left pays nothing until the coordinator says so */
     wf_date due;        /* of the first renewal that it paid; 0: it paid none */
 };
 
@@ -34,7 +34,7 @@ struct standing_account {
     struct standing_use uses[STANDING_PAYMENTS_MAX]; /* in the order of the payments */
     int64_t owed;                                    /* for all charges */
     int64_t debt;                                    /* the part of that for complete ones */
-    int64_t credit, held;                            /* left over: usable, and not */
+    int64_t credit, undecided;                       /* left over: usable, and not */
 };
 
 /* Applies the standing's payments to the charges. The caller fills `charge` and `is_open` of each

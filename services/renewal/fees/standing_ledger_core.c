@@ -69,7 +69,7 @@ static bool is_free(const struct standing_payment *payment)
 static bool may_pay(const struct lot *lot, const struct standing_charge *charge)
 {
     const struct standing_payment *payment = lot->payment;
-    if (lot->use->is_held)
+    if (lot->use->is_undecided)
         return false;
     if (charge->kind == STANDING_CHARGE_EARLIER)
         return true;
@@ -221,16 +221,16 @@ static void hold_surplus(struct settling *all, const struct standing_line *line)
     until = (wf_date)min(until, before_next(all, line));
     FOR_EACH (lot, lots, all) {
         const struct standing_payment *payment = lot->payment;
-        lot->use->is_held |= !is_free(payment) && !is_for_return(payment) &&
-                             payment->paid_on <= until &&
-                             (payment->after_due == 0 || payment->after_due < line->charge.due);
+        lot->use->is_undecided |=
+            !is_free(payment) && !is_for_return(payment) && payment->paid_on <= until &&
+            (payment->after_due == 0 || payment->after_due < line->charge.due);
     }
 }
 
 static void add_up(struct settling *all, wf_date out_since)
 {
     struct standing_account *account = all->account;
-    account->owed = account->debt = account->credit = account->held = 0;
+    account->owed = account->debt = account->credit = account->undecided = 0;
     FOR_EACH (line, lines, account) {
         account->owed += line->owed;
         if (!line->is_open)
@@ -238,9 +238,9 @@ static void add_up(struct settling *all, wf_date out_since)
     }
     FOR_EACH (lot, lots, all) {
         const struct standing_payment *payment = lot->payment;
-        lot->use->is_held |= !is_free(payment) && is_for_return(payment) &&
-                             (out_since == 0 || payment->paid_on < out_since);
-        *(lot->use->is_held ? &account->held : &account->credit) += lot->use->left;
+        lot->use->is_undecided |= !is_free(payment) && is_for_return(payment) &&
+                                  (out_since == 0 || payment->paid_on < out_since);
+        *(lot->use->is_undecided ? &account->undecided : &account->credit) += lot->use->left;
     }
 }
 

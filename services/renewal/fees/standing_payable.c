@@ -64,14 +64,14 @@ static wf_date running_from(const struct standing_work *view)
 }
 
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_account *account,
-                             int32_t place)
+                             int32_t index)
 {
     const struct standing *standing = at->standing;
-    const struct standing_payment *payment = &standing->payments[place];
+    const struct standing_payment *payment = &standing->payments[index];
     wf_date last = standing->last.due;
-    if (account->uses[place].due != 0 || payment->is_for_earlier ||
+    if (account->uses[index].due != 0 || payment->is_for_earlier ||
         payment->kind == STANDING_FEE_REINSTATEMENT)
-        return account->uses[place].due;
+        return account->uses[index].due;
     bool is_of_last = standing_missed_due(at) != 0 || standing->cycle.due == 0
                           ? last != 0 && payment->paid_on <= standing_last_day(VIEW_OF(at), last)
                           : payment->paid_on < running_from(VIEW_OF(at));

@@ -13,7 +13,7 @@ wf_date standing_earlier_until(const struct standing_case *at);
 wf_date standing_leave_ended_on(const struct standing *standing);
 /* The due date of the renewal that a payment paid, or else was probably meant for; 0: a return, or none. */
 wf_date standing_payment_due(const struct standing_case *at, const struct standing_account *account,
-                             int32_t place);
+                             int32_t index);
 
 /* Whether the designation lapsed by a missed renewal, and the next due date has passed too. */
 bool standing_is_past_renewing(const struct standing_case *at,

@@ -95,11 +95,11 @@ int32_t standing_keep_payment(struct standing_work *work, const struct standing_
     struct standing_payment *payments = work->after->payments;
     if (!make_room(work))
         return -1;
-    int32_t place = work->after->payment_count++;
-    for (; place > 0 && goes_after(&payments[place - 1], payment); place--)
-        payments[place] = payments[place - 1];
-    payments[place] = *payment;
-    return place;
+    int32_t index = work->after->payment_count++;
+    for (; index > 0 && goes_after(&payments[index - 1], payment); index--)
+        payments[index] = payments[index - 1];
+    payments[index] = *payment;
+    return index;
 }
 
 /* Schedules a letter if the form is in and part of the fee is still owed. The person thinks that
@@ -115,14 +115,14 @@ static void ask_for_unpaid_fee(struct standing_work *work)
 }
 
 /* Tells the portal that no renewal needs its payment, so that it refunds the money. */
-static void tell_surplus(struct standing_work *work, int32_t place)
+static void tell_surplus(struct standing_work *work, int32_t index)
 {
     struct standing_account account = standing_account(work);
-    const struct standing_payment *payment = &work->after->payments[place];
-    if (payment->kind != STANDING_FEE_REINSTATEMENT && account.uses[place].is_held &&
-        account.uses[place].left == standing_brought(payment) &&
+    const struct standing_payment *payment = &work->after->payments[index];
+    if (payment->kind != STANDING_FEE_REINSTATEMENT && account.uses[index].is_undecided &&
+        account.uses[index].left == standing_brought(payment) &&
         !standing_has_overdue(work->after)) {
-        work->effects->told = STANDING_BECAUSE_PAID_ALREADY;
+        work->effects->reason = STANDING_BECAUSE_PAID_ALREADY;
         work->effects->reported_unchanged = true;
     }
 }
@@ -177,14 +177,14 @@ struct wf_verdict standing_pay(struct standing_work *work)
         return standing_refuse(STANDING_BECAUSE_CURRENCY);
     if (standing_is_future(work))
         return standing_refuse(STANDING_BECAUSE_DATE_IMPLAUSIBLE);
-    int32_t place = standing_keep_payment(work, &payment);
-    if (place < 0)
+    int32_t index = standing_keep_payment(work, &payment);
+    if (index < 0)
         return standing_refuse(STANDING_BECAUSE_PAYMENTS_FULL);
     if (strcmp(after->fee_note.id, payment.id) == 0)
         memset(&after->fee_note, 0, sizeof after->fee_note);
     if (!event->is_by_staff && wf_removed_has(&after->removed_payments, payment.id))
         standing_note_fee(work, STANDING_BECAUSE_NONE);
-    tell_surplus(work, place);
+    tell_surplus(work, index);
     if (payment.is_notice_unsent)
         standing_schedule_missing_letter(work);
     standing_try(work);
@@ -195,13 +195,13 @@ struct wf_verdict standing_pay(struct standing_work *work)
 
 /* Whether this payment paid all of the renewal that the letter confirms, and nothing else. */
 static bool is_all_of_renewal(const struct standing_work *work, const struct standing_mail *mail,
-                              int32_t place)
+                              int32_t index)
 {
     const struct standing *after = work->after;
     struct standing_account account = standing_account(work);
-    const struct standing_use *use = &account.uses[place];
+    const struct standing_use *use = &account.uses[index];
     const struct standing_line *line = use->due != 0 ? standing_line_of(&account, use->due) : NULL;
-    return line != NULL && line->paid + use->surcharge == after->payments[place].amount_minor &&
+    return line != NULL && line->paid + use->surcharge == after->payments[index].amount_minor &&
            use->left == 0 &&
            (mail->designations & THOSE(one, after, one->last.due == use->due)) != 0;
 }
@@ -212,11 +212,11 @@ static void note_told(struct standing_work *work)
     struct standing_mail *accepted =
         FIRST(mail, mails, work->effects, mail->template == STANDING_MAIL_ACCEPTED);
     FOR_EACH (one, payments, work->after) {
-        int32_t place = INDEX_OF(one, payments, work->after);
+        int32_t index = INDEX_OF(one, payments, work->after);
         if (accepted == NULL || accepted->payment != 0 || !one->is_notice_unsent ||
-            !is_all_of_renewal(work, accepted, place))
+            !is_all_of_renewal(work, accepted, index))
             continue;
-        accepted->payment = place + 1;
+        accepted->payment = index + 1;
         one->is_notice_unsent = false;
         one->confirmed_at = work->effects->not_before != 0 ? work->now : 0;
     }

@@ -9,10 +9,10 @@ static void add(struct standing_statement *statement, struct standing_row row)
 {
     if (row.charged == 0 && row.paid == 0)
         return;
-    int32_t place = statement->count++;
-    for (; place > 0 && statement->rows[place - 1].on > row.on; place--)
-        statement->rows[place] = statement->rows[place - 1];
-    statement->rows[place] = row;
+    int32_t index = statement->count++;
+    for (; index > 0 && statement->rows[index - 1].on > row.on; index--)
+        statement->rows[index] = statement->rows[index - 1];
+    statement->rows[index] = row;
 }
 
 static void add_charge(struct standing_statement *statement, const struct standing_line *line)

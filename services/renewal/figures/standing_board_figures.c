@@ -217,7 +217,7 @@ void figures_plan(struct wf_plan *plan, const struct standing_event *event,
 void figures_note(struct roster_entry *entry, const struct standing *standing)
 {
     entry->joined_to = standing->joined_to[0] ? g_strdup(standing->joined_to) : NULL;
-    entry->held = g_array_new(FALSE, FALSE, sizeof(struct roster_designation));
+    entry->designations = g_array_new(FALSE, FALSE, sizeof(struct roster_designation));
     entry->payments = g_array_new(FALSE, FALSE, sizeof(struct roster_payment));
     for (int32_t i = 0; i < standing->designation_count; i++) {
         const struct standing_designation *one = &standing->designations[i];
@@ -235,7 +235,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
             .known_on = one->imported_on != 0 ? one->imported_on
                         : one->edition[0]     ? one->active_since
                                               : 0};
-        g_array_append_val(entry->held, held);
+        g_array_append_val(entry->designations, held);
     }
     FOR_EACH (payment, payments, standing) {
         struct roster_payment one = payment_of(payment);
@@ -245,7 +245,8 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
 
 /* ---- the walk ---- */
 
-#define HELD_AT(entry, place) (&g_array_index((entry)->held, struct roster_designation, place))
+#define HELD_AT(entry, place)                                                                      \
+    (&g_array_index((entry)->designations, struct roster_designation, place))
 
 struct kept {
     enum kept_kind { KEPT_YEAR, KEPT_POINT, KEPT_PAYMENT } kind;
@@ -377,16 +378,16 @@ static struct standing_point old_lapse(const struct walk *walk,
         held->point.began,  0,     held->point.imported_on};
 }
 
-/* Whether a point belongs to the designation that is at `place` after all the points up to `end`. */
-static bool is_point_of(const struct kept *point, const struct kept *end, int64_t place)
+/* Whether a point belongs to the designation that is at `index` after all the points up to `end`. */
+static bool is_point_of(const struct kept *point, const struct kept *end, int64_t index)
 {
     while (--end != point) {
         if (end->kind == KEPT_POINT && end->numbers[FIGURE] == STANDING_FIGURE_START &&
-            end->numbers[PLACE] == place)
-            place = end->numbers[ON];
+            end->numbers[PLACE] == index)
+            index = end->numbers[ON];
     }
     return point->kind == KEPT_POINT && point->numbers[FIGURE] != STANDING_FIGURE_START &&
-           point->numbers[PLACE] == place;
+           point->numbers[PLACE] == index;
 }
 
 static const struct kept *kept_of(const struct walk *walk, const struct roster_entry *entry,
@@ -494,10 +495,10 @@ static wf_date import_day(const struct walk *walk, const struct roster_designati
 }
 
 /* Returns the indexed history of one slot. The parts that a join ended go to `joined`. */
-static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint place,
+static GArray *kept_history(const struct walk *walk, const struct roster_entry *entry, guint index,
                             GArray *joined)
 {
-    const struct roster_designation *held = HELD_AT(entry, place);
+    const struct roster_designation *held = HELD_AT(entry, index);
     GArray *history = new_history();
     guint count = 0;
     const struct kept *kept = kept_of(walk, entry, &count);
@@ -506,7 +507,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
         if (one->kind == KEPT_YEAR && is[IS_LAPSE] && is[CATEGORY] == held->category &&
             is[AGE_LINE] == held->age_line)
             add_point(history, old_lapse(walk, held, (wf_date)is[DATE]));
-        if (!is_point_of(one, kept + count, place))
+        if (!is_point_of(one, kept + count, index))
             continue;
         if (is[ORDER] == AT_JOIN) {
             pass_join(joined, is);
@@ -530,7 +531,7 @@ static GArray *kept_history(const struct walk *walk, const struct roster_entry *
 /* The slot in which the entry has the same category and age line as `held`, or -1. */
 static int place_at(const struct roster_entry *entry, const struct roster_designation *held)
 {
-    for (guint i = 0; i < entry->held->len; i++) {
+    for (guint i = 0; i < entry->designations->len; i++) {
         if (IS_SAME_KIND(HELD_AT(entry, i), held))
             return (int)i;
     }
@@ -551,9 +552,9 @@ static void end_by_lapse(const struct joined *other, const GArray *history)
 }
 
 /* One history for the person, whichever of their records went on. */
-static GArray *whole_history(const struct walk *walk, const struct roster_entry *entry, guint place)
+static GArray *whole_history(const struct walk *walk, const struct roster_entry *entry, guint index)
 {
-    const struct roster_designation *held = HELD_AT(entry, place);
+    const struct roster_designation *held = HELD_AT(entry, index);
     const GPtrArray *ended = g_hash_table_lookup(walk->ended, entry);
     g_autoptr(GArray) joined = g_array_new(FALSE, FALSE, sizeof(struct joined));
     g_array_set_clear_func(joined, clear_joined);
@@ -563,7 +564,7 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
             add_joined(walk, ended->pdata[i],
                        kept_history(walk, ended->pdata[i], (guint)theirs, joined), joined);
     }
-    GArray *history = kept_history(walk, entry, place, joined);
+    GArray *history = kept_history(walk, entry, index, joined);
     add_point_or_adopt_history(history, held->point, joined);
     for (guint i = 0; history->len > 0 && i < joined->len; i++) {
         const GArray *other = g_array_index(joined, struct joined, i).history;
@@ -578,10 +579,10 @@ static GArray *whole_history(const struct walk *walk, const struct roster_entry 
     return history;
 }
 
-static void walk_history(struct walk *walk, const struct roster_entry *entry, guint place)
+static void walk_history(struct walk *walk, const struct roster_entry *entry, guint index)
 {
-    const struct roster_designation *held = HELD_AT(entry, place);
-    g_autoptr(GArray) all = whole_history(walk, entry, place);
+    const struct roster_designation *held = HELD_AT(entry, index);
+    g_autoptr(GArray) all = whole_history(walk, entry, index);
     const struct standing_point *history = points_of(all);
     walk->held = held;
     for (walk->row.year = walk->first; walk->row.year <= walk->last; walk->row.year++) {
@@ -628,7 +629,7 @@ static void prepare_entry(void *person, void *item, void *context)
     GArray *all = g_hash_table_lookup(walk->kept, person);
     if (all)
         g_array_sort(all, by_step);
-    for (guint i = 0; i < entry->held->len; i++)
+    for (guint i = 0; i < entry->designations->len; i++)
         walk->first_import =
             (wf_date)wf_earlier(walk->first_import, HELD_AT(entry, i)->point.imported_on);
     if (owner == item)
@@ -657,7 +658,7 @@ static void walk_entry(void *person, void *item, void *context)
     const struct kept *kept = kept_of(walk, entry, &kept_count);
     (void)person;
     walk->row.person = owner->joined_to ? owner->joined_to : owner->person;
-    for (guint i = 0; i < entry->held->len; i++) {
+    for (guint i = 0; i < entry->designations->len; i++) {
         const struct roster_designation *held = HELD_AT(entry, i);
         walk->row.category = held->category;
         walk->row.age_line = held->age_line;

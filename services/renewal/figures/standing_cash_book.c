@@ -18,14 +18,14 @@ static char *index_of(const char *association, int32_t year)
 
 static void keep_line(struct wf_plan *plan, const struct standing *standing,
                       const struct standing_payment *payment, struct wf_cash_line line,
-                      int32_t place)
+                      int32_t position)
 {
     const int64_t numbers[PAID_NUMBERS] = {
         [PAID_ON] = line.on,
         [PAID_NET] = line.kind == WF_CASH_PAYMENT ? standing_payment_net(payment) : 0,
         [PAID_MARK] = figures_mark(payment->id),
         [PAID_IS_FOR_RETURN] = payment->kind == STANDING_FEE_REINSTATEMENT,
-        [PAID_INDEX] = place,
+        [PAID_INDEX] = position,
         [PAID_LINE_KIND] = line.kind,
         [PAID_MINOR] = line.minor,
         [PAID_SET_ASIDE] = line.set_aside_minor,

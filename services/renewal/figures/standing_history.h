@@ -40,7 +40,7 @@ struct standing_point standing_point_of(const struct standing_designation *one);
 /* Fills `found` with the points of one designation that this step removes from the standing, so
  * that they can be indexed. Returns their count. */
 size_t standing_points_passed(const struct standing_event *event, const struct standing *before,
-                              const struct standing *after, int32_t place, wf_date today,
+                              const struct standing *after, int32_t index, wf_date today,
                               struct standing_point found[static 2]);
 
 /* Adds the next point to a history, which needs room for two more, and returns the new count.  A correction takes
@@ -66,9 +66,9 @@ const struct standing_point *standing_history_listed(const struct standing_point
                                                      size_t count, wf_date day);
 
 /* The due date of the designation's last renewal; 0 if that asked for no form, or there was none. */
-wf_date standing_renewed_for(const struct standing *standing, int32_t place);
+wf_date standing_renewed_for(const struct standing *standing, int32_t index);
 /* Like standing_renewed_for(), for a real renewal that this step pushed out of the standing. */
 wf_date standing_renewal_passed(const struct standing *before, const struct standing *after,
-                                int32_t place);
+                                int32_t index);
 
 #endif

@@ -64,13 +64,13 @@ static bool names_start(const struct standing_event *event)
 }
 
 size_t standing_points_passed(const struct standing_event *event, const struct standing *before,
-                              const struct standing *after, int32_t place, wf_date today,
+                              const struct standing *after, int32_t index, wf_date today,
                               struct standing_point found[static 2])
 {
-    const struct standing_designation *was = &before->designations[place],
-                                      *is = &after->designations[place];
+    const struct standing_designation *was = &before->designations[index],
+                                      *is = &after->designations[index];
     size_t count = 0;
-    /* The join left this place empty, and its history goes on in the other record. */
+    /* The join left this slot empty, and its history goes on in the other record. */
     if (event->kind == STANDING_ON_ERASED && after->joined_to[0] != '\0' &&
         was->status == STANDING_IS_NOTHING)
         return 0;
@@ -87,7 +87,7 @@ size_t standing_points_passed(const struct standing_event *event, const struct s
         return 2;
     }
     /* An earlier endorsement that a transfer brings does not make the one here a reinstatement. */
-    if (place < before->designation_count &&
+    if (index < before->designation_count &&
         (was->status != is->status || was->since != is->since ||
          (names_start(event) && was->endorsed_on != is->endorsed_on)))
         found[count++] = standing_point_of(was);
@@ -199,16 +199,16 @@ size_t standing_history_join(const struct standing_point *own, size_t own_count,
 /* The figure in which a point counts. A leave that lapses within its year counts as a lapse. A
  * lapse in a later year leaves the earlier year as it was reported. */
 static enum standing_figure figure_of(const struct standing_point *history, size_t count,
-                                      size_t place, wf_date next_year)
+                                      size_t index, wf_date next_year)
 {
-    for (size_t i = place; i < count && !is_active(&history[i]); i++) {
+    for (size_t i = index; i < count && !is_active(&history[i]); i++) {
         if (history[i].status == STANDING_IS_LAPSED && history[i].since <= next_year)
             return STANDING_FIGURE_LAPSED;
     }
-    return (enum standing_figure)history[place].figure;
+    return (enum standing_figure)history[index].figure;
 }
 
-/* Returns the point to count at `*place`. If a short leave spans a due date and that renewal is
+/* Returns the point to count at `*slot`. If a short leave spans a due date and that renewal is
  * then missed, skips the leave and the return, so that only the lapse counts, in its own year. */
 static struct standing_point counted_at(const struct standing_point *history, size_t count,
                                         size_t *place)
@@ -229,8 +229,8 @@ void standing_history_count(const struct standing_point *history, size_t count, 
     wf_date first = wf_date_from_civil((struct wf_civil){year, 1, 1}),
             next = wf_date_from_civil((struct wf_civil){year + 1, 1, 1});
     struct standing_point last = {0};
-    size_t place = 0;
-    for (size_t i = 0; i < count; place = ++i) {
+    size_t index = 0;
+    for (size_t i = 0; i < count; index = ++i) {
         struct standing_point point = counted_at(history, count, &i);
         if (point.on >= first)
             break;
@@ -238,7 +238,7 @@ void standing_history_count(const struct standing_point *history, size_t count, 
     }
     if (is_active(&last))
         each(context, STANDING_FIGURE_START, &last);
-    for (size_t i = place; i < count; i++) {
+    for (size_t i = index; i < count; i++) {
         struct standing_point point = counted_at(history, count, &i);
         if (point.on >= next)
             break;
@@ -268,9 +268,9 @@ static const struct standing_term *last_term(const struct standing_designation *
 }
 
 /* A first due date that asks only for membership passes by itself, and is no renewal. */
-wf_date standing_renewed_for(const struct standing *standing, int32_t place)
+wf_date standing_renewed_for(const struct standing *standing, int32_t index)
 {
-    const struct standing_term *last = last_term(&standing->designations[place]);
+    const struct standing_term *last = last_term(&standing->designations[index]);
     return last->renewal_on != 0 || standing_waiver(standing, last->due, "submission") != NULL
                ? last->due
                : 0;
@@ -278,10 +278,10 @@ wf_date standing_renewed_for(const struct standing *standing, int32_t place)
 
 /* A correction moves the due date back and cancels its renewal, so that renewal is not kept. */
 wf_date standing_renewal_passed(const struct standing *before, const struct standing *after,
-                                int32_t place)
+                                int32_t index)
 {
-    const struct standing_designation *is = &after->designations[place];
-    wf_date due = standing_renewed_for(before, place);
+    const struct standing_designation *is = &after->designations[index];
+    wf_date due = standing_renewed_for(before, index);
     bool went_on = is->term.due > due || (is->term.due == 0 && is->status != STANDING_IS_NOTHING);
     return last_term(is)->due != due && went_on ? due : 0;
 }

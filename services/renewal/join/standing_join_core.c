@@ -341,8 +341,9 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
         struct standing_notice *kept = &sum->notices[topic];
         const struct standing_notice *other = &one->notices[topic];
-        if (kept->state == STANDING_NOTICE_NONE || (other->state == STANDING_NOTICE_GIVEN &&
-                                                    (kept->state != other->state || !kept->holds)))
+        if (kept->state == STANDING_NOTICE_NONE ||
+            (other->state == STANDING_NOTICE_GIVEN &&
+             (kept->state != other->state || !kept->pauses_deadline)))
             memcpy(kept, other, sizeof *kept);
     }
     sum->ethics_on = keep(sum->ethics_on, one->ethics_on);

@@ -14,24 +14,24 @@ static void add_hours(struct standing *sum, const struct standing *theirs, const
     g_auto(GStrv) ids = g_strsplit(doubles, " ", 0);
     for (int32_t i = 0; i < theirs->activity_count; i++) {
         const struct standing_activity *one = &theirs->activities[i];
-        int32_t place = 0;
+        int32_t index = 0;
         if (g_strv_contains((const char *const *)ids, one->id)) {
-            while (place < sum->activity_count &&
-                   !standing_has_same_figures(&sum->activities[place], one))
-                place++;
+            while (index < sum->activity_count &&
+                   !standing_has_same_figures(&sum->activities[index], one))
+                index++;
         } else {
             bool is_full = sum->activity_count == STANDING_ACTIVITIES_MAX;
             const struct standing_activity *oldest = standing_oldest_hours(sum);
             if (is_full && one->until <= oldest->until)
                 continue;
-            place = is_full ? (int32_t)(oldest - sum->activities) : sum->activity_count++;
-            sum->activities[place] = *one;
+            index = is_full ? (int32_t)(oldest - sum->activities) : sum->activity_count++;
+            sum->activities[index] = *one;
             if (ANY(own, activities, sum,
-                    own != &sum->activities[place] && strcmp(own->id, one->id) == 0))
-                wf_id_numbered(one->id, 2, sum->activities[place].id);
+                    own != &sum->activities[index] && strcmp(own->id, one->id) == 0))
+                wf_id_numbered(one->id, 2, sum->activities[index].id);
         }
-        if (place < sum->activity_count)
-            wf_former_take(&sum->activities[place].former, theirs->person, one->id, &one->former);
+        if (index < sum->activity_count)
+            wf_former_take(&sum->activities[index].former, theirs->person, one->id, &one->former);
     }
 }
 

@@ -338,7 +338,7 @@ struct standing_items standing_renewal_items(const struct standing_case *at,
     list_text(&items, gap_of(judgement, STANDING_NEED_NO_SANCTION), TEXT_NO_SANCTION);
     list_text(&items, gap_of(judgement, STANDING_NEED_AUDIT), TEXT_AUDIT);
     const struct standing_cycle *cycle = standing_cycle_of(at->standing, about->cycle_due);
-    unsigned held = standing_notices_hold(cycle);
+    unsigned held = standing_noticed_needs(cycle);
     size_t first = items.count;
     if ((held & WF_NEED_FEE) == 0)
         list_fee(&items, at, edition, gap_of(judgement, STANDING_NEED_FEE),

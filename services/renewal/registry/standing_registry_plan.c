@@ -6,10 +6,10 @@
 
 /* An empty value drops the designation's entry. */
 static void put(struct wf_plan *plan, const char *index, const struct standing *after,
-                int32_t place, const char *value)
+                int32_t position, const char *value)
 {
     char member[STANDING_MEMBER_TEXT];
-    standing_registry_member(after, place, member);
+    standing_registry_member(after, position, member);
     wf_plan_index(plan, &(struct wf_index){.op = value[0] ? WF_INDEX_HASH_PUT : WF_INDEX_HASH_DROP,
                                            .name = wf_bytes_of(index),
                                            .member = wf_bytes_of(member),

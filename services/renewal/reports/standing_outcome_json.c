@@ -66,12 +66,12 @@ static json_t *rule_json(const struct standing_case *at, const Endorse__V1__Judg
 }
 
 /* Divided entries come first, or those of earlier years would fill the list. */
-static void list_doubts(json_t *list, const struct standing_case *at, int32_t place,
+static void list_doubts(json_t *list, const struct standing_case *at, int32_t index,
                         const Endorse__V1__Judgement *judgement, bool are_divided)
 {
     for (size_t i = 0; i < judgement->n_doubts && json_array_size(list) < ENTRIES_MAX; i++) {
         const Endorse__V1__JudgedDoubt *doubt = judgement->doubts[i];
-        int32_t part = standing_divided_part(at, place, doubt);
+        int32_t part = standing_divided_part(at, index, doubt);
         if ((part >= 0) != are_divided)
             continue;
         json_t *row = wf_judged_doubt_json(doubt, standing_doubt_text(doubt));
@@ -81,24 +81,24 @@ static void list_doubts(json_t *list, const struct standing_case *at, int32_t pl
     }
 }
 
-struct standing_lists standing_lists_with_form(const struct standing_case *at, int32_t place,
+struct standing_lists standing_lists_with_form(const struct standing_case *at, int32_t index,
                                                bool gives_rsc)
 {
-    Endorse__V1__Judgement *judgement = standing_judge_one(at, place, gives_rsc);
-    wf_date due = at->standing->designations[place].term.due;
+    Endorse__V1__Judgement *judgement = standing_judge_one(at, index, gives_rsc);
+    wf_date due = at->standing->designations[index].term.due;
     struct standing_lists lists = {json_array(), json_array()};
     for (size_t i = 0; i < judgement->n_rules; i++)
         wf_append(lists.requirements, rule_json(at, judgement->rules[i], due));
-    list_doubts(lists.not_counted, at, place, judgement, true);
-    list_doubts(lists.not_counted, at, place, judgement, false);
+    list_doubts(lists.not_counted, at, index, judgement, true);
+    list_doubts(lists.not_counted, at, index, judgement, false);
     wf_judgement_free(judgement);
     return lists;
 }
 
 /* Leaves out the first rule, which is the form: the message around the lists says what became of it. */
-static struct standing_lists lists_of(const struct standing_case *at, int32_t place, bool gives_rsc)
+static struct standing_lists lists_of(const struct standing_case *at, int32_t index, bool gives_rsc)
 {
-    struct standing_lists lists = standing_lists_with_form(at, place, gives_rsc);
+    struct standing_lists lists = standing_lists_with_form(at, index, gives_rsc);
     (void)json_array_remove(lists.requirements, 0);
     return lists;
 }
@@ -119,29 +119,29 @@ json_t *standing_return_rules(const struct standing_case *at, const struct stand
 bool standing_refusal_note(const struct standing_case *at, const struct standing_event *event,
                            struct standing_refusal *refusal)
 {
-    int32_t place = standing_index_of_form(at->standing, event);
-    if (at->association == NULL || place < 0)
+    int32_t index = standing_index_of_form(at->standing, event);
+    if (at->association == NULL || index < 0)
         return false;
-    struct standing_lists lists = lists_of(at, place, standing_gives_rsc(at->standing, event));
+    struct standing_lists lists = lists_of(at, index, standing_gives_rsc(at->standing, event));
     refusal->edition =
-        standing_edition(at->association, at->standing->designations[place].term.due)->name;
+        standing_edition(at->association, at->standing->designations[index].term.due)->name;
     refusal->requirements = dumped(lists.requirements);
     refusal->not_counted = dumped(lists.not_counted);
     return true;
 }
 
-char *standing_judged_note(struct standing_case at, int32_t place, bool is_accepted)
+char *standing_judged_note(struct standing_case at, int32_t index, bool is_accepted)
 {
     struct standing judged = *at.standing;
-    struct standing_designation *one = &judged.designations[place];
+    struct standing_designation *one = &judged.designations[index];
     if (at.association == NULL)
         return NULL;
     if (is_accepted)
         one->term = one->last; /* the term that the form was for */
     at.standing = &judged;
     const struct wf_edition *edition = standing_edition(at.association, one->term.due);
-    wf_date until = standing_valid_until(&judged, place);
-    struct standing_lists lists = lists_of(&at, place, one->term.gives_rsc);
+    wf_date until = standing_valid_until(&judged, index);
+    struct standing_lists lists = lists_of(&at, index, one->term.gives_rsc);
     json_t *object = json_pack(
         "{s:s s:s s:s s:s s:o s:s s:b s:o s:o}", "association", judged.association, "category",
         wf_category_code(one->category), "ageLine", wf_age_line_code(one->age_line), "edition",
@@ -172,10 +172,10 @@ char *standing_audit_note(const struct standing *after, const struct standing_ev
                                           : NULL));
 }
 
-char *standing_opened_note(const struct standing_case *at, int32_t place)
+char *standing_opened_note(const struct standing_case *at, int32_t index)
 {
     json_t *object = json_pack("{s:s}", "association", at->standing->association);
-    (void)json_object_update_new(object, standing_renewal_shown(at, place));
+    (void)json_object_update_new(object, standing_renewal_shown(at, index));
     return dumped(object);
 }
 

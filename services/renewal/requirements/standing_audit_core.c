@@ -514,7 +514,7 @@ void standing_audit_keep(struct standing_work *work)
 
 /* An audit that staff started may be about other hours than the next renewal's. So it is kept
  * through a lapse, and not replaced by an audit of that renewal. */
-void standing_audit_hold(struct standing_work *work)
+void standing_audit_suspend(struct standing_work *work)
 {
     struct standing *after = work->after;
     unsigned lapsed = THOSE(one, after, one->overdue) & active_designations(work->before);

@@ -63,7 +63,7 @@ struct wf_verdict standing_doubt_signature(struct standing_work *work, struct st
         return wf_ignored();
     if (is_same && doubted->state == STANDING_DOUBTED_REFUSED)
         return standing_refuse(STANDING_BECAUSE_SIGNATURE_REFUSED);
-    work->effects->told = STANDING_BECAUSE_ETHICS_VERSION;
+    work->effects->reason = STANDING_BECAUSE_ETHICS_VERSION;
     work->effects->reported_unchanged = true;
     if (is_later)
         return wf_applied();

@@ -90,9 +90,9 @@ struct wf_verdict standing_submit(struct standing_work *work)
         reason = STANDING_BECAUSE_FORM_DIFFERS;
     if (reason != STANDING_BECAUSE_NONE)
         return standing_refuse(reason);
-    int32_t place = INDEX_OF(one, designations, after);
+    int32_t index = INDEX_OF(one, designations, after);
     /* Staff who enter a form again mean to correct its date.  An earlier one can only help the person. */
-    if (standing_form_of(work->policy, after, place) == STANDING_FORM_RECEIVED) {
+    if (standing_form_of(work->policy, after, index) == STANDING_FORM_RECEIVED) {
         if (!work->event->is_by_staff || on == one->term.renewal_on || on == one->term.first_on)
             return wf_ignored();
         if (on > standing_form_day(&one->term))
@@ -103,8 +103,8 @@ struct wf_verdict standing_submit(struct standing_work *work)
     }
     wf_date due = one->term.due;
     note_form(work, one);
-    if (standing_form_of(work->policy, after, place) == STANDING_FORM_SHORT)
-        work->effects->told =
+    if (standing_form_of(work->policy, after, index) == STANDING_FORM_SHORT)
+        work->effects->reason =
             (uint16_t)standing_hours_for(work->policy, after, one, one->term.gives_rsc).lacks;
     /* The form of a missed renewal says nothing about the running one. */
     if (after->phase == STANDING_CURRENT && !one->overdue)

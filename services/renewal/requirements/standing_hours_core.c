@@ -41,14 +41,14 @@ static void make_room(struct standing *standing, wf_date closed_before)
 static void insert(struct standing *standing, const struct standing_activity *activity)
 {
     struct standing_activity *activities = standing->activities;
-    int32_t place = standing->activity_count++;
-    while (place > 0 && (activities[place - 1].from > activity->from ||
-                         (activities[place - 1].from == activity->from &&
-                          strcmp(activities[place - 1].id, activity->id) > 0))) {
-        activities[place] = activities[place - 1];
-        place--;
+    int32_t index = standing->activity_count++;
+    while (index > 0 && (activities[index - 1].from > activity->from ||
+                         (activities[index - 1].from == activity->from &&
+                          strcmp(activities[index - 1].id, activity->id) > 0))) {
+        activities[index] = activities[index - 1];
+        index--;
     }
-    activities[place] = *activity;
+    activities[index] = *activity;
     standing_find_awaited(standing);
 }
 
@@ -215,7 +215,7 @@ static wf_date excepted_for(const struct counting *counting,
 }
 
 static void count_training(struct counting *counting, const struct standing_activity *activity,
-                           int32_t place, bool is_whole)
+                           int32_t index, bool is_whole)
 {
     struct standing_hours *hours = counting->hours;
     int32_t counted = activity->training_hundredths;
@@ -225,13 +225,13 @@ static void count_training(struct counting *counting, const struct standing_acti
         counted = counted < left ? counted : left;
         wf_hours_add(&counting->reviewing, wf_hours_of(counted));
         if (counted < activity->training_hundredths)
-            hours->doubts[place] = STANDING_DOUBT_CREDIT;
+            hours->doubts[index] = STANDING_DOUBT_CREDIT;
     }
     if (counted <= 0)
         return;
-    hours->counted_training[place / 32] |= 1u << (place % 32);
+    hours->counted_training[index / 32] |= 1u << (index % 32);
     hours->training = (int32_t)wf_hours_count(&counting->training, counted);
-    hours->counted[place] += counted;
+    hours->counted[index] += counted;
     if (activity->topic == STANDING_TOPIC_DEI)
         hours->dei = (int32_t)wf_hours_count(&counting->dei, counted);
     if (activity->topic == STANDING_TOPIC_GIVING_RSC)
@@ -250,20 +250,20 @@ static bool rsc_counts(const struct counting *counting, const struct standing_ac
 }
 
 static void count_rsc(struct counting *counting, const struct standing_activity *activity,
-                      int32_t place, bool is_whole)
+                      int32_t index, bool is_whole)
 {
     if (activity->rsc_hundredths == 0)
         return;
-    if (!is_whole && !rsc_counts(counting, &counting->standing->activities[place])) {
-        counting->hours->doubts[place] = activity->peer ? STANDING_DOUBT_PEER
+    if (!is_whole && !rsc_counts(counting, &counting->standing->activities[index])) {
+        counting->hours->doubts[index] = activity->peer ? STANDING_DOUBT_PEER
                                          : standing_is_unchecked(activity)
                                              ? STANDING_DOUBT_UNCHECKED
                                              : STANDING_DOUBT_PROVIDER;
         return;
     }
-    counting->hours->counted_rsc[place / 32] |= 1u << (place % 32);
+    counting->hours->counted_rsc[index / 32] |= 1u << (index % 32);
     counting->hours->rsc = (int32_t)wf_hours_count(&counting->rsc, activity->rsc_hundredths);
-    counting->hours->counted[place] += activity->rsc_hundredths;
+    counting->hours->counted[index] += activity->rsc_hundredths;
     counting->first_rsc = (wf_date)wf_earlier(counting->first_rsc, activity->from);
     counting->last_rsc = standing_later(counting->last_rsc, activity->until);
 }
@@ -343,20 +343,20 @@ static enum standing_doubt day_doubt(const struct counting *counting,
     return is_divided ? STANDING_DOUBT_DIVIDED : STANDING_DOUBT_NONE;
 }
 
-static void count_entry(struct counting *counting, int32_t place)
+static void count_entry(struct counting *counting, int32_t index)
 {
     const struct standing_term *term = &counting->designation->term;
-    const struct standing_activity *whole = &counting->standing->activities[place];
+    const struct standing_activity *whole = &counting->standing->activities[index];
     bool is_whole = term->due != 0 && excepted_for(counting, whole) == term->due;
     struct standing_activity part =
         is_whole ? *whole : part_of(whole, counting->hours->first, counting->hours->last);
     enum standing_doubt doubt = is_whole ? STANDING_DOUBT_NONE : day_doubt(counting, whole, &part);
-    counting->hours->doubts[place] = (uint8_t)doubt;
+    counting->hours->doubts[index] = (uint8_t)doubt;
     if (doubt != STANDING_DOUBT_NONE && doubt != STANDING_DOUBT_DIVIDED)
         return;
     counting->hours->is_entered |= part.until == whole->until;
-    count_training(counting, &part, place, is_whole);
-    count_rsc(counting, &part, place, is_whole);
+    count_training(counting, &part, index, is_whole);
+    count_rsc(counting, &part, index, is_whole);
 }
 
 static struct standing_hours count_days(const struct standing_policy *policy,

@@ -49,21 +49,21 @@ struct standing_case standing_case_at(const struct standing_policy *policy,
     return at;
 }
 
-int32_t standing_divided_part(const struct standing_case *at, int32_t place,
+int32_t standing_divided_part(const struct standing_case *at, int32_t index,
                               const Endorse__V1__JudgedDoubt *doubt)
 {
     const struct standing_activity *one = WITH_ID(activities, at->standing, doubt->id);
     if (one == NULL || strcmp(doubt->why, doubts[STANDING_DOUBT_DIVIDED].code) != 0)
         return -1;
-    return standing_hours_of(at->policy, at->standing, place, false)
+    return standing_hours_of(at->policy, at->standing, index, false)
         .counted[INDEX_OF(one, activities, at->standing)];
 }
 
-bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
+bool standing_is_of_last_period(const struct standing_case *at, int32_t index,
                                 const Endorse__V1__JudgedDoubt *doubt)
 {
     const struct standing_activity *one = WITH_ID(activities, at->standing, doubt->id);
-    wf_date due = at->standing->designations[place].last.due;
+    wf_date due = at->standing->designations[index].last.due;
     return one != NULL && due != 0 && strcmp(doubt->why, doubts[STANDING_DOUBT_BEFORE].code) == 0 &&
            one->until >= standing_hours_begin(VIEW_OF(at), due) && one->until <= due;
 }
@@ -210,12 +210,12 @@ static struct wf_judgement_head head_of(const struct standing_case *at, wf_date 
                                       .on = due};
 }
 
-Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32_t place,
+Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32_t index,
                                            bool gives_rsc)
 {
-    struct judging judging = {.at = at, .place = place, .gives_rsc = gives_rsc};
+    struct judging judging = {.at = at, .place = index, .gives_rsc = gives_rsc};
     int64_t fee = 0;
-    unsigned missing = standing_missing(at->policy, at->standing, place, at->today, &fee);
+    unsigned missing = standing_missing(at->policy, at->standing, index, at->today, &fee);
     judging.needs_no_form = (missing & WF_NEED_SUBMISSION) == 0;
     judging.judgement = wf_judgement_new(head_of(at, judged(&judging)->term.due));
     judge(&judging);
@@ -315,21 +315,21 @@ static void add_result(struct deciding *deciding, const struct standing_designat
     wf_judgement_reason(deciding->judgement, reason);
 }
 
-static void add_grounds(struct deciding *deciding, int32_t place, bool is_renewed)
+static void add_grounds(struct deciding *deciding, int32_t index, bool is_renewed)
 {
     const struct standing_event *event = deciding->event;
     struct standing_case at = deciding->before;
     struct standing with_form = *at.standing;
     struct judging judging = {.judgement = deciding->judgement,
                               .at = &at,
-                              .place = place,
+                              .place = index,
                               .gives_rsc = standing_gives_rsc(&with_form, NULL),
                               .renewed_by = is_renewed ? event->meta.message_id : NULL,
                               .room = &deciding->room};
     if (is_renewed && event->kind == STANDING_ON_FEE)
         judging.last_payment = event->payment.amount_minor;
     if (event->kind == STANDING_ON_SUBMITTED) {
-        standing_date_form(&with_form.designations[place].term, event);
+        standing_date_form(&with_form.designations[index].term, event);
         at.standing = &with_form;
         judging.gives_rsc = standing_gives_rsc(&with_form, event);
         judging.submitted_by = event->meta.message_id;

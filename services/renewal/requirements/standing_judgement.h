@@ -33,18 +33,18 @@ struct standing_case standing_case_at(const struct standing_policy *policy,
                                       const struct standing *standing, wf_time now);
 
 /* The hundredths that count of an entry that is divided between two cycles; -1 for any other doubt. */
-int32_t standing_divided_part(const struct standing_case *at, int32_t place,
+int32_t standing_divided_part(const struct standing_case *at, int32_t index,
                               const Endorse__V1__JudgedDoubt *doubt);
 
 /* Whether the doubt is only that the hours belong to the period of the last renewal. */
-bool standing_is_of_last_period(const struct standing_case *at, int32_t place,
+bool standing_is_of_last_period(const struct standing_case *at, int32_t index,
                                 const Endorse__V1__JudgedDoubt *doubt);
 
 /* The index of the active designation that a submitted form is for; -1 if none, or for other events. */
 int32_t standing_index_of_form(const struct standing *standing, const struct standing_event *event);
 
 /* The renewal of one designation, with a form that says `gives_rsc`. */
-Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32_t place,
+Endorse__V1__Judgement *standing_judge_one(const struct standing_case *at, int32_t index,
                                            bool gives_rsc);
 /* The renewal of all designations that a letter is about. */
 Endorse__V1__Judgement *standing_judge_cycle(const struct standing_case *at,

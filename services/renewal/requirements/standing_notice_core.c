@@ -5,11 +5,12 @@
 static const unsigned needs[STANDING_NOTICE_COUNT] = {
     [STANDING_NOTICE_FEE] = WF_NEED_FEE, [STANDING_NOTICE_MEMBERSHIP] = WF_NEED_MEMBERSHIP};
 
-unsigned standing_notices_hold(const struct standing_cycle *cycle)
+unsigned standing_noticed_needs(const struct standing_cycle *cycle)
 {
     unsigned held = 0;
     for (int topic = 0; topic < STANDING_NOTICE_COUNT; topic++) {
-        if (cycle->notices[topic].state == STANDING_NOTICE_GIVEN && cycle->notices[topic].holds)
+        if (cycle->notices[topic].state == STANDING_NOTICE_GIVEN &&
+            cycle->notices[topic].pauses_deadline)
             held |= needs[topic];
     }
     return held;
@@ -71,7 +72,8 @@ struct wf_verdict standing_keep_notice(struct standing_work *work)
         cycle->notices[topic] = (struct standing_notice){
             .state = STANDING_NOTICE_GIVEN,
             .on = work->today,
-            .holds = !cycle->had_notice_time && work->today <= standing_last_day(work, due)};
+            .pauses_deadline =
+                !cycle->had_notice_time && work->today <= standing_last_day(work, due)};
         is_new = true;
     }
     if (!is_new)

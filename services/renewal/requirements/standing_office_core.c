@@ -9,7 +9,7 @@ unsigned standing_owes(const struct standing_work *work, const struct standing_d
         lacks &= ~(unsigned)WF_NEED_ETHICS;
     if ((lacks & WF_NEED_RSC) != 0 && standing_supervision_waits(work, one))
         lacks &= ~(unsigned)WF_NEED_RSC;
-    return lacks & ~standing_notices_hold(standing_cycle_of(work->after, one->term.due));
+    return lacks & ~standing_noticed_needs(standing_cycle_of(work->after, one->term.due));
 }
 
 /* Ignores today's date, so that a step and the computation of its next deadline agree. */
@@ -30,7 +30,7 @@ bool standing_is_paused(const struct standing_policy *policy, const struct stand
 {
     if (standing->cycle.doubted.state != STANDING_DOUBTED_WAITS &&
         (standing->cycle.due == 0 ||
-         (!standing_has_unchecked(standing) && standing_notices_hold(&standing->cycle) == 0)))
+         (!standing_has_unchecked(standing) && standing_noticed_needs(&standing->cycle) == 0)))
         return false;
     struct standing_work view = standing_view(policy, standing, 0);
     if (view.association == NULL)
@@ -75,9 +75,9 @@ void standing_give_time_after_wait(struct standing_work *work, bool is_only_toda
 static bool was_for_notice(const struct standing_work *work)
 {
     const struct standing *before = work->before;
-    unsigned held = standing_notices_hold(&before->cycle);
+    unsigned held = standing_noticed_needs(&before->cycle);
     return held != 0 && before->cycle.due == work->after->cycle.due &&
-           ((held & ~standing_notices_hold(&work->after->cycle)) != 0 ||
+           ((held & ~standing_noticed_needs(&work->after->cycle)) != 0 ||
             (!standing_signature_waits(before, before->cycle.due) &&
              !standing_has_unchecked(before)));
 }

@@ -126,18 +126,18 @@ struct standing_sanction *standing_sanction_instead(struct standing *standing,
                                                     wf_date sanctioned_on)
 {
     int32_t its_bit = 1 << (one - standing->designations);
-    int32_t place = standing->sanction_count - 1;
-    while (place >= 0 && (standing->sanctions[place].spared & its_bit) != 0)
-        place--;
-    if (sanctioned_on == 0 || place < 0)
+    int32_t index = standing->sanction_count - 1;
+    while (index >= 0 && (standing->sanctions[index].spared & its_bit) != 0)
+        index--;
+    if (sanctioned_on == 0 || index < 0)
         return NULL;
     if (one->status == STANDING_IS_SANCTIONED)
-        standing->sanctions[place].spared |= its_bit;
+        standing->sanctions[index].spared |= its_bit;
     if (one->status == STANDING_IS_ON_LEAVE || one->status == STANDING_IS_EMERITUS) {
         one->status = STANDING_IS_SANCTIONED;
         one->since = one->sanctioned_on = sanctioned_on;
     }
-    return &standing->sanctions[place];
+    return &standing->sanctions[index];
 }
 
 /* Called when the last sanction in force is lifted. */

@@ -171,13 +171,13 @@ void standing_log_plan(const struct standing_case *at, const struct standing *be
                        struct wf_plan *plan)
 {
     if (at->association == NULL || at->standing->phase == STANDING_ERASED ||
-        effects->told == STANDING_BECAUSE_UNCHANGED)
+        effects->reason == STANDING_BECAUSE_UNCHANGED)
         return;
     json_auto_t *sentences = json_array();
     json_auto_t *letters = json_array();
     struct wf_buffer text = {0};
     bool is_refused =
-        event->kind == STANDING_ON_FEE && effects->told != 0 && !effects->reported_unchanged;
+        event->kind == STANDING_ON_FEE && effects->reason != 0 && !effects->reported_unchanged;
     if (is_refused)
         wf_format_text(&text, TEXT_LOG_FEE_REFUSED,
                        {"amount", wf_money(at->association->locale, event->payment.currency,

@@ -22,7 +22,7 @@ static void free_entry(void *item)
     g_free(entry->person);
     wf_fields_fini(&entry->fields);
     g_free(entry->joined_to);
-    g_array_unref(entry->held);
+    g_array_unref(entry->designations);
     g_array_unref(entry->payments);
     g_array_unref(entry->imports);
     g_free(entry);

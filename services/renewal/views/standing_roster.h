@@ -36,9 +36,9 @@ struct roster_entry {
     struct wf_fields fields;  /* as stored */
     struct standing_summary summary;
     wf_date summarized_on;
-    GArray *held;     /* struct roster_designation, by place */
-    GArray *payments; /* struct roster_payment */
-    GArray *imports;  /* struct roster_import */
+    GArray *designations; /* struct roster_designation, by index */
+    GArray *payments;     /* struct roster_payment */
+    GArray *imports;      /* struct roster_import */
 };
 
 /* One association's part, valid during one answer. */

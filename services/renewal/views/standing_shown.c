@@ -355,8 +355,8 @@ json_t *standing_shown(const struct standing_case *of, enum wf_audience audience
     return shown;
 }
 
-json_t *standing_renewal_shown(const struct standing_case *of, int32_t place)
+json_t *standing_renewal_shown(const struct standing_case *of, int32_t index)
 {
     return renewal_view(&(SHOWING){.audience = TO_PORTAL, .of = of, .standing = of->standing},
-                        place);
+                        index);
 }

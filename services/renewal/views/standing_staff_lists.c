@@ -426,21 +426,21 @@ static json_t *view_payers(void *context, const json_t *asked, struct wf_error *
 
 /* If the renewal needs none of this payment, the amount of its last other payment; else 0. */
 static int64_t paid_before(const struct standing_case *at, const struct standing_account *account,
-                           int32_t place)
+                           int32_t index)
 {
     const struct standing_payment *payments = at->standing->payments;
-    wf_date due = standing_payment_due(at, account, place);
+    wf_date due = standing_payment_due(at, account, index);
     int64_t amount = 0;
-    if (due == 0 || account->uses[place].left < standing_brought(&payments[place]))
+    if (due == 0 || account->uses[index].left < standing_brought(&payments[index]))
         return 0;
     for (int32_t i = 0; i < at->standing->payment_count; i++) {
-        if (i != place && standing_payment_net(&payments[i]) > 0 &&
+        if (i != index && standing_payment_net(&payments[i]) > 0 &&
             standing_payment_due(at, account, i) == due)
             amount = standing_brought(&payments[i]);
     }
     g_autofree struct standing *without = g_memdup2(at->standing, sizeof *without);
     struct standing_case before = {at->policy, at->association, without, at->today};
-    DROP(&without->payments[place], payments, without);
+    DROP(&without->payments[index], payments, without);
     return standing_owed_for(&before, due) == 0 ? amount : 0;
 }
 

@@ -152,7 +152,7 @@ static void note_money(const struct standing_case *at, struct standing_summary *
         /* What a portal sent before a sanction is for a renewal that may still go on. */
         bool is_spare = is_idle && !one->is_freed &&
                         (one->is_by_staff || standing->phase != STANDING_SANCTIONED);
-        if (account.uses[i].left == 0 || !(account.uses[i].is_held || is_spare))
+        if (account.uses[i].left == 0 || !(account.uses[i].is_undecided || is_spare))
             continue;
         summary->left_minor += account.uses[i].left;
         summary->left_on = standing_later(

@@ -64,7 +64,7 @@ struct standing_summary {
     wf_date left_on;      /* when that became known; 0: there is none */
     wf_date arrived_on;   /* by a transfer that can still be undone; 0: none can */
     wf_date completed_on; /* their last renewal; 0: none is on record */
-    /* bits by place: the last renewal lost what it needed while they were inactive */
+    /* bits by index: the last renewal lost what it needed while they were inactive */
     uint16_t unrenewed;
     wf_date reminded_on, audit_until, form_on;
     wf_time reminds_at, bounced_at;

@@ -175,11 +175,11 @@ static const char *find_purpose(const struct check *at)
  * payments add a number to it. */
 static void add_payment(const struct check *at, json_t *payments, int64_t kind, int64_t amount)
 {
-    size_t place = json_array_size(payments);
+    size_t index = json_array_size(payments);
     const char *id = at->row.whose.entry;
     wf_append(payments,
               json_pack("{s:s s:s s:I s:I s:i}", "person", at->row.id, "id",
-                        place ? page_format(at->page, "%s-%zu", id, place) : id, "kind",
+                        index ? page_format(at->page, "%s-%zu", id, index) : id, "kind",
                         (json_int_t)kind, "amount", (json_int_t)amount, "on", at->row.on));
 }
 

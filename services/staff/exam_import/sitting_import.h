@@ -11,7 +11,7 @@
 struct sitting_roster {
     wf_date on;
     json_t *examinees; /* as exam_terms has them; the page's */
-    bool hides_own, is_held;
+    bool hides_own, has_exam_holds;
 };
 /* Only the first examinee; all, with what is on record; or all with everything, and with the marks of their essays. */
 enum roster_depth { ROSTER_FIRST, ROSTER_BRIEF, ROSTER_WHOLE };

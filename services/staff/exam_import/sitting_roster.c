@@ -41,7 +41,8 @@ bool sitting_roster_read(struct page *page, enum roster_depth depth, const json_
             : NULL;
     roster->examinees = json_object_get(answer, "rows");
     roster->hides_own = wf_number_in(answer, "own") > 0;
-    roster->is_held = wf_number_in(answer, "holds") > 0 && wf_number_in(answer, "canHold") == 0;
+    roster->has_exam_holds =
+        wf_number_in(answer, "holds") > 0 && wf_number_in(answer, "canHold") == 0;
     if (!answer) {
         page_not_found(page);
         return false;
@@ -68,6 +69,6 @@ json_t *sitting_roster_model(struct page *page, const struct sitting_roster *ros
 {
     return json_pack("{s:s s:s s:b s:b s:b s:b}", "sitting",
                      staff_url(page, "/sittings/%s", page->id), "day", staff_day(page, roster->on),
-                     "hides_own", roster->hides_own, "is_held", roster->is_held, "is_ahead",
+                     "hides_own", roster->hides_own, "is_held", roster->has_exam_holds, "is_ahead",
                      roster->on > page->today, "is_empty", json_array_size(roster->examinees) == 0);
 }

@@ -4,9 +4,9 @@
 
 #include "files_texts.def"
 
-static bool is_marked(const char *marks, size_t place)
+static bool is_marked(const char *marks, size_t index)
 {
-    return place < strlen(marks) && marks[place] == '1';
+    return index < strlen(marks) && marks[index] == '1';
 }
 
 /* Someone who checked nothing did not use the list. */
@@ -177,13 +177,13 @@ static void add_entries(json_t *items, const json_t *entries)
     }
 }
 
-static json_t *verdicts_on(const json_t *reviews, size_t place)
+static json_t *verdicts_on(const json_t *reviews, size_t index)
 {
     json_t *verdicts = json_array();
     FOR_EACH_IN (review, reviews) {
         if (has_marks(review) && !wf_flag_in(review, "is_own"))
             wf_append(verdicts, json_pack("{s:s s:b}", "name", wf_text_in(review, "reviewer_name"),
-                                          "is_met", is_marked(wf_text_in(review, "marks"), place)));
+                                          "is_met", is_marked(wf_text_in(review, "marks"), index)));
     }
     return verdicts;
 }

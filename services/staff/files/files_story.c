@@ -7,10 +7,10 @@ json_t *files_add_line(struct page *page, json_t *lines, wf_time at, const char 
 {
     json_t *line = json_pack("{s:I s:s s:s}", "at", (json_int_t)at, "day", staff_day_of(page, at),
                              "text", text);
-    size_t place = json_array_size(lines);
-    while (place > 0 && wf_number_in(json_array_get(lines, place - 1), "at") < at)
-        place--;
-    (void)json_array_insert_new(lines, place, line);
+    size_t index = json_array_size(lines);
+    while (index > 0 && wf_number_in(json_array_get(lines, index - 1), "at") < at)
+        index--;
+    (void)json_array_insert_new(lines, index, line);
     return line;
 }
 

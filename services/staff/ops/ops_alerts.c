@@ -22,7 +22,7 @@ static enum when when_of(enum wf_condition condition)
 void ops_alerts_note(struct ops_alerts *alerts, const struct wf_health *health)
 {
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
-        if (!health->findings[i].holds)
+        if (!health->findings[i].applies)
             alerts->since[i] = 0;
         else if (!alerts->since[i] || alerts->since[i] > health->now)
             alerts->since[i] = health->now;
@@ -32,7 +32,7 @@ void ops_alerts_note(struct ops_alerts *alerts, const struct wf_health *health)
 bool ops_alerts_has(const struct ops_alerts *alerts, const struct wf_health *health,
                     enum wf_condition condition)
 {
-    enum when when = health->findings[condition].holds ? when_of(condition) : NEVER;
+    enum when when = health->findings[condition].applies ? when_of(condition) : NEVER;
     return when == AT_ONCE || (when == UNLESS_SANDBOX && !health->is_sandbox) ||
            (when == AFTER_A_DAY && health->now - health->findings[condition].since >= WF_DAY) ||
            (when == IF_IT_LASTS && health->now - alerts->since[condition] >= OPS_ALERT_TIMEOUT);

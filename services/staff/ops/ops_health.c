@@ -246,7 +246,8 @@ static enum verdict answer(struct page *page, const struct wf_health *health,
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         enum wf_condition condition = (enum wf_condition)i;
         const struct wf_condition_row *row = wf_condition_row(condition);
-        if (!health->findings[condition].holds || row->is_note || question_of(row->id) != question)
+        if (!health->findings[condition].applies || row->is_note ||
+            question_of(row->id) != question)
             continue;
         add_finding(page, health, condition, item);
         verdict = row->is_trouble || verdict == TROUBLE ? TROUBLE : WATCH;
@@ -263,7 +264,7 @@ static void add_notes(const struct wf_health *health, json_t *model)
 {
     for (unsigned i = 0; i < WF_CONDITION_COUNT; i++) {
         const struct wf_condition_row *row = wf_condition_row((enum wf_condition)i);
-        if (row->is_note && health->findings[i].holds)
+        if (row->is_note && health->findings[i].applies)
             wf_put_text(ops_add_row(model, "notes"), "sentence", row->sentence);
     }
 }

@@ -53,7 +53,7 @@ static bool tries_again(const json_t *row)
 const struct wf_finding *ops_mail_trouble(const struct wf_health *health)
 {
     for (size_t i = 0; i < WF_MAIL_CONDITIONS; i++) {
-        if (health->findings[wf_mail_conditions[i]].holds)
+        if (health->findings[wf_mail_conditions[i]].applies)
             return &health->findings[wf_mail_conditions[i]];
     }
     return NULL;
@@ -196,7 +196,7 @@ const char *ops_mail_part(struct page *page, const struct wf_health *health)
         }
     }
     put_outage(health, TEXT_OUTAGE_FOR_OPERATIONS, model);
-    if (health->findings[WF_CONDITION_DESK_MAILS_FAILED].holds)
+    if (health->findings[WF_CONDITION_DESK_MAILS_FAILED].applies)
         ops_add_weeks(page, ask_exam_weeks(page), model);
     return page_render(page, "ops_mail.html", model);
 }
@@ -297,8 +297,8 @@ void ops_mail_today(struct page *page, const struct wf_health *health)
                               .url = staff_url(page, "/undelivered"),
                               .button = TEXT_SEE_EMAILS};
     const struct wf_finding *trouble = ops_mail_trouble(health);
-    if (health->findings[WF_CONDITION_MAILS_FAILED].holds ||
-        health->findings[WF_CONDITION_MAILS_MISADDRESSED].holds)
+    if (health->findings[WF_CONDITION_MAILS_FAILED].applies ||
+        health->findings[WF_CONDITION_MAILS_MISADDRESSED].applies)
         add_failed_line(page, todo);
     if (trouble) {
         todo.is_outage = true;

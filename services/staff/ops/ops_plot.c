@@ -16,7 +16,7 @@ static int64_t top_for(int64_t max)
 }
 
 /* A label every third of the span, on round times. */
-static void add_tick(struct page *page, const struct wf_history_span *span, int64_t slot, int place,
+static void add_tick(struct page *page, const struct wf_history_span *span, int64_t slot, int index,
                      json_t *plot)
 {
     wf_time time = slot * span->step;
@@ -25,7 +25,7 @@ static void add_tick(struct page *page, const struct wf_history_span *span, int6
     bool is_days = span->step * span->slots > WF_DAY;
     const char *label = is_days ? staff_day_of(page, time) : staff_clock(page, time);
     json_t *tick = ops_add_row(plot, "ticks");
-    put_percent(tick, "x", place, span->slots);
+    put_percent(tick, "x", index, span->slots);
     /* The last word is the year or the time zone, for which a phone has no room. */
     const char *end = strchr(label, ',') ? strchr(label, ',') : strrchr(label, ' ');
     wf_put(tick, "label", json_stringn(label, (size_t)(end - label)));

@@ -93,11 +93,11 @@ static json_t *column_model(const struct trial *trial, enum import_column column
 {
     json_t *headings = json_array();
     int32_t chosen = trial->list.columns[column];
-    for (size_t place = 0; place < wf_table_cells(trial->table, trial->list.header); place++) {
-        const char *heading = wf_table_cell(trial->table, trial->list.header, place);
+    for (size_t index = 0; index < wf_table_cells(trial->table, trial->list.header); index++) {
+        const char *heading = wf_table_cell(trial->table, trial->list.header, index);
         g_autofree char *start = g_utf8_substring(heading, 0, g_utf8_strlen(heading, HEADING_MAX));
-        wf_append(headings, json_pack("{s:i s:s s:b}", "place", (int)place, "heading", start,
-                                      "is_chosen", (int32_t)place == chosen));
+        wf_append(headings, json_pack("{s:i s:s s:b}", "place", (int)index, "heading", start,
+                                      "is_chosen", (int32_t)index == chosen));
     }
     return json_pack("{s:s s:s s:i s:o}", "meaning", import_column_meaning(column), "label",
                      column_label(column, trial->answers.kind), "chosen", chosen, "headings",

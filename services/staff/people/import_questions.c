@@ -119,8 +119,8 @@ static const char *ask(const struct asking *asking)
 /* What the file itself has in the cell that the question is about. */
 static const char *listed_cell(const struct asking *asking)
 {
-    int32_t place = asking->trial->list.columns[asking->question->column];
-    return place < 0 ? "" : wf_table_cell(asking->trial->table, asking->row->place, (size_t)place);
+    int32_t index = asking->trial->list.columns[asking->question->column];
+    return index < 0 ? "" : wf_table_cell(asking->trial->table, asking->row->index, (size_t)index);
 }
 
 /* Why a question that has an answer is still open, or "".  A question about a cell says itself what is wrong with the

@@ -136,17 +136,18 @@ static void add_unanswered(struct page *page, const char *id, const json_t *hist
                                           .since = at});
 }
 
-void people_imports_today(struct page *page, json_t *held)
+void people_imports_today(struct page *page, json_t *standings)
 {
     json_t *histories = histories_of(page), *ids = page_keep(page, json_object());
     if (!histories)
         return;
     add_own_row(page, histories);
     (void)json_object_update(ids, histories);
-    (void)json_object_update(ids, held);
+    (void)json_object_update(ids, standings);
     for (void *at = json_object_iter(ids); at; at = json_object_iter_next(ids, at)) {
         const char *id = json_object_iter_key(at);
-        const json_t *import = json_object_get(held, id), *history = json_object_get(histories, id);
+        const json_t *import = json_object_get(standings, id),
+                     *history = json_object_get(histories, id);
         wf_time begun = wf_number_in(history, "at");
         wf_date on = import ? people_int(import, "on") : staff_date_of(page, begun);
         int64_t count = import_waiting(import, history);

@@ -36,14 +36,14 @@ const char *trial_reading(struct trial *trial, const struct import_row *row)
 }
 
 /* Comments become a column, so that the leftovers ask about them again. */
-static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t place,
+static void copy_cells(struct wf_sheet *sheet, const struct trial *trial, size_t index,
                        bool has_comments)
 {
     for (size_t i = 0; i < wf_table_cells(trial->table, trial->list.header); i++)
-        wf_sheet_date(sheet, wf_table_cell(trial->table, place, i));
+        wf_sheet_date(sheet, wf_table_cell(trial->table, index, i));
     if (has_comments)
-        wf_sheet_text(sheet, place == trial->list.header ? IMPORT_COMMENT
-                                                         : wf_table_comment(trial->table, place));
+        wf_sheet_text(sheet, index == trial->list.header ? IMPORT_COMMENT
+                                                         : wf_table_comment(trial->table, index));
 }
 
 /* A new table from a row's number to its first question. */
@@ -89,7 +89,7 @@ void trial_write_sheet(struct trial *trial)
     g_autoptr(GHashTable) questions = first_questions(&trial->list);
     bool has_comments = false;
     for (size_t i = 0; i < trial->list.rows->len; i++)
-        has_comments |= *wf_table_comment(trial->table, trial_row(trial, i)->place) != '\0';
+        has_comments |= *wf_table_comment(trial->table, trial_row(trial, i)->index) != '\0';
     copy_cells(sheet, trial, trial->list.header, has_comments);
     people_sheet_row(sheet, is_report ? TEXT_REPORT_HEADINGS : TEXT_LEFTOVER_HEADING);
     for (size_t i = 0, copied = 0; i < trial->list.rows->len; i++) {
@@ -97,7 +97,7 @@ void trial_write_sheet(struct trial *trial)
         const char *why = why_not(trial, row, questions);
         if (!is_report && (!why || strcmp(row->why, TEXT_OUT_HERE) == 0 || row->number == copied))
             continue;
-        copy_cells(sheet, trial, row->place, has_comments);
+        copy_cells(sheet, trial, row->index, has_comments);
         if (is_report)
             add_report(sheet, trial, row, why);
         else

@@ -78,8 +78,8 @@ static void read_answers(struct page *page, struct trial *trial)
         gint64 place = -1;
         if (import_column_is_of(column, trial->answers.kind) &&
             g_ascii_string_to_signed(typed, 10, -1, WF_TABLE_COLUMNS_MAX - 1, &place, NULL))
-            trial->answers.places = trial->places;
-        trial->places[column] = (int32_t)place;
+            trial->answers.positions = trial->positions;
+        trial->positions[column] = (int32_t)place;
     }
 }
 
@@ -252,7 +252,7 @@ static bool judge(struct trial *trial, const struct wf_bulk_port *port)
         return false;
     for (size_t i = 0; i < list->rows->len; i++) {
         struct import_row *row = trial_row(trial, i);
-        if (row->is_held && !row->has_ended && !import_brings_more(row))
+        if (row->is_on_record && !row->has_ended && !import_brings_more(row))
             import_leave_out(row, TEXT_OUT_HERE);
     }
     import_add_notes(list);

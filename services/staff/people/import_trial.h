@@ -25,7 +25,7 @@ struct trial {
     struct import_list list; /* without rows if a column is missing */
     struct import_answers answers;
     char import_id[WF_ID_MAX + 1];
-    int32_t places[IMPORT_COLUMN_COUNT];
+    int32_t positions[IMPORT_COLUMN_COUNT];
     GPtrArray *readings, *cells, *people, *on_record, *fees, *sharings;
     GString *left_out;
     json_t *given; /* the answers, by what they are about: "dates", "cell 57 email", "person 18" */

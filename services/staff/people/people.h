@@ -125,8 +125,8 @@ json_t *people_imports(struct page *page);
 json_t *people_import_offers(struct page *page, const char *id);
 /* The last day to undo the rows that come in with that import today. */
 const char *people_undo_until(struct page *page, const char *id);
-/* A line on Today for each that waits for its release.  `held` is the summary's "imports". */
-void people_imports_today(struct page *page, json_t *held);
+/* A line on Today for each that waits for its release.  `standings` is the summary's "imports". */
+void people_imports_today(struct page *page, json_t *standings);
 
 /* ---- the pages ---- */
 page_f renewals_page, renewal_notices_page, people_bulk_page;

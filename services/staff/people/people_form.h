@@ -24,7 +24,7 @@ extern const struct staff_field method_field, set_aside_field, check_field;
 
 /* person_ends.c */
 extern const struct staff_field cause_field, association_field, offered_field, elsewhere_field,
-    held_field, language_field, origin_field;
+    designation_field, language_field, origin_field;
 
 const json_t *person_of(const struct staff_form *form); /* NULL in an application's form */
 const struct page_answer *people_send(struct staff_form *form, struct page_call call);

@@ -29,7 +29,7 @@ static void read_category(struct staff_form *form, const struct staff_row *row)
 }
 
 /* The link that leads to the form says which endorsement it is about. */
-static void read_held(struct staff_form *form, const struct staff_row *row)
+static void read_designation(struct staff_form *form, const struct staff_row *row)
 {
     (void)row;
     put_kind(form->data, page_field(form->page, "held"), "category", "ageLine");
@@ -108,7 +108,7 @@ const struct staff_field association_field = {staff_read_text, .choices = associ
                                               .max = CODE_MAX};
 const struct staff_field offered_field = {read_category, .choices = offered};
 const struct staff_field elsewhere_field = {read_category, .choices = all_endorsements};
-const struct staff_field held_field = {.read = read_held};
+const struct staff_field designation_field = {.read = read_designation};
 const struct staff_field origin_field = {.read = read_origin};
 
 /* ---- pages ---- */

@@ -53,9 +53,9 @@ void people_page(struct page *page)
     for (guint i = 0; near && found && i < found->len; i++) {
         /* A similar name on a linked record can lead to a person who is already among the exact
          * matches. */
-        guint place = 0;
-        if (g_ptr_array_find_with_equal_func(near, found->pdata[i], g_str_equal, &place))
-            (void)g_ptr_array_remove_index(near, place);
+        guint index = 0;
+        if (g_ptr_array_find_with_equal_func(near, found->pdata[i], g_str_equal, &index))
+            (void)g_ptr_array_remove_index(near, index);
     }
     const json_t *rows =
         people_rows(page, found, typed[0] ? 0 : staff_offset(page), staff_page_rows(page));

@@ -55,13 +55,13 @@ static const char *purpose(struct page *page, const json_t *payment)
 static const char *place_among_alike(struct page *page, const json_t *person, const json_t *payment)
 {
     const json_t *payments = json_object_get(person, "payments");
-    int count = 0, place = 0;
+    int count = 0, index = 0;
     FOR_EACH_IN (one, payments) {
         count += people_int(one, "on") == people_int(payment, "on") &&
                  wf_number_in(one, "amount") == wf_number_in(payment, "amount");
-        place = one == payment ? count : place;
+        index = one == payment ? count : index;
     }
-    return count > 1 ? page_format_text(page, TEXT_PLACE, {"place", page_format(page, "%d", place)},
+    return count > 1 ? page_format_text(page, TEXT_PLACE, {"place", page_format(page, "%d", index)},
                                         {"count", page_format(page, "%d", count)})
                      : "";
 }

@@ -135,8 +135,8 @@ void staff_daily_turn(struct staff_server *server)
     wf_time now = wf_worker_now(server->site.worker);
     while (json_array_size(server->to_notify) && !is_at_it(server)) {
         const json_t *next = json_array_get(server->to_notify, 0);
-        const char *place = wf_text_in(next, "association");
-        begin(server, strcmp(place, STAFF_OPS) == 0 ? tell_operations : tell_member, place,
+        const char *scope = wf_text_in(next, "association");
+        begin(server, strcmp(scope, STAFF_OPS) == 0 ? tell_operations : tell_member, scope,
               wf_text_in(next, "account"));
         json_array_remove(server->to_notify, 0);
     }

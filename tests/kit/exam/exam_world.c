@@ -223,7 +223,7 @@ static void tell_pool(struct exam_world *world, int at, const struct seat_effect
         return;
     struct pool_event *told = exam_world_event(WORLD_POOL);
     told->kind = POOL_EVENT_CALIBRATION;
-    told->told = kinds[done->calibration];
+    told->notice_kind = kinds[done->calibration];
     memcpy(told->reader, seat->reader, sizeof told->reader);
     memcpy(told->handle, seat->handle, sizeof told->handle);
     world->judged += done->calibration >= SEAT_CALIBRATION_WITHIN;
@@ -281,10 +281,10 @@ static void after_seat(struct exam_world *world, int at, const struct seat_event
     if (done->pool != SEAT_POOL_NOTHING)
         ask_pool(world, at, done->pool);
     tell_pool(world, at, done);
-    if (done->told == SEAT_NOTICE_NOTHING)
+    if (done->notice_kind == SEAT_NOTICE_NOTHING)
         return;
     struct paper_event *told = exam_world_event(WORLD_PAPER);
-    told->kind = kinds[done->told];
+    told->kind = kinds[done->notice_kind];
     told->known = seat->known;
     told->text_version = seat->text_version;
     told->sheet = seat->sheet;

@@ -89,16 +89,17 @@ static struct wf_bytes pack_needs(struct wf_pool *pool, const struct pool_event 
 static struct wf_bytes pack_told(struct wf_pool *pool, const struct pool_event *event)
 {
     Endorse__V1__ReaderTold told = ENDORSE__V1__READER_TOLD__INIT;
-    bool is_judged = event->told == POOL_NOTICE_WITHIN || event->told == POOL_NOTICE_OUTSIDE;
+    bool is_judged =
+        event->notice_kind == POOL_NOTICE_WITHIN || event->notice_kind == POOL_NOTICE_OUTSIDE;
     told.kind = is_judged ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_CALIBRATION
-                : event->told == POOL_NOTICE_OPENED
+                : event->notice_kind == POOL_NOTICE_OPENED
                     ? ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OPENED
                     : ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_GONE;
     if (event->kind == POOL_EVENT_OVERDUE)
         told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_OVERDUE;
     if (event->kind == POOL_EVENT_DECLINED)
         told.kind = ENDORSE__V1__READER_TOLD_KIND__READER_TOLD_DECLINED;
-    told.within = event->told == POOL_NOTICE_WITHIN;
+    told.within = event->notice_kind == POOL_NOTICE_WITHIN;
     told.reader = (char *)(uintptr_t)event->reader;
     told.handle = (char *)(uintptr_t)event->handle;
     return wf_pool_pack(pool, &told.base);

@@ -324,7 +324,7 @@ static void verb_sit(const struct words *words, struct application_event *event)
     copy_word(event->is.sitting.exam, words, 1, "ex1");
     copy_word(event->is.sitting.form, words, 4, "");
     event->is.sitting.on = date_or_none(word_or(words, 2, "2026-03-02"));
-    (void)snprintf(event->is.sitting.venue.place, sizeof event->is.sitting.venue.place, "%s",
+    (void)snprintf(event->is.sitting.venue.location, sizeof event->is.sitting.venue.location, "%s",
                    word_or(words, 3, ""));
 }
 /* part <exam> <correct> <items> <part> */

@@ -665,8 +665,8 @@ static const char *const reasons[STANDING_REASON_COUNT] = {
 /* What the portal hears although the fact is kept. */
 static void tell_kept(struct telling *telling)
 {
-    if (effects.told)
-        tell(telling, effects.reported_unchanged ? "unchanged " : "short ", reasons[effects.told],
+    if (effects.reason)
+        tell(telling, effects.reported_unchanged ? "unchanged " : "short ", reasons[effects.reason],
              "");
 }
 

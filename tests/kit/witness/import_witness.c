@@ -31,7 +31,7 @@ static json_t *row_json(const struct import_row *of)
         NUMBER(paid_back_in), NUMBER(mentions_refund), NUMBER(on), NUMBER(hundredths),
         NUMBER(times.from), NUMBER(times.to), NUMBER(topic), NUMBER(mentions_death),
         NUMBER(is_marked_lapsed), NUMBER(is_there), NUMBER(is_known), NUMBER(is_endorsed),
-        NUMBER(is_held), NUMBER(is_outdated), NUMBER(has_ended), NUMBER(is_left_out),
+        NUMBER(is_on_record), NUMBER(is_outdated), NUMBER(has_ended), NUMBER(is_left_out),
         NUMBER(questions);
     return json;
 }

@@ -56,7 +56,7 @@ static void application_views(const void *policy, const void *application, wf_ti
                                      .intake = &intake,
                                      .asked = &asked,
                                      .brief = brief,
-                                     .place = read_progress_of(&asked, brief),
+                                     .progress = read_progress_of(&asked, brief),
                                      .log = log,
                                      .after = "",
                                      .locale = "en-US",

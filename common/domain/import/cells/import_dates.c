@@ -432,9 +432,9 @@ static const char *date_name(const struct import_reading *reading, enum import_c
 static void take_zone(const struct import_reading *reading, struct import_row *row,
                       enum import_column column, wf_date *day)
 {
-    const char *text = import_cell(reading, row->place, column),
-               *zone = import_cell(reading, row->place, IMPORT_ZONE);
-    const char *time = strchr(text, ':') ? text : import_cell(reading, row->place, IMPORT_TIME);
+    const char *text = import_cell(reading, row->index, column),
+               *zone = import_cell(reading, row->index, IMPORT_ZONE);
+    const char *time = strchr(text, ':') ? text : import_cell(reading, row->index, IMPORT_TIME);
     if (!*time)
         return;
     g_autofree char *heading = import_words(import_heading(reading, column));
@@ -481,7 +481,7 @@ static bool is_start(enum import_column column)
 static bool read_part_of_day(const struct import_reading *reading, struct import_row *row,
                              enum import_column column, wf_date *day)
 {
-    const char *text = import_cell(reading, row->place, column);
+    const char *text = import_cell(reading, row->index, column);
     int months = read_months(text, day);
     if (!months)
         return false;
@@ -507,7 +507,7 @@ static bool may_be_range(const struct import_reading *reading, const struct impo
                          enum import_column column)
 {
     return reading->answers->kind == IMPORT_HOURS && column == IMPORT_DATE &&
-           !*import_cell(reading, row->place, IMPORT_UNTIL);
+           !*import_cell(reading, row->index, IMPORT_UNTIL);
 }
 
 /* Reads the date in a cell, or asks. A word in place of an end date, such as "Lifetime", is asked
@@ -516,7 +516,7 @@ static bool may_be_range(const struct import_reading *reading, const struct impo
 static const char *read_cell(const struct import_reading *reading, struct import_row *row,
                              enum import_column column, wf_date *day)
 {
-    const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
+    const char *text = import_short(reading->list, import_cell(reading, row->index, column), 200);
     const char *what = date_name(reading, column), *about = NULL;
     bool is_end = column == IMPORT_UNTIL || column == IMPORT_UNTIL_2;
     wf_date other = 0;

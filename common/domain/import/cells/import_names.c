@@ -329,7 +329,7 @@ static char *join_name(const struct import_reading *reading, size_t row)
 
 const char *import_name_read(const struct import_reading *reading, struct import_row *row)
 {
-    g_autofree char *name = join_name(reading, row->place);
+    g_autofree char *name = join_name(reading, row->index);
     g_autoptr(GString) addition = g_string_new(NULL);
     for (char *note; (note = cut_note(name, reading->answers->kind)); g_free(note))
         g_string_append_printf(addition, " %s", note);
@@ -344,7 +344,7 @@ const char *import_name_read(const struct import_reading *reading, struct import
         (void)g_strchomp(name);
     }
     const char *comma = find_comma(name);
-    bool turns = comma && !*separate_first(reading, row->place) &&
+    bool turns = comma && !*separate_first(reading, row->index) &&
                  (((reading->is_last_first || has_one_word_before(name, comma)) &&
                    !import_answer_for(reading, "name-order", "all names")) ||
                   g_strcmp0(import_answer_for(reading, "name-order", name), "last-first") == 0);
@@ -431,7 +431,7 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
         judge_registry_name(reading, row);
     if (!comma || strchr(row->name, '\n'))
         return;
-    if (*separate_first(reading, row->place)) { /* the columns say which name is which */
+    if (*separate_first(reading, row->index)) { /* the columns say which name is which */
         (void)import_confirm(
             reading, row, "name-invalid", row->name,
             import_format_text(reading->list, TEXT_MORE_THAN_NAME, {"name", row->name}));
@@ -453,7 +453,7 @@ void import_name_judge(const struct import_reading *reading, struct import_row *
 const char *import_filled(const struct import_reading *reading, const struct import_row *row,
                           enum import_column column)
 {
-    const char *text = import_cell(reading, row->place, column);
+    const char *text = import_cell(reading, row->index, column);
     g_autofree char *words = import_words(text);
     if (!*text || (words[1] && !import_rank(words, "na|none|no|noemail|unknown|tbd|pending|new|0")))
         return text;
@@ -486,12 +486,12 @@ static const char *read_postal(const struct import_reading *reading, const struc
 {
     g_autoptr(GString) postal = g_string_new(import_filled(reading, row, IMPORT_STREET));
     for (enum import_column column = IMPORT_STREET_2; column <= IMPORT_ZIP; column++) {
-        const char *part = import_cell(reading, row->place, column);
+        const char *part = import_cell(reading, row->index, column);
         /* A spreadsheet drops the zero of 02139. */
         bool lost_zero =
             column == IMPORT_ZIP && strlen(part) == 4 &&
-            strlen(import_cell(reading, row->place, IMPORT_STATE)) == 2 &&
-            strstr("CT MA ME NH NJ RI VT", import_cell(reading, row->place, IMPORT_STATE));
+            strlen(import_cell(reading, row->index, IMPORT_STATE)) == 2 &&
+            strstr("CT MA ME NH NJ RI VT", import_cell(reading, row->index, IMPORT_STATE));
         if (*part && postal->len)
             g_string_append_printf(postal, "%s%s%s", column == IMPORT_ZIP ? " " : ", ",
                                    lost_zero ? "0" : "", part);
@@ -515,10 +515,10 @@ void import_contact_read(const struct import_reading *reading, struct import_row
 void import_ids_survey(struct import_reading *reading)
 {
     int lead = 0; /* IDs with a digit, minus IDs without */
-    for (size_t place = reading->list->header + 1; place < wf_table_rows(reading->table); place++) {
-        struct import_row row = {.place = place,
-                                 .number = wf_table_row_number(reading->table, place)};
-        const char *id = import_cell(reading, place, IMPORT_ID);
+    for (size_t index = reading->list->header + 1; index < wf_table_rows(reading->table); index++) {
+        struct import_row row = {.index = index,
+                                 .number = wf_table_row_number(reading->table, index)};
+        const char *id = import_cell(reading, index, IMPORT_ID);
         if (!*id || import_is_left_out(reading, row.number))
             continue;
         lead += strpbrk(id, "0123456789") ? 1 : -1;

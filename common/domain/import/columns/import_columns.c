@@ -180,9 +180,9 @@ static struct match by_answer(const char *heading, const struct import_answers *
 
 static bool has_heading(const struct wf_table *table, size_t row, const char *phrases)
 {
-    for (size_t place = 0; place < wf_table_cells(table, row); place++) {
+    for (size_t index = 0; index < wf_table_cells(table, row); index++) {
         char plain[HEADING_MAX];
-        import_plain(wf_table_cell(table, row, place), plain, sizeof plain);
+        import_plain(wf_table_cell(table, row, index), plain, sizeof plain);
         if (import_rank(plain, phrases))
             return true;
     }
@@ -209,11 +209,11 @@ static struct match by_words(const char *heading, enum import_kind kind, bool is
     return match.score || kind != IMPORT_ENDORSEMENTS ? match : by_pair(words);
 }
 
-static bool is_open(const struct wf_table *table, size_t header, int32_t place)
+static bool is_open(const struct wf_table *table, size_t header, int32_t index)
 {
     g_autofree char *words =
-        import_words(place < 0 ? "" : wf_table_cell(table, header, (size_t)place));
-    return place < 0 || import_has_any(words, "invoice");
+        import_words(index < 0 ? "" : wf_table_cell(table, header, (size_t)index));
+    return index < 0 || import_has_any(words, "invoice");
 }
 
 /* Uses the column "Paid" as the date or the amount if its first cell is one, and the list has no
@@ -263,8 +263,8 @@ static unsigned name_columns(const struct wf_table *table, const struct import_a
     list->is_of_meeting =
         answers->kind == IMPORT_HOURS && has_heading(table, list->header, "nameoriginalname");
     memset(list->columns, -1, sizeof list->columns);
-    for (size_t place = 0; place < wf_table_cells(table, list->header); place++) {
-        const char *heading = wf_table_cell(table, list->header, place);
+    for (size_t index = 0; index < wf_table_cells(table, list->header); index++) {
+        const char *heading = wf_table_cell(table, list->header, index);
         struct match match = by_answer(heading, answers);
         match = match.score ? match : by_words(heading, answers->kind, is_export);
         if (match.column < 0 || match.score < scores[match.column])
@@ -274,7 +274,7 @@ static unsigned name_columns(const struct wf_table *table, const struct import_a
         tied = match.score == scores[match.column] && match.score < ANSWERED ? tied | bit
                                                                              : tied & ~bit;
         if (match.score > scores[match.column])
-            list->columns[match.column] = (int32_t)place;
+            list->columns[match.column] = (int32_t)index;
         scores[match.column] = match.score;
     }
     if (answers->kind == IMPORT_PAYMENTS)
@@ -311,17 +311,17 @@ static bool looks_like(enum import_column column, const char *cell)
 
 /* Whether over two thirds of the column's first cells look like `column`. If the heading looks so
  * too, it is really a row of data, and taking it as a heading would lose that row. */
-static bool holds(const struct wf_table *table, const struct import_list *list, size_t place,
+static bool holds(const struct wf_table *table, const struct import_list *list, size_t index,
                   enum import_column column)
 {
     size_t filled = 0, fitting = 0, end = MIN(wf_table_rows(table), list->header + LOOKED_AT);
     for (size_t row = list->header + 1; row < end; row++) {
-        filled += *wf_table_cell(table, row, place) != '\0';
-        fitting += looks_like(column, wf_table_cell(table, row, place));
+        filled += *wf_table_cell(table, row, index) != '\0';
+        fitting += looks_like(column, wf_table_cell(table, row, index));
     }
     return 3 * fitting > 2 * filled &&
            (column == IMPORT_NAME ||
-            !looks_like(column, wf_table_cell(table, list->header, place)));
+            !looks_like(column, wf_table_cell(table, list->header, index)));
 }
 
 /* Takes the one column with an unknown heading whose cells fit.  False: there is none, or there are several. */
@@ -329,19 +329,19 @@ static bool find_by_cells(const struct wf_table *table, const struct import_answ
                           struct import_list *list, enum import_column column)
 {
     size_t count = 0, found = 0;
-    for (size_t place = 0; place < wf_table_cells(table, list->header); place++) {
-        const char *heading = wf_table_cell(table, list->header, place);
+    for (size_t index = 0; index < wf_table_cells(table, list->header); index++) {
+        const char *heading = wf_table_cell(table, list->header, index);
         if (by_answer(heading, answers).score || by_words(heading, answers->kind, false).score ||
             import_heading_rules_out_guess(heading, answers->kind) ||
-            !holds(table, list, place, column))
+            !holds(table, list, index, column))
             continue;
-        found = place;
+        found = index;
         count++;
     }
     if (count != 1 || list->undecided >> column & 1)
         return false;
     list->columns[column] = (int32_t)found;
-    if (!answers->places || answers->places[column] == (int32_t)found)
+    if (!answers->positions || answers->positions[column] == (int32_t)found)
         import_remark(list, 0,
                       import_format_text(
                           list, TEXT_BY_CELLS, {"column", import_column_title(table, list, found)},

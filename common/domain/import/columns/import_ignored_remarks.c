@@ -76,18 +76,18 @@ const char *import_format_remark(struct import_list *list, const struct import_r
 }
 
 const char *import_column_title(const struct wf_table *table, struct import_list *list,
-                                size_t place)
+                                size_t index)
 {
-    const char *heading = wf_table_cell(table, list->header, place);
-    const char letters[] = {(char)('A' + place / 26 - 1), (char)('A' + place % 26), '\0'};
+    const char *heading = wf_table_cell(table, list->header, index);
+    const char letters[] = {(char)('A' + index / 26 - 1), (char)('A' + index % 26), '\0'};
     bool is_repeated = false;
-    for (size_t before = 0; *heading && before < place && !is_repeated; before++)
+    for (size_t before = 0; *heading && before < index && !is_repeated; before++)
         is_repeated = g_ascii_strcasecmp(heading, wf_table_cell(table, list->header, before)) == 0;
     if (*heading && !is_repeated)
         return import_short(list, heading, 80);
     return import_format_text(list, *heading ? TEXT_HEADING_AGAIN : TEXT_NO_HEADING,
                               {"heading", import_short(list, heading, 80)},
-                              {"letter", letters + (place < 26)});
+                              {"letter", letters + (index < 26)});
 }
 
 void import_remark_sheets(const struct wf_table *table, struct import_list *list)
@@ -113,8 +113,8 @@ void import_remark_columns(const struct import_reading *reading)
     struct import_list *list = reading->list;
     bool is_unused[WF_TABLE_COLUMNS_MAX + 1] = {false};
     for (size_t row = list->header; row < wf_table_rows(table); row++) {
-        for (size_t place = 0; place < wf_table_cells(table, row); place++)
-            is_unused[place] |= *wf_table_cell(table, row, place) != '\0';
+        for (size_t index = 0; index < wf_table_cells(table, row); index++)
+            is_unused[index] |= *wf_table_cell(table, row, index) != '\0';
     }
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         if (list->columns[column] >= 0)
@@ -122,12 +122,12 @@ void import_remark_columns(const struct import_reading *reading)
         if (reading->preferred[column])
             is_unused[reading->preferred[column] - 1] = false;
     }
-    for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++) {
-        if (!is_unused[place] || place + 1 == reading->methods)
+    for (size_t index = 0; index < WF_TABLE_COLUMNS_MAX; index++) {
+        if (!is_unused[index] || index + 1 == reading->methods)
             continue;
         struct import_remark *remark = import_remark(list, 0, TEXT_UNUSED_COLUMNS);
         remark->change = IMPORT_BY_COLUMNS;
-        import_quote(list, remark, import_column_title(table, list, place));
+        import_quote(list, remark, import_column_title(table, list, index));
     }
 }
 
@@ -141,7 +141,7 @@ static void remark_colors(const struct wf_table *table, struct import_list *list
     for (guint i = 0; name >= 0 && i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         all += !row->sibling;
-        if (row->sibling || !wf_table_has_color(table, row->place, (size_t)name))
+        if (row->sibling || !wf_table_has_color(table, row->index, (size_t)name))
             continue;
         g_array_append_val(rows, row->number);
         odd += row->number % 2;
@@ -163,11 +163,11 @@ void import_remark_comments_and_colors(const struct import_reading *reading)
     const struct wf_table *table = reading->table;
     struct import_list *list = reading->list;
     size_t unread = wf_table_sheet(table, wf_table_chosen(table))->has_stray_comments;
-    for (size_t place = 0; place < wf_table_rows(table); place++)
-        unread += *wf_table_comment(table, place) != '\0';
+    for (size_t index = 0; index < wf_table_rows(table); index++)
+        unread += *wf_table_comment(table, index) != '\0';
     for (guint i = 0; i < list->rows->len; i++)
         unread -= !import_row_at(list, i)->sibling &&
-                  *wf_table_comment(table, import_row_at(list, i)->place);
+                  *wf_table_comment(table, import_row_at(list, i)->index);
     if (unread)
         import_remark(list, 0, TEXT_UNUSED_COMMENTS);
     remark_colors(table, list);

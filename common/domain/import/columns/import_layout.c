@@ -19,8 +19,8 @@ static char *digest_of(const struct wf_table *table, size_t row)
     size_t count = wf_table_cells(table, row);
     while (count > 0 && !*wf_table_cell(table, row, count - 1))
         count--;
-    for (size_t place = 0; place < count; place++) {
-        const char *heading = wf_table_cell(table, row, place);
+    for (size_t index = 0; index < count; index++) {
+        const char *heading = wf_table_cell(table, row, index);
         g_checksum_update(sum, (const guchar *)heading, (gssize)strlen(heading) + 1);
     }
     return g_strndup(g_checksum_get_string(sum), DIGEST_DIGITS);
@@ -73,8 +73,8 @@ void import_layout_begin(const struct wf_table *table, const struct import_answe
     list->recalled = find_layout(answers, digest);
     list->layout = json_pack("{s:s}", "headings", digest);
     const json_t *recalled = json_object_get(list->recalled, "columns");
-    if (answers->places)
-        memcpy(list->columns, answers->places, sizeof list->columns);
+    if (answers->positions)
+        memcpy(list->columns, answers->positions, sizeof list->columns);
     else if (recalled)
         take_columns(list, recalled);
     else

@@ -16,8 +16,8 @@ static size_t heading_length(const struct import_reading *reading, const char *a
 {
     const char *colon = strstr(about, ": ");
     size_t max = colon ? (size_t)(colon - about) : strlen(about);
-    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
-        const char *heading = import_column_title(reading->table, reading->list, place);
+    for (size_t index = 0; index < wf_table_cells(reading->table, reading->list->header); index++) {
+        const char *heading = import_column_title(reading->table, reading->list, index);
         size_t length = strlen(heading);
         if (g_ascii_strncasecmp(about, heading, length) == 0 &&
             (!about[length] || about[length] == ':'))
@@ -56,9 +56,9 @@ enum content {
 
 static bool has_heading(const struct import_reading *reading, const char *phrases)
 {
-    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
+    for (size_t index = 0; index < wf_table_cells(reading->table, reading->list->header); index++) {
         g_autofree char *words =
-            import_words(wf_table_cell(reading->table, reading->list->header, place));
+            import_words(wf_table_cell(reading->table, reading->list->header, index));
         if (import_rank(words, phrases))
             return true;
     }
@@ -153,9 +153,9 @@ void import_notes_survey(struct import_reading *reading)
 {
     const struct import_list *list = reading->list;
     survey_answers(reading);
-    for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++) {
-        g_autofree char *words = import_words(wf_table_cell(reading->table, list->header, place));
-        reading->contents[place] = (uint8_t)content_of(reading, words);
+    for (size_t index = 0; index < WF_TABLE_COLUMNS_MAX; index++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, list->header, index));
+        reading->contents[index] = (uint8_t)content_of(reading, words);
     }
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         if (list->columns[column] >= 0 && list->columns[column] < WF_TABLE_COLUMNS_MAX)
@@ -329,12 +329,12 @@ static bool is_method(const char *words)
 }
 
 static bool cell_matters(const struct import_reading *reading, const struct import_row *row,
-                         size_t place, const char *text)
+                         size_t index, const char *text)
 {
     enum import_kind kind = reading->answers->kind;
-    enum content content = reading->contents[place];
+    enum content content = reading->contents[index];
     wf_date day = 0, other = 0;
-    if (import_status_covers(reading, row, place) || (strchr(text, '@') && !strchr(text, ' ')))
+    if (import_status_covers(reading, row, index) || (strchr(text, '@') && !strchr(text, ' ')))
         return false;
     enum import_day read = import_day_read(text, reading->dates, &day, &other);
     if (strpbrk(text + 1, "-/ ") && (read == IMPORT_DAY_GOOD || read == IMPORT_DAY_EITHER))
@@ -346,7 +346,7 @@ static bool cell_matters(const struct import_reading *reading, const struct impo
          agrees = !is_mark && import_status_agrees(text, row, kind);
     if (kind < IMPORT_PAYMENTS && (is_mark || import_rank(words, "yes|y|x|no|n") || !words[1]))
         return false; /* import_unused_columns.c has judged it */
-    if (kind < IMPORT_PAYMENTS && !reading->unused[place].may_have_news)
+    if (kind < IMPORT_PAYMENTS && !reading->unused[index].may_have_news)
         return !agrees && import_is_status(text, kind);
     if (content == STOCK ||
         (content == CODES && !strchr(text, ' ') && strpbrk(text, "0123456789_")))
@@ -393,11 +393,11 @@ void import_mark_read(const struct import_reading *reading, struct import_row *r
 /* Whether this cell gets its own question instead of sharing its column's. A status or a number
  * always does, and so does a text that may say what a payment or hours were for. */
 static bool is_asked_singly(const struct import_reading *reading, struct import_row *row,
-                            size_t place, const char *heading, const char *text)
+                            size_t index, const char *heading, const char *text)
 {
     enum import_kind kind = reading->answers->kind;
     bool is_weighty = import_needs_question(text, kind) ||
-                      (kind >= IMPORT_PAYMENTS && (reading->contents[place] != UNKNOWN ||
+                      (kind >= IMPORT_PAYMENTS && (reading->contents[index] != UNKNOWN ||
                                                    import_needs_question(heading, kind)));
     return row->is_left_out || is_number(text) || says_nothing(text) ||
            is_of_listing(reading, text) || import_is_status(text, kind) ||
@@ -409,9 +409,9 @@ static bool is_asked_singly(const struct import_reading *reading, struct import_
 
 /* True if the cell is a number.  PayPal gives a payment without an item the quantity 0. */
 static bool judge_quantity(const struct import_reading *reading, struct import_row *row,
-                           size_t place, const char *text)
+                           size_t index, const char *text)
 {
-    const char *heading = import_column_title(reading->table, reading->list, place);
+    const char *heading = import_column_title(reading->table, reading->list, index);
     if (!is_number(text))
         return false;
     bool is_plain = strpbrk(text, "123456789") ? import_hundredths(text) == 100
@@ -429,21 +429,21 @@ static bool judge_quantity(const struct import_reading *reading, struct import_r
 
 /* A row imports one payment or one entry of hours, so a second amount, as under "Late fee", is a
  * question. Returns true if the cell has been dealt with. */
-static bool judge_second(const struct import_reading *reading, struct import_row *row, size_t place,
+static bool judge_second(const struct import_reading *reading, struct import_row *row, size_t index,
                          const char *text)
 {
     bool is_hours = reading->answers->kind == IMPORT_HOURS;
-    const char *heading = import_column_title(reading->table, reading->list, place);
+    const char *heading = import_column_title(reading->table, reading->list, index);
     g_autofree char *words = import_words(text),
                     *column =
-                        import_words(wf_table_cell(reading->table, reading->list->header, place));
+                        import_words(wf_table_cell(reading->table, reading->list->header, index));
     bool is_marked =
         import_rank(words, "yes|y|x|paid|true") && import_has_any(column, "late|exam|penalty");
     if (is_number(text) && !strpbrk(text, "123456789") &&
         import_has_any(column, "paid|received|captured|cleared|settled|collected|deposited|"
                                "attended|completed|earned") &&
         !import_has_any(column, "late|exam|penalty") &&
-        !import_status_covers(reading, row, place)) {
+        !import_status_covers(reading, row, index)) {
         judge(reading, row, heading, text); /* zero here means not paid or not attended */
         return true;
     }
@@ -473,9 +473,9 @@ static bool judge_second(const struct import_reading *reading, struct import_row
 
 bool import_has_balance(const struct import_reading *reading, const struct import_row *row)
 {
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
-        if (reading->contents[place] == BALANCE &&
-            is_number(wf_table_cell(reading->table, row->place, place)))
+    for (size_t index = 0; index < wf_table_cells(reading->table, row->index); index++) {
+        if (reading->contents[index] == BALANCE &&
+            is_number(wf_table_cell(reading->table, row->index, index)))
             return true;
     }
     return false;
@@ -490,7 +490,7 @@ static const char *find_note(const char *text)
 
 const char *import_amount_cell(const struct import_reading *reading, const struct import_row *row)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_AMOUNT), *note = find_note(text);
+    const char *text = import_cell(reading, row->index, IMPORT_AMOUNT), *note = find_note(text);
     if (!note)
         return text;
     return g_strchomp(g_string_chunk_insert_len(reading->list->texts, text, note - text));
@@ -562,7 +562,7 @@ static bool says_more(const struct import_reading *reading, const struct import_
     return column >= IMPORT_STREET && column <= IMPORT_ZIP && *row->postal &&
            (import_has_aside(text) || (column == IMPORT_ZIP && !import_is_reference(text)) ||
             (column == IMPORT_STREET && !has_digit &&
-             !strpbrk(import_cell(reading, row->place, IMPORT_STREET_2), "0123456789")));
+             !strpbrk(import_cell(reading, row->index, IMPORT_STREET_2), "0123456789")));
 }
 
 /* Asks about words in place of a check's number. Even "none" or "invoice", which are harmless in a
@@ -587,7 +587,7 @@ static void judge_reference(const struct import_reading *reading, struct import_
 static void read_stored(const struct import_reading *reading, struct import_row *row)
 {
     for (enum import_column column = 0; column < IMPORT_COLUMN_COUNT; column++) {
-        const char *text = import_cell(reading, row->place, column);
+        const char *text = import_cell(reading, row->index, column);
         if (!*text || !says_more(reading, row, column, text))
             continue;
         if (column == IMPORT_TITLE && reading->answers->kind == IMPORT_PAYMENTS)
@@ -599,34 +599,34 @@ static void read_stored(const struct import_reading *reading, struct import_row 
 
 void import_notes_read(const struct import_reading *reading, struct import_row *row)
 {
-    const char *amount = find_note(import_cell(reading, row->place, IMPORT_AMOUNT)),
-               *topic = find_note(import_cell(reading, row->place, IMPORT_TOPIC));
+    const char *amount = find_note(import_cell(reading, row->index, IMPORT_AMOUNT)),
+               *topic = find_note(import_cell(reading, row->index, IMPORT_TOPIC));
     if (amount)
         import_note_judge(reading, row, import_heading(reading, IMPORT_AMOUNT), amount);
     if (topic && row->topic && !names_topic(topic))
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), topic);
-    const char *kind = import_cell(reading, row->place, IMPORT_TOPIC);
+    const char *kind = import_cell(reading, row->index, IMPORT_TOPIC);
     if (!topic && row->topic && says_more_than_kind(reading, kind))
         import_note_judge(reading, row, import_heading(reading, IMPORT_TOPIC), kind);
     read_stored(reading, row);
-    size_t width = MAX(wf_table_cells(reading->table, row->place),
+    size_t width = MAX(wf_table_cells(reading->table, row->index),
                        wf_table_cells(reading->table, reading->list->header));
-    for (size_t place = 0; place < width; place++) {
-        const char *text = wf_table_cell(reading->table, row->place, place);
-        bool is_note = reading->contents[place] == NOTES;
-        if (!is_note && import_unused_read(reading, row, place))
+    for (size_t index = 0; index < width; index++) {
+        const char *text = wf_table_cell(reading->table, row->index, index);
+        bool is_note = reading->contents[index] == NOTES;
+        if (!is_note && import_unused_read(reading, row, index))
             continue;
-        if (reading->contents[place] == SECOND && judge_second(reading, row, place, text))
+        if (reading->contents[index] == SECOND && judge_second(reading, row, index, text))
             continue;
-        if (reading->contents[place] == QUANTITY && judge_quantity(reading, row, place, text))
+        if (reading->contents[index] == QUANTITY && judge_quantity(reading, row, index, text))
             continue;
-        if (!*text || reading->contents[place] == IGNORED)
+        if (!*text || reading->contents[index] == IGNORED)
             continue;
-        const char *heading = import_column_title(reading->table, reading->list, place);
+        const char *heading = import_column_title(reading->table, reading->list, index);
         if (is_note)
             import_note_read(reading, row, heading, text);
-        else if (cell_matters(reading, row, place, text) &&
-                 is_asked_singly(reading, row, place, heading, text))
+        else if (cell_matters(reading, row, index, text) &&
+                 is_asked_singly(reading, row, index, heading, text))
             judge(reading, row, heading, text);
     }
 }

@@ -132,8 +132,8 @@ const char *import_title_read(const struct import_reading *reading)
     struct import_list *list = reading->list;
     g_autoptr(GString) all = g_string_new(NULL), odd = g_string_new(NULL);
     for (size_t row = 0; row < list->header; row++) {
-        for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
-            const char *text = wf_table_cell(reading->table, row, place);
+        for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
+            const char *text = wf_table_cell(reading->table, row, index);
             if (*text)
                 g_string_append_printf(all, "%s%s", all->len ? " / " : "", text);
             if (list->is_of_meeting ? import_has_warning_word(text, reading->answers->kind)

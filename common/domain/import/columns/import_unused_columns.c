@@ -147,17 +147,17 @@ static const char *about_of(const struct import_reading *reading, const char *he
 
 /* ---- the list as a whole ---- */
 
-static bool is_used(const struct import_reading *reading, size_t place)
+static bool is_used(const struct import_reading *reading, size_t index)
 {
     bool is = false;
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) /* "Paid" may hold another day */
-        is |= reading->list->columns[column] == (int32_t)place &&
+        is |= reading->list->columns[column] == (int32_t)index &&
               (column != IMPORT_PAID || reading->answers->kind != IMPORT_PAYMENTS);
     return is;
 }
 
 /* Under "Still endorsed?" a yes is good news, and under "Opt out" a no.  Under other headings either may be. */
-static void survey_marks(const struct import_reading *reading, size_t place, const char *words,
+static void survey_marks(const struct import_reading *reading, size_t index, const char *words,
                          struct import_unused *column)
 {
     column->is_yes_good = import_has_only(
@@ -168,7 +168,7 @@ static void survey_marks(const struct import_reading *reading, size_t place, con
                                          "opt|opted|out|do|not|of|from|the|registry|directory|list|"
                                          "publish|email|mail|contact|call|name|y|n");
     for (size_t row = reading->list->header + 1; row < wf_table_rows(reading->table); row++) {
-        const char *text = wf_table_cell(reading->table, row, place);
+        const char *text = wf_table_cell(reading->table, row, index);
         column->has_yes |= column->is_yes_good && !column->has_yes && form_of(text) == YES;
         column->is_counting |=
             *text && !text[strspn(text, "0123456789")] && (text[1] || *text > '1');
@@ -188,7 +188,7 @@ static void survey_joining(enum import_kind kind, const char *words, struct impo
                          import_has_only(words, "since|join|joined", WHEN "|member|membership");
 }
 
-static void take_answer(struct import_reading *reading, size_t place, const char *heading,
+static void take_answer(struct import_reading *reading, size_t index, const char *heading,
                         enum form form, enum import_column rival)
 {
     const struct import_question question = {
@@ -196,7 +196,7 @@ static void take_answer(struct import_reading *reading, size_t place, const char
     if (rival == IMPORT_COLUMN_COUNT ||
         g_strcmp0(import_answer_or_last(reading, &question), "use") != 0)
         return;
-    reading->preferred[rival] = place + 1;
+    reading->preferred[rival] = index + 1;
     import_remember(reading, &question, "use",
                     import_format_text(reading->list, TEXT_USE_COLUMN, {"column", heading}));
 }
@@ -206,9 +206,9 @@ static void take_answer(struct import_reading *reading, size_t place, const char
 static bool is_download(const struct import_reading *reading)
 {
     unsigned found = 0;
-    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
+    for (size_t index = 0; index < wf_table_cells(reading->table, reading->list->header); index++) {
         g_autofree char *words =
-            import_words(wf_table_cell(reading->table, reading->list->header, place));
+            import_words(wf_table_cell(reading->table, reading->list->header, index));
         found |= 1u << import_rank(words, DOWNLOADED);
     }
     return found >> 1 == 0xf;
@@ -218,12 +218,12 @@ void import_unused_survey(struct import_reading *reading)
 {
     enum import_kind kind = reading->answers->kind;
     bool is_ours = is_download(reading);
-    for (size_t place = 0; place < wf_table_cells(reading->table, reading->list->header); place++) {
-        const char *heading = wf_table_cell(reading->table, reading->list->header, place),
-                   *title = import_column_title(reading->table, reading->list, place);
+    for (size_t index = 0; index < wf_table_cells(reading->table, reading->list->header); index++) {
+        const char *heading = wf_table_cell(reading->table, reading->list->header, index),
+                   *title = import_column_title(reading->table, reading->list, index);
         g_autofree char *words = import_words(heading);
-        struct import_unused *column = &reading->unused[place];
-        if (is_used(reading, place) || import_answer(reading->answers->columns, heading) ||
+        struct import_unused *column = &reading->unused[index];
+        if (is_used(reading, index) || import_answer(reading->answers->columns, heading) ||
             (is_ours && import_rank(words, DOWNLOADED)))
             continue;
         column->is_watched = !is_harmless(reading, words);
@@ -236,23 +236,23 @@ void import_unused_survey(struct import_reading *reading)
             strchr(heading, '%') || import_has_any(words, "percent|percentage|pct");
         column->rival = rival_of(words, kind);
         if (column->is_watched && kind < IMPORT_PAYMENTS)
-            survey_marks(reading, place, words, column);
-        take_answer(reading, place, title, DAY, column->rival);
-        take_answer(reading, place, title, ADDRESS, IMPORT_EMAIL);
+            survey_marks(reading, index, words, column);
+        take_answer(reading, index, title, DAY, column->rival);
+        take_answer(reading, index, title, ADDRESS, IMPORT_EMAIL);
     }
 }
 
 /* ---- one row ---- */
 
-static void ask_which(const struct import_reading *reading, struct import_row *row, size_t place,
+static void ask_which(const struct import_reading *reading, struct import_row *row, size_t index,
                       enum form form, enum import_column rival)
 {
     size_t preferred = reading->preferred[rival];
-    const char *heading = import_column_title(reading->table, reading->list, place),
+    const char *heading = import_column_title(reading->table, reading->list, index),
                *used = preferred ? import_column_title(reading->table, reading->list, preferred - 1)
                                  : import_heading(reading, rival),
                *seen = import_format_column_quote(reading, heading,
-                                                  wf_table_cell(reading->table, row->place, place));
+                                                  wf_table_cell(reading->table, row->index, index));
     (void)import_choose(
         reading, row,
         &(struct import_question){
@@ -298,15 +298,15 @@ static void read_joining(const struct import_reading *reading, struct import_row
     row->joined.is_of_term |= column->is_of_term;
 }
 
-bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t place)
+bool import_unused_read(const struct import_reading *reading, struct import_row *row, size_t index)
 {
-    const struct import_unused *column = &reading->unused[place];
-    const char *text = wf_table_cell(reading->table, row->place, place);
+    const struct import_unused *column = &reading->unused[index];
+    const char *text = wf_table_cell(reading->table, row->index, index);
     if (column->is_joining)
         read_joining(reading, row, column, text);
-    if (!column->is_watched || row->is_left_out || import_status_covers(reading, row, place))
+    if (!column->is_watched || row->is_left_out || import_status_covers(reading, row, index))
         return false;
-    const char *heading = import_column_title(reading->table, reading->list, place);
+    const char *heading = import_column_title(reading->table, reading->list, index);
     enum form form = form_of(text);
     if (form == ADDRESS) {
         /* Choosing one column settles the others, unless they were chosen too. */
@@ -314,11 +314,11 @@ bool import_unused_read(const struct import_reading *reading, struct import_row 
             reading->preferred[IMPORT_EMAIL] &&
             !import_answer_for(reading, "column-unclear", about_of(reading, heading, form));
         if (column->may_have_email && !is_settled && g_ascii_strcasecmp(text, row->email) != 0)
-            ask_which(reading, row, place, form, IMPORT_EMAIL);
+            ask_which(reading, row, index, form, IMPORT_EMAIL);
     } else if (form == DAY && column->rival != IMPORT_COLUMN_COUNT) {
         if (day_in(reading, text) !=
-            day_in(reading, import_cell(reading, row->place, column->rival)))
-            ask_which(reading, row, place, form, column->rival);
+            day_in(reading, import_cell(reading, row->index, column->rival)))
+            ask_which(reading, row, index, form, column->rival);
     } else if (form == DAY) {
         if (!column->is_start || day_in(reading, text) > reading->answers->today)
             import_mark_read(reading, row, heading, text, about_of(reading, heading, form));

@@ -471,18 +471,18 @@ static void judge_endorsement(const struct import_source *source, struct import_
                        wf_flag_in(one, "isStartAssumed") == row->is_start_assumed;
         row->has_ended =
             row->standing == IMPORT_ACTIVE && wf_number_in(one, "status") != STATUS(ACTIVE);
-        row->is_held = is_same && until == row->until && has_status(row, one);
-        if (row->is_held)
+        row->is_on_record = is_same && until == row->until && has_status(row, one);
+        if (row->is_on_record)
             return;
         if (wf_flag_in(one, "isReplaceable"))
             note_replaced(list, row, one);
         else if (has_status(row, one) && is_same && until > row->until)
-            row->is_held = row->is_outdated = true;
+            row->is_on_record = row->is_outdated = true;
         else if (!has_status(row, one) || row->has_ended)
             import_leave_out(row, TEXT_OUT_OTHER_STATUS);
         else
             import_leave_out(row, TEXT_OUT_KNOWN);
-        if (row->is_held)
+        if (row->is_on_record)
             return;
         if (strcmp(row->why, TEXT_OUT_KNOWN) == 0 && until)
             row->whose.hint =
@@ -661,9 +661,9 @@ static void note_shared(const struct import_answers *answers, struct import_list
 {
     if (answers->kind != IMPORT_ENDORSEMENTS || !import_has_part(row, IMPORT_PART_FACT))
         return;
-    if (row->is_held || row->whose.replaces.import)
+    if (row->is_on_record || row->whose.replaces.import)
         import_share(list, row,
-                     row->is_held ? IMPORT_SHARES_ENDORSEMENT : row->whose.replaces.import);
+                     row->is_on_record ? IMPORT_SHARES_ENDORSEMENT : row->whose.replaces.import);
     if (row->email[0] && row->whose.email && g_ascii_strcasecmp(row->email, row->whose.email) == 0)
         import_share(list, row, IMPORT_SHARES_EMAIL);
 }
@@ -686,7 +686,7 @@ bool import_judge_standings(const struct import_source *source,
             judge_endorsement(source, list, row, held, answers->today);
         if (answers->kind == IMPORT_ENDORSEMENTS && import_has_part(row, IMPORT_PART_FACT))
             judge_addition(source, answers, list, row, held, listed);
-        if (answers->kind == IMPORT_ENDORSEMENTS && !row->is_held)
+        if (answers->kind == IMPORT_ENDORSEMENTS && !row->is_on_record)
             note_ending(source, answers, list, row, held);
         note_shared(answers, list, row);
     }
@@ -703,7 +703,7 @@ static void bring_only_listing(struct import_list *list, struct import_row *row)
     import_add_note(list, row, TEXT_ONLY_LISTING);
     row->why = "";
     row->is_left_out = row->has_ended = false;
-    row->is_held = row->is_outdated = true;
+    row->is_on_record = row->is_outdated = true;
     row->whose.takes_address = row->whose.takes_contact = row->whose.takes_membership = false;
 }
 
@@ -717,7 +717,7 @@ void import_add_notes(struct import_list *list)
     for (guint i = 0; i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         bring_only_listing(list, row);
-        bool differs = row->is_held && row->has_ended;
+        bool differs = row->is_on_record && row->has_ended;
         if ((row->is_outdated || differs) && !import_brings_more(row))
             import_leave_out(row, differs ? TEXT_OUT_OTHER_STATUS : TEXT_OUT_HERE);
         if (row->is_unlisted && !row->questions && (!row->is_left_out || row->whose.takes_listing))
@@ -730,9 +730,9 @@ void import_add_notes(struct import_list *list)
             row->whose.hint =
                 import_format_text(list, TEXT_ADDRESS_NOT_TAKEN, {"email", row->email});
         import_add_note(list, row,
-                        differs        ? TEXT_ENDORSEMENT_ENDED
-                        : row->is_held ? TEXT_ENDORSEMENT_HERE
-                                       : standings[row->standing]);
+                        differs             ? TEXT_ENDORSEMENT_ENDED
+                        : row->is_on_record ? TEXT_ENDORSEMENT_HERE
+                                            : standings[row->standing]);
     }
     import_note_same_records(list);
 }

@@ -20,11 +20,11 @@ static void tell_death(struct import_list *list, const struct import_row *row, c
     if (list->remarks->len == before)
         return;
     struct import_remark *remark = g_ptr_array_steal_index(list->remarks, before);
-    guint place = 0;
-    while (place < before && ((struct import_remark *)list->remarks->pdata[place])->died)
-        place++;
+    guint index = 0;
+    while (index < before && ((struct import_remark *)list->remarks->pdata[index])->died)
+        index++;
     remark->died = g_string_chunk_insert_const(list->texts, id);
-    g_ptr_array_insert(list->remarks, (gint)place, remark);
+    g_ptr_array_insert(list->remarks, (gint)index, remark);
 }
 
 bool import_judge_deaths(const struct import_source *source, struct import_list *list)

@@ -239,8 +239,8 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
 
 static bool may_bypass_reinstatement(const struct import_row *row)
 {
-    return row->category && row->standing == IMPORT_ACTIVE && row->is_endorsed && !row->is_held &&
-           !row->whose.has_active;
+    return row->category && row->standing == IMPORT_ACTIVE && row->is_endorsed &&
+           !row->is_on_record && !row->whose.has_active;
 }
 
 /* Renewal keeps an endorsement inactive if it arrives during a sanction, but not after the sanction
@@ -351,11 +351,11 @@ static char *facts_of(const struct import_row *row)
                            (int)row->hundredths, title);
 }
 
-void import_name_entry(struct import_row *row, const char *file, int place)
+void import_name_entry(struct import_row *row, const char *file, int index)
 {
     char on[WF_DATE_TEXT];
     g_autofree char *facts = facts_of(row),
-                    *text = g_strdup_printf("%s\n%s %d", facts, file, place),
+                    *text = g_strdup_printf("%s\n%s %d", facts, file, index),
                     *mark = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
     wf_date_format(row->on, on);
     (void)g_snprintf(row->whose.entry, sizeof row->whose.entry, "list-%s-%.*s", on, MARK_DIGITS,
@@ -400,7 +400,7 @@ static void name_entries(const struct comparing *at)
         if (!before)
             wf_put_number(first, key, row->number);
         import_name_entry(row, row->title[0] ? "" : file,
-                          row->title[0] ? (int)before : (int)row->place);
+                          row->title[0] ? (int)before : (int)row->index);
         g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
         wf_put_flag(at->own, own, true);
         if (!json_object_get(at->listed, row->id))

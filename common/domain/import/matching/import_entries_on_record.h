@@ -36,7 +36,7 @@ const char *import_fee_name(int64_t kind);
 
 const char *import_locale(const struct import_source *source);
 /* Sets `whose.entry` from the row's facts and its title. */
-void import_name_entry(struct import_row *row, const char *file, int place);
+void import_name_entry(struct import_row *row, const char *file, int index);
 /* Sets two new arrays, or NULL, with intake's and renewal's answer for each of `asked`. */
 bool import_ask_entries(const struct import_source *source, enum import_kind kind, json_t *asked,
                         json_t **people, json_t **standings);

@@ -126,10 +126,10 @@ bool import_find_payers(const struct import_source *source, const struct import_
     if (!import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
         return false;
     for (guint at = 0; at < places->len;) {
-        guint place = g_array_index(places, guint, at), count = 0;
-        json_auto_t *settled = json_copy(json_array_get(found, place));
-        for (; at < places->len && g_array_index(places, guint, at) == place; at++) {
-            if (!has_entry(import_row_at(list, place), json_array_get(files, at),
+        guint index = g_array_index(places, guint, at), count = 0;
+        json_auto_t *settled = json_copy(json_array_get(found, index));
+        for (; at < places->len && g_array_index(places, guint, at) == index; at++) {
+            if (!has_entry(import_row_at(list, index), json_array_get(files, at),
                            json_array_get(standings, at)))
                 continue;
             wf_put_text(settled, "id", wf_text_in(json_array_get(asked, at), "person"));
@@ -138,7 +138,7 @@ bool import_find_payers(const struct import_source *source, const struct import_
         wf_put_flag(settled, "isThere", true);
         wf_put_flag(settled, "isOfNumber", true);
         if (count == 1)
-            (void)json_array_set(found, place, settled);
+            (void)json_array_set(found, index, settled);
     }
     /* An earlier import may have given the transaction to someone whom the row does not name. */
     json_auto_t *holders = import_ask_payers(source, given);

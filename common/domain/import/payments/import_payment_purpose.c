@@ -189,7 +189,7 @@ bool import_purpose_takes_note(const struct import_reading *reading, struct impo
 /* A text is taken only if it names one fee and nothing else: "Membership renewal" is a question. */
 bool import_purpose_read(const struct import_reading *reading, struct import_row *row)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_PURPOSE),
+    const char *text = import_cell(reading, row->index, IMPORT_PURPOSE),
                *heading = import_heading(reading, IMPORT_PURPOSE);
     g_autofree char *words = import_words(text);
     if (!*text ||

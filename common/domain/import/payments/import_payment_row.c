@@ -26,11 +26,11 @@ static bool is_negative(const char *amount)
 /* A bank may give every amount without a sign, and its direction in a column.  "Debit" can also be the payer's card. */
 static int32_t debit_place(const struct import_reading *reading, size_t row)
 {
-    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
-        const char *text = wf_table_cell(reading->table, row, place);
+    for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
+        const char *text = wf_table_cell(reading->table, row, index);
         g_autofree char *words = import_words(text);
         g_autofree char *heading =
-            import_words(wf_table_cell(reading->table, reading->list->header, place));
+            import_words(wf_table_cell(reading->table, reading->list->header, index));
         bool names_card = import_has_any(heading, "card|funding|method|tender") ||
                           import_has_any(words, "debit card");
         if (import_has_any(heading, "debit|debits|withdrawal|withdrawals|paid out|money out")
@@ -38,7 +38,7 @@ static int32_t debit_place(const struct import_reading *reading, size_t row)
                 : !names_card && !strchr(text, '@') &&
                       import_has_any(words, "debit|debited|dbit|outgoing|outflow|payout|paid out|"
                                             "money out|expense"))
-            return (int32_t)place;
+            return (int32_t)index;
     }
     return -1;
 }
@@ -90,8 +90,8 @@ static bool is_sure_refund(const struct import_reading *reading, size_t row)
 {
     const char *status = import_cell(reading, row, IMPORT_STATUS);
     bool is = false;
-    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
-        g_autofree char *words = import_words(wf_table_cell(reading->table, row, place));
+    for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, row, index));
         is |= import_has_any(words, "refund");
     }
     return is &&
@@ -111,14 +111,14 @@ int32_t import_size_of(const struct import_reading *reading, const struct import
 bool import_is_matched_refund(const struct import_reading *reading, const struct import_row *row)
 {
     return payback_of(reading, row->title) ||
-           (is_negative(import_amount_cell(reading, row)) && *reference_of(reading, row->place));
+           (is_negative(import_amount_cell(reading, row)) && *reference_of(reading, row->index));
 }
 
 bool import_has_transactions(const struct wf_table *table, const struct import_list *list)
 {
-    int32_t place = list->columns[IMPORT_TITLE];
+    int32_t index = list->columns[IMPORT_TITLE];
     g_autofree char *heading =
-        import_words(place < 0 ? "" : wf_table_cell(table, list->header, (size_t)place));
+        import_words(index < 0 ? "" : wf_table_cell(table, list->header, (size_t)index));
     return import_has_any(heading, "id|transaction");
 }
 
@@ -145,12 +145,12 @@ void import_payments_survey(struct import_reading *reading)
     const struct wf_table *table = reading->table;
     size_t header = reading->list->header;
     reading->reference = -1;
-    for (size_t place = 0;
-         reading->list->columns[IMPORT_TITLE] >= 0 && place < wf_table_cells(table, header);
-         place++) {
-        g_autofree char *words = import_words(wf_table_cell(table, header, place));
+    for (size_t index = 0;
+         reading->list->columns[IMPORT_TITLE] >= 0 && index < wf_table_cells(table, header);
+         index++) {
+        g_autofree char *words = import_words(wf_table_cell(table, header, index));
         if (import_rank(words, "referencetxnid|referencetransactionid"))
-            reading->reference = (int32_t)place;
+            reading->reference = (int32_t)index;
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
         if (*reference_of(reading, row) && (is_negative(import_cell(reading, row, IMPORT_AMOUNT)) ||
@@ -185,13 +185,13 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
 
 bool import_is_outgoing(const struct import_reading *reading, const struct import_row *row)
 {
-    return is_negative(import_amount_cell(reading, row)) || debit_place(reading, row->place) >= 0;
+    return is_negative(import_amount_cell(reading, row)) || debit_place(reading, row->index) >= 0;
 }
 
 /* True if the row says that some of it went back. */
 static bool read_refund(const struct import_reading *reading, struct import_row *row)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_REFUND),
+    const char *text = import_cell(reading, row->index, IMPORT_REFUND),
                *heading = import_heading(reading, IMPORT_REFUND);
     g_autofree char *words = import_words(text);
     int32_t back = amount_of(reading, text + (*text == '-'));
@@ -211,7 +211,7 @@ static bool read_refund(const struct import_reading *reading, struct import_row 
 /* A column of dues may be part of the amount or stand beside it, and nothing in a list shows which. */
 static void read_set_aside(const struct import_reading *reading, struct import_row *row)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_SET_ASIDE),
+    const char *text = import_cell(reading, row->index, IMPORT_SET_ASIDE),
                *heading = import_heading(reading, IMPORT_SET_ASIDE);
     if (!*text || strcmp(text, "-") == 0 || is_zero(text) || row->is_left_out || !row->hundredths)
         return;
@@ -277,7 +277,7 @@ void import_methods_survey(struct import_reading *reading)
 static void read_method(const struct import_reading *reading, struct import_row *row)
 {
     row->method = reading->methods
-                      ? method_in(wf_table_cell(reading->table, row->place, reading->methods - 1))
+                      ? method_in(wf_table_cell(reading->table, row->index, reading->methods - 1))
                       : 0;
     if (!row->method && row->has_check_number && strpbrk(row->title, "0123456789"))
         row->method = WF_METHOD_CHECK;
@@ -285,7 +285,7 @@ static void read_method(const struct import_reading *reading, struct import_row 
 
 static void read_currency(const struct import_reading *reading, struct import_row *row)
 {
-    const char *text = import_cell(reading, row->place, IMPORT_CURRENCY);
+    const char *text = import_cell(reading, row->index, IMPORT_CURRENCY);
     if (!*text || strcmp(text, "$") == 0 || g_ascii_strcasecmp(text, currency_of(reading)) == 0)
         return;
     const char *seen = import_format_text(reading->list, TEXT_OTHER_CURRENCY,
@@ -302,8 +302,8 @@ static void read_currency(const struct import_reading *reading, struct import_ro
 static bool asks_for_money(const struct import_reading *reading, const struct import_row *row)
 {
     bool does = false;
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
-        g_autofree char *words = import_words(wf_table_cell(reading->table, row->place, place));
+    for (size_t index = 0; index < wf_table_cells(reading->table, row->index); index++) {
+        g_autofree char *words = import_words(wf_table_cell(reading->table, row->index, index));
         does |= import_rank(words, "invoicesent|requestsent") != 0;
     }
     return does;
@@ -313,11 +313,11 @@ static bool asks_for_money(const struct import_reading *reading, const struct im
  * association. */
 static void read_receiver(const struct import_reading *reading, struct import_row *row)
 {
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place); place++) {
+    for (size_t index = 0; index < wf_table_cells(reading->table, row->index); index++) {
         g_autofree char *heading =
-            import_words(wf_table_cell(reading->table, reading->list->header, place));
+            import_words(wf_table_cell(reading->table, reading->list->header, index));
         if (import_rank(heading, "toemailaddress|toemail"))
-            row->email = wf_table_cell(reading->table, row->place, place);
+            row->email = wf_table_cell(reading->table, row->index, index);
     }
 }
 
@@ -328,17 +328,17 @@ static void judge_invoice(const struct import_reading *reading, struct import_ro
                     *amount = import_words(import_heading(reading, IMPORT_AMOUNT));
     if ((import_has_any(date, "invoice") || import_has_any(amount, "invoice")) &&
         !import_has_any(amount, "paid|received") && reading->list->columns[IMPORT_PAID] < 0 &&
-        !*import_cell(reading, row->place, IMPORT_STATUS) && !import_has_balance(reading, row))
+        !*import_cell(reading, row->index, IMPORT_STATUS) && !import_has_balance(reading, row))
         (void)import_confirm(reading, row, "status-unclear", "invoices", TEXT_ONLY_INVOICED);
 }
 
 static void judge_debit(const struct import_reading *reading, struct import_row *row)
 {
-    int32_t place = row->is_left_out || row->questions ? -1 : debit_place(reading, row->place);
-    if (place < 0)
+    int32_t index = row->is_left_out || row->questions ? -1 : debit_place(reading, row->index);
+    if (index < 0)
         return;
-    const char *heading = import_column_title(reading->table, reading->list, (size_t)place),
-               *text = wf_table_cell(reading->table, row->place, (size_t)place);
+    const char *heading = import_column_title(reading->table, reading->list, (size_t)index),
+               *text = wf_table_cell(reading->table, row->index, (size_t)index);
     (void)import_choose(
         reading, row,
         &(struct import_question){.code = "status-unclear",
@@ -354,7 +354,7 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_amount_cell(reading, row);
     row->hundredths = is_negative(text) ? size_of(reading, text) : amount_of(reading, text);
-    if (is_negative(text) || is_zero(text) || (!*text && debit_place(reading, row->place) >= 0))
+    if (is_negative(text) || is_zero(text) || (!*text && debit_place(reading, row->index) >= 0))
         import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
     else if (!row->hundredths)
         import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,
@@ -370,7 +370,7 @@ void import_payment_read(struct import_reading *reading, struct import_row *row)
     read_set_aside(reading, row);
     if (row->is_left_out && row->title[0])
         row->fate = IMPORT_UNPAID;
-    const struct import_payback *back = payback_of(reading, reference_of(reading, row->place));
+    const struct import_payback *back = payback_of(reading, reference_of(reading, row->index));
     if (is_negative(text) && back && back->is_listed) {
         row->fate = IMPORT_KEPT; /* the payment's own row says what is on record */
     } else if (is_fee && is_negative(text)) {

@@ -26,14 +26,14 @@ static bool names_return(const char *text)
 static unsigned count_refund_cells(const struct import_reading *reading, size_t row)
 {
     unsigned count = 0;
-    for (size_t place = 0; place < wf_table_cells(reading->table, row); place++) {
-        const char *text = wf_table_cell(reading->table, row, place);
+    for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
+        const char *text = wf_table_cell(reading->table, row, index);
         if (!text[strspn(text, "0.,$- ")])
             continue;
         g_autofree char *words = import_words(text);
         count += names_return(text) ||
                  (!import_rank(words, "no|n|false|none|na") &&
-                  names_return(wf_table_cell(reading->table, reading->list->header, place)));
+                  names_return(wf_table_cell(reading->table, reading->list->header, index)));
     }
     return count;
 }
@@ -49,9 +49,9 @@ static bool is_strange(const char *status)
 
 static bool is_called_return(const struct import_reading *reading, const struct import_row *row)
 {
-    return count_refund_cells(reading, row->place) > 0 ||
-           names_return(wf_table_comment(reading->table, row->place)) ||
-           is_strange(import_cell(reading, row->place, IMPORT_STATUS));
+    return count_refund_cells(reading, row->index) > 0 ||
+           names_return(wf_table_comment(reading->table, row->index)) ||
+           is_strange(import_cell(reading, row->index, IMPORT_STATUS));
 }
 
 bool import_mentions_refund(const struct import_reading *reading, const struct import_row *row)
@@ -91,9 +91,9 @@ static GPtrArray *keys_of_references(const struct import_reading *reading, size_
 {
     GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
     const int32_t *at = reading->list->columns;
-    for (int32_t place = 0; (size_t)place < wf_table_cells(reading->table, row); place++) {
-        const char *text = wf_table_cell(reading->table, row, (size_t)place);
-        if (place == at[IMPORT_AMOUNT] || place == at[IMPORT_DATE] || place == at[IMPORT_ID])
+    for (int32_t index = 0; (size_t)index < wf_table_cells(reading->table, row); index++) {
+        const char *text = wf_table_cell(reading->table, row, (size_t)index);
+        if (index == at[IMPORT_AMOUNT] || index == at[IMPORT_DATE] || index == at[IMPORT_ID])
             continue;
         g_auto(GStrv) each = g_strsplit_set(text, " #,;:()", 0);
         add_reference(keys, text);
@@ -162,18 +162,18 @@ static void ask(const struct import_reading *reading, struct import_row *paid,
 static bool is_certain(const struct import_reading *reading, const struct import_row *paid,
                        const struct import_row *back)
 {
-    g_autofree char *status = import_words(import_cell(reading, back->place, IMPORT_STATUS));
+    g_autofree char *status = import_words(import_cell(reading, back->index, IMPORT_STATUS));
     return back->is_left_out && import_rank(status, SURELY_BACK) && back->on > paid->on &&
            back->hundredths == paid->hundredths && strpbrk(paid->title, "0123456789") &&
            g_ascii_strcasecmp(back->title, paid->title) == 0 &&
-           count_refund_cells(reading, back->place) == 1;
+           count_refund_cells(reading, back->index) == 1;
 }
 
 /* Whether `back` has the payment's reference and is later, or failed on the same day. */
 static bool may_undo(const struct import_reading *reading, const struct import_row *paid,
                      const struct import_row *back)
 {
-    g_autofree char *status = import_words(import_cell(reading, back->place, IMPORT_STATUS));
+    g_autofree char *status = import_words(import_cell(reading, back->index, IMPORT_STATUS));
     bool has_failed = import_has_any(status, FAILED);
     return g_ascii_strcasecmp(back->title, paid->title) == 0 &&
            (back->on > paid->on || (has_failed && back->on == paid->on));
@@ -201,22 +201,22 @@ static void ask_namesakes(const struct import_reading *reading, GHashTable *inde
 }
 
 /* Asks about each payment that a free-standing line, such as "Check 300 bounced", may refer to. */
-static void judge_footnote(const struct import_reading *reading, GHashTable *index, size_t place)
+static void judge_footnote(const struct import_reading *reading, GHashTable *index, size_t position)
 {
-    GPtrArray *keys = keys_of_references(reading, place);
-    for (size_t i = 0; i < wf_table_cells(reading->table, place); i++)
-        add_words(keys, wf_table_cell(reading->table, place, i));
+    GPtrArray *keys = keys_of_references(reading, position);
+    for (size_t i = 0; i < wf_table_cells(reading->table, position); i++)
+        add_words(keys, wf_table_cell(reading->table, position, i));
     g_autoptr(GPtrArray) rows = find_payments(index, keys);
     for (guint i = 0; i < rows->len; i++)
         ask(reading, rows->pdata[i],
-            &(struct import_row){.number = wf_table_row_number(reading->table, place)});
+            &(struct import_row){.number = wf_table_row_number(reading->table, position)});
 }
 
 static void judge_row(const struct import_reading *reading, GHashTable *index,
                       const struct import_row *back, bool is_return)
 {
     g_autoptr(GPtrArray) theirs = find_payments(index, keys_of_person(back)),
-                         named = find_payments(index, keys_of_references(reading, back->place));
+                         named = find_payments(index, keys_of_references(reading, back->index));
     bool is_placed = false;
     for (guint i = 0; i < named->len; i++) {
         struct import_row *paid = named->pdata[i];
@@ -283,11 +283,12 @@ void import_paybacks_judge(const struct import_reading *reading)
     }
     for (guint i = 0; i < others->len; i++)
         judge_row(reading, index, others->pdata[i], false);
-    for (size_t place = reading->list->header + 1, next = 0; place < wf_table_rows(reading->table);
-         place++) {
-        if (next < reading->list->rows->len && import_row_at(reading->list, next)->place == place)
+    for (size_t position = reading->list->header + 1, next = 0;
+         position < wf_table_rows(reading->table); position++) {
+        if (next < reading->list->rows->len &&
+            import_row_at(reading->list, next)->index == position)
             next++;
-        else if (count_refund_cells(reading, place) > 0)
-            judge_footnote(reading, index, place);
+        else if (count_refund_cells(reading, position) > 0)
+            judge_footnote(reading, index, position);
     }
 }

@@ -67,7 +67,7 @@ struct source {
 static void ask_endorsement(const struct import_reading *reading, struct import_row *row,
                             enum import_column column, const struct import_named *named)
 {
-    const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
+    const char *text = import_short(reading->list, import_cell(reading, row->index, column), 200);
     g_autoptr(GString) all = g_string_new(NULL);
     size_t count = 0;
     import_ask_cell(
@@ -95,7 +95,7 @@ static void ask_endorsement(const struct import_reading *reading, struct import_
 static void read_endorsements(const struct import_reading *reading, struct import_row *row,
                               enum import_column column, struct import_named *named)
 {
-    const char *text = import_cell(reading, row->place, column),
+    const char *text = import_cell(reading, row->index, column),
                *heading = import_heading(reading, column);
     const char *meant = import_answer_for(reading, import_column_meaning(column),
                                           import_short(reading->list, text, 200));
@@ -125,7 +125,7 @@ static void read_endorsements(const struct import_reading *reading, struct impor
 static void read_ages(const struct import_reading *reading, struct import_row *row,
                       enum import_column column)
 {
-    const char *cell = import_cell(reading, row->place, IMPORT_AGE_LINE);
+    const char *cell = import_cell(reading, row->index, IMPORT_AGE_LINE);
     int32_t listed = import_ages_read(cell);
     if (!listed && (*cell == '0' || *cell == '3'))
         listed = *cell == '0' ? ENDORSE__V1__AGE_LINE__IMH : ENDORSE__V1__AGE_LINE__ECMH;
@@ -146,7 +146,7 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
                         import_format_text(
                             reading->list, TEXT_WHICH_AGES,
                             {"text", import_short(reading->list,
-                                                  import_cell(reading, row->place, column), 200)}));
+                                                  import_cell(reading, row->index, column), 200)}));
 }
 
 /* Asks which kind of Mentor a row means. If the cell names nothing else (`is_alone`), the answer
@@ -154,7 +154,7 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
 static void ask_mentor(const struct import_reading *reading, struct import_row *row,
                        enum import_column column, bool is_alone)
 {
-    const char *text = import_short(reading->list, import_cell(reading, row->place, column), 200);
+    const char *text = import_short(reading->list, import_cell(reading, row->index, column), 200);
     const char *said = import_format_text(reading->list, TEXT_WHICH_MENTOR, {"text", text});
     if (is_alone) {
         import_ask_cell(
@@ -279,7 +279,7 @@ static void check_until(const struct import_reading *reading, struct import_row 
 static bool is_undated(const struct import_reading *reading, struct import_row *row,
                        enum import_column column)
 {
-    const char *text = import_cell(reading, row->place, column),
+    const char *text = import_cell(reading, row->index, column),
                *heading = import_heading(reading, column);
     if (strpbrk(text, "0123456789") ||
         (!*text && reading->answers->until && !reading->answers->is_on_page) ||
@@ -299,7 +299,7 @@ static bool read_until(const struct import_reading *reading, struct import_row *
                        enum import_column column)
 {
     wf_date day = 0, other = 0;
-    bool has_until = import_day_read(import_cell(reading, row->place, column), reading->dates, &day,
+    bool has_until = import_day_read(import_cell(reading, row->index, column), reading->dates, &day,
                                      &other) != IMPORT_DAY_NONE;
     unsigned before = row->questions;
     wf_date renewed = column == IMPORT_UNTIL && reading->answers->policy
@@ -482,7 +482,7 @@ static void read_reinstated(const struct import_reading *reading, struct import_
 static void read_start(const struct import_reading *reading, struct import_row *row,
                        enum import_column column)
 {
-    g_autofree char *words = import_words(import_cell(reading, row->place, column));
+    g_autofree char *words = import_words(import_cell(reading, row->index, column));
     row->is_start_assumed = import_rank(words, IMPORT_UNKNOWN_DAY "|notknown|unk") != 0;
     if (!row->is_start_assumed)
         import_day_cell(reading, row, column, &row->endorsed);

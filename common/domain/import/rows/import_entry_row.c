@@ -13,7 +13,7 @@ static void read_period(const struct import_reading *reading, struct import_row 
     row->until = 0;
     import_day_cell(reading, row, IMPORT_DATE, &row->on);
     row->until = row->until ? row->until : row->on; /* A range has set its last day. */
-    if (*import_cell(reading, row->place, IMPORT_UNTIL))
+    if (*import_cell(reading, row->index, IMPORT_UNTIL))
         import_day_cell(reading, row, IMPORT_UNTIL, &row->until);
     if (row->questions == before && row->until < row->on)
         import_ask_cell(reading, row, IMPORT_UNTIL, "days-reversed", TEXT_CORRECT_CELL,
@@ -93,7 +93,7 @@ static void judge_title(const struct import_reading *reading, struct import_row 
 static void read_topic(const struct import_reading *reading, struct import_row *row)
 {
     const char *text =
-        import_short(reading->list, import_cell(reading, row->place, IMPORT_TOPIC), 200);
+        import_short(reading->list, import_cell(reading, row->index, IMPORT_TOPIC), 200);
     const char *shown = *text ? text : import_short(reading->list, row->title, 200);
     const char *scope = *text ? "kind" : *shown ? "title" : "list";
     const char *about = *shown ? shown : "kind of hours",
@@ -110,8 +110,8 @@ static void read_topic(const struct import_reading *reading, struct import_row *
     else if (*text || !import_answer_for(reading, scope, about))
         judge_title(reading, row);
     if (row->topic >= IMPORT_SUPERVISION)
-        row->provider = import_cell(reading, row->place, IMPORT_PROVIDER);
-    else if (row->topic && *import_cell(reading, row->place, IMPORT_PROVIDER))
+        row->provider = import_cell(reading, row->index, IMPORT_PROVIDER);
+    else if (row->topic && *import_cell(reading, row->index, IMPORT_PROVIDER))
         import_remark(reading->list, row->number, TEXT_UNUSED_PROVIDER);
     if (row->topic == IMPORT_SUPERVISION && !*row->provider)
         import_add_note(reading->list, row, TEXT_NO_PROVIDER);
@@ -178,7 +178,7 @@ static void read_hours(const struct import_reading *reading, struct import_row *
 /* Leaves out a row without an end date, since a membership program exports nonmembers too. */
 static void read_membership(const struct import_reading *reading, struct import_row *row)
 {
-    if (!*import_cell(reading, row->place, IMPORT_UNTIL) && !reading->answers->until)
+    if (!*import_cell(reading, row->index, IMPORT_UNTIL) && !reading->answers->until)
         import_leave_out(row, TEXT_OUT_NO_MEMBER);
     else
         import_day_cell(reading, row, IMPORT_UNTIL, &row->until);
@@ -188,9 +188,9 @@ static void read_membership(const struct import_reading *reading, struct import_
 static void judge_repeat(struct import_reading *reading, struct import_row *row)
 {
     GString *cells = g_string_new(NULL);
-    for (size_t i = 0; i < wf_table_cells(reading->table, row->place); i++)
+    for (size_t i = 0; i < wf_table_cells(reading->table, row->index); i++)
         (void)g_string_append(g_string_append_c(cells, '\t'),
-                              wf_table_cell(reading->table, row->place, i));
+                              wf_table_cell(reading->table, row->index, i));
     if (!g_hash_table_insert(reading->persons, g_string_free(cells, FALSE), NULL))
         import_leave_out(row, TEXT_OUT_REPEATED);
 }
@@ -198,8 +198,8 @@ static void judge_repeat(struct import_reading *reading, struct import_row *row)
 /* A total may carry the name and date of the row above it.  A row with another question gets this one afterward. */
 static void judge_total(const struct import_reading *reading, struct import_row *row)
 {
-    for (size_t i = 0; i < wf_table_cells(reading->table, row->place); i++) {
-        const char *text = wf_table_cell(reading->table, row->place, i);
+    for (size_t i = 0; i < wf_table_cells(reading->table, row->index); i++) {
+        const char *text = wf_table_cell(reading->table, row->index, i);
         g_autofree char *words = import_words(text);
         if (row->is_left_out || row->questions || strchr(text, '@') ||
             !import_has_any(words, IMPORT_TOTALS))
@@ -215,7 +215,7 @@ static void judge_total(const struct import_reading *reading, struct import_row 
 void import_fact_read(struct import_reading *reading, struct import_row *row)
 {
     enum import_kind kind = reading->answers->kind;
-    row->title = import_cell(reading, row->place, IMPORT_TITLE);
+    row->title = import_cell(reading, row->index, IMPORT_TITLE);
     g_autofree char *title_heading = import_words(import_heading(reading, IMPORT_TITLE));
     row->has_check_number =
         import_has_any(title_heading, "check|cheque|chk|ck") && import_is_reference(row->title);

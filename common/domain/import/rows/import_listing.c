@@ -85,7 +85,7 @@ static bool is_left_out(const struct import_reading *reading, const char *about)
 static void read_column(const struct import_reading *reading, struct import_row *row,
                         enum import_column column)
 {
-    const char *text = import_cell(reading, row->place, column),
+    const char *text = import_cell(reading, row->index, column),
                *heading = import_heading(reading, column),
                *about = import_form(reading, heading, text);
     enum choice choice = choice_of(text, column);

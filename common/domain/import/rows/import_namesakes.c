@@ -79,8 +79,8 @@ static const char *detail_of(const struct sorting *at, const struct import_row *
         return row->phone;
     if (details[which] == IMPORT_CITY && at->reading->list->columns[IMPORT_CITY] < 0 &&
         at->town >= 0)
-        return wf_table_cell(at->reading->table, row->place, (size_t)at->town);
-    return import_cell(at->reading, row->place, details[which]);
+        return wf_table_cell(at->reading->table, row->index, (size_t)at->town);
+    return import_cell(at->reading, row->index, details[which]);
 }
 
 /* The endorsements of one row of the file. */
@@ -418,11 +418,11 @@ static size_t count_namesakes(json_t *matches)
 }
 
 /* Whether the person has an endorsement of this row of the file, from the same day. */
-static bool holds(const struct import_list *list, guint place, const json_t *standing)
+static bool holds(const struct import_list *list, guint index, const json_t *standing)
 {
     const json_t *held = json_object_get(standing, "endorsements");
-    const struct import_row *line = import_row_at(list, place);
-    for (guint i = place - line->sibling;
+    const struct import_row *line = import_row_at(list, index);
+    for (guint i = index - line->sibling;
          i < list->rows->len && import_row_at(list, i)->number == line->number; i++) {
         const struct import_row *row = import_row_at(list, i);
         FOR_EACH_IN (one, held) {
@@ -470,14 +470,14 @@ bool import_compare_namesakes(const struct import_source *source, const struct i
     for (size_t i = 0; kept && standings && i < json_array_size(all); i++) {
         const json_t *one = json_array_get(all, i);
         json_t *match = json_object_get(one, "match");
-        guint place = (guint)wf_number_in(one, "place");
+        guint index = (guint)wf_number_in(one, "place");
         const char *id = wf_text_in(one, "person"),
                    *phone = wf_text_in(json_array_get(kept, i), "phone"),
                    *postal = wf_text_in(json_array_get(kept, i), "postal");
         bool agrees = false, differs = false, are_several = wf_flag_in(one, "areSeveral");
-        compare_detail(import_row_at(list, place)->phone, phone, true, &agrees, &differs);
-        compare_detail(import_row_at(list, place)->postal, postal, false, &agrees, &differs);
-        bool is_tied = holds(list, place, json_object_get(standings, id)) || (agrees && !differs);
+        compare_detail(import_row_at(list, index)->phone, phone, true, &agrees, &differs);
+        compare_detail(import_row_at(list, index)->postal, postal, false, &agrees, &differs);
+        bool is_tied = holds(list, index, json_object_get(standings, id)) || (agrees && !differs);
         wf_put_flag(match, "isTied", is_tied);
         wf_put_flag(match, "isInDoubt", !is_tied && (differs || are_several));
         wf_put_optional(match, "detail",
@@ -607,10 +607,10 @@ bool import_find_renamed(const struct import_source *source, const struct import
     json_auto_t *ids = ask_by_first_name(source, firsts, named),
                 *all = ids ? ask_traits(source, ids) : NULL;
     for (size_t i = 0; json_object_size(all) > 0 && i < json_array_size(places); i++) {
-        guint place = (guint)json_integer_value(json_array_get(places, i));
-        const struct import_row *row = import_row_at(list, place);
+        guint index = (guint)json_integer_value(json_array_get(places, i));
+        const struct import_row *row = import_row_at(list, index);
         json_auto_t *held = json_array();
-        for (guint k = place - row->sibling;
+        for (guint k = index - row->sibling;
              k < list->rows->len && import_row_at(list, k)->number == row->number; k++) {
             const struct import_row *one = import_row_at(list, k);
             wf_append(held, json_pack("{s:i s:i s:i}", "category", one->category, "ageLine",
@@ -619,7 +619,7 @@ bool import_find_renamed(const struct import_source *source, const struct import
         g_autoptr(GPtrArray) traits = traits_of(row->name, row->phone, row->postal, held);
         for (guint k = 0; k < traits->len; k++)
             (void)json_object_update_missing(
-                json_object_get(json_array_get(found, place), "matches"),
+                json_object_get(json_array_get(found, index), "matches"),
                 json_object_get(all, traits->pdata[k]));
     }
     return all != NULL;

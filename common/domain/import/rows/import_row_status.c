@@ -218,10 +218,10 @@ static bool names_sanction(const char *text)
 
 static void offer(struct import_question *question, const char *answer, const char *label)
 {
-    size_t place = 0;
-    while (place < IMPORT_CHOICES_MAX - 1 && question->choices[place].name)
-        place++;
-    question->choices[place] = (struct wf_value){answer, label};
+    size_t index = 0;
+    while (index < IMPORT_CHOICES_MAX - 1 && question->choices[index].name)
+        index++;
+    question->choices[index] = (struct wf_value){answer, label};
 }
 
 int32_t import_leave_months(const struct import_reading *reading)
@@ -374,7 +374,7 @@ static void read_columns(struct import_reading *reading, struct import_row *row)
     reading->is_marked_active = false;
     for (size_t i = 0; i < G_N_ELEMENTS(status_columns); i++) {
         enum import_column column = status_columns[i];
-        const char *text = import_cell(reading, row->place, column);
+        const char *text = import_cell(reading, row->index, column);
         if (reading->list->columns[column] < 0 || (!*text && !reading->needs_mark[i]) ||
             (column == IMPORT_PAID && is_receipt(reading, row, text)))
             continue;
@@ -393,11 +393,11 @@ static bool is_good_anywhere(const char *text)
 }
 
 /* Whether a cell says "conference" or the like. The purpose column is checked elsewhere. */
-static bool names_other_purpose(const struct import_reading *reading, size_t place,
+static bool names_other_purpose(const struct import_reading *reading, size_t index,
                                 const char *text)
 {
-    if (reading->answers->kind != IMPORT_PAYMENTS || reading->watches[place] == UNWATCHED ||
-        (int32_t)place == reading->list->columns[IMPORT_PURPOSE] || strchr(text, '@'))
+    if (reading->answers->kind != IMPORT_PAYMENTS || reading->watches[index] == UNWATCHED ||
+        (int32_t)index == reading->list->columns[IMPORT_PURPOSE] || strchr(text, '@'))
         return false;
     g_autofree char *words = import_words(text);
     return import_has_any(words, "conference|ticket|tickets|workshop|webinar|sponsorship");
@@ -417,29 +417,29 @@ static bool is_alarming(const struct import_row *row, enum import_kind kind, enu
 }
 
 bool import_status_covers(const struct import_reading *reading, const struct import_row *row,
-                          size_t place)
+                          size_t index)
 {
-    const char *text = wf_table_cell(reading->table, row->place, place);
-    enum watch watch = reading->watches[place];
+    const char *text = wf_table_cell(reading->table, row->index, index);
+    enum watch watch = reading->watches[index];
     return watch == FLAG || (watch == STATUS && is_good_anywhere(text)) ||
            is_alarming(row, reading->answers->kind, watch, text) ||
-           names_other_purpose(reading, place, text);
+           names_other_purpose(reading, index, text);
 }
 
 /* Asks about the row's first alarming cell. The next is asked about once that one is answered. */
 static void watch_cells(const struct import_reading *reading, struct import_row *row)
 {
     unsigned before = row->questions;
-    for (size_t place = 0; place < wf_table_cells(reading->table, row->place) &&
+    for (size_t index = 0; index < wf_table_cells(reading->table, row->index) &&
                            row->questions == before && !row->is_left_out;
-         place++) {
-        const char *text = wf_table_cell(reading->table, row->place, place);
-        if (!is_alarming(row, reading->answers->kind, reading->watches[place], text) &&
-            !names_other_purpose(reading, place, text) && !strstr(text, "†"))
+         index++) {
+        const char *text = wf_table_cell(reading->table, row->index, index);
+        if (!is_alarming(row, reading->answers->kind, reading->watches[index], text) &&
+            !names_other_purpose(reading, index, text) && !strstr(text, "†"))
             continue;
-        const char *heading = import_column_title(reading->table, reading->list, place);
+        const char *heading = import_column_title(reading->table, reading->list, index);
         const char *about = import_form(reading, heading, text);
-        if ((int32_t)place ==
+        if ((int32_t)index ==
             reading->list->columns[IMPORT_PURPOSE]) /* its fee is another question */
             about = import_format_text(reading->list, "status {{form}}", {"form", about});
         ask(reading, row, about, import_format_column_quote(reading, heading, text));
@@ -448,7 +448,7 @@ static void watch_cells(const struct import_reading *reading, struct import_row 
 
 static void read_comment(const struct import_reading *reading, struct import_row *row)
 {
-    const char *text = wf_table_comment(reading->table, row->place);
+    const char *text = wf_table_comment(reading->table, row->index);
     if (*text)
         import_note_read(reading, row, IMPORT_COMMENT, text);
     if (!row->is_left_out &&
@@ -467,9 +467,9 @@ static void read_mark(const struct import_reading *reading, struct import_row *r
                       enum wf_table_mark mark)
 {
     bool is_hidden = mark == WF_TABLE_HIDDEN;
-    if (is_hidden && wf_table_has_mark(reading->table, row->place, mark))
+    if (is_hidden && wf_table_has_mark(reading->table, row->index, mark))
         import_remark(reading->list, row->number, TEXT_REMARK_HIDDEN);
-    if (wf_table_has_mark(reading->table, row->place, mark))
+    if (wf_table_has_mark(reading->table, row->index, mark))
         (void)import_confirm(reading, row, is_hidden ? "row-hidden" : "row-struck",
                              is_hidden ? "hidden rows" : "crossed-out rows",
                              is_hidden ? TEXT_ROW_HIDDEN : TEXT_ROW_STRUCK);
@@ -489,17 +489,17 @@ static bool mentions_death(const struct import_reading *reading, const struct im
 {
     const int32_t *at = reading->list->columns;
     bool does = names_death(reading->addition) || names_death(reading->section) ||
-                names_death(wf_table_comment(reading->table, row->place));
-    for (int32_t place = 0; !does && (size_t)place < wf_table_cells(reading->table, row->place);
-         place++) {
-        const char *text = wf_table_cell(reading->table, row->place, (size_t)place);
-        if (!*text || place == at[IMPORT_NAME] || place == at[IMPORT_FIRST] ||
-            place == at[IMPORT_LAST] || place == at[IMPORT_TITLE] || place == at[IMPORT_TOPIC])
+                names_death(wf_table_comment(reading->table, row->index));
+    for (int32_t index = 0; !does && (size_t)index < wf_table_cells(reading->table, row->index);
+         index++) {
+        const char *text = wf_table_cell(reading->table, row->index, (size_t)index);
+        if (!*text || index == at[IMPORT_NAME] || index == at[IMPORT_FIRST] ||
+            index == at[IMPORT_LAST] || index == at[IMPORT_TITLE] || index == at[IMPORT_TOPIC])
             continue;
-        does = names_death(text) || (reading->watches[place] == FLAG &&
+        does = names_death(text) || (reading->watches[index] == FLAG &&
                                      is_alarming(row, reading->answers->kind, FLAG, text) &&
                                      names_death_column(wf_table_cell(
-                                         reading->table, reading->list->header, (size_t)place)));
+                                         reading->table, reading->list->header, (size_t)index)));
     }
     return does;
 }
@@ -540,7 +540,7 @@ void import_line_judge(const struct import_reading *reading, unsigned number, co
         g_autofree char *bare = g_strndup(row->name, strcspn(row->name, ",")),
                         *name = import_words(bare);
         bool is_named = name[1] && strstr(words, name);
-        const char *title = import_cell(reading, row->place, IMPORT_TITLE);
+        const char *title = import_cell(reading, row->index, IMPORT_TITLE);
         is_placed |= row->is_left_out && *title && g_str_match_string(title, text, FALSE);
         is_placed |= is_named || row->paid_back_in == number || row->number > number;
         row->mentions_death |= is_named && names_death(text);

@@ -15,20 +15,20 @@ void import_times_survey(struct import_reading *reading)
         "time|sign|signed|check|checked|clock|log|at|of|first|last|session|utc";
     int32_t both = -1;
     reading->time_in = reading->time_out = -1;
-    for (size_t place = wf_table_cells(reading->table, reading->list->header); place-- > 0;) {
+    for (size_t index = wf_table_cells(reading->table, reading->list->header); index-- > 0;) {
         g_autofree char *words =
-            import_words(wf_table_cell(reading->table, reading->list->header, place));
+            import_words(wf_table_cell(reading->table, reading->list->header, index));
         bool is_own =
             import_has_any(words, "join|joined|in|arrival|arrived|leave|left|out|departure");
         /* The person's own times go before those of the session. */
         if (import_has_only(words, "join|joined|in|arrival|arrived|start|begin|from", harmless) &&
             (is_own || reading->time_in < 0))
-            reading->time_in = (int32_t)place;
+            reading->time_in = (int32_t)index;
         else if (import_has_only(words, "leave|left|out|departure|end|finish|to", harmless) &&
                  (is_own || reading->time_out < 0))
-            reading->time_out = (int32_t)place;
+            reading->time_out = (int32_t)index;
         else if (import_has_only(words, "time|times", "session|of|day"))
-            both = (int32_t)place;
+            both = (int32_t)index;
     }
     if (reading->time_in < 0 || reading->time_out < 0)
         reading->time_in = reading->time_out = both;
@@ -71,7 +71,7 @@ void import_times_read(const struct import_reading *reading, struct import_row *
     struct import_list *list = reading->list;
     int32_t from = 0, to = 0;
     if (reading->time_in < 0 || row->questions || row->is_left_out ||
-        !read_span(reading, row->place, &from, &to))
+        !read_span(reading, row->index, &from, &to))
         return;
     if (row->on == row->until) {
         row->times.from = from;

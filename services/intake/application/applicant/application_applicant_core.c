@@ -61,17 +61,17 @@ wf_time application_remindable_at(const struct application_rater *rater)
 
 struct wf_verdict application_rule_rater_reminded(struct application_work *work)
 {
-    int32_t place = application_find_rater(work->after, work->event->is.rater.rater);
-    if (place < 0)
+    int32_t index = application_find_rater(work->after, work->event->is.rater.rater);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    struct application_rater *rater = &work->after->raters[place];
+    struct application_rater *rater = &work->after->raters[index];
     if (!application_can_resend(rater))
         return application_refuse(APPLICATION_REASON_NOT_AWAITED);
     if (work->now < application_remindable_at(rater))
         return application_refuse(APPLICATION_REASON_REMINDED_LATELY);
     rater->reminders++;
     rater->reminded_at = work->now;
-    application_push(work, APPLICATION_RESEND)->rater = place;
+    application_push(work, APPLICATION_RESEND)->rater = index;
     return wf_applied();
 }
 
@@ -211,9 +211,9 @@ bool application_count_waiting(const struct intake_policy *policy,
 /* Judges a copy in which every awaited rater has answered, and assumes that they are endorsed. */
 bool application_is_coming(const struct intake_policy *policy,
                            const struct application_state *state, wf_time now,
-                           const struct requirement_list *list, int32_t place)
+                           const struct requirement_list *list, int32_t index)
 {
-    enum requirement_id id = list->results[place].id;
+    enum requirement_id id = list->results[index].id;
     if (requirement_row(id)->of != REQUIREMENT_OF_RATERS)
         return false;
     struct application_state hoped = *state;
@@ -227,7 +227,7 @@ bool application_is_coming(const struct intake_policy *policy,
     }
     return is_awaited &&
            (id == REQUIREMENT_ENDORSED_RATERS ||
-            (application_judge(policy, &hoped, now, &then) && then.results[place].met));
+            (application_judge(policy, &hoped, now, &then) && then.results[index].met));
 }
 
 static bool mails_applicant(const struct application_work *work)
@@ -310,14 +310,14 @@ static bool gather(struct application_work *work, const char *was, const char *i
                   news_between(work->after->entries, was, is));
     if (opens && !gathered->until) {
         memset(gathered, 0, sizeof *gathered);
-        memcpy(gathered->told, was, THINGS);
+        memcpy(gathered->known, was, THINGS);
     }
     gathered->until = opens ? work->now + GATHERING : gathered->until;
     gathered->has_answer |= opens && answers;
     for (int i = 0; gathered->until && i < THINGS; i++) {
-        bool is_answered = answers && gathered->told[i] == STAND_WAITS;
+        bool is_answered = answers && gathered->known[i] == STAND_WAITS;
         if (was[i] != is[i] && (!by_staff || is_answered || was[i] == STAND_NONE))
-            gathered->told[i] = is[i];
+            gathered->known[i] = is[i];
     }
     return opens;
 }
@@ -327,9 +327,9 @@ void application_send_gathered(struct application_work *work)
 {
     struct application_gathered *gathered = &work->after->gathered;
     struct glance is = glance_at(work, work->after, false);
-    int32_t news = news_between(work->after->entries, gathered->told, is.stands);
+    int32_t news = news_between(work->after->entries, gathered->known, is.stands);
     gathered->until = 0;
-    memset(gathered->told, 0, THINGS);
+    memset(gathered->known, 0, THINGS);
     if (news || gathered->fees || gathered->has_answer)
         application_queue_mail(work,
                                (struct application_mail_effect){APPLICATION_MAIL_CHECKED,
@@ -374,7 +374,7 @@ void application_update_notices(struct application_work *work)
         if ((was.lacks & ~is.lacks) >> topic & 1)
             *since = 0;
         else if ((is.lacks & ~was.lacks) >> topic & 1 && !*since &&
-                 after->gathered.told[topic] == STAND_WAITS)
+                 after->gathered.known[topic] == STAND_WAITS)
             *since = work->now; /* reopens the notice; no letter had closed it */
     }
     if (is_theirs && work->event->kind == APPLICATION_EVENT_TRANSCRIPT &&

@@ -353,9 +353,9 @@ int32_t read_ratings_needed(const struct read_asked *asked, const struct read_br
 }
 
 const struct read_question *read_question_at(const struct read_asked *asked,
-                                             const struct read_brief *brief, int32_t place)
+                                             const struct read_brief *brief, int32_t index)
 {
-    const struct read_question *question = &questions_of(brief)[place];
+    const struct read_question *question = &questions_of(brief)[index];
     const char *here = asked->association->id;
     if (!question->needs_suggestion)
         return question;
@@ -469,17 +469,17 @@ static struct read_progress place_with(const struct read_asked *asked,
                                        const struct read_brief *brief,
                                        const struct read_reviewer *reviewer)
 {
-    struct read_progress place = {"review", "", "me", reviewer->id, brief->since, reviewer->due};
+    struct read_progress progress = {"review", "", "me", reviewer->id, brief->since, reviewer->due};
     /* A portal's reviewers have no due date here. */
     if (!reviewer->due && asked->now - brief->since > SLOW_REVIEW_DAYS * WF_DAY)
-        place.wait = "slow-review";
+        progress.wait = "slow-review";
     else if (reviewer->due && reviewer->due <= asked->today && read_can_go_on(asked, brief))
-        place.wait = "last-review";
+        progress.wait = "last-review";
     else if (reviewer->due && reviewer->due < asked->today)
-        place.wait = "late-review";
+        progress.wait = "late-review";
     else
-        place.wait = place.side = "reviewer";
-    return place;
+        progress.wait = progress.side = "reviewer";
+    return progress;
 }
 
 static struct read_progress place_in_review(const struct read_asked *asked,
@@ -584,23 +584,23 @@ static struct read_progress place_by_state(const struct read_asked *asked,
 static struct read_progress place_by_bar(const struct read_asked *asked,
                                          const struct read_brief *brief)
 {
-    struct read_progress place = place_by_state(asked, brief);
+    struct read_progress progress = place_by_state(asked, brief);
     if (brief->is_mistaken)
-        return (struct read_progress){place.stage, "mistaken", "me", NULL, place.since, 0};
+        return (struct read_progress){progress.stage, "mistaken", "me", NULL, progress.since, 0};
     /* A message must not hide that a review waits for the coordinator.  The file shows both. */
     bool is_review_stuck =
-        application_is_with_reviewers(brief->state) && strcmp(place.side, "me") == 0;
+        application_is_with_reviewers(brief->state) && strcmp(progress.side, "me") == 0;
     if (brief->noticed_at && !brief->is_held && !is_review_stuck)
-        return (struct read_progress){place.stage, "notice", "me", NULL, brief->noticed_at, 0};
+        return (struct read_progress){progress.stage, "notice", "me", NULL, brief->noticed_at, 0};
     if (brief->bar == SANCTION_NONE || brief->is_held)
-        return place;
+        return progress;
     if (brief->bar == BAR_NOT_NEEDED)
-        return (struct read_progress){place.stage, "not-needed", "me", NULL, place.since, 0};
+        return (struct read_progress){progress.stage, "not-needed", "me", NULL, progress.since, 0};
     bool is_in_force = brief->bar == SANCTION_IN_FORCE;
-    place.wait = is_in_force ? "sanction" : "statement";
-    place.side = is_in_force || brief->by_hand ? "me" : "applicant";
-    place.person = NULL;
-    return place;
+    progress.wait = is_in_force ? "sanction" : "statement";
+    progress.side = is_in_force || brief->by_hand ? "me" : "applicant";
+    progress.person = NULL;
+    return progress;
 }
 
 /* A wait for the applicant that has no deadline becomes the coordinator's after ANSWER_DAYS or
@@ -608,16 +608,16 @@ static struct read_progress place_by_bar(const struct read_asked *asked,
 struct read_progress read_progress_of(const struct read_asked *asked,
                                       const struct read_brief *brief)
 {
-    struct read_progress place = place_by_bar(asked, brief);
-    bool is_statement = strcmp(place.wait, "statement") == 0;
+    struct read_progress progress = place_by_bar(asked, brief);
+    bool is_statement = strcmp(progress.wait, "statement") == 0;
     bool has_deadline =
         brief->answer_by || brief->is_answer_held || (brief->due && brief->due != WF_NEVER);
     wf_time days =
         is_statement || brief->state == APPLICATION_MORE_INFORMATION ? ANSWER_DAYS : DRAFT_DAYS;
-    if (strcmp(place.side, "applicant") != 0 || has_deadline ||
+    if (strcmp(progress.side, "applicant") != 0 || has_deadline ||
         asked->now < MAX(brief->since, brief->followed_at) + days * WF_DAY)
-        return place;
-    place.wait = is_statement ? place.wait : "long";
-    place.side = "me";
-    return place;
+        return progress;
+    progress.wait = is_statement ? progress.wait : "long";
+    progress.side = "me";
+    return progress;
 }

@@ -127,9 +127,9 @@ struct read_question {
     char person[WF_ID_MAX + 1];
     bool is_rater, needs_suggestion;
 };
-/* The question at this place, or NULL if it is not asked.  Refresh the person directory first. */
+/* The question at this index, or NULL if it is not asked.  Refresh the person directory first. */
 const struct read_question *read_question_at(const struct read_asked *asked,
-                                             const struct read_brief *brief, int32_t place);
+                                             const struct read_brief *brief, int32_t index);
 /* The caller frees it with g_free. */
 struct read_brief *read_brief_new(const struct intake_policy *policy,
                                   const struct application_state *state, wf_time now);

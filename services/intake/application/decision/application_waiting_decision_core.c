@@ -23,10 +23,10 @@ bool application_is_coordinators(const struct intake_policy *policy,
 }
 
 bool application_awaits_reviewer(const struct intake_policy *policy,
-                                 const struct application_state *state, int32_t place)
+                                 const struct application_state *state, int32_t index)
 {
-    const struct application_reviewer *reviewer = &state->reviewers[place];
-    if (state->state != APPLICATION_UNDER_REVIEW || place >= state->reviewer_count ||
+    const struct application_reviewer *reviewer = &state->reviewers[index];
+    if (state->state != APPLICATION_UNDER_REVIEW || index >= state->reviewer_count ||
         reviewer->withdrawn || reviewer->decision != DECIDES_NOTHING)
         return false;
     struct application_tally tally = application_count_decisions(state);
@@ -34,7 +34,7 @@ bool application_awaits_reviewer(const struct intake_policy *policy,
         wf_policy_association(policy->book, state->registration.association), &tally,
         state->submitted_on);
     return edition &&
-           (edition->review_mode == WF_REVIEW_PARALLEL || !application_earlier_waits(state, place));
+           (edition->review_mode == WF_REVIEW_PARALLEL || !application_earlier_waits(state, index));
 }
 
 /* ---- holding ---- */
@@ -168,19 +168,19 @@ static bool would_settle(struct application_work *work, struct application_revie
     return mind != DECIDES_NOTHING && mind != DECISIONS_DIFFER;
 }
 
-static enum application_reason_id may_review(struct application_work *work, int32_t place)
+static enum application_reason_id may_review(struct application_work *work, int32_t index)
 {
     const struct application_state *after = work->after;
-    if (place < 0)
+    if (index < 0)
         return APPLICATION_REASON_NOT_ASSIGNED;
-    if (after->reviewers[place].enrolled != REVIEWER_IS_ENROLLED)
+    if (after->reviewers[index].enrolled != REVIEWER_IS_ENROLLED)
         return APPLICATION_REASON_NOT_ENROLLED;
     if (after->pending.kind == PENDING_RULING)
         return APPLICATION_REASON_DECISION_HELD;
     if (is_stale(work))
         return APPLICATION_REASON_MOVED_ON;
-    if (after->reviewers[place].decision == DECIDES_NOTHING &&
-        !application_awaits_reviewer(work->policy, after, place))
+    if (after->reviewers[index].decision == DECIDES_NOTHING &&
+        !application_awaits_reviewer(work->policy, after, index))
         return APPLICATION_REASON_EARLIER_FIRST;
     return APPLICATION_REASON_NONE;
 }
@@ -220,11 +220,11 @@ struct wf_verdict application_rule_review(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_decision *wish = &work->event->is.act.decision;
-    int32_t place = application_find_reviewer(after, wish->reviewer);
-    enum application_reason_id reason = may_review(work, place);
+    int32_t index = application_find_reviewer(after, wish->reviewer);
+    enum application_reason_id reason = may_review(work, index);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    struct application_reviewer *reviewer = &after->reviewers[place];
+    struct application_reviewer *reviewer = &after->reviewers[index];
     if (strcmp(after->pending.reviewer, wish->reviewer) == 0)
         forget_pending(after);
     if (after->pending.kind == PENDING_REVIEW && after->pending.ruling.decision != wish->decision)
@@ -244,10 +244,10 @@ struct wf_verdict application_rule_review(struct application_work *work)
 /* Notes only the time of a reviewer's draft.  The plan stores its text. */
 struct wf_verdict application_rule_draft(struct application_work *work)
 {
-    int32_t place = application_find_reviewer(work->after, work->event->is.act.decision.reviewer);
-    if (place < 0)
+    int32_t index = application_find_reviewer(work->after, work->event->is.act.decision.reviewer);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
-    work->after->reviewers[place].drafted_at = work->now;
+    work->after->reviewers[index].drafted_at = work->now;
     return wf_applied();
 }
 

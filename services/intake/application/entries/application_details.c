@@ -38,13 +38,13 @@ static void sort_competencies(json_t *event)
     const json_t *codes = json_object_get(event, "competencies");
     json_auto_t *sorted = json_array();
     FOR_EACH_IN (code, codes) {
-        size_t place = 0;
-        while (place < json_array_size(sorted) &&
-               strcmp(json_string_value(json_array_get(sorted, place)), json_string_value(code)) <
+        size_t index = 0;
+        while (index < json_array_size(sorted) &&
+               strcmp(json_string_value(json_array_get(sorted, index)), json_string_value(code)) <
                    0)
-            place++;
-        if (!json_equal(json_array_get(sorted, place), code))
-            (void)json_array_insert(sorted, place, code);
+            index++;
+        if (!json_equal(json_array_get(sorted, index), code))
+            (void)json_array_insert(sorted, index, code);
     }
     if (codes)
         wf_put(event, "competencies", json_incref(sorted));
@@ -425,12 +425,12 @@ static int search_journal(const struct intake *intake, struct search *search,
 }
 
 json_t *application_details_open(const struct intake *intake, const char *id,
-                                 const struct application_state *state, const int32_t *places,
+                                 const struct application_state *state, const int32_t *indexes,
                                  size_t count, struct wf_error *error)
 {
     json_auto_t *missing = json_object(), *found = json_object();
     for (size_t i = 0; i < count; i++)
-        add_member(missing, &state->entries[places[i]]);
+        add_member(missing, &state->entries[indexes[i]]);
     if (json_object_size(missing) == 0)
         return json_incref(found);
     json_auto_t *rows = erasure_texts_rows(intake, details_index, id, error);
@@ -475,10 +475,10 @@ const char *const application_sections[APPLICATION_SECTIONS] = {
 
 int32_t application_section_named(const char *code)
 {
-    int32_t place = APPLICATION_SECTIONS - 1;
-    while (place >= 0 && strcmp(application_sections[place], code) != 0)
-        place--;
-    return place;
+    int32_t index = APPLICATION_SECTIONS - 1;
+    while (index >= 0 && strcmp(application_sections[index], code) != 0)
+        index--;
+    return index;
 }
 
 json_t *application_advice_find(const struct intake *intake, const struct application_state *state,

@@ -21,7 +21,7 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
 /* A new object with the details of the entries at those places, each under its ID, or NULL.  Those that no journal has any more are missing.
  * Only inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *application_details_open(const struct intake *intake, const char *id,
-                                 const struct application_state *state, const int32_t *places,
+                                 const struct application_state *state, const int32_t *indexes,
                                  size_t count, struct wf_error *error);
 /* Like application_details_open(), but only for work and supervision.  It reads the working copy,
  * so it can be called anywhere. */

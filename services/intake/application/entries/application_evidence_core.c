@@ -69,10 +69,10 @@ static bool differs_in_figures(const struct application_entry *known, struct app
 static bool is_edit(const struct application_work *work)
 {
     const struct application_entry *sent = &work->event->is.entry;
-    int32_t place = find_entry(work->after, sent->id);
-    if (place < 0 || work->after->entries[place].withdrawn)
+    int32_t index = find_entry(work->after, sent->id);
+    if (index < 0 || work->after->entries[index].withdrawn)
         return false;
-    const struct application_entry *known = &work->after->entries[place];
+    const struct application_entry *known = &work->after->entries[index];
     if (differs_in_figures(known, *sent))
         return sent->replaces;
     return sent->details != known->details && (sent->details != 0 || sent->replaces);
@@ -130,25 +130,25 @@ struct wf_verdict application_rule_entry(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_entry *entry = &work->event->is.entry;
-    int32_t place = find_entry(after, entry->id);
-    bool stands = place >= 0 && !after->entries[place].withdrawn;
-    bool differs = stands && differs_in_figures(&after->entries[place], *entry);
+    int32_t index = find_entry(after, entry->id);
+    bool stands = index >= 0 && !after->entries[index].withdrawn;
+    bool differs = stands && differs_in_figures(&after->entries[index], *entry);
     if (stands && !is_edit(work))
         return differs ? application_refuse(APPLICATION_REASON_ENTRY_DIFFERS)
                        : application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (place < 0 && after->entry_count == APPLICATION_ENTRIES)
+    if (index < 0 && after->entry_count == APPLICATION_ENTRIES)
         return application_refuse(APPLICATION_REASON_ENTRIES_FULL);
     enum application_reason_id doubt = doubt_entry(work, entry);
     if (doubt != APPLICATION_REASON_NONE)
         return application_refuse(doubt);
-    if (place < 0)
-        place = after->entry_count++;
-    else if (strcmp(after->entries[place].provider, entry->provider) != 0 ||
-             after->entries[place].provider_category != entry->provider_category)
+    if (index < 0)
+        index = after->entry_count++;
+    else if (strcmp(after->entries[index].provider, entry->provider) != 0 ||
+             after->entries[index].provider_category != entry->provider_category)
         application_unconfirm(after, entry);
-    forget_transcript(work, &after->entries[place], entry);
-    after->entries[place] = *entry;
-    after->entries[place].replaces = false;
+    forget_transcript(work, &after->entries[index], entry);
+    after->entries[index] = *entry;
+    after->entries[index].replaces = false;
     if (differs)
         application_require_recheck(after);
     (void)application_add_provider(work, entry->provider, false);
@@ -157,22 +157,22 @@ struct wf_verdict application_rule_entry(struct application_work *work)
 
 struct wf_verdict application_rule_entry_withdrawn(struct application_work *work)
 {
-    int32_t place = find_entry(work->after, work->event->is.entry.id);
-    if (place < 0)
+    int32_t index = find_entry(work->after, work->event->is.entry.id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_ENTRY_UNKNOWN);
-    if (work->after->entries[place].withdrawn)
+    if (work->after->entries[index].withdrawn)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    work->after->entries[place].withdrawn = true;
+    work->after->entries[index].withdrawn = true;
     application_require_recheck(work->after);
     return wf_applied();
 }
 
 struct wf_verdict application_rule_entry_restored(struct application_work *work)
 {
-    int32_t place = find_entry(work->after, work->event->is.entry.id);
-    if (place < 0)
+    int32_t index = find_entry(work->after, work->event->is.entry.id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_ENTRY_UNKNOWN);
-    struct application_entry *entry = &work->after->entries[place];
+    struct application_entry *entry = &work->after->entries[index];
     if (!entry->withdrawn)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     enum application_reason_id doubt = doubt_entry(work, entry);

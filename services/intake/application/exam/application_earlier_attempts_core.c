@@ -102,13 +102,13 @@ static void restore_essays(const struct application_state *state, struct applica
     exam->max = last->max;
     exam->appeals = last->appeals;
     exam->appealed_on = last->is_appealed ? last->appealed_on : 0;
-    exam->is_two_unreleased = last->untold & EXAM_NEWS_FIRST;
+    exam->is_two_unreleased = last->unsent_news & EXAM_NEWS_FIRST;
     exam->is_doubted = last->is_doubted;
     application_recall_feedback(state, exam);
 }
 
-int32_t application_essays_holder(const struct application_exam *exam,
-                                  const struct application_attempts *attempts, int32_t earlier)
+int32_t application_essays_attempt(const struct application_exam *exam,
+                                   const struct application_attempts *attempts, int32_t earlier)
 {
     if (!earlier || !attempts->list[earlier - 1].essays[0])
         return earlier;
@@ -131,7 +131,7 @@ bool application_has_failed_reading(const struct application_exam *exam,
     return !(is_notified && exam->part_two == EXAM_PASSED) && attempt->id[0] &&
            attempt->part_two == EXAM_NOT_PASSED && !(attempt_parts_open(attempt) & EXAM_TWO) &&
            (attempt->paper[0] || attempt->essays[0]) &&
-           application_essays_holder(exam, attempts, earlier) == earlier;
+           application_essays_attempt(exam, attempts, earlier) == earlier;
 }
 
 int32_t application_last_failed_reading(const struct application_state *state)
@@ -163,7 +163,7 @@ struct application_exam application_exam_at(const struct application_state *stat
         .result_on = attempt->result_on};
     memcpy(exam.id, attempt->id, sizeof exam.id);
     restore_essays(state, &exam, attempt);
-    if (!application_essays_holder(&state->exam, &state->attempts, earlier))
+    if (!application_essays_attempt(&state->exam, &state->attempts, earlier))
         EXAM_COPY_FEEDBACK(&exam, &state->exam);
     return exam;
 }

@@ -21,7 +21,7 @@ static int seal_answers(const struct intake *intake, const char *handle, struct 
                         struct wf_buffer *sealed, struct wf_error *error)
 {
     struct wf_clock *clock = wf_worker_clock(intake->worker);
-    char place[PAPER_SCOPE_MAX];
+    char scope[PAPER_SCOPE_MAX];
     uint8_t fresh[PAPER_KEY];
     uint8_t key[PAPER_KEY];
     clock->entropy(clock, fresh, sizeof fresh);
@@ -30,8 +30,8 @@ static int seal_answers(const struct intake *intake, const char *handle, struct 
     explicit_bzero(fresh, sizeof fresh);
     if (result < 0)
         return -1;
-    paper_scope(place, handle, "answers");
-    wf_seal(key, place, payload, sealed);
+    paper_scope(scope, handle, "answers");
+    wf_seal(key, scope, payload, sealed);
     explicit_bzero(key, sizeof key);
     return 0;
 }

@@ -126,7 +126,7 @@ static inline int32_t attempt_parts_in(const struct application_attempt *attempt
 static inline int32_t attempt_parts_open(const struct application_attempt *attempt)
 {
     return exam_parts_with(attempt->part_one, attempt->part_two, EXAM_OPEN) |
-           (attempt->untold & EXAM_NEWS_FIRST ? EXAM_TWO : 0);
+           (attempt->unsent_news & EXAM_NEWS_FIRST ? EXAM_TWO : 0);
 }
 
 static inline int32_t attempt_parts_owed(const struct application_attempt *attempt)
@@ -194,8 +194,8 @@ static inline bool exam_awaits_reading(const struct application_state *state)
 struct application_exam application_exam_at(const struct application_state *state, int32_t earlier);
 /* The attempt that gets new results for this attempt's essays.  A retake of part one alone takes
  * the essays over from the attempt before it. */
-int32_t application_essays_holder(const struct application_exam *exam,
-                                  const struct application_attempts *attempts, int32_t earlier);
+int32_t application_essays_attempt(const struct application_exam *exam,
+                                   const struct application_attempts *attempts, int32_t earlier);
 /* Whether the attempt has essays that can be appealed: their failure was released, and no released
  * pass has replaced it. */
 bool application_has_failed_reading(const struct application_exam *exam,

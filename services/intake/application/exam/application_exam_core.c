@@ -224,8 +224,8 @@ static struct application_venue venue_of(const struct application_exam *exam,
     struct application_venue venue = wish->venue;
     if (exam->sitting_on == wish->on && !venue.time[0])
         memcpy(venue.time, exam->venue.time, sizeof venue.time);
-    if (exam->sitting_on == wish->on && !venue.place[0])
-        memcpy(venue.place, exam->venue.place, sizeof venue.place);
+    if (exam->sitting_on == wish->on && !venue.location[0])
+        memcpy(venue.location, exam->venue.location, sizeof venue.location);
     return venue;
 }
 
@@ -241,7 +241,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
     struct application_venue venue = venue_of(exam, wish);
     bool keeps_day = exam->sitting_on == wish->on;
     bool keeps_all = keeps_day && strcmp(venue.time, exam->venue.time) == 0 &&
-                     strcmp(venue.place, exam->venue.place) == 0;
+                     strcmp(venue.location, exam->venue.location) == 0;
     bool is_same =
         (keeps_id || is_current(exam, wish->exam)) && keeps_all && !was_canceled && !adds_hold;
     if (is_same && wish->form[0] && strcmp(wish->form, exam->sitting_form) != 0)
@@ -393,7 +393,7 @@ static bool is_earlier_part_owed(const struct application_state *state)
 
 static bool awaits_answer(const struct application_attempt *attempt)
 {
-    return attempt->is_appealed || attempt->untold & EXAM_NEWS_APPEAL;
+    return attempt->is_appealed || attempt->unsent_news & EXAM_NEWS_APPEAL;
 }
 
 /* Queues the letter that explains why a result comes again, unless this step already has. */
@@ -413,23 +413,23 @@ static void release_earlier(struct application_work *work, int32_t earlier)
 {
     const struct application_state *after = work->after;
     struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
-    int32_t place = place_of(&work->before->attempts, attempt->id), first = work->effects->count;
+    int32_t index = place_of(&work->before->attempts, attempt->id), first = work->effects->count;
     if (attempt_parts_open(attempt))
         attempt->result_on = attempt->first_result_on = 0;
-    if (!place || attempt_parts_open(attempt))
+    if (!index || attempt_parts_open(attempt))
         return;
-    const struct application_attempt *was = &work->before->attempts.list[place - 1];
+    const struct application_attempt *was = &work->before->attempts.list[index - 1];
     bool gains = attempt->parts & attempt_passes(attempt) & ~attempt_passes(was);
     bool is_answer = awaits_answer(was) && !awaits_answer(attempt);
     bool has_new_part = attempt_parts_open(was) ||
                         attempt_parts_in(attempt) != attempt_parts_in(was) ||
                         (attempt_parts_in(was) & EXAM_ONE && attempt->part_one != was->part_one);
     bool is_rescored =
-        attempt->score_hundredths > was->score_hundredths || was->untold & EXAM_NEWS_SCORE;
-    attempt->untold &= ~EXAM_NEWS_SCORE;
+        attempt->score_hundredths > was->score_hundredths || was->unsent_news & EXAM_NEWS_SCORE;
+    attempt->unsent_news &= ~EXAM_NEWS_SCORE;
     if (is_rescored && after->state != APPLICATION_EXAM_ELIGIBLE &&
         after->state != APPLICATION_ENDORSED) {
-        attempt->untold |= EXAM_NEWS_SCORE; /* it goes out when the application is reopened */
+        attempt->unsent_news |= EXAM_NEWS_SCORE; /* it goes out when the application is reopened */
         attempt->result_on = 0;
         return;
     }
@@ -594,7 +594,7 @@ static void end_earlier_essays(struct application_work *work, struct application
             continue;
         memset(holder->paper, 0, sizeof holder->paper);
         holder->is_appealed = holder->is_doubted = false;
-        holder->score_hundredths = holder->max = holder->appeals = holder->untold =
+        holder->score_hundredths = holder->max = holder->appeals = holder->unsent_news =
             holder->essays_on = 0;
         holder->resolution = 0;
     }
@@ -607,8 +607,8 @@ static void reopen_earlier(struct application_work *work, struct application_att
                            int32_t part)
 {
     const struct application_state *after = work->after;
-    int32_t holder = application_essays_holder(&after->exam, &after->attempts,
-                                               (int32_t)(attempt - after->attempts.list) + 1);
+    int32_t holder = application_essays_attempt(&after->exam, &after->attempts,
+                                                (int32_t)(attempt - after->attempts.list) + 1);
     bool ends_appeal =
         part == EXAM_TWO && attempt->essays[0] && application_exam_at(after, holder).appealed_on;
     if (!(attempt_parts_open(attempt) & part))
@@ -1084,12 +1084,12 @@ static void tell_carried(struct application_work *work, wf_date called_off)
 static void settle_essays(struct application_work *work, struct application_attempt *attempt)
 {
     const struct application_exam *exam = &work->after->exam;
-    int32_t news = attempt->untold & ~EXAM_NEWS_SCORE;
+    int32_t news = attempt->unsent_news & ~EXAM_NEWS_SCORE;
     bool passed = attempt->paper[0] && attempt->part_two == EXAM_PASSED;
     bool carries = passed && (exam->part_two != EXAM_PASSED || (news && exam_is_under_way(exam)));
     if (news & EXAM_NEWS_FIRST && attempt->is_doubted)
         return;
-    attempt->untold = 0;
+    attempt->unsent_news = 0;
     if (news & EXAM_NEWS_FIRST) {
         tell_amended(work, attempt, EXAM_TWO | (passed ? EXAM_NOW_PASSED : EXAM_NOW_NOT_PASSED));
         if (carries)
@@ -1171,16 +1171,16 @@ static const struct application_attempt *take_earlier_result(struct application_
         if (!result->resolution)
             return attempt;
         if (attempt_parts_open(attempt) & EXAM_TWO) {
-            attempt->untold = EXAM_NEWS_FIRST;
+            attempt->unsent_news = EXAM_NEWS_FIRST;
             attempt->score_hundredths = 0;
             attempt->part_two = EXAM_NOT_PASSED;
             attempt->max = result->max;
         }
         attempt->resolved_on = application_today(work);
         if (attempt->is_appealed)
-            attempt->untold |= EXAM_NEWS_APPEAL;
+            attempt->unsent_news |= EXAM_NEWS_APPEAL;
         if (result->passed && attempt->part_two != EXAM_PASSED) {
-            attempt->untold |= EXAM_NEWS_PASS;
+            attempt->unsent_news |= EXAM_NEWS_PASS;
             attempt->part_two = EXAM_PASSED;
         }
         attempt->is_appealed = false;
@@ -1239,7 +1239,7 @@ struct wf_verdict application_rule_paper_result(struct application_work *work)
         application_push(work, APPLICATION_PAPER_END);
     if (exam->resolution > work->before->exam.resolution)
         tell_later_result(work);
-    if (after->state == APPLICATION_EXPIRED && earlier && earlier->untold & EXAM_NEWS_PASS &&
+    if (after->state == APPLICATION_EXPIRED && earlier && earlier->unsent_news & EXAM_NEWS_PASS &&
         !after->has_died && !after->ratings_removed_on)
         return application_rule_reopening(work);
     settle(work);
@@ -1505,7 +1505,7 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
     int32_t earlier = is_current(exam, id) ? 0 : place_of(attempts, id);
     if (!earlier && !is_current(exam, id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
-    earlier = application_essays_holder(exam, attempts, earlier);
+    earlier = application_essays_attempt(exam, attempts, earlier);
     if (!application_has_failed_reading(exam, attempts, earlier))
         return application_refuse(APPLICATION_REASON_NOTHING_FAILED);
     enum application_reason_id reason =

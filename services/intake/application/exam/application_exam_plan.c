@@ -98,11 +98,11 @@ static json_t *criteria_json(const struct wf_exam_form *form, const struct appli
     json_t *list = json_array();
     for (int32_t i = 0; i < exam->criterion_count; i++) {
         const struct application_criterion *criterion = &exam->criteria[i];
-        int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
+        int32_t index = form ? wf_exam_criterion_find(form, criterion->id) : -1;
         json_t *object = json_object();
         wf_put(object, "criterion", json_string(criterion->id));
-        if (place >= 0)
-            wf_put(object, "title", json_string(form->criteria[place].title));
+        if (index >= 0)
+            wf_put(object, "title", json_string(form->criteria[index].title));
         wf_put(object, "score", points(criterion->hundredths));
         wf_put_number(object, "most", criterion->max);
         wf_append(list, object);
@@ -114,9 +114,9 @@ static json_t *comments_json(const struct wf_exam_form *form, const struct appli
 {
     json_t *list = json_array();
     for (int32_t i = 0; form && i < exam->comment_count; i++) {
-        int32_t place = wf_exam_comment_find(form, exam->comments[i].code);
-        if (place >= 0)
-            wf_append(list, json_string(form->comments[place].text));
+        int32_t index = wf_exam_comment_find(form, exam->comments[i].code);
+        if (index >= 0)
+            wf_append(list, json_string(form->comments[index].text));
     }
     return list;
 }

@@ -141,7 +141,7 @@ static void leave_group(json_t *open, const char *handle)
 
 /* {groups: [[handle]], keys: [rubric], counted, waiting, beyond}.  The numbers say how many of the period's papers are in these
  * groups, in one that is not full yet, and in those that do not fit. */
-static json_t *groups_of(const GPtrArray *entries, const char *place, const json_t *asked)
+static json_t *groups_of(const GPtrArray *entries, const char *scope, const json_t *asked)
 {
     json_t *groups = json_array(), *keys = json_array();
     json_t *passed = json_pack("{s:o s:o}", "groups", groups, "keys", keys);
@@ -155,7 +155,7 @@ static json_t *groups_of(const GPtrArray *entries, const char *place, const json
             continue;
         }
         bool is_own = !wf_flag_in(taken_back, words[HANDLE]) &&
-                      wf_office_serves(place, words[ASSOCIATION]) &&
+                      wf_office_serves(scope, words[ASSOCIATION]) &&
                       strcmp(words[SITTING], wf_text_in(asked, "from")) >= 0 &&
                       strcmp(words[SITTING], wf_text_in(asked, "until")) <= 0;
         if (!json_object_get(open, words[RUBRIC]))

@@ -68,7 +68,7 @@ static void put_sitting(struct draft *draft, wf_date day)
 {
     put_day(draft, "sitting-on", day);
     wf_put_optional(draft->arguments, "sitting-time", draft->state->exam.venue.time);
-    wf_put_optional(draft->arguments, "sitting-place", draft->state->exam.venue.place);
+    wf_put_optional(draft->arguments, "sitting-place", draft->state->exam.venue.location);
 }
 
 /* Moves draft->text into an argument.  A list that is too long ends after a whole item and says so. */
@@ -505,9 +505,9 @@ static void put_criteria(struct draft *draft, const char *name, const char *loca
     const struct wf_exam_form *form = form_of(draft);
     for (int32_t i = 0; i < exam->criterion_count; i++) {
         const struct application_criterion *criterion = &exam->criteria[i];
-        int32_t place = form ? wf_exam_criterion_find(form, criterion->id) : -1;
+        int32_t index = form ? wf_exam_criterion_find(form, criterion->id) : -1;
         wf_format_text(next_item(draft), wf_in(locale, TEXT_CRITERION),
-                       {"title", place >= 0 ? form->criteria[place].title : criterion->id},
+                       {"title", index >= 0 ? form->criteria[index].title : criterion->id},
                        {"score", wf_hundredths(criterion->hundredths, "", "")},
                        {"most", wf_number(criterion->max)});
     }
@@ -520,10 +520,10 @@ static void put_feedback(struct draft *draft)
     const struct wf_exam_form *form = form_of(draft);
     bool is_second = false; /* the comments may take two arguments */
     for (int32_t i = 0; form && i < exam->comment_count; i++) {
-        int32_t place = wf_exam_comment_find(form, exam->comments[i].code);
-        if (place < 0)
+        int32_t index = wf_exam_comment_find(form, exam->comments[i].code);
+        if (index < 0)
             continue;
-        const char *comment = form->comments[place].text;
+        const char *comment = form->comments[index].text;
         if (!is_second && draft->text.length + strlen("\n- ") + strlen(comment) > VALUE_MAX) {
             put_text(draft, "feedback");
             is_second = true;
@@ -572,7 +572,7 @@ static void put_retake(struct draft *draft, const char *next, const char *notice
 static void put_appeal(struct draft *draft)
 {
     const struct application_state *state = draft->state;
-    int32_t holder = application_essays_holder(&state->exam, &state->attempts, draft->earlier);
+    int32_t holder = application_essays_attempt(&state->exam, &state->attempts, draft->earlier);
     const struct application_exam held = application_exam_at(state, holder), *exam = &held;
     wf_date last = exam_appeal_until(exam, draft->policy->keep_text_days);
     bool clerical = !(exam->appeals >> APPEAL_CLERICAL & 1);

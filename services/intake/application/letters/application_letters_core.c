@@ -79,9 +79,9 @@ bool application_is_draft(enum application_state_id state)
 }
 
 /* A bounce is reported only after an hour, because a portal may still send the rater's address. */
-void application_mail_about_rater(struct application_work *work, int32_t place)
+void application_mail_about_rater(struct application_work *work, int32_t index)
 {
-    struct application_rater *rater = &work->after->raters[place];
+    struct application_rater *rater = &work->after->raters[index];
     if (!application_is_draft(work->after->state))
         return;
     if (rater->state == RATING_IS_BOUNCED)
@@ -90,7 +90,7 @@ void application_mail_about_rater(struct application_work *work, int32_t place)
              rater->state == RATING_IS_NOT_COUNTABLE || rater->state == RATING_IS_EXPIRED ||
              rater->state == RATING_IS_CANCELLED) /* They were erased, or are someone else. */
         application_queue_mail(work, (struct application_mail_effect){APPLICATION_MAIL_RATER,
-                                                                      WF_NO_DATE, .rater = place});
+                                                                      WF_NO_DATE, .rater = index});
 }
 
 /* Tells the applicant of raters whose email has bounced for an hour.  True if a letter was due. */

@@ -15,10 +15,10 @@
 static void tell(const struct application_news *news, enum intake_outcome outcome,
                  const char *cause, json_t *data)
 {
-    outcome_plan_add(news->outcomes, (struct told){.outcome = outcome,
-                                                   .portal = news->after->portal,
-                                                   .cause = cause,
-                                                   .data = data});
+    outcome_plan_add(news->outcomes, (struct outcome_report){.outcome = outcome,
+                                                             .portal = news->after->portal,
+                                                             .cause = cause,
+                                                             .data = data});
 }
 
 /* ---- events that end later than their receipt ---- */

@@ -76,7 +76,7 @@ static GHashTable *coordinators_records(const struct own *own)
     g_hash_table_iter_init(&all, own->members);
     while (g_hash_table_iter_next(&all, NULL, &member)) {
         const struct account_state *account = &((struct account_member *)member)->state;
-        if (!(account_roles_at(account, own->place) & STAFF_COORDINATOR))
+        if (!(account_roles_at(account, own->scope) & STAFF_COORDINATOR))
             continue;
         add_continued(set, own->intake, member);
         FOR_EACH (tie, ties, account) {
@@ -129,10 +129,10 @@ static void search_earlier(struct own *own, const char *word)
 }
 
 void own_open_beside(struct own *own, const struct own *beside, const struct account_member *member,
-                     const char *place)
+                     const char *scope)
 {
     *own = (struct own){.intake = beside->intake,
-                        .place = place,
+                        .scope = scope,
                         .members = beside->members,
                         .member = member,
                         .names = names_of(beside->intake, member),
@@ -147,7 +147,7 @@ void own_open_beside(struct own *own, const struct own *beside, const struct acc
             (void)g_hash_table_add(own->once,
                                    (char *)person_directory_continued(own->intake, tie->person));
     }
-    if (account_roles_at(&member->state, place) & STAFF_STAND_IN)
+    if (account_roles_at(&member->state, scope) & STAFF_STAND_IN)
         own->served = coordinators_records(own);
 }
 
@@ -160,22 +160,22 @@ int own_refresh(struct intake *intake, struct wf_error *error)
 }
 
 void own_open_as_read(struct own *own, struct intake *intake, const char *account,
-                      const char *place)
+                      const char *scope)
 {
     static const struct account_member no_one;
     const struct own read = {
-        .intake = intake, .place = place, .members = account_members_read(intake)};
+        .intake = intake, .scope = scope, .members = account_members_read(intake)};
     const struct account_member *member = g_hash_table_lookup(read.members, account);
-    own_open_beside(own, &read, member ? member : &no_one, place);
+    own_open_beside(own, &read, member ? member : &no_one, scope);
 }
 
-int own_open(struct own *own, struct intake *intake, const char *account, const char *place,
+int own_open(struct own *own, struct intake *intake, const char *account, const char *scope,
              struct wf_error *error)
 {
-    *own = (struct own){.intake = intake, .place = place};
+    *own = (struct own){.intake = intake, .scope = scope};
     if (own_refresh(intake, error))
         return -1;
-    own_open_as_read(own, intake, account, place);
+    own_open_as_read(own, intake, account, scope);
     return 0;
 }
 
@@ -236,10 +236,10 @@ void own_find_namesakes(struct own *own)
 
 bool own_sees(const struct own *own, const struct person_entry *entry)
 {
-    if (strcmp(own->place, STAFF_NETWORK) == 0)
+    if (strcmp(own->scope, STAFF_NETWORK) == 0)
         return entry->associations[0];
-    if (strcmp(own->place, STAFF_OPS) != 0)
-        return person_entry_is_at(entry, own->place);
+    if (strcmp(own->scope, STAFF_OPS) != 0)
+        return person_entry_is_at(entry, own->scope);
     return entry->associations[0] &&
            account_roles_at(&own->member->state, STAFF_OPS) & STAFF_AUDITOR;
 }
@@ -339,7 +339,7 @@ void own_subject_person(const struct own *own, const char *subject,
         return;
     g_autofree struct application_state *state = g_new0(struct application_state, 1);
     if (load_application(own, id, state, &(struct wf_error){0}) == 0 &&
-        strcmp(state->registration.association, own->place) == 0)
+        strcmp(state->registration.association, own->scope) == 0)
         (void)g_strlcpy(person, state->registration.person, WF_ID_MAX + 1);
 }
 
@@ -370,7 +370,7 @@ int own_has_part(const struct own *own, const char *application,
 {
     json_auto_t *log = json_array();
     *part = OWN_OTHER;
-    if (strcmp(state->registration.association, own->place) != 0)
+    if (strcmp(state->registration.association, own->scope) != 0)
         return 0;
     json_auto_t *entries = application_supervision_open(own->intake, application, state, error);
     if (!entries ||
@@ -426,7 +426,7 @@ static int find_helper(const struct own *own, const struct person_state *applica
     const struct person_link *open = NULL;
     /* Supervision hours stay on a record for years, so they count only against a provider who has
      * no case of their own here. */
-    if (person_entry_is_named_at(person_directory_get(own->intake, person), own->place)) {
+    if (person_entry_is_named_at(person_directory_get(own->intake, person), own->scope)) {
         FOR_EACH (activity, activities, applicant)
             *does |= strcmp(activity->provider, person) == 0;
     }
@@ -509,7 +509,7 @@ static bool reviews(const struct own *own, const struct application_state *state
     const struct account_state *account = &own->member->state;
     const char *reviewer = "";
     FOR_EACH (grant, grants, account) {
-        if (grant->role == STAFF_REVIEWER && strcmp(grant->association, own->place) == 0)
+        if (grant->role == STAFF_REVIEWER && strcmp(grant->association, own->scope) == 0)
             reviewer = grant->person[0] ? grant->person : own->member->card.id;
     }
     FOR_EACH (one, reviewers, state) {
@@ -523,18 +523,18 @@ int own_works_on(const struct own *own, const struct wf_address *to, bool *does,
                  struct wf_error *error)
 {
     const struct account_state *account = &own->member->state;
-    bool sees_all = account_roles_at(account, own->place) &
+    bool sees_all = account_roles_at(account, own->scope) &
                         (STAFF_COORDINATOR | STAFF_STAND_IN | STAFF_AUDITOR) ||
                     account_roles_at(account, STAFF_OPS) & STAFF_AUDITOR;
     if (to->service == WF_RENEWAL) {
-        g_autofree char *prefix = g_strconcat(own->place, "~", NULL);
+        g_autofree char *prefix = g_strconcat(own->scope, "~", NULL);
         *does = sees_all && g_str_has_prefix(to->id, prefix);
         return 0;
     }
     struct application_state *state = g_new0(struct application_state, 1);
     int result = load_application(own, to->id, state, error);
-    *does = result == 0 && own->place[0] &&
-            strcmp(state->registration.association, own->place) == 0 &&
+    *does = result == 0 && own->scope[0] &&
+            strcmp(state->registration.association, own->scope) == 0 &&
             (sees_all || reviews(own, state));
     g_free(state);
     return result;
@@ -547,7 +547,7 @@ bool own_has_colleague(const struct own *own)
     g_hash_table_iter_init(&all, own->members);
     while (g_hash_table_iter_next(&all, NULL, &member)) {
         if (member != own->member &&
-            account_roles_at(&((struct account_member *)member)->state, own->place) &
+            account_roles_at(&((struct account_member *)member)->state, own->scope) &
                 (STAFF_COORDINATOR | STAFF_STAND_IN))
             return true;
     }

@@ -19,7 +19,7 @@ enum own_kind {
 /* One staff member at one association or other scope, for the length of one request. */
 struct own {
     struct intake *intake;
-    const char *place;
+    const char *scope;
     GHashTable *members;
     const struct account_member *member;
     GHashTable *tied;    /* the member's own records, by their IDs after joins */
@@ -30,16 +30,16 @@ struct own {
     char *const *closed; /* borrowed: a cached own_closed_records(), or NULL */
 };
 
-/* Borrows `place`.  After a failure it holds nothing. */
-int own_open(struct own *own, struct intake *intake, const char *account, const char *place,
+/* Borrows `scope`.  After a failure it holds nothing. */
+int own_open(struct own *own, struct intake *intake, const char *account, const char *scope,
              struct wf_error *error) WF_MUST_CHECK;
 /* Opens `own` for another member or scope, reusing the accounts that `beside` has read. */
 void own_open_beside(struct own *own, const struct own *beside, const struct account_member *member,
-                     const char *place);
+                     const char *scope);
 /* The two halves of own_open(), for many requests in a row. */
 int own_refresh(struct intake *intake, struct wf_error *error) WF_MUST_CHECK;
 void own_open_as_read(struct own *own, struct intake *intake, const char *account,
-                      const char *place);
+                      const char *scope);
 void own_close(struct own *own);
 /* Call it before judging many people: one search then replaces a comparison for each. */
 void own_find_namesakes(struct own *own);
@@ -54,7 +54,7 @@ GPtrArray *own_closed_records(struct own *own);
 /* The relation to the subject "person/N" or "application/N".  Any other subject is OWN_OTHER. */
 int own_subject(const struct own *own, const char *subject, enum own_kind *kind,
                 struct wf_error *error) WF_MUST_CHECK;
-/* The person, or the applicant of an application at this place; "" for anything else, and if it cannot be read. */
+/* The person, or the applicant of an application at this scope; "" for anything else, and if it cannot be read. */
 void own_subject_person(const struct own *own, const char *subject,
                         char person[static WF_ID_MAX + 1]);
 /* Whether the subject's person is a rater, supervisor, or advisor on an open application of the

@@ -71,15 +71,15 @@ static bool same_span(const struct application_span *a, const struct application
 
 static bool knows_all(const struct application_state *state, const struct application_facts *facts)
 {
-    int32_t place = 0;
+    int32_t index = 0;
     FOR_EACH (span, spans, state) {
         if (strcmp(span->person, facts->person) != 0)
             continue;
-        if (place == facts->span_count || !same_span(span, &facts->spans[place]))
+        if (index == facts->span_count || !same_span(span, &facts->spans[index]))
             return false;
-        place++;
+        index++;
     }
-    return place == facts->span_count;
+    return index == facts->span_count;
 }
 
 bool application_take_spans(struct application_work *work)
@@ -145,8 +145,8 @@ static int32_t find_provider(const struct application_state *state, const char *
 const struct application_provider *application_provider_of(const struct application_state *state,
                                                            const char *person)
 {
-    int32_t place = find_provider(state, person);
-    return place < 0 ? NULL : &state->providers[place];
+    int32_t index = find_provider(state, person);
+    return index < 0 ? NULL : &state->providers[index];
 }
 
 const char *application_who_provided(const struct application_state *state, const char *person)
@@ -179,10 +179,10 @@ enum application_reason_id application_add_provider(struct application_work *wor
 
 static struct wf_verdict provider_facts(struct application_work *work)
 {
-    int32_t place = find_provider(work->after, work->event->is.facts.person);
-    if (place < 0)
+    int32_t index = find_provider(work->after, work->event->is.facts.person);
+    if (index < 0)
         return wf_ignored();
-    struct application_provider *provider = &work->after->providers[place];
+    struct application_provider *provider = &work->after->providers[index];
     bool news = !provider->known;
     news |= application_take_spans(work);
     provider->known = true;
@@ -259,15 +259,15 @@ static struct wf_verdict rater_facts(struct application_work *work)
 static struct wf_verdict reviewer_facts(struct application_work *work)
 {
     const struct application_facts *facts = &work->event->is.facts;
-    int32_t place = application_find_reviewer(work->after, facts->person);
+    int32_t index = application_find_reviewer(work->after, facts->person);
     bool enrolled = facts->enrolled && (facts->enrolled_until == WF_NO_DATE ||
                                         facts->enrolled_until >= application_today(work));
     uint8_t known = enrolled ? 2 : 1;
-    if (place < 0 || work->after->reviewers[place].by_staff ||
-        work->after->reviewers[place].enrolled == known)
+    if (index < 0 || work->after->reviewers[index].by_staff ||
+        work->after->reviewers[index].enrolled == known)
         return wf_ignored();
-    work->after->reviewers[place].enrolled = known;
-    application_send_outcome(work, INTAKE_OUTCOME_REVIEWER_CHECKED)->outcome.reviewer = place;
+    work->after->reviewers[index].enrolled = known;
+    application_send_outcome(work, INTAKE_OUTCOME_REVIEWER_CHECKED)->outcome.reviewer = index;
     if (work->after->state == APPLICATION_UNDER_REVIEW)
         application_resolve(work);
     return wf_applied();

@@ -7,13 +7,13 @@
 #include <string.h>
 
 bool application_take_sanction(struct application_work *work,
-                               const struct application_sanction *told)
+                               const struct application_sanction *sanction)
 {
     struct application_sanction *known = &work->after->sanction;
-    if (told->as_of < known->as_of)
+    if (sanction->as_of < known->as_of)
         return false;
-    bool is_news = told->state != known->state || told->ended_on != known->ended_on;
-    *known = *told;
+    bool is_news = sanction->state != known->state || sanction->ended_on != known->ended_on;
+    *known = *sanction;
     return is_news;
 }
 

@@ -122,11 +122,11 @@ bool application_is_rater(const struct application_state *state, const char *per
 
 static enum application_reason_id may_ask(const struct application_state *state, const char *person)
 {
-    int32_t place = application_find_rater(state, person);
+    int32_t index = application_find_rater(state, person);
     if (strcmp(person, state->registration.person) == 0)
         return APPLICATION_REASON_RATER_IS_APPLICANT;
-    if (place >= 0 && (application_rating_is_open(&state->raters[place]) ||
-                       state->raters[place].state == RATING_IS_COMPLETED))
+    if (index >= 0 && (application_rating_is_open(&state->raters[index]) ||
+                       state->raters[index].state == RATING_IS_COMPLETED))
         return APPLICATION_REASON_RATER_TWICE;
     if (application_find_reviewer(state, person) >= 0)
         return APPLICATION_REASON_CONFLICT;
@@ -174,9 +174,9 @@ static void name(struct application_work *work, const char person[static WF_ID_M
 {
     struct application_state *after = work->after;
     const struct application_rating_change *wish = &work->event->is.rater;
-    int32_t place = after->rater_count++;
-    struct application_rater *rater = &after->raters[place];
-    *rater = (struct application_rater){.request = (uint32_t)place + 1,
+    int32_t index = after->rater_count++;
+    struct application_rater *rater = &after->raters[index];
+    *rater = (struct application_rater){.request = (uint32_t)index + 1,
                                         .role = wish->role,
                                         .endorsed = wish->endorsed,
                                         .endorsed_category = wish->endorsed_category,
@@ -189,7 +189,7 @@ static void name(struct application_work *work, const char person[static WF_ID_M
     if (work->event->names_undescribed)
         rater->ask_at = work->now + DESCRIBED_WITHIN;
     apply_early_rater_facts(after, rater);
-    application_link(work, ROLE_RATER, place, false);
+    application_link(work, ROLE_RATER, index, false);
 }
 
 struct wf_verdict application_rater_linked(struct application_work *work, const char *person)
@@ -215,9 +215,9 @@ struct wf_verdict application_rule_rater_named(struct application_work *work)
     return wf_applied();
 }
 
-static void cancel(struct application_work *work, int32_t place, enum application_cancel cause)
+static void cancel(struct application_work *work, int32_t index, enum application_cancel cause)
 {
-    struct application_rater *rater = &work->after->raters[place];
+    struct application_rater *rater = &work->after->raters[index];
     rater->was_against = application_rating_is_against(rater);
     rater->replaced = true;
     rater->closed = cause != CANCEL_REPLACED;
@@ -226,41 +226,41 @@ static void cancel(struct application_work *work, int32_t place, enum applicatio
     if (!rater->asked)
         return;
     struct application_effect *effect = application_push(work, APPLICATION_CANCEL_RATER);
-    effect->cancel.rater = place;
+    effect->cancel.rater = index;
     effect->cancel.cause = cause;
 }
 
 /* The rater was the wrong person, so even an answer that is still on its way is discounted. */
 bool application_drop_rater(struct application_work *work, const char *person)
 {
-    int32_t place = application_find_rater(work->after, person);
-    if (place < 0)
+    int32_t index = application_find_rater(work->after, person);
+    if (index < 0)
         return false;
-    struct application_rater *rater = &work->after->raters[place];
+    struct application_rater *rater = &work->after->raters[index];
     if (rater->kept_by[0] || rater->discounted)
         return false;
     rater->discounted = true;
     if (application_rating_is_open(rater)) {
-        cancel(work, place, CANCEL_REPLACED);
-        application_link(work, ROLE_RATER, place, true);
-        application_mail_about_rater(work, place);
+        cancel(work, index, CANCEL_REPLACED);
+        application_link(work, ROLE_RATER, index, true);
+        application_mail_about_rater(work, index);
     } else {
         application_require_recheck(work->after);
     }
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = place;
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = index;
     return true;
 }
 
 /* A rating that they gave before they died still counts. */
 bool application_lose_rater(struct application_work *work, const char *person)
 {
-    int32_t place = application_find_rater(work->after, person);
-    if (place < 0 || !application_rating_is_open(&work->after->raters[place]))
+    int32_t index = application_find_rater(work->after, person);
+    if (index < 0 || !application_rating_is_open(&work->after->raters[index]))
         return false;
-    cancel(work, place, CANCEL_REPLACED);
-    application_link(work, ROLE_RATER, place, true);
-    application_mail_about_rater(work, place);
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = place;
+    cancel(work, index, CANCEL_REPLACED);
+    application_link(work, ROLE_RATER, index, true);
+    application_mail_about_rater(work, index);
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = index;
     return true;
 }
 
@@ -290,15 +290,15 @@ enum application_reason_id application_ask_anew(struct application_work *work)
 struct wf_verdict application_rule_rater_replaced(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
-    int32_t place = application_find_rater(work->after, wish->rater);
-    if (place < 0)
+    int32_t index = application_find_rater(work->after, wish->rater);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
     enum application_reason_id reason = may_ask(work->after, wish->new_rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
-    if (work->after->raters[place].state != RATING_IS_COMPLETED) {
-        cancel(work, place, CANCEL_REPLACED);
-        application_link(work, ROLE_RATER, place, true);
+    if (work->after->raters[index].state != RATING_IS_COMPLETED) {
+        cancel(work, index, CANCEL_REPLACED);
+        application_link(work, ROLE_RATER, index, true);
     }
     name(work, wish->new_rater);
     return wf_applied();
@@ -310,14 +310,14 @@ struct wf_verdict application_rule_rating_received(struct application_work *work
     struct application_state *after = work->after;
     const struct application_rating_change *wish = &work->event->is.rater;
     const struct wf_edition *edition = application_edition(work, wish->until);
-    int32_t place = application_find_rater(after, wish->rater);
+    int32_t index = application_find_rater(after, wish->rater);
     if (application_is_ahead(work, wish->until))
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
-    if (place >= 0 && strcmp(after->raters[place].kept_by, wish->kept_by) == 0)
+    if (index >= 0 && strcmp(after->raters[index].kept_by, wish->kept_by) == 0)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (place >= 0 && application_rating_is_open(&after->raters[place]) &&
+    if (index >= 0 && application_rating_is_open(&after->raters[index]) &&
         after->rater_count < APPLICATION_RATERS)
-        cancel(work, place, CANCEL_REPLACED);
+        cancel(work, index, CANCEL_REPLACED);
     enum application_reason_id reason = may_ask(after, wish->rater);
     if (reason != APPLICATION_REASON_NONE)
         return application_refuse(reason);
@@ -353,12 +353,12 @@ struct wf_verdict application_rule_rating_late(struct application_work *work)
 struct wf_verdict application_rule_rater_vetted(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
-    int32_t place = application_find_rater(work->after, wish->rater);
-    struct application_foretold *said = place < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
-    if (place < 0 && !said)
+    int32_t index = application_find_rater(work->after, wish->rater);
+    struct application_foretold *said = index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
+    if (index < 0 && !said)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    bool *vetted = said ? &said->vetted : &work->after->raters[place].vetted;
-    wf_date *until = said ? &said->vetted_until : &work->after->raters[place].vetted_until;
+    bool *vetted = said ? &said->vetted : &work->after->raters[index].vetted;
+    wf_date *until = said ? &said->vetted_until : &work->after->raters[index].vetted_until;
     if (*vetted == wish->yes && *until == wish->until)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     *vetted = wish->yes;
@@ -369,21 +369,21 @@ struct wf_verdict application_rule_rater_vetted(struct application_work *work)
 struct wf_verdict application_rule_waiver(struct application_work *work)
 {
     const struct application_rating_change *wish = &work->event->is.rater;
-    int32_t place = application_find_rater(work->after, wish->rater);
-    struct application_foretold *said = place < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
-    if (place < 0 && !said)
+    int32_t index = application_find_rater(work->after, wish->rater);
+    struct application_foretold *said = index < 0 ? early_facts_of_rater(work, wish->rater) : NULL;
+    if (index < 0 && !said)
         return application_refuse(APPLICATION_REASON_RATER_UNKNOWN);
-    bool *waived = said ? &said->waived : &work->after->raters[place].waived;
+    bool *waived = said ? &said->waived : &work->after->raters[index].waived;
     if (*waived == wish->yes)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
-    const struct application_rater *rater = place >= 0 ? &work->after->raters[place] : NULL;
+    const struct application_rater *rater = index >= 0 ? &work->after->raters[index] : NULL;
     /* The rater was promised that the applicant will not read the rating. */
     if (rater && !wish->yes && wf_is_applicant(work->event->meta.actor) &&
         (application_rating_is_open(rater) || rater->state == RATING_IS_COMPLETED))
         return application_refuse(APPLICATION_REASON_WAIVER_STANDS);
     *waived = wish->yes;
-    if (place >= 0 && work->after->raters[place].asked)
-        application_push(work, APPLICATION_CHANGE_WAIVER)->rater = place;
+    if (index >= 0 && work->after->raters[index].asked)
+        application_push(work, APPLICATION_CHANGE_WAIVER)->rater = index;
     return wf_applied();
 }
 
@@ -413,8 +413,8 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     const struct application_rating_report *report = &work->event->is.report;
     if (report->request == 0 || report->request > (uint32_t)after->rater_count)
         return wf_ignored();
-    int32_t place = (int32_t)report->request - 1;
-    struct application_rater *rater = &after->raters[place];
+    int32_t index = (int32_t)report->request - 1;
+    struct application_rater *rater = &after->raters[index];
     if (strcmp(rater->id, report->rater) != 0 || says_nothing_new(rater, report) ||
         (rater->replaced && report->state != RATING_IS_COMPLETED))
         return wf_ignored();
@@ -428,9 +428,9 @@ struct wf_verdict application_rule_rating_reported(struct application_work *work
     rater->marked = report->marked;
     rater->at = report->at;
     rater->valid_until = report->valid_until;
-    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = place;
+    application_send_outcome(work, INTAKE_OUTCOME_RATING_CHANGED)->outcome.rater = index;
     if (has_moved)
-        application_mail_about_rater(work, place);
+        application_mail_about_rater(work, index);
     return wf_applied();
 }
 
@@ -442,15 +442,15 @@ void application_ask_again(struct application_work *work)
     for (int32_t i = 0; i < asked && after->rater_count < APPLICATION_RATERS; i++) {
         if (!after->raters[i].closed)
             continue;
-        int32_t place = after->rater_count++;
-        struct application_rater *rater = &after->raters[place];
+        int32_t index = after->rater_count++;
+        struct application_rater *rater = &after->raters[index];
         memcpy(rater, &after->raters[i], sizeof *rater);
         after->raters[i].closed = false;
-        rater->request = (uint32_t)place + 1;
+        rater->request = (uint32_t)index + 1;
         rater->closed = rater->replaced = rater->asked = rater->is_notified = false;
         rater->state = RATING_IS_REQUESTED;
         rater->named_at = rater->at = work->now;
-        application_link(work, ROLE_RATER, place, false);
+        application_link(work, ROLE_RATER, index, false);
     }
 }
 

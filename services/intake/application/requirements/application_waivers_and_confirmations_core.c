@@ -109,12 +109,12 @@ struct wf_verdict application_rule_exception(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_exception *wish = &work->event->is.exception;
-    int32_t place = find_exception(after, wish->id);
+    int32_t index = find_exception(after, wish->id);
     if (application_is_scholarship(wish))
-        return place < 0 ? grant_scholarship(work)
+        return index < 0 ? grant_scholarship(work)
                          : application_unchanged(work, APPLICATION_REASON_KNOWN);
-    if (place >= 0)
-        return is_same_exception(&after->exceptions[place], wish)
+    if (index >= 0)
+        return is_same_exception(&after->exceptions[index], wish)
                    ? application_unchanged(work, APPLICATION_REASON_KNOWN)
                    : application_refuse(APPLICATION_REASON_EXCEPTION_DIFFERS);
     if (!is_clear(after, wish))
@@ -127,11 +127,11 @@ struct wf_verdict application_rule_exception(struct application_work *work)
     return wf_applied();
 }
 
-static void cut_exception(struct application_state *state, int32_t place)
+static void cut_exception(struct application_state *state, int32_t index)
 {
     state->exception_count--;
-    memmove(&state->exceptions[place], &state->exceptions[place + 1],
-            (size_t)(state->exception_count - place) * sizeof state->exceptions[0]);
+    memmove(&state->exceptions[index], &state->exceptions[index + 1],
+            (size_t)(state->exception_count - index) * sizeof state->exceptions[0]);
     memset(&state->exceptions[state->exception_count], 0, sizeof state->exceptions[0]);
 }
 
@@ -147,12 +147,12 @@ void application_unconfirm(struct application_state *state, const struct applica
 struct wf_verdict application_rule_exception_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
-    int32_t place = find_exception(after, work->event->is.correction.id);
-    if (place < 0)
+    int32_t index = find_exception(after, work->event->is.correction.id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_EXCEPTION_UNKNOWN);
-    after->has_lost_cover |= application_is_scholarship(&after->exceptions[place]);
-    for (; place >= 0; place = find_exception(after, work->event->is.correction.id))
-        cut_exception(after, place);
+    after->has_lost_cover |= application_is_scholarship(&after->exceptions[index]);
+    for (; index >= 0; index = find_exception(after, work->event->is.correction.id))
+        cut_exception(after, index);
     application_require_recheck(after);
     application_corrected(work);
     return wf_applied();
@@ -174,9 +174,9 @@ struct wf_verdict application_rule_exception_late(struct application_work *work)
         return application_can_waive_late(after, work->event->is.exception.requirement)
                    ? application_rule_exception(work)
                    : application_refuse_late(work);
-    int32_t place = find_exception(after, work->event->is.correction.id);
-    return place >= 0 && (application_is_scholarship(&after->exceptions[place]) ||
-                          application_can_waive_late(after, after->exceptions[place].requirement))
+    int32_t index = find_exception(after, work->event->is.correction.id);
+    return index >= 0 && (application_is_scholarship(&after->exceptions[index]) ||
+                          application_can_waive_late(after, after->exceptions[index].requirement))
                ? application_rule_exception_withdrawn(work)
                : application_refuse_late(work);
 }

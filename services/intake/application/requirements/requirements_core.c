@@ -50,9 +50,9 @@ const struct requirement_doubt_row *requirement_doubt_row(enum requirement_doubt
     return &rows[id];
 }
 
-bool requirement_set_has(const struct requirement_set *set, int32_t place)
+bool requirement_set_has(const struct requirement_set *set, int32_t index)
 {
-    return place >= 0 && place < APPLICATION_ENTRIES && (set->bits[place / 8] >> place % 8 & 1);
+    return index >= 0 && index < APPLICATION_ENTRIES && (set->bits[index / 8] >> index % 8 & 1);
 }
 
 /* ---- shared by the files of this folder ---- */
@@ -66,22 +66,22 @@ struct requirement_result *judging_add(struct judging *judging, enum requirement
     return result;
 }
 
-void judging_count(struct requirement_result *result, int32_t place)
+void judging_count(struct requirement_result *result, int32_t index)
 {
-    result->items += !requirement_set_has(&result->by, place);
-    requirement_set_add(&result->by, place);
+    result->items += !requirement_set_has(&result->by, index);
+    requirement_set_add(&result->by, index);
 }
 
-void judging_doubt(struct judging *judging, enum requirement_of of, int32_t place,
+void judging_doubt(struct judging *judging, enum requirement_of of, int32_t index,
                    enum requirement_doubt_id why, const struct wf_edition *edition)
 {
     struct requirement_list *list = judging->list;
     FOR_EACH (doubt, doubts, list) {
-        if (doubt->of == of && doubt->place == place)
+        if (doubt->of == of && doubt->index == index)
             return;
     }
     struct requirement_doubt *doubt = &list->doubts[list->doubt_count++];
-    *doubt = (struct requirement_doubt){.of = of, .place = place, .why = why};
+    *doubt = (struct requirement_doubt){.of = of, .index = index, .why = why};
     edition = edition ? edition : judging->rules->edition;
     memcpy(doubt->edition, edition->name, sizeof doubt->edition);
 }
@@ -90,7 +90,7 @@ void judging_doubt_hours(struct judging *judging, struct requirement_doubt doubt
                          const struct wf_edition *edition)
 {
     int32_t count = judging->list->doubt_count;
-    judging_doubt(judging, REQUIREMENT_OF_ENTRIES, doubt.place, doubt.why, edition);
+    judging_doubt(judging, REQUIREMENT_OF_ENTRIES, doubt.index, doubt.why, edition);
     if (judging->list->doubt_count == count)
         return;
     struct requirement_doubt *kept = &judging->list->doubts[count];

@@ -65,7 +65,7 @@ struct requirement_result {
 };
 struct requirement_doubt {
     enum requirement_of of;
-    int32_t place;
+    int32_t index;
     enum requirement_doubt_id why;
     char edition[16]; /* that set the rule; for hours, possibly the one of their own date */
     /* For hours: the period that would count, or 0, and the edition that lists the providers, or
@@ -120,7 +120,7 @@ void requirements_judge(const struct requirement_case *rules, const struct appli
 bool requirements_met(const struct requirement_list *list);
 /* Whether all are met except those that emerging status may lack (WF_EMERGING_...). */
 bool requirements_met_but(const struct requirement_list *list, uint16_t may_lack);
-bool requirement_set_has(const struct requirement_set *set, int32_t place);
+bool requirement_set_has(const struct requirement_set *set, int32_t index);
 
 enum { BAR_NOT_NEEDED = 100 }; /* a return by someone who holds the endorsement.  Stored */
 /* What stands in the way of any grant: SANCTION_NONE, _IN_FORCE, _STATEMENT_OWED, or
@@ -151,28 +151,28 @@ enum requirement_question {
 };
 enum requirement_question requirements_question_of_rater(const struct application_state *state,
                                                          const struct requirement_list *list,
-                                                         int32_t place);
+                                                         int32_t index);
 /* The question about the entry's provider, or about the supervisor of an internship. */
 enum requirement_question requirements_question_of_entry(const struct application_state *state,
                                                          const struct requirement_list *list,
-                                                         int32_t place);
+                                                         int32_t index);
 struct requirement_answer { /* the coordinator's, about an entry's provider */
     bool is_given;          /* so the hours no longer wait */
     wf_date from, until;    /* days of an applicant's own entry that it covers; 0: none */
 };
-struct requirement_answer requirements_answer(const struct application_state *state, int32_t place);
+struct requirement_answer requirements_answer(const struct application_state *state, int32_t index);
 /* How a rater's endorsement stands, and a degree's transcript or the endorsement of an entry's
  * provider.  The applicant's pages and letters both use these, so that they agree. */
 enum application_stand requirements_stand_of_rater(const struct application_state *state,
                                                    const struct requirement_list *list,
-                                                   int32_t place);
+                                                   int32_t index);
 enum application_stand requirements_stand_of_entry(const struct application_state *state,
                                                    const struct requirement_list *list,
-                                                   int32_t place);
+                                                   int32_t index);
 /* Whether a question is open about any of its raters, or of its entries. */
 bool requirements_ask_coordinator(const struct application_state *state,
                                   const struct requirement_list *list, enum requirement_of of);
 /* Whether the application has too few endorsed raters, and this rater is not one of them. */
-bool requirements_miss_endorsement(const struct requirement_list *list, int32_t place);
+bool requirements_miss_endorsement(const struct requirement_list *list, int32_t index);
 
 #endif

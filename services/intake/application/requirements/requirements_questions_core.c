@@ -5,10 +5,10 @@
 #include <string.h>
 
 static enum requirement_doubt_id doubt_of(const struct requirement_list *list,
-                                          enum requirement_of of, int32_t place)
+                                          enum requirement_of of, int32_t index)
 {
     FOR_EACH (doubt, doubts, list) {
-        if (doubt->of == of && doubt->place == place)
+        if (doubt->of == of && doubt->index == index)
             return doubt->why;
     }
     return REQUIREMENT_DOUBT_NONE;
@@ -25,19 +25,19 @@ static bool lacks_any(const struct requirement_list *list, enum requirement_id f
     return does;
 }
 
-/* Whether the item at `place` counts toward the requirement. */
-static bool counts_for(const struct requirement_list *list, enum requirement_id id, int32_t place)
+/* Whether the item at `index` counts toward the requirement. */
+static bool counts_for(const struct requirement_list *list, enum requirement_id id, int32_t index)
 {
     bool does = false;
     for (int32_t i = 0; i < list->count; i++)
-        does |= list->results[i].id == id && requirement_set_has(&list->results[i].by, place);
+        does |= list->results[i].id == id && requirement_set_has(&list->results[i].by, index);
     return does;
 }
 
-bool requirements_miss_endorsement(const struct requirement_list *list, int32_t place)
+bool requirements_miss_endorsement(const struct requirement_list *list, int32_t index)
 {
     return lacks_any(list, REQUIREMENT_ENDORSED_RATERS, REQUIREMENT_ENDORSED_RATERS) &&
-           !counts_for(list, REQUIREMENT_ENDORSED_RATERS, place);
+           !counts_for(list, REQUIREMENT_ENDORSED_RATERS, index);
 }
 
 static bool awaits_rater(const struct application_state *state, bool must_be_endorsed)
@@ -52,13 +52,13 @@ static bool awaits_rater(const struct application_state *state, bool must_be_end
  * no requirement depends on it: that person may have rated already under another address. */
 enum requirement_question requirements_question_of_rater(const struct application_state *state,
                                                          const struct requirement_list *list,
-                                                         int32_t place)
+                                                         int32_t index)
 {
-    const struct application_rater *rater = &state->raters[place];
-    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_RATERS, place);
+    const struct application_rater *rater = &state->raters[index];
+    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_RATERS, index);
     bool counts = rater->state == RATING_IS_COMPLETED && !rater->replaced &&
                   (why == REQUIREMENT_DOUBT_NONE || why == REQUIREMENT_DOUBT_RATER_NOT_ENDORSED);
-    bool is_needed = requirements_miss_endorsement(list, place);
+    bool is_needed = requirements_miss_endorsement(list, index);
     if (rater->is_checked || !rater->asked || application_rating_is_set_aside(rater) ||
         (!counts && !application_rating_is_open(rater)))
         return QUESTION_NONE;
@@ -72,9 +72,9 @@ enum requirement_question requirements_question_of_rater(const struct applicatio
                : QUESTION_NONE;
 }
 
-struct requirement_answer requirements_answer(const struct application_state *state, int32_t place)
+struct requirement_answer requirements_answer(const struct application_state *state, int32_t index)
 {
-    const struct application_entry *entry = &state->entries[place];
+    const struct application_entry *entry = &state->entries[index];
     const struct application_provider *provider = application_provider_of(state, entry->provider);
     FOR_EACH (span, spans, state) {
         wf_date from = span->from > entry->from ? span->from : entry->from;
@@ -90,13 +90,13 @@ struct requirement_answer requirements_answer(const struct application_state *st
 /* No question is asked until the provider's record has answered, since that may settle it. */
 enum requirement_question requirements_question_of_entry(const struct application_state *state,
                                                          const struct requirement_list *list,
-                                                         int32_t place)
+                                                         int32_t index)
 {
-    const struct application_entry *entry = &state->entries[place];
+    const struct application_entry *entry = &state->entries[index];
     const struct application_provider *provider = application_provider_of(state, entry->provider);
-    if (!provider || !provider->known || requirements_answer(state, place).is_given)
+    if (!provider || !provider->known || requirements_answer(state, index).is_given)
         return QUESTION_NONE;
-    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, place);
+    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, index);
     bool is_needed =
         entry->kind == ENTRY_WORK
             ? lacks_any(list, REQUIREMENT_WORK, REQUIREMENT_WORK) ||
@@ -132,38 +132,38 @@ bool requirements_ask_coordinator(const struct application_state *state,
 
 enum application_stand requirements_stand_of_rater(const struct application_state *state,
                                                    const struct requirement_list *list,
-                                                   int32_t place)
+                                                   int32_t index)
 {
-    const struct application_rater *rater = &state->raters[place];
-    if (counts_for(list, REQUIREMENT_ENDORSED_RATERS, place))
+    const struct application_rater *rater = &state->raters[index];
+    if (counts_for(list, REQUIREMENT_ENDORSED_RATERS, index))
         return STAND_COUNTS;
-    if (requirements_question_of_rater(state, list, place) == QUESTION_OPEN)
+    if (requirements_question_of_rater(state, list, index) == QUESTION_OPEN)
         return STAND_WAITS;
     bool is_denied = rater->is_checked && rater->state == RATING_IS_COMPLETED &&
                      !application_rating_is_set_aside(rater);
-    return is_denied && requirements_miss_endorsement(list, place) ? STAND_DENIED : STAND_LACKS;
+    return is_denied && requirements_miss_endorsement(list, index) ? STAND_DENIED : STAND_LACKS;
 }
 
 enum application_stand requirements_stand_of_entry(const struct application_state *state,
                                                    const struct requirement_list *list,
-                                                   int32_t place)
+                                                   int32_t index)
 {
-    const struct application_entry *entry = &state->entries[place];
+    const struct application_entry *entry = &state->entries[index];
     const struct application_provider *provider = application_provider_of(state, entry->provider);
-    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, place);
+    enum requirement_doubt_id why = doubt_of(list, REQUIREMENT_OF_ENTRIES, index);
     if (entry->withdrawn)
         return STAND_LACKS;
     if (entry->kind == ENTRY_EDUCATION)
-        return counts_for(list, REQUIREMENT_TRANSCRIPTS, place) ? STAND_COUNTS
+        return counts_for(list, REQUIREMENT_TRANSCRIPTS, index) ? STAND_COUNTS
                : state->noticed_at[NOTICE_TRANSCRIPTS]          ? STAND_WAITS
                                                                 : STAND_LACKS;
     if (!provider || !provider->known)
         return STAND_NONE;
-    if (requirements_question_of_entry(state, list, place) == QUESTION_OPEN)
+    if (requirements_question_of_entry(state, list, index) == QUESTION_OPEN)
         return STAND_WAITS;
     if ((why >= REQUIREMENT_DOUBT_PROVIDER_UNKNOWN && why <= REQUIREMENT_DOUBT_PROVIDER_CATEGORY) ||
         (why == REQUIREMENT_DOUBT_INTERNSHIP && list->takes_internships))
-        return requirements_answer(state, place).is_given ? STAND_DENIED : STAND_LACKS;
+        return requirements_answer(state, index).is_given ? STAND_DENIED : STAND_LACKS;
     if (why == REQUIREMENT_DOUBT_PROVIDER_BEYOND || why == REQUIREMENT_DOUBT_OUTSIDE_WINDOW)
         return requirements_is_open_claim(state, entry) ? STAND_NONE : STAND_COUNTS;
     return why ? STAND_NONE : STAND_COUNTS;

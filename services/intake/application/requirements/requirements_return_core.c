@@ -59,9 +59,9 @@ bool judging_is_before_lapse(const struct judging *judging, wf_date day)
 }
 
 /* Whether the entry is of this kind and from the last 12 months.  Notes why an older one is not. */
-static bool takes_recent(struct judging *judging, int32_t place, enum application_entry_kind kind)
+static bool takes_recent(struct judging *judging, int32_t index, enum application_entry_kind kind)
 {
-    const struct application_entry *entry = &judging->state->entries[place];
+    const struct application_entry *entry = &judging->state->entries[index];
     wf_date on = judging->rules->on, from = wf_date_add_months(on, -12);
     if (!judging_takes(judging, entry, kind) || entry->until == WF_NO_DATE)
         return false;
@@ -70,7 +70,7 @@ static bool takes_recent(struct judging *judging, int32_t place, enum applicatio
     judging_doubt_hours(
         judging,
         (struct requirement_doubt){
-            .place = place, .why = REQUIREMENT_DOUBT_TOO_OLD, .from = from, .until = on},
+            .index = index, .why = REQUIREMENT_DOUBT_TOO_OLD, .from = from, .until = on},
         NULL);
     return false;
 }

@@ -158,26 +158,26 @@ static bool same_hours(const struct application_state *state, const struct appli
 }
 
 /* Whether an earlier entry has the same details under another ID. */
-static bool is_duplicate_entry(const struct application_state *state, int32_t place)
+static bool is_duplicate_entry(const struct application_state *state, int32_t index)
 {
-    for (int32_t i = 0; i < place; i++) {
+    for (int32_t i = 0; i < index; i++) {
         if (!state->entries[i].withdrawn &&
-            same_hours(state, &state->entries[i], &state->entries[place]))
+            same_hours(state, &state->entries[i], &state->entries[index]))
             return true;
     }
     return false;
 }
 
-static enum requirement_doubt_id doubt_hours(const struct judging *judging, int32_t place,
+static enum requirement_doubt_id doubt_hours(const struct judging *judging, int32_t index,
                                              wf_date degree, const struct wf_edition **whose)
 {
-    const struct application_entry *entry = &judging->state->entries[place];
+    const struct application_entry *entry = &judging->state->entries[index];
     *whose = NULL;
     if (judging_excepts(judging, entry))
         return REQUIREMENT_DOUBT_NONE;
     if (application_is_own_provider(judging->state, entry->provider))
         return REQUIREMENT_DOUBT_PROVIDER_OWN;
-    if (is_duplicate_entry(judging->state, place))
+    if (is_duplicate_entry(judging->state, index))
         return REQUIREMENT_DOUBT_TWICE;
     if (entry->peer && !judging->rules->edition->rsc_peer_counts)
         return REQUIREMENT_DOUBT_PEER;
@@ -203,7 +203,7 @@ static void sift(struct judging *judging, struct requirement_set *good)
             entry->from > entry->until)
             continue;
         enum requirement_doubt_id why = doubt_hours(judging, i, degree, &whose);
-        struct requirement_doubt doubt = {.place = i, .why = why, .providers = whose};
+        struct requirement_doubt doubt = {.index = i, .why = why, .providers = whose};
         if (why == REQUIREMENT_DOUBT_BEFORE_DEGREE && degree != WF_NO_DATE)
             doubt.from = degree, doubt.until = judging->rules->on;
         if (why == REQUIREMENT_DOUBT_PEER)
@@ -354,7 +354,7 @@ static void doubt_outside(struct judging *judging, const struct rsc_hours *hours
     judging_doubt_hours(
         judging,
         (struct requirement_doubt){
-            .place = hours->place,
+            .index = hours->place,
             .why = REQUIREMENT_DOUBT_OUTSIDE_WINDOW,
             .from = better->until
                         ? better->from

@@ -17,18 +17,18 @@ static inline const struct wf_category_policy *judging_category(const struct jud
     return &judging->rules->edition->categories[judging->rules->category];
 }
 
-static inline void requirement_set_add(struct requirement_set *set, int32_t place)
+static inline void requirement_set_add(struct requirement_set *set, int32_t index)
 {
-    set->bits[place / 8] = (uint8_t)(set->bits[place / 8] | 1u << place % 8);
+    set->bits[index / 8] = (uint8_t)(set->bits[index / 8] | 1u << index % 8);
 }
 
 /* Appends a result with no items yet; `met` follows from the figures. */
 struct requirement_result *judging_add(struct judging *judging, enum requirement_id id,
                                        int64_t needed, int64_t have);
 /* Credits an item to the result, at most once. */
-void judging_count(struct requirement_result *result, int32_t place);
+void judging_count(struct requirement_result *result, int32_t index);
 /* Records why an item does not count; the first reason wins.  `edition` set the rule; NULL: the judging one. */
-void judging_doubt(struct judging *judging, enum requirement_of of, int32_t place,
+void judging_doubt(struct judging *judging, enum requirement_of of, int32_t index,
                    enum requirement_doubt_id why, const struct wf_edition *edition);
 /* The same for an entry of hours, with what would count. */
 void judging_doubt_hours(struct judging *judging, struct requirement_doubt doubt,

@@ -29,15 +29,15 @@ static const char *name_rule(enum requirement_scope scope, const char *key, int3
 
 /* An item's ID.  Ratings go by their request number. */
 static const char *name_of(const struct application_state *state, enum requirement_of of,
-                           int32_t place, char rating[static RATING_NAME])
+                           int32_t index, char rating[static RATING_NAME])
 {
     switch (of) {
     case REQUIREMENT_OF_ENTRIES:
-        return state->entries[place].id;
+        return state->entries[index].id;
     case REQUIREMENT_OF_FEES:
-        return state->fees[place].payment;
+        return state->fees[index].payment;
     case REQUIREMENT_OF_RATERS:
-        (void)snprintf(rating, RATING_NAME, "rating/%u", state->raters[place].request);
+        (void)snprintf(rating, RATING_NAME, "rating/%u", state->raters[index].request);
         return rating;
     case REQUIREMENT_OF_NOTHING:
         break;
@@ -88,14 +88,14 @@ Endorse__V1__Judgement *requirements_judgement(const struct application_state *s
         Endorse__V1__JudgedRule *rule = wf_judgement_rule(
             judgement, row->code, name_rule(row->scope, row->key, list->category, key), row->unit,
             from->needed, from->have, from->met);
-        for (int32_t place = 0; row->of && place < APPLICATION_ENTRIES; place++) {
-            if (requirement_set_has(&from->by, place))
-                wf_judgement_by(rule, name_of(state, row->of, place, rating));
+        for (int32_t index = 0; row->of && index < APPLICATION_ENTRIES; index++) {
+            if (requirement_set_has(&from->by, index))
+                wf_judgement_by(rule, name_of(state, row->of, index, rating));
         }
     }
     FOR_EACH (from, doubts, list) {
         const struct requirement_doubt_row *row = requirement_doubt_row(from->why);
-        wf_judgement_doubt(judgement, name_of(state, from->of, from->place, rating), row->code,
+        wf_judgement_doubt(judgement, name_of(state, from->of, from->index, rating), row->code,
                            name_rule(row->scope, row->key, list->category, key), from->edition);
     }
     add_exceptions(judgement, state);
@@ -155,7 +155,7 @@ static const struct unit *unit_of(const Endorse__V1__JudgedRule *rule)
 
 /* "6 more hours of training (you have 24 of 30)" */
 static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
-                     size_t place, struct wf_buffer *out)
+                     size_t index, struct wf_buffer *out)
 {
     static const char *const items[REQUIREMENT_COUNT] = {
 #define REQUIREMENT(symbol, ...) TEXT_MISSING_##symbol,
@@ -169,12 +169,12 @@ static void say_lack(const Endorse__V1__JudgedRule *rule, const struct requireme
             ? wf_money(list->locale, list->currency, wf_judged_short(rule))
             : wf_hundredths(wf_judged_short(rule) * unit->hundredths,
                             wf_in(list->locale, unit->one), wf_in(list->locale, unit->many));
-    requirements_format_roles_in(list->results[place].roles, list->locale, &roles);
-    wf_format_text(out, wf_in(list->locale, items[list->results[place].id]), {"short", lacking},
+    requirements_format_roles_in(list->results[index].roles, list->locale, &roles);
+    wf_format_text(out, wf_in(list->locale, items[list->results[index].id]), {"short", lacking},
                    {"have", wf_hundredths(rule->have * unit->hundredths, "", "")},
                    {"needed", wf_hundredths(rule->needed * unit->hundredths, "", "")},
                    {"roles", wf_buffer_string(&roles)});
-    if (list->results[place].is_hoped)
+    if (list->results[index].is_hoped)
         wf_buffer_format(out, ", %s", wf_in(list->locale, TEXT_IS_HOPED));
     wf_buffer_fini(&roles);
 }
@@ -216,13 +216,13 @@ void requirements_format_doubt(const struct application_state *state,
     bool may_move = is_outside && requirements_ask_coordinator(state, list, REQUIREMENT_OF_ENTRIES);
     struct requirement_answer answer = {0};
     if (doubt->of == REQUIREMENT_OF_ENTRIES)
-        answer = requirements_answer(state, doubt->place);
+        answer = requirements_answer(state, doubt->index);
     if (may_move)
         text = TEXT_PERIOD_WAITS;
-    else if (is_outside && state->entries[doubt->place].until < doubt->from)
+    else if (is_outside && state->entries[doubt->index].until < doubt->from)
         text = TEXT_BEFORE_PERIOD;
     else if (is_outside && list->better_period.until &&
-             state->entries[doubt->place].from <= doubt->until)
+             state->entries[doubt->index].from <= doubt->until)
         text = TEXT_NEEDS_DIVIDING;
     else if (doubt->why == REQUIREMENT_DOUBT_PROVIDER_CLAIMED && answer.is_given)
         text = TEXT_CLAIM_DENIED;
@@ -268,12 +268,12 @@ void requirements_format_uncounted(const struct application_state *state,
     FOR_EACH (doubt, doubts, list) {
         struct wf_buffer reason = {0};
         if (doubt->of != REQUIREMENT_OF_ENTRIES || is_said[doubt->why] ||
-            !lacks_hours(list, state->entries[doubt->place].kind))
+            !lacks_hours(list, state->entries[doubt->index].kind))
             continue;
         is_said[doubt->why] = true;
         requirements_format_doubt(state, list, doubt, list->locale, &reason);
         wf_buffer_text(out, "\n- ");
-        bool is_final = requirements_answer(state, doubt->place).is_given;
+        bool is_final = requirements_answer(state, doubt->index).is_given;
         wf_format_text(out, wf_in(list->locale, is_final ? TEXT_LEFT_OUT : TEXT_NOT_COUNTED),
                        {"reason", wf_buffer_string(&reason)});
         wf_buffer_fini(&reason);
@@ -282,9 +282,9 @@ void requirements_format_uncounted(const struct application_state *state,
 
 /* A sentence that is true of the application: the rule if it is met, or else what is missing. */
 static void say_result(const Endorse__V1__JudgedRule *rule, const struct requirement_list *list,
-                       size_t place, struct wf_buffer *out)
+                       size_t index, struct wf_buffer *out)
 {
-    const struct requirement_result *result = &list->results[place];
+    const struct requirement_result *result = &list->results[index];
     struct wf_buffer lack = {0};
     if (rule->met) {
         wf_buffer_text(out,
@@ -292,7 +292,7 @@ static void say_result(const Endorse__V1__JudgedRule *rule, const struct require
                                                              : requirement_row(result->id)->text));
         return;
     }
-    say_lack(rule, list, place, &lack);
+    say_lack(rule, list, index, &lack);
     wf_format_text(out, wf_in(list->locale, TEXT_IS_MISSING), {"item", wf_buffer_string(&lack)});
     wf_buffer_fini(&lack);
 }

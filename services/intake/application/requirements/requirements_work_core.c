@@ -80,9 +80,9 @@ static bool is_wanted(const struct judging *judging, const struct application_en
 
 /* Orders work entries by start date; on a tie, the longer one comes first. */
 static bool begins_before(const struct judging *judging, const struct work_wanted *wanted,
-                          int32_t place, int32_t other)
+                          int32_t index, int32_t other)
 {
-    const struct application_entry *a = &judging->state->entries[place];
+    const struct application_entry *a = &judging->state->entries[index];
     const struct application_entry *b = &judging->state->entries[other];
     wf_date on = judging->rules->on;
     if (begin_of(judging, a, wanted) != begin_of(judging, b, wanted))

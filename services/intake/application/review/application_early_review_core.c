@@ -15,11 +15,11 @@ static void answer(struct application_work *work, const struct application_early
     memcpy(effect->event, step->event, sizeof effect->event);
 }
 
-static void forget(struct application_state *state, int32_t place)
+static void forget(struct application_state *state, int32_t index)
 {
     state->early_count--;
-    memmove(&state->early[place], &state->early[place + 1],
-            (size_t)(state->early_count - place) * sizeof state->early[0]);
+    memmove(&state->early[index], &state->early[index + 1],
+            (size_t)(state->early_count - index) * sizeof state->early[0]);
     memset(&state->early[state->early_count], 0, sizeof state->early[0]);
 }
 

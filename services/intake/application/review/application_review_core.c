@@ -47,22 +47,22 @@ struct wf_verdict application_rule_reviewer_assigned(struct application_work *wo
         return application_refuse(APPLICATION_REASON_REVIEWER_TWICE);
     if (has_part_in_file(after, person) || work->event->names_involved)
         return application_refuse(APPLICATION_REASON_CONFLICT);
-    int32_t place = place_for(after, person);
-    if (place == APPLICATION_REVIEWERS)
+    int32_t index = place_for(after, person);
+    if (index == APPLICATION_REVIEWERS)
         return application_refuse(APPLICATION_REASON_REVIEWERS_FULL);
-    if (place == after->reviewer_count)
+    if (index == after->reviewer_count)
         after->reviewer_count++;
-    after->reviewers[place] = (struct application_reviewer){.decided_on = WF_NO_DATE};
+    after->reviewers[index] = (struct application_reviewer){.decided_on = WF_NO_DATE};
     if (application_by_staff(work)) { /* their invitation counts as enrollment */
-        after->reviewers[place].by_staff = true;
-        after->reviewers[place].enrolled = REVIEWER_IS_ENROLLED;
+        after->reviewers[index].by_staff = true;
+        after->reviewers[index].enrolled = REVIEWER_IS_ENROLLED;
         application_count_held_review(after);
     }
-    memcpy(after->reviewers[place].id, person, sizeof after->reviewers[place].id);
-    application_link(work, ROLE_REVIEWER, place, false);
+    memcpy(after->reviewers[index].id, person, sizeof after->reviewers[index].id);
+    application_link(work, ROLE_REVIEWER, index, false);
     if (after->state == APPLICATION_SUBMITTED && after->due == 0) {
         application_enter(work, APPLICATION_UNDER_REVIEW);
-        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED)->outcome.reviewer = place;
+        application_send_outcome(work, INTAKE_OUTCOME_REVIEW_STARTED)->outcome.reviewer = index;
     }
     return wf_applied();
 }
@@ -75,14 +75,14 @@ static bool is_awaited(const struct application_reviewer *reviewer)
 struct wf_verdict application_rule_reviewer_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
-    int32_t place = application_find_reviewer(after, work->event->is.person.id);
-    if (place < 0)
+    int32_t index = application_find_reviewer(after, work->event->is.person.id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
     bool was_unsettled =
-        is_awaited(&after->reviewers[place]) ||
+        is_awaited(&after->reviewers[index]) ||
         (!application_is_exempt_from_later_checks(after) && after->split && !after->pending.kind);
-    after->reviewers[place].withdrawn = true;
-    application_link(work, ROLE_REVIEWER, place, true);
+    after->reviewers[index].withdrawn = true;
+    application_link(work, ROLE_REVIEWER, index, true);
     if (after->state != APPLICATION_UNDER_REVIEW)
         return wf_applied();
     /* The remaining reviewers may agree, but removing one must not send out a decision. */
@@ -138,16 +138,16 @@ struct wf_verdict application_rule_tick_window(struct application_work *work)
 
 struct wf_verdict application_rule_decision_early(struct application_work *work)
 {
-    int32_t place = application_find_reviewer(work->after, work->event->is.decision.reviewer);
-    return application_refuse(place < 0 ? APPLICATION_REASON_NOT_ASSIGNED
+    int32_t index = application_find_reviewer(work->after, work->event->is.decision.reviewer);
+    return application_refuse(index < 0 ? APPLICATION_REASON_NOT_ASSIGNED
                                         : APPLICATION_REASON_WINDOW_CLOSED);
 }
 
 /* ---- decisions ---- */
 
-bool application_earlier_waits(const struct application_state *state, int32_t place)
+bool application_earlier_waits(const struct application_state *state, int32_t index)
 {
-    for (int32_t i = 0; i < place; i++) {
+    for (int32_t i = 0; i < index; i++) {
         if (!state->reviewers[i].withdrawn && state->reviewers[i].decision == DECIDES_NOTHING)
             return true;
     }
@@ -158,11 +158,11 @@ struct wf_verdict application_rule_decision(struct application_work *work)
 {
     struct application_state *after = work->after;
     const struct application_decision *decision = &work->event->is.decision;
-    int32_t place = application_find_reviewer(after, decision->reviewer);
+    int32_t index = application_find_reviewer(after, decision->reviewer);
     wf_date on = decision->on == WF_NO_DATE ? application_day_after(work, after->submitted_on)
                                             : decision->on;
     const struct wf_edition *edition = application_edition(work, on);
-    if (place < 0)
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
     if (application_is_ahead(work, on))
         return application_refuse(APPLICATION_REASON_DATE_AHEAD);
@@ -170,9 +170,9 @@ struct wf_verdict application_rule_decision(struct application_work *work)
         return application_refuse(APPLICATION_REASON_DECIDED_EARLY);
     if (!edition)
         return application_refuse(APPLICATION_REASON_ASSOCIATION_UNKNOWN);
-    if (edition->review_mode != WF_REVIEW_PARALLEL && application_earlier_waits(after, place))
+    if (edition->review_mode != WF_REVIEW_PARALLEL && application_earlier_waits(after, index))
         return application_refuse(APPLICATION_REASON_EARLIER_FIRST);
-    struct application_reviewer *reviewer = &after->reviewers[place];
+    struct application_reviewer *reviewer = &after->reviewers[index];
     if (reviewer->decision == decision->decision && reviewer->decided_on == on &&
         memcmp(reviewer->reasons, decision->reasons, sizeof decision->reasons) == 0)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);

@@ -71,10 +71,10 @@ static bool is_settled(const struct application_state *state, const struct appli
 struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
-    int32_t place = find_fee(after, work->event->is.correction.id);
-    if (place < 0)
+    int32_t index = find_fee(after, work->event->is.correction.id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
-    const struct application_fee *fee = &after->fees[place];
+    const struct application_fee *fee = &after->fees[index];
     bool is_imports_undo = wf_is_bulk_step(work->event->meta.actor, work->event->meta.message_id);
     if (is_imports_undo && is_settled(after, fee))
         return application_refuse(APPLICATION_REASON_FEE_SETTLED);
@@ -85,8 +85,8 @@ struct wf_verdict application_rule_fee_withdrawn(struct application_work *work)
                        (struct wf_removed_entry){
                            .on = fee->paid_on, .until = fee->paid_on, .amount = fee->amount_minor});
     after->fee_count--;
-    memmove(&after->fees[place], &after->fees[place + 1],
-            (size_t)(after->fee_count - place) * sizeof after->fees[0]);
+    memmove(&after->fees[index], &after->fees[index + 1],
+            (size_t)(after->fee_count - index) * sizeof after->fees[0]);
     memset(&after->fees[after->fee_count], 0, sizeof after->fees[0]);
     application_require_recheck(after);
     application_corrected(work);
@@ -109,12 +109,12 @@ bool application_may_come_late(const struct application_work *work)
 /* Money can arrive after the decision, as when an employer pays late or a check is replaced. */
 struct wf_verdict application_rule_fee_late(struct application_work *work)
 {
-    int32_t place = work->after->fee_count;
+    int32_t index = work->after->fee_count;
     if (!application_may_come_late(work))
         return application_refuse_late(work);
     struct wf_verdict verdict = application_rule_fee(work);
-    if (work->after->fee_count > place)
-        work->after->fees[place].is_late = true;
+    if (work->after->fee_count > index)
+        work->after->fees[index].is_late = true;
     return verdict;
 }
 
@@ -137,10 +137,10 @@ static struct wf_verdict undo_refunds(struct application_work *work, struct appl
 struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 {
     const struct application_correction *refund = &work->event->is.correction;
-    int32_t place = find_fee(work->after, refund->id);
-    if (place < 0)
+    int32_t index = find_fee(work->after, refund->id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
-    struct application_fee *fee = &work->after->fees[place];
+    struct application_fee *fee = &work->after->fees[index];
     if (refund->is_undone)
         return undo_refunds(work, fee);
     bool is_file_act = refund->by[0]; /* A portal's refund may have any earlier date. */
@@ -175,10 +175,10 @@ struct wf_verdict application_rule_fee_refunded(struct application_work *work)
 struct wf_verdict application_rule_fee_returned(struct application_work *work)
 {
     const struct application_correction *returned = &work->event->is.correction;
-    int32_t place = find_fee(work->after, returned->id);
-    if (place < 0)
+    int32_t index = find_fee(work->after, returned->id);
+    if (index < 0)
         return application_refuse(APPLICATION_REASON_FEE_UNKNOWN);
-    struct application_fee *fee = &work->after->fees[place];
+    struct application_fee *fee = &work->after->fees[index];
     if ((fee->returned_on == 0) == returned->is_undone)
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (!returned->is_undone) {
@@ -437,13 +437,13 @@ void application_undecide(struct application_work *work)
 struct wf_verdict application_rule_decision_withdrawn(struct application_work *work)
 {
     struct application_state *after = work->after;
-    int32_t place = application_find_reviewer(after, work->event->is.correction.id);
+    int32_t index = application_find_reviewer(after, work->event->is.correction.id);
     if (application_withdraw_early_decision(work))
         return wf_applied();
     bool is_undecided = !work->event->is.correction.id[0] && application_passed_undecided(after);
-    if (!is_undecided && place < 0)
+    if (!is_undecided && index < 0)
         return application_refuse(APPLICATION_REASON_NOT_ASSIGNED);
-    if (!is_undecided && after->reviewers[place].decision == DECIDES_NOTHING)
+    if (!is_undecided && after->reviewers[index].decision == DECIDES_NOTHING)
         return application_refuse(APPLICATION_REASON_NOT_DECIDED);
     if (after->state == APPLICATION_EXAM_ELIGIBLE && after->exam.step == EXAM_SCORING)
         return application_refuse(APPLICATION_REASON_EXAM_UNDER_WAY);
@@ -451,7 +451,7 @@ struct wf_verdict application_rule_decision_withdrawn(struct application_work *w
         application_recall(work);
         return wf_applied();
     }
-    struct application_reviewer *reviewer = &after->reviewers[place];
+    struct application_reviewer *reviewer = &after->reviewers[index];
     int32_t mind = application_round_result(work);
     reviewer->decision = DECIDES_NOTHING;
     reviewer->decided_on = WF_NO_DATE;

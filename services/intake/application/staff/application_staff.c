@@ -160,10 +160,10 @@ static void fill_advice(struct wf_payload_reader *reader, const Endorse__V1__Fil
 static int32_t parts_passed(const char *code)
 {
     static const char *const codes[] = {"neither", "part-one", "part-two", "both"};
-    int32_t place = G_N_ELEMENTS(codes) - 1;
-    while (place >= 0 && strcmp(codes[place], code) != 0)
-        place--;
-    return place < 0 ? -1 : place << EXAM_PART_ONE;
+    int32_t index = G_N_ELEMENTS(codes) - 1;
+    while (index >= 0 && strcmp(codes[index], code) != 0)
+        index--;
+    return index < 0 ? -1 : index << EXAM_PART_ONE;
 }
 
 static void fill_exam(struct wf_payload_reader *reader, const Endorse__V1__FileAct *from,
@@ -253,9 +253,9 @@ int application_decode_act(void *service, const ProtobufCMessage *payload, void 
 /* ---- news ---- */
 
 void application_note_review(struct wf_plan *plan, const struct application_state *state,
-                             int32_t place, bool is_reminder)
+                             int32_t index, bool is_reminder)
 {
-    const struct application_reviewer *reviewer = &state->reviewers[place];
+    const struct application_reviewer *reviewer = &state->reviewers[index];
     Endorse__V1__StaffReviewNoted message = ENDORSE__V1__STAFF_REVIEW_NOTED__INIT;
     char due[WF_DATE_TEXT];
     wf_date_format(reviewer->due ? reviewer->due : WF_NO_DATE, due);
@@ -268,14 +268,14 @@ void application_note_review(struct wf_plan *plan, const struct application_stat
 
 /* Tells a reviewer whose turn has ended without their review. */
 static void note_review_over(const struct application_news *news,
-                             const struct application_event *event, int32_t place)
+                             const struct application_event *event, int32_t index)
 {
-    const struct application_reviewer *reviewer = &news->after->reviewers[place];
+    const struct application_reviewer *reviewer = &news->after->reviewers[index];
     Endorse__V1__StaffReviewNoted message = ENDORSE__V1__STAFF_REVIEW_NOTED__INIT;
     if (reviewer->decision != DECIDES_NOTHING ||
         strcmp(news->after->pending.reviewer, reviewer->id) == 0)
         return;
-    message.person = (char *)news->before->reviewers[place].id;
+    message.person = (char *)news->before->reviewers[index].id;
     message.is_over = true;
     if (wf_is_staff(event->meta.actor))
         message.ended_by = (char *)wf_staff_account(event->meta.actor);

@@ -20,7 +20,7 @@ intake_decode_f application_decode_act;
 void application_notify_of_staff(const struct application_news *news,
                                  const struct application_event *event);
 void application_note_review(struct wf_plan *plan, const struct application_state *state,
-                             int32_t place, bool is_reminder);
+                             int32_t index, bool is_reminder);
 
 /* Logs what the state does not remember: staff's acts and words, letters, and decisions that were left behind. */
 void application_log_plan(const struct application_news *news,

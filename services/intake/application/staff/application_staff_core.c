@@ -236,10 +236,10 @@ static void expire_advice(struct application_state *after)
 /* ---- timers ---- */
 
 /* Only reviewers whom staff assigned get a due date.  A portal sets its own. */
-static void time_review(struct application_work *work, int32_t place)
+static void time_review(struct application_work *work, int32_t index)
 {
-    struct application_reviewer *reviewer = &work->after->reviewers[place];
-    if (!reviewer->by_staff || !application_awaits_reviewer(work->policy, work->after, place)) {
+    struct application_reviewer *reviewer = &work->after->reviewers[index];
+    if (!reviewer->by_staff || !application_awaits_reviewer(work->policy, work->after, index)) {
         reviewer->due = 0;
         reviewer->remind_at = 0;
     } else if (reviewer->due == 0) {

@@ -119,20 +119,20 @@ static void drop_doubts(struct requirement_list *list, const struct requirement_
     int32_t kept = 0;
     for (int32_t i = 0; i < list->doubt_count; i++) {
         if (list->doubts[i].of != requirement_row(result->id)->of ||
-            !requirement_set_has(&result->by, list->doubts[i].place))
+            !requirement_set_has(&result->by, list->doubts[i].index))
             list->doubts[kept++] = list->doubts[i];
     }
     list->doubt_count = kept;
 }
 
-/* The result in `other` that matches the one at `place`.  Several results can have one ID. */
+/* The result in `other` that matches the one at `index`.  Several results can have one ID. */
 static const struct requirement_result *counterpart(const struct requirement_list *list,
-                                                    int32_t place,
+                                                    int32_t index,
                                                     const struct requirement_list *other)
 {
-    enum requirement_id id = list->results[place].id;
+    enum requirement_id id = list->results[index].id;
     int32_t earlier = 0;
-    for (int32_t i = 0; i < place; i++)
+    for (int32_t i = 0; i < index; i++)
         earlier += list->results[i].id == id;
     for (int32_t i = 0; i < other->count; i++) {
         if (other->results[i].id == id && earlier-- == 0)

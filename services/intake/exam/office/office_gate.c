@@ -41,7 +41,7 @@ static uint32_t roles_used(const struct own *own, const struct wf_staff_request 
     const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
     if (request->payload->descriptor != &endorse__v1__staff_question__descriptor)
         return held;
-    bool is_theirs = strcmp(question->association, own->place) == 0 &&
+    bool is_theirs = strcmp(question->association, own->scope) == 0 &&
                      strcmp(question->account, wf_staff_account(request->actor)) == 0 &&
                      !(question->role & ~held);
     return is_theirs ? question->role : 0;
@@ -50,15 +50,15 @@ static uint32_t roles_used(const struct own *own, const struct wf_staff_request 
 int office_admit(const struct own *own, const struct wf_staff_request *request,
                  struct wf_error *error)
 {
-    uint32_t held = account_roles_at(&own->member->state, own->place);
+    uint32_t held = account_roles_at(&own->member->state, own->scope);
     uint32_t allowed = staffs_committee(request) ? STAFF_CHIEF_READER
                        : records_exam(request)   ? STAFF_REGISTRAR
                                                  : rights[request->message].roles;
     bool audits_all = account_roles_at(&own->member->state, STAFF_OPS) & STAFF_AUDITOR;
     bool needs_right = rights[request->message].is_only_theirs || request->to.service == WF_EXAM ||
-                       strcmp(own->place, STAFF_NETWORK) == 0 ||
+                       strcmp(own->scope, STAFF_NETWORK) == 0 ||
                        (held && !(held & ~(uint32_t)STAFF_EXAM_OFFICE) && !audits_all);
     if (needs_right && !(roles_used(own, request, held) & allowed))
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NOT_THEIR_ROLE);
-    return reader_admit(own->intake, own->place, request, error);
+    return reader_admit(own->intake, own->scope, request, error);
 }

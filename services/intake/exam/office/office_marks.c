@@ -54,8 +54,8 @@ static void put_own(json_t *asked, const struct own *member, const GPtrArray *re
 static void put_office(json_t *asked, const struct own *own)
 {
     struct conflict_set office = {.key = own->intake->exam->conflict_key};
-    if (strcmp(own->place, STAFF_NETWORK) != 0)
-        conflict_of_staff(&office, own->place);
+    if (strcmp(own->scope, STAFF_NETWORK) != 0)
+        conflict_of_staff(&office, own->scope);
     put_tokens(asked, "office", &office);
 }
 
@@ -130,24 +130,24 @@ int office_mark_question(const struct own *own, json_t *asked, struct wf_error *
     for (const GList *at = all; at && result == 0; at = at->next) {
         const struct account_member *account = at->data;
         struct own member;
-        if (!(account_roles_at(&account->state, own->place) & STAFF_BLIND))
+        if (!(account_roles_at(&account->state, own->scope) & STAFF_BLIND))
             continue;
-        own_open_beside(&member, own, account, own->place);
+        own_open_beside(&member, own, account, own->scope);
         result = mark_member(&member, operators, asked, account == own->member, error);
         own_close(&member);
     }
     return result;
 }
 
-static void add_chiefs(json_t *chiefs, const struct own *own, const char *place)
+static void add_chiefs(json_t *chiefs, const struct own *own, const char *scope)
 {
     g_autoptr(GList) all = g_hash_table_get_values(own->members);
     for (const GList *at = all; at; at = at->next) {
         const struct account_member *account = at->data;
         struct own chief;
-        if (!(account_roles_at(&account->state, place) & STAFF_CHIEF_READER))
+        if (!(account_roles_at(&account->state, scope) & STAFF_CHIEF_READER))
             continue;
-        own_open_beside(&chief, own, account, place);
+        own_open_beside(&chief, own, account, scope);
         g_autoptr(GPtrArray) records = own_closed_records(&chief);
         json_t *row = json_object();
         put_office(row, &chief);
@@ -163,7 +163,7 @@ void office_mark_chiefs(const struct own *own, json_t *asked)
     json_t *chiefs = json_array();
     add_chiefs(chiefs, own, STAFF_NETWORK);
     for (int32_t i = 0; i < book->count; i++)
-        if (wf_office_serves(own->place, book->associations[i].id))
+        if (wf_office_serves(own->scope, book->associations[i].id))
             add_chiefs(chiefs, own, book->associations[i].id);
     put_office(asked, own);
     wf_put(asked, "chiefs", chiefs);

@@ -14,15 +14,15 @@
 #include "office_texts.def"
 
 /* Sets "seated": the current committee members of this association and of the network. */
-static void put_seated(const struct own *own, const char *place, json_t *asked)
+static void put_seated(const struct own *own, const char *scope, json_t *asked)
 {
     g_autoptr(GList) all = g_hash_table_get_values(own->members);
     g_autoptr(GString) seated = g_string_new("");
     for (const GList *at = all; at; at = at->next) {
         const struct account_member *member = at->data;
-        uint32_t roles = strcmp(place, STAFF_NETWORK) == 0
+        uint32_t roles = strcmp(scope, STAFF_NETWORK) == 0
                              ? account_roles(&member->state)
-                             : account_roles_at(&member->state, place) |
+                             : account_roles_at(&member->state, scope) |
                                    account_roles_at(&member->state, STAFF_NETWORK);
         if (roles & STAFF_BLIND)
             g_string_append_printf(seated, "%s%s", seated->len ? " " : "", member->card.id);
@@ -39,7 +39,7 @@ static int check_paper(const struct own *own, const char *handle, json_t *asked,
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
     if (paper_load(own->intake, handle, paper, error))
         return -1;
-    if (!wf_office_serves(own->place, paper->association) ||
+    if (!wf_office_serves(own->scope, paper->association) ||
         own_relation(own, paper->person) != OWN_OTHER)
         return wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
     put_seated(own, paper->association, asked);
@@ -54,7 +54,7 @@ static int pass_question(const struct own *own, struct wf_staff_request *request
     const char *handle = wf_text_in(given, "handle");
     if (question.role & STAFF_BLIND) {
         (void)json_object_update(asked, given);
-        put_seated(own, own->place, asked);
+        put_seated(own, own->scope, asked);
         if ((handle[0] && check_paper(own, handle, asked, error)) ||
             office_mark_question(own, asked, error))
             return -1;

@@ -16,7 +16,7 @@
 
 struct viewing {
     struct intake *intake;
-    const char *place;
+    const char *scope;
     bool is_chief;
     struct own own;
 };
@@ -30,7 +30,7 @@ int office_is_secret(const struct own *own, const char *form, bool *is_secret,
     *is_secret = false;
     if (!exam)
         return 0;
-    own_open_beside(&member, own, own->member, own->place);
+    own_open_beside(&member, own, own->member, own->scope);
     int result = own_could_need(&member, exam, is_secret, error);
     own_close(&member);
     return result;
@@ -61,7 +61,7 @@ static json_t *view_form(void *context, const json_t *asked, struct wf_error *er
     const struct wf_exam_form *form =
         wf_exam_form_named(viewing->intake->materials, wf_text_in(asked, "form"));
     const char *owner = form ? form->material->association : "";
-    if (!form || (owner[0] && !wf_office_serves(viewing->place, owner))) {
+    if (!form || (owner[0] && !wf_office_serves(viewing->scope, owner))) {
         (void)wf_fail(error, WF_NOT_FOUND, "there is no such form");
         return NULL;
     }
@@ -93,7 +93,7 @@ static int admit(const struct viewing *viewing, const json_t *asked, struct pape
                                    office_check_secrecy(&viewing->own, paper->form, error)))
         return -1;
     bool is_theirs =
-        paper->text.version && wf_office_serves(viewing->place, paper->association) &&
+        paper->text.version && wf_office_serves(viewing->scope, paper->association) &&
         wf_unseal(viewing->intake->desk_key, "key", (struct wf_bytes){wrapped, length}, key) &&
         key->length == PAPER_KEY;
     return is_theirs ? 0 : wf_fail(error, WF_DENIED, "%s", TEXT_OFFICE_NO_PAPER);
@@ -157,9 +157,9 @@ int office_text_answer(void *service, struct wf_worker *worker, const ProtobufCM
                                                    {0}};
     const Endorse__V1__StaffQuestion *question = (const void *)payload;
     (void)worker, (void)id, (void)state;
-    struct viewing viewing = {service, .place = question->association,
+    struct viewing viewing = {service, .scope = question->association,
                               .is_chief = question->role & STAFF_CHIEF_READER};
-    if (own_open(&viewing.own, service, question->account, viewing.place, error))
+    if (own_open(&viewing.own, service, question->account, viewing.scope, error))
         return -1;
     int result = wf_view_answer(views, &viewing, question, reply, error);
     own_close(&viewing.own);

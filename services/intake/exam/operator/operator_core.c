@@ -90,7 +90,7 @@ static struct wf_verdict rule_put(struct work *work)
     memcpy(work->after->person, work->event->person, sizeof work->after->person);
     if (work->after->person[0])
         work->after->vouched_at = work->now;
-    work->effects->tell = true;
+    work->effects->publishes = true;
     return wf_applied();
 }
 
@@ -101,7 +101,7 @@ static struct wf_verdict rule_revoke(struct work *work)
     if (!may_manage(work))
         return refuse(OPERATOR_REASON_ROLE);
     work->after->state = OPERATOR_REVOKED;
-    work->effects->tell = true;
+    work->effects->publishes = true;
     return wf_applied();
 }
 
@@ -114,7 +114,7 @@ static struct wf_verdict rule_confirm(struct work *work)
     memcpy(work->after->person, work->event->person, sizeof work->after->person);
     work->after->vouched_at = work->now;
     work->after->confirmations++;
-    work->effects->tell = true;
+    work->effects->publishes = true;
     return wf_applied();
 }
 

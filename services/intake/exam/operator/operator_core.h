@@ -42,7 +42,7 @@ struct operator_event {
     char person[WF_ID_MAX + 1];
 };
 struct operator_effects {
-    bool tell; /* update exam's card and the list of operators */
+    bool publishes; /* update exam's card and the list of operators */
 };
 
 struct wf_verdict operator_step(const void *policy, const void *before, const void *event,

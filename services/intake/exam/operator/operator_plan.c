@@ -79,7 +79,7 @@ static int operator_plan(void *service, const void *before, const void *event,
 {
     const struct operator_event *told = event;
     (void)before, (void)error;
-    if (verdict.step != WF_APPLIED || !((const struct operator_effects *)effects)->tell)
+    if (verdict.step != WF_APPLIED || !((const struct operator_effects *)effects)->publishes)
         return 0;
     if (strcmp(told->meta.self.id, PAPER_CANARY_REDACTOR) != 0)
         tell_exam(plan, told->meta.self.id, after);

@@ -107,8 +107,8 @@ int operator_check(const struct intake *intake, const char *type, const struct w
     if (operator_load(intake, seal->operator_, &state, signer, error) < 0)
         return -1;
     wf_address_format(self, address);
-    struct wf_operator_scope place = {.type = type, .aggregate = address, .time = seal->time_ms};
-    if (wf_operator_verify(state.key, &place, act, seal->signature.data,
+    struct wf_operator_scope scope = {.type = type, .aggregate = address, .time = seal->time_ms};
+    if (wf_operator_verify(state.key, &scope, act, seal->signature.data,
                            wf_worker_now(intake->worker), error) < 0)
         return -1;
     if (state.state != OPERATOR_ACTIVE || !may_sign(signer->id, act))

@@ -47,13 +47,13 @@ const void *paper_open_answers(const struct intake *intake, const char *handle,
 {
     struct wf_bytes sealed = {.data = state->answers.bytes, .length = state->answers.length};
     struct wf_buffer opened = {0};
-    char place[PAPER_SCOPE_MAX];
+    char scope[PAPER_SCOPE_MAX];
     uint8_t key[PAPER_KEY];
     const void *message = NULL;
     if (paper_key(wf_worker_store(intake->worker), intake->essay_key, handle, NULL, key, error) < 0)
         return NULL;
-    paper_scope(place, handle, "answers");
-    if (wf_unseal(key, place, sealed, &opened))
+    paper_scope(scope, handle, "answers");
+    if (wf_unseal(key, scope, sealed, &opened))
         message =
             wf_unpack(&endorse__v1__essay_submitted__descriptor, wf_buffer_bytes(&opened), arena);
     if (!message)
@@ -296,12 +296,12 @@ static int seal_text(const struct gathering *gathering, uint32_t version, struct
                      struct wf_buffer *sealed_key, struct wf_error *error)
 {
     const struct intake *intake = gathering->intake;
-    char place[32];
+    char scope[32];
     uint8_t text_key[PAPER_KEY];
     if (paper_text_key(intake, gathering->handle, text_key, error) < 0)
         return -1;
-    (void)snprintf(place, sizeof place, "text/%u", (unsigned)version);
-    wf_seal(text_key, place, wf_buffer_bytes(&gathering->result.text), sealed);
+    (void)snprintf(scope, sizeof scope, "text/%u", (unsigned)version);
+    wf_seal(text_key, scope, wf_buffer_bytes(&gathering->result.text), sealed);
     wf_seal(intake->desk_key, "key", (struct wf_bytes){.data = text_key, .length = sizeof text_key},
             sealed_key);
     explicit_bzero(text_key, sizeof text_key);

@@ -15,8 +15,8 @@ enum { ROWS_MAX = 100, HELD_OF_ONE_PARTITION = 500 };
 
 static bool may_check(const struct own *own, const char *association, const char *writer)
 {
-    return account_roles_at(&own->member->state, own->place) & STAFF_REGISTRAR &&
-           wf_office_serves(own->place, association) && own_relation(own, writer) == OWN_OTHER;
+    return account_roles_at(&own->member->state, own->scope) & STAFF_REGISTRAR &&
+           wf_office_serves(own->scope, association) && own_relation(own, writer) == OWN_OTHER;
 }
 
 /* ---- lists ---- */
@@ -57,9 +57,9 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
     const struct own *own = &viewing->own;
     const struct paper_queued *oldest = viewing->others->pdata[0];
     struct operator_redactors redactors;
-    *is = account_roles_at(&own->member->state, own->place) & STAFF_REGISTRAR ||
+    *is = account_roles_at(&own->member->state, own->scope) & STAFF_REGISTRAR ||
           wf_worker_now(own->intake->worker) - oldest->since >= PAPER_CHECK_TIMEOUT;
-    if (*is || paper_has_registrar(own->members, own->place))
+    if (*is || paper_has_registrar(own->members, own->scope))
         return 0;
     int result = operator_find_redactors(own->intake, &redactors, error);
     *is = !redactors.has_any;
@@ -71,7 +71,7 @@ static int is_stalled(const struct viewing *viewing, bool *is, struct wf_error *
 static json_t *view_summary(void *context, const json_t *asked, struct wf_error *error)
 {
     const struct viewing *viewing = context;
-    struct earliest holds = {.place = viewing->own.place}, papers = holds;
+    struct earliest holds = {.place = viewing->own.scope}, papers = holds;
     bool stalled = false;
     (void)asked;
     if ((viewing->others->len && is_stalled(viewing, &stalled, error)) ||
@@ -135,7 +135,7 @@ static int sort_papers(struct viewing *viewing, const GPtrArray *queue, struct w
     json_auto_t *secrets = json_object(); /* by form, since each answer reads the store */
     for (guint i = 0; i < queue->len; i++) {
         struct paper_queued *paper = queue->pdata[i];
-        if (!wf_office_serves(viewing->own.place, paper->association))
+        if (!wf_office_serves(viewing->own.scope, paper->association))
             continue;
         bool may = may_check(&viewing->own, paper->association, paper->person);
         bool is_secret = wf_flag_in(secrets, paper->form);
@@ -176,11 +176,11 @@ int paper_checks_answer(void *service, struct wf_worker *worker, const ProtobufC
 
 /* ---- one paper ---- */
 
-static int admit(struct intake *intake, const char *account, const char *place,
+static int admit(struct intake *intake, const char *account, const char *scope,
                  const struct paper_state *paper, struct wf_error *error)
 {
     struct own own;
-    if (own_open(&own, intake, account, place, error))
+    if (own_open(&own, intake, account, scope, error))
         return -1;
     int result = may_check(&own, paper->association, paper->person)
                      ? office_check_secrecy(&own, paper->form, error)
@@ -206,10 +206,10 @@ int paper_check_text_answer(void *service, struct wf_worker *worker,
 int paper_registrar_sign(struct intake *intake, const struct wf_event_meta *meta,
                          struct paper_signer *signer, struct wf_error *error)
 {
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     g_autofree struct paper_state *paper = g_new0(struct paper_state, 1);
     (void)g_strlcpy(signer->id, wf_staff_account(meta->actor), sizeof signer->id);
     if (paper_load(intake, meta->self.id, paper, error))
         return -1;
-    return admit(intake, signer->id, wf_staff_association(meta->actor, place), paper, error);
+    return admit(intake, signer->id, wf_staff_association(meta->actor, scope), paper, error);
 }

@@ -22,10 +22,10 @@ struct viewing {
     const GPtrArray *roll;
 };
 
-static int open_viewing(struct viewing *viewing, struct intake *intake, const char *place,
+static int open_viewing(struct viewing *viewing, struct intake *intake, const char *scope,
                         struct wf_error *error)
 {
-    *viewing = (struct viewing){intake, place, reader_roll(intake, error)};
+    *viewing = (struct viewing){intake, scope, reader_roll(intake, error)};
     return viewing->roll ? person_check_refresh(intake, error) : -1;
 }
 
@@ -255,7 +255,7 @@ static const char *why_not_invited(const struct viewing *viewing, const struct r
     return NULL;
 }
 
-int reader_admit(struct intake *intake, const char *place, const struct wf_staff_request *request,
+int reader_admit(struct intake *intake, const char *scope, const struct wf_staff_request *request,
                  struct wf_error *error)
 {
     enum wf_message message = request->message;
@@ -263,7 +263,7 @@ int reader_admit(struct intake *intake, const char *place, const struct wf_staff
     if (message != WF_MESSAGE_READER_INVITED && message != WF_MESSAGE_READER_ERASED &&
         message != WF_MESSAGE_READER_ORDERED)
         return 0;
-    if (open_viewing(&viewing, intake, place, error))
+    if (open_viewing(&viewing, intake, scope, error))
         return -1;
     const struct reader_entry *reader = find_theirs(&viewing, request->to.id);
     const char *why = NULL;

@@ -7,7 +7,7 @@
 
 intake_answer_f reader_views_answer, reader_details_answer;
 /* Checks a chief reader's act against the list of readers.  Any other request is admitted. */
-int reader_admit(struct intake *intake, const char *place, const struct wf_staff_request *request,
+int reader_admit(struct intake *intake, const char *scope, const struct wf_staff_request *request,
                  struct wf_error *error) WF_MUST_CHECK;
 
 #endif

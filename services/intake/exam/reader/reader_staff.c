@@ -69,9 +69,9 @@ int reader_admit_registrar(struct intake *intake, const char *account, const cha
 
 /* ---- who is staff ---- */
 
-static void add_place(struct conflict_set *set, const char *place)
+static void add_place(struct conflict_set *set, const char *scope)
 {
-    conflict_of_staff(set, strcmp(place, STAFF_NETWORK) == 0 ? STAFF_OPS : place);
+    conflict_of_staff(set, strcmp(scope, STAFF_NETWORK) == 0 ? STAFF_OPS : scope);
 }
 
 /* Adds the conflicts of a staff account.  Former roles count too, since people remember what they

@@ -272,10 +272,10 @@ void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int3
     }
 }
 
-void conflict_of_staff(struct conflict_set *set, const char *place)
+void conflict_of_staff(struct conflict_set *set, const char *scope)
 {
     struct wf_buffer text = {0};
-    wf_buffer_format(&text, "staff-of\n%s", place);
+    wf_buffer_format(&text, "staff-of\n%s", scope);
     add_exact(set, PERSON, wf_buffer_string(&text));
     wf_buffer_fini(&text);
 }

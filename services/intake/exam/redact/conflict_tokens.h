@@ -28,7 +28,7 @@ void conflict_of_reader(struct conflict_set *set, const struct paper_record *rea
 void conflict_of_acquaintances(struct conflict_set *set, const char *lines, int32_t max);
 /* Adds the token that the staff of an association, or of STAFF_OPS, share with each paper that they
  * must not read. */
-void conflict_of_staff(struct conflict_set *set, const char *place);
+void conflict_of_staff(struct conflict_set *set, const char *scope);
 /* Adds the token of the exams for this category that are the association's, or with "" everyone's. */
 void conflict_of_exam(struct conflict_set *set, const char *association, int32_t category);
 

@@ -9,9 +9,9 @@ struct code {
     bool is_handle, is_quantity;
 };
 
-static bool continues(const struct reading *in, uint32_t place)
+static bool continues(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place), *before = reading_at(in, place - 1);
+    const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
     if (token->new_line)
         return false;
     if (token->kind == REDACT_DIGITS && before->kind == REDACT_DIGITS && !token->opens)
@@ -20,16 +20,16 @@ static bool continues(const struct reading *in, uint32_t place)
            (token->sign == '/' && token->begin == before->end + 1);
 }
 
-static bool makes_handle(const struct reading *in, uint32_t place)
+static bool makes_handle(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place), *before = reading_at(in, place - 1);
+    const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
     if (token->kind == REDACT_DIGITS && token->gap == REDACT_GAP_NONE)
         return before->word.length > 3 && token->word.length > 1 && !before->term_words;
     if (token->sign != '.')
         return token->sign == '_';
-    return IS(in, place, DOMAIN) ||
+    return IS(in, index, DOMAIN) ||
            (!token->capital && token->word.length > 2 && before->word.length > 2 &&
-            token->kind == REDACT_LETTERS && (token->stop || !IS(in, place, SMALL)) &&
+            token->kind == REDACT_LETTERS && (token->stop || !IS(in, index, SMALL)) &&
             (!before->is.ordinary || (before->sign == '.' && before->gap == REDACT_GAP_TIGHT)));
 }
 

@@ -115,8 +115,8 @@ struct search {
 
 static const struct redact_token *token(const struct search *search, uint32_t offset)
 {
-    uint32_t place = search->at + offset;
-    return place < search->text->count ? &search->text->tokens[place] : NULL;
+    uint32_t index = search->at + offset;
+    return index < search->text->count ? &search->text->tokens[index] : NULL;
 }
 
 /* Matches an entry's letters here, whether its words are separated, run together, or hyphenated.  A

@@ -29,18 +29,18 @@ struct passage {
 
 /* The word at this index.  Outside the text, as at 0 - 1, it is an empty word that is on no
  * list. */
-const struct redact_token *reading_at(const struct reading *in, uint32_t place);
-#define IS(in, place, list) ((reading_at(in, place)->lists >> LIST_##list & 1) != 0)
+const struct redact_token *reading_at(const struct reading *in, uint32_t index);
+#define IS(in, index, list) ((reading_at(in, index)->lists >> LIST_##list & 1) != 0)
 /* Whether the word matches one step of a pattern (redact_phrases.def), such as "of|for". */
-bool reading_is(const struct reading *in, uint32_t place, const char *step);
-/* Matches a whole pattern from this place on. */
-struct passage reading_match(const struct reading *in, uint32_t place, const char *pattern);
+bool reading_is(const struct reading *in, uint32_t index, const char *step);
+/* Matches a whole pattern from this index on. */
+struct passage reading_match(const struct reading *in, uint32_t index, const char *pattern);
 
-bool reading_opens(const struct reading *in, uint32_t place);   /* starts a sentence */
-bool reading_goes_on(const struct reading *in, uint32_t place); /* continues a clause */
-bool reading_is_found(const struct reading *in, uint32_t place);
+bool reading_opens(const struct reading *in, uint32_t index);   /* starts a sentence */
+bool reading_goes_on(const struct reading *in, uint32_t index); /* continues a clause */
+bool reading_is_found(const struct reading *in, uint32_t index);
 /* Whether the words before it announce a person: "my supervisor", "Dr.", "call me". */
-bool reading_is_introduced(const struct reading *in, uint32_t place);
+bool reading_is_introduced(const struct reading *in, uint32_t index);
 
 /* Each finds a name or a code that begins at this word.  If the passage's `from` equals its `to`,
  * the words up to there are harmless. */

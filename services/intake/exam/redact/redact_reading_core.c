@@ -13,11 +13,11 @@ static const struct {
 
 /* ---- words ---- */
 
-const struct redact_token *reading_at(const struct reading *in, uint32_t place)
+const struct redact_token *reading_at(const struct reading *in, uint32_t index)
 {
     static const struct redact_token outside = {
         .kind = REDACT_TOO_LONG, .gap = REDACT_GAP_HARD, .opens = true, .new_line = true};
-    return place < in->text->count ? &in->text->tokens[place] : &outside;
+    return index < in->text->count ? &in->text->tokens[index] : &outside;
 }
 
 static bool is_year(const struct redact_token *token)
@@ -61,14 +61,14 @@ static bool is_among(const struct redact_token *token, const char *choices)
     }
 }
 
-bool reading_is(const struct reading *in, uint32_t place, const char *step)
+bool reading_is(const struct reading *in, uint32_t index, const char *step)
 {
-    return is_among(reading_at(in, place), step);
+    return is_among(reading_at(in, index), step);
 }
 
-bool reading_is_found(const struct reading *in, uint32_t place)
+bool reading_is_found(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     uint32_t low = 0, high = in->found_count;
     while (low < high) {
         uint32_t middle = (low + high) / 2;
@@ -82,47 +82,47 @@ bool reading_is_found(const struct reading *in, uint32_t place)
 
 /* ---- sentences ---- */
 
-bool reading_opens(const struct reading *in, uint32_t place)
+bool reading_opens(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place), *before = reading_at(in, place - 1);
-    if (place == 0 || !token->opens || !before->stop || token->new_line)
-        return place == 0 || token->opens;
-    if (IS(in, place - 1, TITLE) || IS(in, place - 1, SHORTENED))
+    const struct redact_token *token = reading_at(in, index), *before = reading_at(in, index - 1);
+    if (index == 0 || !token->opens || !before->stop || token->new_line)
+        return index == 0 || token->opens;
+    if (IS(in, index - 1, TITLE) || IS(in, index - 1, SHORTENED))
         return false;
     bool after_initial = before->capital && before->word.length == 1;
     return !after_initial ||
            (token->is.ordinary && !token->is.proper && token->word.length > 1 &&
-            !IS(in, place - 2, TITLE)) ||
-           (token->capital && !token->stop && IS(in, place, SMALL));
+            !IS(in, index - 2, TITLE)) ||
+           (token->capital && !token->stop && IS(in, index, SMALL));
 }
 
-bool reading_goes_on(const struct reading *in, uint32_t place)
+bool reading_goes_on(const struct reading *in, uint32_t index)
 {
-    return reading_at(in, place)->gap < REDACT_GAP_HARD && !reading_opens(in, place);
+    return reading_at(in, index)->gap < REDACT_GAP_HARD && !reading_opens(in, index);
 }
 
-static bool speaks_of_self(const struct reading *in, uint32_t place)
+static bool speaks_of_self(const struct reading *in, uint32_t index)
 {
-    uint32_t at = place;
-    while (place - at < SENTENCE_WORDS && !reading_opens(in, at))
+    uint32_t at = index;
+    while (index - at < SENTENCE_WORDS && !reading_opens(in, at))
         at--;
     do {
         if (IS(in, at, SELF))
             return true;
-    } while (++at < place + SENTENCE_WORDS && !reading_opens(in, at));
+    } while (++at < index + SENTENCE_WORDS && !reading_opens(in, at));
     return false;
 }
 
-bool reading_is_introduced(const struct reading *in, uint32_t place)
+bool reading_is_introduced(const struct reading *in, uint32_t index)
 {
-    if (reading_at(in, place)->sign != '"' && reading_opens(in, place))
+    if (reading_at(in, index)->sign != '"' && reading_opens(in, index))
         return false;
-    if (IS(in, place - 1, RELATION))
-        return IS(in, place - 2, MY) || IS(in, place - 3, MY) || IS(in, place - 4, MY);
-    return IS(in, place - 1, TITLE) || reading_match(in, place - 2, "call|calls|called me").to ||
-           reading_match(in, place - 2, "me llamo|llaman|dicen").to ||
-           reading_match(in, place - 3, "i go by").to ||
-           reading_match(in, place - 3, "know|knows|me me|conocen as|como").to;
+    if (IS(in, index - 1, RELATION))
+        return IS(in, index - 2, MY) || IS(in, index - 3, MY) || IS(in, index - 4, MY);
+    return IS(in, index - 1, TITLE) || reading_match(in, index - 2, "call|calls|called me").to ||
+           reading_match(in, index - 2, "me llamo|llaman|dicen").to ||
+           reading_match(in, index - 3, "i go by").to ||
+           reading_match(in, index - 3, "know|knows|me me|conocen as|como").to;
 }
 
 /* ---- patterns ---- */
@@ -133,50 +133,50 @@ struct match {
     struct passage passage;
 };
 
-static bool has_word(const struct match *match, uint32_t place)
+static bool has_word(const struct match *match, uint32_t index)
 {
-    return place == match->start || reading_goes_on(match->in, place);
+    return index == match->start || reading_goes_on(match->in, index);
 }
 
-static bool takes(const struct match *match, uint32_t place, const char *step)
+static bool takes(const struct match *match, uint32_t index, const char *step)
 {
-    return reading_is(match->in, place, step) && has_word(match, place);
+    return reading_is(match->in, index, step) && has_word(match, index);
 }
 
-static bool match_from(struct match *match, uint32_t place, const char *step)
+static bool match_from(struct match *match, uint32_t index, const char *step)
 {
     const char *rest = step + strcspn(step, " ");
     rest += *rest == ' ';
     switch (*step) {
     case '\0':
-        match->passage.to = place;
+        match->passage.to = index;
         return true;
     case '^':
-        return !reading_goes_on(match->in, place) && match_from(match, place, rest);
+        return !reading_goes_on(match->in, index) && match_from(match, index, rest);
     case '=':
-        return speaks_of_self(match->in, match->start) && match_from(match, place, rest);
+        return speaks_of_self(match->in, match->start) && match_from(match, index, rest);
     case '>':
-        match->passage.from = place;
-        return match_from(match, place, rest);
+        match->passage.from = index;
+        return match_from(match, index, rest);
     case '!':
-        return !takes(match, place, step + 1) && match_from(match, place, rest);
+        return !takes(match, index, step + 1) && match_from(match, index, rest);
     case '?':
-        return (takes(match, place, step + 1) && match_from(match, place + 1, rest)) ||
-               match_from(match, place, rest);
+        return (takes(match, index, step + 1) && match_from(match, index + 1, rest)) ||
+               match_from(match, index, rest);
     case '~':
-        for (uint32_t at = place; at <= place + (uint32_t)(step[1] - '0') && has_word(match, at);
+        for (uint32_t at = index; at <= index + (uint32_t)(step[1] - '0') && has_word(match, at);
              at++) {
             if (match_from(match, at, rest))
                 return true;
         }
         return false;
     default:
-        return takes(match, place, step) && match_from(match, place + 1, rest);
+        return takes(match, index, step) && match_from(match, index + 1, rest);
     }
 }
 
-struct passage reading_match(const struct reading *in, uint32_t place, const char *pattern)
+struct passage reading_match(const struct reading *in, uint32_t index, const char *pattern)
 {
-    struct match match = {.in = in, .start = place, .passage.from = place};
-    return match_from(&match, place, pattern) ? match.passage : (struct passage){0};
+    struct match match = {.in = in, .start = index, .passage.from = index};
+    return match_from(&match, index, pattern) ? match.passage : (struct passage){0};
 }

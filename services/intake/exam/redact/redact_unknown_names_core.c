@@ -7,9 +7,9 @@ enum { NAME_WORDS = 12, HEADING_WORDS = 12, SLIP_LETTERS = 7, UNKNOWN_LETTERS = 
 /* ---- one word ---- */
 
 /* Whether the word is a name from the vignette, also in the plural or with a typo. */
-static bool is_of_vignette(const struct reading *in, uint32_t place)
+static bool is_of_vignette(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     for (int32_t i = 0; i < in->allowed->count; i++) {
         const struct redact_word *name = &in->allowed->words[i];
         bool may_differ =
@@ -21,40 +21,40 @@ static bool is_of_vignette(const struct reading *in, uint32_t place)
     return false;
 }
 
-static bool is_head(const struct reading *in, uint32_t place)
+static bool is_head(const struct reading *in, uint32_t index)
 {
-    return IS(in, place, OF_PLACE) || IS(in, place, OF_ORGANIZATION);
+    return IS(in, index, OF_PLACE) || IS(in, index, OF_ORGANIZATION);
 }
 
 /* Whether this is a function word.  "Will" and "May" are not, if capitalized inside a sentence. */
-static bool is_function_word(const struct reading *in, uint32_t place)
+static bool is_function_word(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
-    if (!IS(in, place, SMALL))
+    const struct redact_token *token = reading_at(in, index);
+    if (!IS(in, index, SMALL))
         return false;
-    if (!token->capital || token->capitals || !IS(in, place, ALSO_NAME) ||
-        reading_match(in, place, "ALSO_NAME i|we|she|he|they|you").to)
+    if (!token->capital || token->capitals || !IS(in, index, ALSO_NAME) ||
+        reading_match(in, index, "ALSO_NAME i|we|she|he|they|you").to)
         return true;
-    return reading_opens(in, place) && !IS(in, place + 1, AFTER_PERSON) &&
-           reading_at(in, place + 1)->sign != ',';
+    return reading_opens(in, index) && !IS(in, index + 1, AFTER_PERSON) &&
+           reading_at(in, index + 1)->sign != ',';
 }
 
-static bool tells_nothing(const struct reading *in, uint32_t place)
+static bool tells_nothing(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     return token->kind != REDACT_LETTERS || token->word.length < 2 || token->term_words ||
-           is_function_word(in, place) || IS(in, place, HARMLESS) || IS(in, place, TITLE) ||
-           IS(in, place, LONG_TITLE) || is_head(in, place) ||
-           (IS(in, place, GENERIC) && (token->is.ordinary || !token->is.proper)) ||
-           is_of_vignette(in, place) ||
-           reading_match(in, place - 1, "in|since|by|until|last april|may|june|august").to;
+           is_function_word(in, index) || IS(in, index, HARMLESS) || IS(in, index, TITLE) ||
+           IS(in, index, LONG_TITLE) || is_head(in, index) ||
+           (IS(in, index, GENERIC) && (token->is.ordinary || !token->is.proper)) ||
+           is_of_vignette(in, index) ||
+           reading_match(in, index - 1, "in|since|by|until|last april|may|june|august").to;
 }
 
 /* Whether the word stands where any word may be capitalized, as at the start of a sentence. */
-static bool is_first(const struct reading *in, uint32_t place)
+static bool is_first(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
-    return reading_opens(in, place) || token->sign == ')' ||
+    const struct redact_token *token = reading_at(in, index);
+    return reading_opens(in, index) || token->sign == ')' ||
            (token->gap == REDACT_GAP_HARD && token->sign != ',') ||
            (token->gap == REDACT_GAP_SPACE && token->sign == '-');
 }
@@ -83,10 +83,10 @@ static bool acts_as_person(const struct reading *in, uint32_t end)
            reading_match(in, end, "who|quien").to;
 }
 
-static bool is_spoken_to(const struct reading *in, uint32_t place)
+static bool is_spoken_to(const struct reading *in, uint32_t index)
 {
-    return reading_is(in, place - 1, "told|asked|texted|don|miss") ||
-           reading_match(in, place - 2, "talked|spoke|hable|pregunte|me to|with|con|a|and").to;
+    return reading_is(in, index - 1, "told|asked|texted|don|miss") ||
+           reading_match(in, index - 2, "talked|spoke|hable|pregunte|me to|with|con|a|and").to;
 }
 
 /* Whether the writer recommends the thing named here ("I would use ...").  It is then a method or a
@@ -118,9 +118,9 @@ static uint8_t kind_of(const struct reading *in, uint32_t at, uint32_t end)
 
 /* ---- initials ---- */
 
-static bool is_letter(const struct reading *in, uint32_t place)
+static bool is_letter(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     return token->kind == REDACT_LETTERS && token->word.length == 1 && token->sign != '\'';
 }
 
@@ -168,10 +168,10 @@ static uint32_t end_of_initials(const struct reading *in, uint32_t at)
 }
 
 /* Whether the answer spells out this abbreviation in harmless words: "home visitor (HV)". */
-static bool is_explained(const struct reading *in, uint32_t place)
+static bool is_explained(const struct reading *in, uint32_t index)
 {
-    const struct redact_word *letters = &reading_at(in, place)->word;
-    uint32_t first = reading_at(in, place)->is.first_index, at = first;
+    const struct redact_word *letters = &reading_at(in, index)->word;
+    uint32_t first = reading_at(in, index)->is.first_index, at = first;
     if (reading_at(in, first)->sign != '(')
         return false;
     for (uint8_t left = letters->length; left > 0; left--) {
@@ -186,13 +186,13 @@ static bool is_explained(const struct reading *in, uint32_t place)
 
 /* ---- with capitals ---- */
 
-static bool is_capitalized(const struct reading *in, uint32_t place)
+static bool is_capitalized(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     bool is_stressed = token->capitals && token->is.ordinary && token->word.length > 2;
     bool is_initial = token->word.length == 1 && token->stop;
     return token->kind == REDACT_LETTERS && token->capital && !is_stressed &&
-           (is_initial || !is_function_word(in, place)) && !reading_is_found(in, place);
+           (is_initial || !is_function_word(in, index)) && !reading_is_found(in, index);
 }
 
 static uint32_t end_of_capitals(const struct reading *in, uint32_t at)
@@ -229,9 +229,9 @@ static bool is_in_heading(const struct reading *in, uint32_t at)
            !reading_is(in, from, "i|yo");
 }
 
-static bool is_author(const struct reading *in, uint32_t place)
+static bool is_author(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     return token->term_words && token->capital && !token->capitals &&
            (token->term_words == 1 || !token->is.ordinary);
 }
@@ -274,40 +274,40 @@ static bool is_cited(const struct reading *in, uint32_t at, uint32_t end)
 }
 
 /* Whether a capitalized word is no ordinary word, and so counts as a name without any other cue. */
-static bool is_unusual_word(const struct reading *in, uint32_t place)
+static bool is_unusual_word(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     if (token->capitals)
-        return !is_explained(in, place) && (token->word.length == 2 || !is_advice(in, place)) &&
+        return !is_explained(in, index) && (token->word.length == 2 || !is_advice(in, index)) &&
                !abbreviates_vignette(in, &token->word);
     if (token->is.ordinary)
         return false;
-    return token->is.proper || !is_first(in, place) ||
+    return token->is.proper || !is_first(in, index) ||
            !(token->is.derived || (token->is.slip && token->word.length >= SLIP_LETTERS));
 }
 
 /* Whether the sentence tells of the writer's real life, and not of what they would do. */
 static bool is_autobiographical(const struct reading *in, uint32_t at)
 {
-    uint32_t place = at;
+    uint32_t index = at;
     bool has_self = false;
-    while (at - place < SENTENCE_WORDS && !reading_opens(in, place))
-        place--;
+    while (at - index < SENTENCE_WORDS && !reading_opens(in, index))
+        index--;
     do {
-        if (reading_is(in, place,
+        if (reading_is(in, index,
                        "would|d|could|might|should|think|wonder|reminds|reminded|pienso"))
             return false;
-        has_self |= IS(in, place, SELF);
-    } while (++place < at + SENTENCE_WORDS && !reading_opens(in, place));
+        has_self |= IS(in, index, SELF);
+    } while (++index < at + SENTENCE_WORDS && !reading_opens(in, index));
     return has_self;
 }
 
 /* Writers also capitalize ideas and titles, so an ordinary word counts as a name only where one is
  * expected, as after "at". */
-static bool stands_as_name(const struct reading *in, uint32_t place, uint32_t at, uint32_t end)
+static bool stands_as_name(const struct reading *in, uint32_t index, uint32_t at, uint32_t end)
 {
-    const struct redact_token *token = reading_at(in, place);
-    if (IS(in, place, ALSO_NAME) || reading_is(in, at - 1, "at|BEFORE_PLACE|our|joined|left") ||
+    const struct redact_token *token = reading_at(in, index);
+    if (IS(in, index, ALSO_NAME) || reading_is(in, at - 1, "at|BEFORE_PLACE|our|joined|left") ||
         reading_match(in, at - 2, "at the").to || acts_as_person(in, end) ||
         is_described(in, end) || is_spoken_to(in, at) ||
         reading_is(in, end, "office|site|staff|where|donde"))
@@ -322,29 +322,29 @@ static bool stands_as_name(const struct reading *in, uint32_t place, uint32_t at
 }
 
 /* A title makes a name of the next word, even in a heading.  "Doctor" and "Sister" also begin topics. */
-static bool follows_title(const struct reading *in, uint32_t place)
+static bool follows_title(const struct reading *in, uint32_t index)
 {
-    return reading_goes_on(in, place) &&
-           (IS(in, place - 1, TITLE) ||
-            (IS(in, place - 1, LONG_TITLE) && reading_at(in, place - 1)->capital &&
-             !reading_is(in, place - 1, "doctor|sister")));
+    return reading_goes_on(in, index) &&
+           (IS(in, index - 1, TITLE) ||
+            (IS(in, index - 1, LONG_TITLE) && reading_at(in, index - 1)->capital &&
+             !reading_is(in, index - 1, "doctor|sister")));
 }
 
 /* Whether an ordinary word in the capitalized run from `at` to `end` is used as a name. */
-static bool is_used_as_name(const struct reading *in, uint32_t place, uint32_t at, uint32_t end)
+static bool is_used_as_name(const struct reading *in, uint32_t index, uint32_t at, uint32_t end)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     if (token->capitals)
         return false;
-    if (is_head(in, at) || (is_head(in, end - 1) && is_capitalized(in, place + 1)) ||
-        reading_is_introduced(in, at) || follows_title(in, place))
+    if (is_head(in, at) || (is_head(in, end - 1) && is_capitalized(in, index + 1)) ||
+        reading_is_introduced(in, at) || follows_title(in, index))
         return true;
-    if (IS(in, place, ABSTRACT) || IS(in, end - 1, ABSTRACT))
+    if (IS(in, index, ABSTRACT) || IS(in, end - 1, ABSTRACT))
         return reading_is(in, at - 1, "at");
-    if (!is_first(in, place))
-        return !is_in_heading(in, at) && stands_as_name(in, place, at, end);
-    return is_described(in, end) || (token->is.proper && reading_is(in, place + 1, "said|dijo")) ||
-           (IS(in, place, ALSO_NAME) &&
+    if (!is_first(in, index))
+        return !is_in_heading(in, at) && stands_as_name(in, index, at, end);
+    return is_described(in, end) || (token->is.proper && reading_is(in, index + 1, "said|dijo")) ||
+           (IS(in, index, ALSO_NAME) &&
             (acts_as_person(in, end) || end == in->text->count || reading_is(in, end, "s") ||
              reading_match(in, end, "^ me|my|you|i|she|he").to)) ||
            (token->is.seen_capital && !token->is.seen_lower && token->sign != ')' &&
@@ -378,11 +378,11 @@ static bool is_name(const struct reading *in, uint32_t at, uint32_t end)
 
 /* ---- in lowercase ---- */
 
-static bool is_unknown(const struct reading *in, uint32_t place)
+static bool is_unknown(const struct reading *in, uint32_t index)
 {
-    const struct redact_token *token = reading_at(in, place);
+    const struct redact_token *token = reading_at(in, index);
     return !token->is.ordinary && !token->is.foreign && !token->is.derived &&
-           !tells_nothing(in, place);
+           !tells_nothing(in, index);
 }
 
 static bool is_lowercase_name(const struct reading *in, uint32_t at)

@@ -44,7 +44,7 @@ static const char *association_of(const struct person_event *event)
     case PERSON_EVENT_IMPORT_UNDONE:
         return event->is.fact.association;
     case PERSON_EVENT_DEATH:
-        return event->is.death.told.association;
+        return event->is.death.entry.association;
     case PERSON_EVENT_CONTACT:
         return event->is.contact.texts.association;
     case PERSON_EVENT_REMARK:
@@ -55,7 +55,7 @@ static const char *association_of(const struct person_event *event)
     case PERSON_EVENT_VERIFIED_WITHDRAWN:
         return event->is.verified.association;
     case PERSON_EVENT_RECOGNIZED:
-        return event->is.recognized.told.association;
+        return event->is.recognized.entry.association;
     case PERSON_EVENT_ERASURE:
     case PERSON_EVENT_SCHEDULED:
         return event->is.erasure.association;

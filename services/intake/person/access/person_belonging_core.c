@@ -41,9 +41,9 @@ const char *person_claim_party(const struct person_claim *claim)
     return claim->association[0] ? claim->association : claim->portal;
 }
 
-static enum person_finding finding_at(const struct person_state *state, int32_t place)
+static enum person_finding finding_at(const struct person_state *state, int32_t index)
 {
-    return place < 0 ? PERSON_OPEN : (enum person_finding)state->known.claims[place].finding;
+    return index < 0 ? PERSON_OPEN : (enum person_finding)state->known.claims[index].finding;
 }
 
 enum person_finding person_portal_finding(const struct person_state *state, const char *portal)

@@ -110,15 +110,15 @@ static const char *association_of_both(const struct person_state *stays,
 /* After a join, emails the ended record's address if it differs, since it is no longer used. */
 static void tell_joined(struct person_work *work, const struct person_state *before)
 {
-    const struct person_state *said = &work->event->said;
-    if (!may_be_written_to(said) || person_is_same_text(&said->email, &work->after->email))
+    const struct person_state *joined = &work->event->joined;
+    if (!may_be_written_to(joined) || person_is_same_text(&joined->email, &work->after->email))
         return;
     char *association = person_push(work, PERSON_NOTIFY_FORMER, 0)->association;
     /* Either record may have begun at an association that never had the other. */
-    const char *both = association_of_both(before, said);
+    const char *both = association_of_both(before, joined);
     memcpy(association, both, strlen(both));
     if (!association[0])
-        name_sender(work, said, association);
+        name_sender(work, joined, association);
     if (!association[0])
         name_sender(work, work->after, association);
 }

@@ -70,5 +70,5 @@ void person_address_plan(const struct intake *intake, const struct person_state 
         send_letter(plan, person,
                     effect->association[0] ? effect->association : intake->exam_office,
                     event->kind == PERSON_EVENT_SAID ? "records-joined" : "address-changed",
-                    event->kind == PERSON_EVENT_SAID ? &event->said.email : &before->email);
+                    event->kind == PERSON_EVENT_SAID ? &event->joined.email : &before->email);
 }

@@ -44,11 +44,11 @@ static const char *step_of(const struct person_event *event, const struct person
     case PERSON_EVENT_REMARK:
         return event->is.remark.text[0] ? "note" : "note-removed";
     case PERSON_EVENT_DEATH:
-        if (person_has_standing_at(after, event->is.death.told.association, after->standing_count))
+        if (person_has_standing_at(after, event->is.death.entry.association, after->standing_count))
             return NULL;
         return event->is.death.is_undone ? "death-undone" : "death";
     case PERSON_EVENT_RECOGNIZED: {
-        const char *association = event->is.recognized.told.association;
+        const char *association = event->is.recognized.entry.association;
         if (is_denied(before, association) == is_denied(after, association))
             return NULL;
         return is_denied(after, association) ? "denial" : "denial-undone";
@@ -79,11 +79,11 @@ void person_log_plan(struct wf_plan *plan, const struct person_event *event,
     if (event->kind == PERSON_EVENT_CONTACT)
         wf_put_text(entry, "association", event->is.contact.texts.association);
     if (event->kind == PERSON_EVENT_DEATH)
-        wf_put_text(entry, "association", event->is.death.told.association);
+        wf_put_text(entry, "association", event->is.death.entry.association);
     if (event->kind == PERSON_EVENT_IMPORT_UNDONE)
         wf_put_text(entry, "association", event->is.fact.association);
     if (event->kind == PERSON_EVENT_RECOGNIZED)
-        wf_put_text(entry, "association", event->is.recognized.told.association);
+        wf_put_text(entry, "association", event->is.recognized.entry.association);
     if (event->kind == PERSON_EVENT_SAID)
         wf_put_text(entry, "record", event->meta.from.id);
     if (event->kind == PERSON_EVENT_REMARK) {

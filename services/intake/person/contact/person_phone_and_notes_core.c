@@ -6,18 +6,18 @@
 
 static int32_t find(const struct person_state *state, const char *association)
 {
-    int32_t place = 0;
-    while (place < state->contact_count &&
-           strcmp(state->contacts[place].association, association) != 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < state->contact_count &&
+           strcmp(state->contacts[index].association, association) != 0)
+        index++;
+    return index;
 }
 
 const struct person_contact *person_contact_at(const struct person_state *state,
                                                const char *association)
 {
-    int32_t place = find(state, association);
-    return place < state->contact_count ? &state->contacts[place] : NULL;
+    int32_t index = find(state, association);
+    return index < state->contact_count ? &state->contacts[index] : NULL;
 }
 
 static void fill(struct person_contact *contact, const struct person_contact *from)
@@ -30,15 +30,15 @@ static void fill(struct person_contact *contact, const struct person_contact *fr
 
 bool person_set_contact(struct person_state *state, const struct person_contact *contact)
 {
-    int32_t place = find(state, contact->association);
+    int32_t index = find(state, contact->association);
     bool is_empty = !contact->phone[0] && !contact->postal[0];
-    if (place == PERSON_CONTACTS)
+    if (index == PERSON_CONTACTS)
         return is_empty;
     if (!is_empty) {
-        state->contacts[place] = *contact;
-        state->contact_count += place == state->contact_count;
-    } else if (place < state->contact_count) {
-        state->contacts[place] = state->contacts[--state->contact_count];
+        state->contacts[index] = *contact;
+        state->contact_count += index == state->contact_count;
+    } else if (index < state->contact_count) {
+        state->contacts[index] = state->contacts[--state->contact_count];
         memset(&state->contacts[state->contact_count], 0, sizeof *contact);
     }
     return true;
@@ -48,11 +48,11 @@ struct wf_verdict person_rule_contact(struct person_work *work)
 {
     struct person_state *after = work->after;
     struct person_contact contact = work->event->is.contact.texts;
-    int32_t place = find(after, contact.association);
+    int32_t index = find(after, contact.association);
     if (!wf_policy_association(work->policy->book, contact.association))
         return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
-    if (place < after->contact_count && !work->event->is.contact.removes)
-        fill(&contact, &after->contacts[place]);
+    if (index < after->contact_count && !work->event->is.contact.removes)
+        fill(&contact, &after->contacts[index]);
     if (!person_set_contact(after, &contact))
         return person_refuse(PERSON_REASON_CONTACTS_FULL);
     person_set_known_and_keeper(work);
@@ -60,14 +60,14 @@ struct wf_verdict person_rule_contact(struct person_work *work)
 }
 
 /* The texts stay sealed under the ended record's key.  That is safe: erasing either erases both. */
-void person_take_contacts(struct person_state *after, const struct person_state *said)
+void person_take_contacts(struct person_state *after, const struct person_state *joined)
 {
-    for (int32_t i = 0; i < said->contact_count; i++) {
-        int32_t place = find(after, said->contacts[i].association);
-        if (place < after->contact_count)
-            fill(&after->contacts[place], &said->contacts[i]);
-        else if (place < PERSON_CONTACTS)
-            after->contacts[after->contact_count++] = said->contacts[i];
+    for (int32_t i = 0; i < joined->contact_count; i++) {
+        int32_t index = find(after, joined->contacts[i].association);
+        if (index < after->contact_count)
+            fill(&after->contacts[index], &joined->contacts[i]);
+        else if (index < PERSON_CONTACTS)
+            after->contacts[after->contact_count++] = joined->contacts[i];
     }
 }
 

@@ -5,16 +5,16 @@
 
 static int32_t find_death(const struct person_state *state, const char *association)
 {
-    int32_t place = 0;
-    while (place < state->death_count && strcmp(state->deaths[place].association, association) != 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < state->death_count && strcmp(state->deaths[index].association, association) != 0)
+        index++;
+    return index;
 }
 
 wf_date person_died_on(const struct person_state *state, const char *association)
 {
-    int32_t place = association ? find_death(state, association) : 0;
-    return place < state->death_count ? state->deaths[place].on : WF_NO_DATE;
+    int32_t index = association ? find_death(state, association) : 0;
+    return index < state->death_count ? state->deaths[index].on : WF_NO_DATE;
 }
 
 void person_pass_death(struct person_work *work, const char *association)
@@ -33,14 +33,14 @@ void person_note_closed(struct person_state *state, const struct person_link *li
 
 void person_drop_death(struct person_state *state, const char *association)
 {
-    int32_t place = find_death(state, association);
-    if (place == state->death_count)
+    int32_t index = find_death(state, association);
+    if (index == state->death_count)
         return;
     for (int32_t i = state->closed_count; i-- > 0;) {
         if (strcmp(state->closed[i].association, association) == 0)
             person_cut_link(state->closed, &state->closed_count, i);
     }
-    state->deaths[place] = state->deaths[--state->death_count];
+    state->deaths[index] = state->deaths[--state->death_count];
     memset(&state->deaths[state->death_count], 0, sizeof state->deaths[0]);
 }
 
@@ -67,16 +67,16 @@ static void undo(struct person_work *work, const char *association)
 }
 
 /* A joined record has its own applications, so it too must reopen them when a death is undone. */
-void person_follow_deaths(struct person_work *work, const struct person_state *said)
+void person_follow_deaths(struct person_work *work, const struct person_state *joined)
 {
     struct person_state *after = work->after;
     for (int32_t i = after->death_count; i-- > 0;) {
         struct person_death death = after->deaths[i];
-        if (person_died_on(said, death.association) == WF_NO_DATE)
+        if (person_died_on(joined, death.association) == WF_NO_DATE)
             undo(work, death.association);
     }
-    after->death_count = said->death_count;
-    memcpy(after->deaths, said->deaths, sizeof after->deaths);
+    after->death_count = joined->death_count;
+    memcpy(after->deaths, joined->deaths, sizeof after->deaths);
 }
 
 /* A death stops every association's letters to the person, but ends endorsements and applications
@@ -84,24 +84,24 @@ void person_follow_deaths(struct person_work *work, const struct person_state *s
 struct wf_verdict person_rule_death(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_death *death = &work->event->is.death.told;
+    const struct person_death *death = &work->event->is.death.entry;
     const struct wf_association *association =
         wf_policy_association(work->policy->book, death->association);
-    int32_t place = find_death(after, death->association);
+    int32_t index = find_death(after, death->association);
     if (!association)
         return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
     if (work->event->is.death.is_undone) {
-        if (place == after->death_count)
+        if (index == after->death_count)
             return person_refuse(PERSON_REASON_DEATH_UNKNOWN);
         undo(work, death->association);
     } else {
         if (death->on == WF_NO_DATE ||
             death->on > wf_policy_local_date(work->policy->book, association, work->now))
             return person_refuse(PERSON_REASON_DEATH_AHEAD);
-        if (place == PERSON_DEATHS)
+        if (index == PERSON_DEATHS)
             return person_refuse(PERSON_REASON_STANDINGS_FULL);
-        after->death_count += place == after->death_count;
-        after->deaths[place] = *death;
+        after->death_count += index == after->death_count;
+        after->deaths[index] = *death;
     }
     tell_death(work, death->association);
     if (work->event->is.death.watcher[0])

@@ -58,7 +58,7 @@ void person_death_plan(const struct person_state *after, const struct person_eve
     Endorse__V1__DeathRecorded death = ENDORSE__V1__DEATH_RECORDED__INIT;
     death.is_undone = died_on == WF_NO_DATE;
     if (is_for_watcher) {
-        death.association = (char *)event->is.death.told.association;
+        death.association = (char *)event->is.death.entry.association;
         wf_plan_send(plan, WF_MESSAGE_WATCHER_DIED, event->is.death.watcher, &death.base);
         return;
     }

@@ -88,7 +88,7 @@ static void list_associations(const struct intake *intake, const struct person_s
         const char *association = state->known.holds[i].association;
         add_word(person_is_mistaken_at(state, association) ? &mistaken : &held, association);
     }
-    entry->held = g_strdup(wf_buffer_string(&held));
+    entry->withheld = g_strdup(wf_buffer_string(&held));
     entry->mistaken = g_strdup(wf_buffer_string(&mistaken));
     wf_buffer_fini(&mistaken);
     wf_buffer_fini(&held);
@@ -170,7 +170,7 @@ bool person_entry_is_open_to(const struct person_entry *entry, const char *assoc
 
 const char *person_entry_withheld(const struct person_entry *entry, const char *association)
 {
-    return has_word(entry->held, association) ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD;
+    return has_word(entry->withheld, association) ? PERSON_EMAIL_HELD : PERSON_EMAIL_WITHHELD;
 }
 
 bool person_entry_is_at(const struct person_entry *entry, const char *association)
@@ -499,9 +499,9 @@ static void free_entry(void *item)
 {
     struct person_entry *entry = item;
     const char *const texts[] = {
-        entry->id,      entry->name,         entry->email,    entry->sort_key, entry->place,
+        entry->id,      entry->name,         entry->email,    entry->sort_key, entry->location,
         entry->postal,  entry->associations, entry->joined,   entry->open_to,  entry->erased,
-        entry->erasing, entry->held,         entry->mistaken, entry->died_at,  entry->named_at};
+        entry->erasing, entry->withheld,     entry->mistaken, entry->died_at,  entry->named_at};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         explicit_bzero((char *)texts[i], strlen(texts[i]));
         g_free((char *)texts[i]);
@@ -542,14 +542,14 @@ static void read_profile(struct person_directory *directory, struct person_entry
 {
     struct wf_arena arena;
     if (packed.length == 0) {
-        entry->place = g_strdup("");
+        entry->location = g_strdup("");
         entry->postal = g_strdup("");
         return;
     }
     wf_arena_init(&arena, PROFILE_ARENA);
     const Endorse__V1__PersonProfileChanged *profile =
         (const void *)wf_unpack(&endorse__v1__person_profile_changed__descriptor, packed, &arena);
-    entry->place = g_strdup(profile && profile->n_places ? profile->places[0] : "");
+    entry->location = g_strdup(profile && profile->n_places ? profile->places[0] : "");
     entry->postal = g_strdup(profile && profile->n_addresses ? profile->addresses[0] : "");
     for (size_t i = 0; profile && i < profile->n_former_names; i++)
         add_former(directory, entry, profile->former_names[i]);

@@ -29,16 +29,16 @@ struct person_ended { /* what a record was when it ended in another */
 /* A text is "" if it is unknown. */
 struct person_entry {
     const char *id, *name, *email;
-    const char *sort_key;       /* for strcmp: last name first */
-    const char *place, *postal; /* the first place and mailing address of the profile */
-    const char *associations;   /* use person_entry_is_at */
-    const char *open_to;        /* use person_entry_is_open_to */
-    const char *joined;         /* the record in which this one continues */
-    GPtrArray *addresses;       /* use person_directory_ever_at */
-    wf_time addressed_at;       /* as in struct person_state */
+    const char *sort_key;          /* for strcmp: last name first */
+    const char *location, *postal; /* the first place and mailing address of the profile */
+    const char *associations;      /* use person_entry_is_at */
+    const char *open_to;           /* use person_entry_is_open_to */
+    const char *joined;            /* the record in which this one continues */
+    GPtrArray *addresses;          /* use person_directory_ever_at */
+    wf_time addressed_at;          /* as in struct person_state */
     uint32_t name_id;
     const char *erased, *erasing; /* associations where that is done, and where it waits */
-    const char *held;             /* use person_entry_withheld */
+    const char *withheld;         /* use person_entry_withheld */
     const char *mistaken;         /* associations that mean someone else */
     GArray *former;               /* of struct person_former; NULL if the profile has none */
     const char *died_at;          /* the associations that recorded a death */

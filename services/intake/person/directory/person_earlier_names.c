@@ -110,10 +110,10 @@ int person_earlier_names_refresh(struct intake *intake, struct wf_error *error)
                              error);
 }
 
-static const char *former_name(const struct person_entry *entry, guint place)
+static const char *former_name(const struct person_entry *entry, guint index)
 {
-    return entry->former && place < entry->former->len
-               ? g_array_index(entry->former, struct person_former, place).name
+    return entry->former && index < entry->former->len
+               ? g_array_index(entry->former, struct person_former, index).name
                : NULL;
 }
 

@@ -22,18 +22,18 @@
 
 static int32_t find(const struct person_state *state, const char *association)
 {
-    int32_t place = 0;
-    while (place < state->erasure_count &&
-           strcmp(state->erasures[place].association, association) != 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < state->erasure_count &&
+           strcmp(state->erasures[index].association, association) != 0)
+        index++;
+    return index;
 }
 
 bool person_is_erased_at(const struct person_state *state, const char *association)
 {
-    int32_t place = find(state, association);
+    int32_t index = find(state, association);
     return state->state == PERSON_ERASED ||
-           (place < state->erasure_count && state->erasures[place].due == 0);
+           (index < state->erasure_count && state->erasures[index].due == 0);
 }
 
 wf_time person_erasure_due(const struct person_state *state, const char *association)
@@ -77,9 +77,9 @@ static bool cut_span(struct person_span *span, wf_date last)
 bool person_cut_span_for(const struct person_state *state, const char *association,
                          struct person_span *span)
 {
-    int32_t place = find(state, association);
-    return place == state->erasure_count || state->erasures[place].due != 0 ||
-           cut_span(span, state->erasures[place].done_on);
+    int32_t index = find(state, association);
+    return index == state->erasure_count || state->erasures[index].due != 0 ||
+           cut_span(span, state->erasures[index].done_on);
 }
 
 /* Ends today the periods at the association, or with NULL at every association. */
@@ -174,13 +174,13 @@ struct wf_verdict person_erase_all(struct person_work *work)
 /* Finds or adds the association's erasure.  NULL: there is no room. */
 static struct person_erasure *note(struct person_state *state, const char *association)
 {
-    int32_t place = find(state, association);
-    if (place == PERSON_ERASURES)
+    int32_t index = find(state, association);
+    if (index == PERSON_ERASURES)
         return NULL;
-    if (place == state->erasure_count)
+    if (index == state->erasure_count)
         memcpy(state->erasures[state->erasure_count++].association, association,
                strlen(association));
-    return &state->erasures[place];
+    return &state->erasures[index];
 }
 
 static bool holds(const struct person_state *state, const char *association,
@@ -331,9 +331,9 @@ static struct wf_verdict erase(struct person_work *work, const struct person_ass
                : erase_some(work, here, keeper_serves);
 }
 
-void person_follow_erasures(struct person_work *work, const struct person_state *said)
+void person_follow_erasures(struct person_work *work, const struct person_state *joined)
 {
-    FOR_EACH (one, erasures, said) {
+    FOR_EACH (one, erasures, joined) {
         const char *association = one->association;
         if (one->due || person_is_erased_at(work->after, association))
             continue;
@@ -502,8 +502,8 @@ struct wf_verdict person_rule_erasure_due(struct person_work *work)
 
 /* ---- when the key is gone ---- */
 
-/* Tells a portal of the erasure, once.  `place` is the index of the erasure it asked for, or -1. */
-static void tell_once(struct person_work *work, const char *portal, int32_t place)
+/* Tells a portal of the erasure, once.  `index` is the index of the erasure it asked for, or -1. */
+static void tell_once(struct person_work *work, const char *portal, int32_t index)
 {
     const struct person_state *after = work->after;
     bool is_notified = !person_is_portal(portal);
@@ -512,15 +512,15 @@ static void tell_once(struct person_work *work, const char *portal, int32_t plac
     for (int32_t i = 0; i < after->erasure_count; i++) /* wait for the last key */
         is_notified |= after->erasures[i].key_due && strcmp(after->erasures[i].portal, portal) == 0;
     if (!is_notified)
-        memcpy(person_push(work, PERSON_NOTIFY_ERASED, place)->portal, portal, strlen(portal));
+        memcpy(person_push(work, PERSON_NOTIFY_ERASED, index)->portal, portal, strlen(portal));
 }
 
-static void tell_erased(struct person_work *work, int32_t place)
+static void tell_erased(struct person_work *work, int32_t index)
 {
     struct person_state *after = work->after;
-    struct person_erasure *erasure = &after->erasures[place];
+    struct person_erasure *erasure = &after->erasures[index];
     erasure->is_owed = false;
-    tell_once(work, erasure->portal, place);
+    tell_once(work, erasure->portal, index);
     FOR_EACH (portal, portals, after) {
         if (strcmp(portal->association, erasure->association) == 0)
             tell_once(work, portal->portal, -1);
@@ -531,13 +531,13 @@ struct wf_verdict person_rule_key_destroyed(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *association = work->event->is.erasure.association;
-    int32_t place = find(after, association);
-    if (association[0] ? place == after->erasure_count || after->erasures[place].key_due == 0
+    int32_t index = find(after, association);
+    if (association[0] ? index == after->erasure_count || after->erasures[index].key_due == 0
                        : after->key_due == 0)
         return wf_ignored();
-    *(association[0] ? &after->erasures[place].key_due : &after->key_due) = 0;
+    *(association[0] ? &after->erasures[index].key_due : &after->key_due) = 0;
     for (int32_t i = 0; i < after->erasure_count; i++) {
-        if (after->erasures[i].is_owed && (!association[0] || i == place))
+        if (after->erasures[i].is_owed && (!association[0] || i == index))
             tell_erased(work, i);
     }
     if (!association[0])

@@ -35,7 +35,7 @@ void person_archive_plan(struct wf_plan *plan, const struct person_event *event,
     for (int32_t i = 0; i < effects->count; i++) {
         const struct person_effect *effect = &effects->list[i];
         if (effect->kind == PERSON_ARCHIVE_THEIRS)
-            write_row(plan, id, number++, &event->said.activities[effect->index]);
+            write_row(plan, id, number++, &event->joined.activities[effect->index]);
         if (effect->kind != PERSON_ARCHIVE_OWN)
             continue;
         struct person_activity own = before->activities[effect->index];

@@ -66,27 +66,27 @@ static int32_t find_activity_of_event(const struct person_state *state,
                                       const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
-    int32_t place = person_find_activity_by_sent_id(state, event->sent_to, told->id);
-    if (place >= 0)
-        return place;
+    int32_t index = person_find_activity_by_sent_id(state, event->sent_to, told->id);
+    if (index >= 0)
+        return index;
     char numbered[WF_ID_MAX + 1];
     wf_id_numbered(told->id, 2, numbered);
-    place = person_find_activity(state, told->id);
+    index = person_find_activity(state, told->id);
     int32_t renamed = person_find_activity(state, numbered);
-    if (place < 0 && renamed >= 0 && wf_former_is_set(state->activities[renamed].former.ids[0]))
-        place = renamed;
-    return place >= 0 && person_hours_are_same(&state->activities[place], told) ? place : -1;
+    if (index < 0 && renamed >= 0 && wf_former_is_set(state->activities[renamed].former.ids[0]))
+        index = renamed;
+    return index >= 0 && person_hours_are_same(&state->activities[index], told) ? index : -1;
 }
 
 /* Without `replaces`, only the details can change, and an event without any leaves them. */
 bool person_edits_hours(const struct person_state *state, const struct person_event *event)
 {
     const struct person_activity *told = &event->is.activity;
-    int32_t place =
+    int32_t index =
         event->kind == PERSON_EVENT_ACTIVITY ? find_activity_of_event(state, event) : -1;
-    if (place < 0)
+    if (index < 0)
         return false;
-    const struct person_activity *kept = &state->activities[place];
+    const struct person_activity *kept = &state->activities[index];
     if (event->is.hours.replaces)
         return !person_hours_are_same(kept, told) || kept->details != told->details;
     return person_hours_are_same(kept, told) && told->details && kept->details != told->details;
@@ -192,14 +192,14 @@ static void leave_provider(struct person_work *work, const char *provider)
         memcpy(person_push(work, PERSON_LEAVE_PROVIDER, 0)->portal, provider, strlen(provider));
 }
 
-static void cut_activity(struct person_work *work, int32_t place)
+static void cut_activity(struct person_work *work, int32_t index)
 {
     struct person_state *after = work->after;
     char provider[WF_ID_MAX + 1];
-    memcpy(provider, after->activities[place].provider, sizeof provider);
+    memcpy(provider, after->activities[index].provider, sizeof provider);
     after->activity_count--;
-    memmove(&after->activities[place], &after->activities[place + 1],
-            (size_t)(after->activity_count - place) * sizeof after->activities[0]);
+    memmove(&after->activities[index], &after->activities[index + 1],
+            (size_t)(after->activity_count - index) * sizeof after->activities[0]);
     memset(&after->activities[after->activity_count], 0, sizeof after->activities[0]);
     leave_provider(work, provider);
 }
@@ -239,12 +239,12 @@ static wf_date needed_from(const struct person_work *work)
     return first;
 }
 
-/* Archive from the end of the list to its start, so that `place` is also the index before the step. */
-static void archive(struct person_work *work, int32_t place)
+/* Archive from the end of the list to its start, so that `index` is also the index before the step. */
+static void archive(struct person_work *work, int32_t index)
 {
-    person_push(work, PERSON_ARCHIVE_OWN, place)->details = work->after->activities[place].details;
+    person_push(work, PERSON_ARCHIVE_OWN, index)->details = work->after->activities[index].details;
     work->after->archived_count++;
-    cut_activity(work, place);
+    cut_activity(work, index);
 }
 
 /* Archives all that no renewal needs, in one step, because each cut rewrites the stored entries behind it.  The new entry's
@@ -266,14 +266,14 @@ static enum person_reason_id make_room(struct person_work *work, wf_date until)
 /* ---- adding and editing ---- */
 
 /* Hours with a provider go to renewal only after the provider's record has answered. */
-static void ask_or_pass(struct person_work *work, int32_t place)
+static void ask_or_pass(struct person_work *work, int32_t index)
 {
-    struct person_activity *activity = &work->after->activities[place];
+    struct person_activity *activity = &work->after->activities[index];
     activity->is_asked = activity->is_followed = activity->rsc > 0 && activity->provider[0];
     if (activity->is_asked)
-        person_push(work, PERSON_ASK_PROVIDER, place);
+        person_push(work, PERSON_ASK_PROVIDER, index);
     else
-        pass_to_all(work, place);
+        pass_to_all(work, index);
 }
 
 void person_follow_providers(struct person_work *work)
@@ -298,10 +298,10 @@ static bool is_bulk_step(const struct person_work *work)
 }
 
 /* Edits an entry in place, keeping who entered it.  Renewal is told only if its figures change. */
-static struct wf_verdict edit(struct person_work *work, int32_t place)
+static struct wf_verdict edit(struct person_work *work, int32_t index)
 {
     const struct person_activity *told = &work->event->is.activity;
-    struct person_activity *kept = &work->after->activities[place], was = *kept;
+    struct person_activity *kept = &work->after->activities[index], was = *kept;
     if (!may_withdraw(work, kept))
         return refuse_foreign(work);
     kept->details = told->details;
@@ -309,7 +309,7 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
         kept->is_restated |= !is_bulk_step(work);
         return wf_applied();
     }
-    enum person_reason_id reason = implausible(work, told, place);
+    enum person_reason_id reason = implausible(work, told, index);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
     *kept = *told;
@@ -319,7 +319,7 @@ static struct wf_verdict edit(struct person_work *work, int32_t place)
     kept->is_keepers = was.is_keepers;
     memcpy(kept->association, was.association, sizeof kept->association);
     leave_provider(work, was.provider);
-    ask_or_pass(work, place);
+    ask_or_pass(work, index);
     return wf_applied();
 }
 
@@ -345,11 +345,11 @@ struct wf_verdict person_rule_activity(struct person_work *work)
     const struct person_activity *activity = &work->event->is.activity;
     if (!may_add(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    int32_t place = find_activity_of_event(after, work->event);
+    int32_t index = find_activity_of_event(after, work->event);
     if (person_edits_hours(after, work->event))
-        return edit(work, place);
-    if (place >= 0)
-        return person_hours_are_same(&after->activities[place], activity)
+        return edit(work, index);
+    if (index >= 0)
+        return person_hours_are_same(&after->activities[index], activity)
                    ? wf_applied()
                    : person_refuse(PERSON_REASON_ACTIVITY_DIFFERS);
     if (work->event->is.hours.replaces && person_find_activity(after, activity->id) >= 0)
@@ -383,14 +383,14 @@ struct wf_verdict person_rule_activity(struct person_work *work)
 static bool is_duplicate_in_join(const struct person_state *state, const struct person_event *event,
                                  const struct person_activity *activity)
 {
-    int32_t alike = 0, place = person_find_activity(state, activity->id);
+    int32_t alike = 0, index = person_find_activity(state, activity->id);
     if (activity->rsc > 0 && overlaps(state, activity, -1))
         return true;
     for (int32_t i = 0; i < state->activity_count; i++)
         alike += person_hours_are_same(&state->activities[i], activity);
     if (!event->same_hours)
-        return place >= 0 && person_hours_are_same(&state->activities[place], activity);
-    for (const struct person_activity *one = event->said.activities; one < activity; one++)
+        return index >= 0 && person_hours_are_same(&state->activities[index], activity);
+    for (const struct person_activity *one = event->joined.activities; one < activity; one++)
         alike -= person_hours_are_same(one, activity);
     return alike > 0;
 }
@@ -423,11 +423,11 @@ static void note_former(struct person_work *work, struct person_activity *own,
  * `same_hours`, or if they are supervision by the same provider. */
 static void pair_duplicates(struct person_work *work)
 {
-    const struct person_state *said = &work->event->said;
+    const struct person_state *joined = &work->event->joined;
     bool has_twin[PERSON_ACTIVITIES] = {0}, is_twin[PERSON_ACTIVITIES] = {0};
     for (int round = 0; round < 2; round++) {
-        for (int32_t i = 0; i < said->activity_count; i++) {
-            const struct person_activity *theirs = &said->activities[i];
+        for (int32_t i = 0; i < joined->activity_count; i++) {
+            const struct person_activity *theirs = &joined->activities[i];
             bool may_differ =
                 round > 0 && (work->event->same_hours || (theirs->rsc > 0 && theirs->provider[0]));
             for (int32_t k = 0; k < work->after->activity_count && !is_twin[i]; k++) {
@@ -470,10 +470,10 @@ static int32_t oldest(const struct person_state *state, const bool *stays)
 static void archive_excess(struct person_work *work, struct staying *stays, int32_t excess)
 {
     struct person_state *after = work->after;
-    const struct person_state *said = &work->event->said;
+    const struct person_state *joined = &work->event->joined;
     for (; excess > 0; excess--) {
-        int32_t own = oldest(after, stays->own), theirs = oldest(said, stays->theirs);
-        if (after->activities[own].until < said->activities[theirs].until) {
+        int32_t own = oldest(after, stays->own), theirs = oldest(joined, stays->theirs);
+        if (after->activities[own].until < joined->activities[theirs].until) {
             stays->own[own] = false;
             continue;
         }
@@ -490,22 +490,22 @@ static void archive_excess(struct person_work *work, struct staying *stays, int3
 int32_t person_take_activities(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_state *said = &work->event->said;
+    const struct person_state *joined = &work->event->joined;
     struct staying stays = {0};
     int32_t total = after->activity_count;
     for (int32_t i = 0; i < after->activity_count; i++)
         stays.own[i] = true;
-    for (int32_t i = 0; i < said->activity_count; i++) {
-        stays.theirs[i] = !person_join_skips(after, work->event, &said->activities[i]);
+    for (int32_t i = 0; i < joined->activity_count; i++) {
+        stays.theirs[i] = !person_join_skips(after, work->event, &joined->activities[i]);
         total += stays.theirs[i];
         if (!stays.theirs[i])
-            take_details(after, &said->activities[i]);
+            take_details(after, &joined->activities[i]);
     }
     archive_excess(work, &stays, total - PERSON_ACTIVITIES);
     pair_duplicates(work);
     int32_t first = after->activity_count;
-    for (int32_t i = 0; i < said->activity_count; i++) {
-        const struct person_activity *theirs = &said->activities[i];
+    for (int32_t i = 0; i < joined->activity_count; i++) {
+        const struct person_activity *theirs = &joined->activities[i];
         if (!stays.theirs[i])
             continue;
         if (person_hours_are_closed(after, theirs->until)) /* Their standings may need it. */
@@ -518,10 +518,10 @@ int32_t person_take_activities(struct person_work *work)
 
 /* ---- withdrawing ---- */
 
-static void withdraw(struct person_work *work, int32_t place)
+static void withdraw(struct person_work *work, int32_t index)
 {
     struct person_state *after = work->after;
-    const struct person_activity *one = &after->activities[place];
+    const struct person_activity *one = &after->activities[index];
     if (!is_bulk_step(work)) /* an import's Undo leaves no trace */
         wf_removed_add(&after->removed_hours, one->id,
                        (struct wf_removed_entry){.on = one->from,
@@ -529,19 +529,19 @@ static void withdraw(struct person_work *work, int32_t place)
                                                  .amount = one->training,
                                                  .supervision = one->rsc,
                                                  .former = one->former});
-    cut_activity(work, place);
+    cut_activity(work, index);
     if (after->standing_count > 0)
-        person_push(work, PERSON_PASS_WITHDRAWN, place);
+        person_push(work, PERSON_PASS_WITHDRAWN, index);
 }
 
-/* From the end of the list to its start, so that `place` is also the index before the step. */
+/* From the end of the list to its start, so that `index` is also the index before the step. */
 void person_withdraw_paper_hours(struct person_work *work)
 {
     const char *paper = work->event->is.fact.undone_paper;
-    for (int32_t place = work->after->activity_count; place-- > 0;) {
-        const struct person_activity *one = &work->after->activities[place];
+    for (int32_t index = work->after->activity_count; index-- > 0;) {
+        const struct person_activity *one = &work->after->activities[index];
         if (strncmp(one->id, paper, strlen(paper)) == 0 && may_withdraw(work, one))
-            withdraw(work, place);
+            withdraw(work, index);
     }
 }
 
@@ -549,17 +549,17 @@ struct wf_verdict person_rule_activity_withdrawn(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *id = work->event->is.withdrawn.activity;
-    int32_t place = person_find_activity_by_sent_id(after, work->event->sent_to, id);
-    if (place < 0 && person_find_activity(after, id) >= 0)
+    int32_t index = person_find_activity_by_sent_id(after, work->event->sent_to, id);
+    if (index < 0 && person_find_activity(after, id) >= 0)
         return person_refuse(PERSON_REASON_ENTRY_UNCLEAR);
-    if (place < 0)
+    if (index < 0)
         return person_refuse(PERSON_REASON_ACTIVITY_UNKNOWN);
     /* An import's Undo takes back only what that import brought, whoever made it. */
     if (!may_add(work) && !is_bulk_step(work))
         return person_refuse(PERSON_REASON_OTHER_PORTAL);
-    if (!may_withdraw(work, &after->activities[place]))
+    if (!may_withdraw(work, &after->activities[index]))
         return refuse_foreign(work);
-    withdraw(work, place);
+    withdraw(work, index);
     return wf_applied();
 }
 
@@ -604,8 +604,8 @@ static int32_t spans_that_count(const struct person_work *work,
                                 struct person_span spans[static PERSON_SPANS])
 {
     int32_t count = 0;
-    for (int32_t i = 0; i < work->event->is.told.span_count; i++) {
-        const struct person_span *span = &work->event->is.told.spans[i];
+    for (int32_t i = 0; i < work->event->is.provided.span_count; i++) {
+        const struct person_span *span = &work->event->is.provided.spans[i];
         if ((!span->linked_at[0] || person_belongs_to(work->after, span->linked_at)) &&
             (span->category > 0 || person_belongs_to(work->after, span->association)))
             spans[count++] = *span;
@@ -616,12 +616,12 @@ static int32_t spans_that_count(const struct person_work *work,
 struct wf_verdict person_rule_provider_notice(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const char *provider = work->event->is.told.provider;
-    const char *unchecked_at = work->event->is.told.unchecked_at;
+    const char *provider = work->event->is.provided.provider;
+    const char *unchecked_at = work->event->is.provided.unchecked_at;
     bool news = false;
     if (!provider[0])
         return wf_ignored();
-    if (work->event->is.told.linked_at[0])
+    if (work->event->is.provided.linked_at[0])
         return person_take_linked(work);
     struct person_span spans[PERSON_SPANS];
     int32_t count = spans_that_count(work, spans);

@@ -49,7 +49,7 @@ static int person_seal_text(const struct intake *intake, const struct wf_event_m
     return result;
 }
 
-/* Appends the text, sealed for its place under the person's key, in hexadecimal with a NUL. */
+/* Appends the text, sealed for its scope under the person's key, in hexadecimal with a NUL. */
 static int seal_text(const struct intake *intake, const struct wf_event_meta *meta,
                      const char *what, const char *text, struct wf_buffer *hex,
                      struct wf_error *error)
@@ -166,7 +166,7 @@ static bool is_named(const ProtobufCBinaryData *name, const char *what)
 int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
                             struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
 {
-    /* Each stored field, and the place for which it is sealed. */
+    /* Each stored field, and the scope for which it is sealed. */
     static const char *const sealed[][2] = {
         {"name", "name"}, {"email", "email"}, {"profile", "profile"}, {"sign-in", "email"}};
     enum { SEALED = sizeof sealed / sizeof sealed[0] };

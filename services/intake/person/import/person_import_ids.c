@@ -127,20 +127,20 @@ int person_number_of(struct intake *intake, const char *association, const json_
                                       is_own(&listed, by_name) ? by_name : by_number};
     const char *holder = person_directory_continued(intake, candidates[0][0] ? by_number : given);
     number->is_of_number = false;
-    (void)g_strlcpy(number->holder, given[0] && is_own(&listed, holder) ? holder : "",
-                    sizeof number->holder);
+    (void)g_strlcpy(number->owner, given[0] && is_own(&listed, holder) ? holder : "",
+                    sizeof number->owner);
     if (!listed.cards)
         return -1;
     /* If someone else here has the row's number, do not fall back on the ID made from the name. */
-    bool is_disputed = number->holder[0] && is_own(&listed, by_name) &&
-                       strcmp(person_directory_continued(intake, by_name), number->holder) != 0;
+    bool is_disputed = number->owner[0] && is_own(&listed, by_name) &&
+                       strcmp(person_directory_continued(intake, by_name), number->owner) != 0;
     for (size_t i = 0; given[0] && i < G_N_ELEMENTS(candidates) - is_disputed; i++) {
         if (may_use(&listed, candidates[i], &number->is_of_number, error))
             return -1;
         if (number->is_of_number) {
             (void)g_strlcpy(number->id, candidates[i], sizeof number->id);
             if (is_own(&listed, person_directory_continued(intake, number->id)))
-                number->holder[0] = '\0';
+                number->owner[0] = '\0';
             return 0;
         }
     }

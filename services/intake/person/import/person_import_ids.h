@@ -11,8 +11,7 @@
 
 struct person_number {
     char id[WF_ID_MAX + 1];
-    char
-        holder[WF_ID_MAX + 1]; /* who of the association has the number under another name, or "" */
+    char owner[WF_ID_MAX + 1]; /* who of the association has the number under another name, or "" */
     bool
         is_of_number; /* the number itself or an ID made from it; otherwise made from name and address */
 };

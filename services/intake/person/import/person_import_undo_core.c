@@ -12,11 +12,11 @@ static const char digits[] = "0123456789abcdef";
 
 _Static_assert(WF_SEALED_MAX(200) <= 2 * PERSON_SEALED, "a sealed mailing address fits");
 
-static void cut(struct person_state *state, int32_t place)
+static void cut(struct person_state *state, int32_t index)
 {
     state->change_count--;
-    memmove(&state->changes[place], &state->changes[place + 1],
-            (size_t)(state->change_count - place) * sizeof state->changes[0]);
+    memmove(&state->changes[index], &state->changes[index + 1],
+            (size_t)(state->change_count - index) * sizeof state->changes[0]);
     memset(&state->changes[state->change_count], 0, sizeof state->changes[0]);
 }
 
@@ -27,15 +27,15 @@ static bool is_about(const struct person_change *change, int32_t part, const cha
            (part >= PERSON_PART_EMAIL || strcmp(change->association, association) == 0);
 }
 
-/* The next change of that part from `place` on, or change_count.  A NULL import means any. */
-static int32_t find(const struct person_state *state, int32_t place, int32_t part,
+/* The next change of that part from `index` on, or change_count.  A NULL import means any. */
+static int32_t find(const struct person_state *state, int32_t index, int32_t part,
                     const char *association, const char *import)
 {
-    while (place < state->change_count &&
-           !(is_about(&state->changes[place], part, association) &&
-             (!import || strcmp(state->changes[place].import, import) == 0)))
-        place++;
-    return place;
+    while (index < state->change_count &&
+           !(is_about(&state->changes[index], part, association) &&
+             (!import || strcmp(state->changes[index].import, import) == 0)))
+        index++;
+    return index;
 }
 
 static bool has(const struct person_state *state, int32_t part, const char *association,
@@ -221,10 +221,10 @@ static struct wf_verdict undo_record(struct person_work *work)
 {
     struct person_state *after = work->after;
     const char *association = work->event->is.fact.association;
-    int32_t place = find(after, 0, PERSON_PART_RECORD, "", NULL);
-    if (place == after->change_count)
+    int32_t index = find(after, 0, PERSON_PART_RECORD, "", NULL);
+    if (index == after->change_count)
         return wf_ignored();
-    struct person_change *added = &after->changes[place];
+    struct person_change *added = &after->changes[index];
     if (strcmp(added->association, association) != 0 ||
         (added->import[0] && strcmp(added->import, work->event->is.fact.import) != 0))
         return wf_ignored();
@@ -258,24 +258,24 @@ struct wf_verdict person_rule_import_undone(struct person_work *work)
         return person_refuse(PERSON_REASON_JOINED_STAYS);
     if (part == PERSON_PART_RECORD)
         return undo_record(work);
-    int32_t place = find(after, 0, part, association, work->event->is.fact.import);
-    if (place == after->change_count && part >= PERSON_PART_EMAIL &&
+    int32_t index = find(after, 0, part, association, work->event->is.fact.import);
+    if (index == after->change_count && part >= PERSON_PART_EMAIL &&
         has(after, PERSON_PART_RECORD, "", work->event->is.fact.import))
         return wf_ignored();
-    if (place == after->change_count)
+    if (index == after->change_count)
         return person_refuse(stays[part]);
-    struct person_change change = after->changes[place];
+    struct person_change change = after->changes[index];
     if (change.association[0] && strcmp(change.association, association) != 0)
         return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
-    cut(after, place);
-    place = find(after, place, part, association, NULL);
-    if (place == after->change_count) {
+    cut(after, index);
+    index = find(after, index, part, association, NULL);
+    if (index == after->change_count) {
         restore(work, &change);
         return wf_applied();
     }
     /* A later import replaced the value again.  Its value stays, and its Undo restores the
      * oldest. */
-    memcpy(after->changes[place].former, change.former, sizeof change.former);
-    after->changes[place].membership = change.membership;
+    memcpy(after->changes[index].former, change.former, sizeof change.former);
+    after->changes[index].membership = change.membership;
     return wf_applied();
 }

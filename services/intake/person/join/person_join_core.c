@@ -35,48 +35,48 @@ struct wf_verdict person_rule_join(struct person_work *work)
     return wf_applied();
 }
 
-static void take_memberships(struct person_work *work, const struct person_state *said)
+static void take_memberships(struct person_work *work, const struct person_state *joined)
 {
     struct person_state *after = work->after;
-    FOR_EACH (theirs, memberships, said) {
-        int32_t place = 0;
-        while (place < after->membership_count &&
-               strcmp(after->memberships[place].association, theirs->association) != 0)
-            place++;
-        if (place == PERSON_MEMBERSHIPS ||
-            (place < after->membership_count && after->memberships[place].until >= theirs->until))
+    FOR_EACH (theirs, memberships, joined) {
+        int32_t index = 0;
+        while (index < after->membership_count &&
+               strcmp(after->memberships[index].association, theirs->association) != 0)
+            index++;
+        if (index == PERSON_MEMBERSHIPS ||
+            (index < after->membership_count && after->memberships[index].until >= theirs->until))
             continue;
-        if (place == after->membership_count)
+        if (index == after->membership_count)
             after->membership_count++;
-        after->memberships[place] = *theirs;
+        after->memberships[index] = *theirs;
         if (theirs->until != WF_NO_DATE)
             person_pass_memberships(work, theirs->association, false);
     }
 }
 
-static void take_enrolments(struct person_state *after, const struct person_state *said)
+static void take_enrolments(struct person_state *after, const struct person_state *joined)
 {
-    FOR_EACH (theirs, enrolments, said) {
-        int32_t place = 0;
-        while (place < after->enrolment_count &&
-               (after->enrolments[place].category != theirs->category ||
-                after->enrolments[place].age_line != theirs->age_line ||
-                strcmp(after->enrolments[place].association, theirs->association) != 0))
-            place++;
-        if (place == PERSON_ENROLMENTS)
+    FOR_EACH (theirs, enrolments, joined) {
+        int32_t index = 0;
+        while (index < after->enrolment_count &&
+               (after->enrolments[index].category != theirs->category ||
+                after->enrolments[index].age_line != theirs->age_line ||
+                strcmp(after->enrolments[index].association, theirs->association) != 0))
+            index++;
+        if (index == PERSON_ENROLMENTS)
             return;
-        if (place == after->enrolment_count)
+        if (index == after->enrolment_count)
             after->enrolments[after->enrolment_count++] = *theirs;
-        else if (after->enrolments[place].until != WF_NO_DATE &&
-                 (theirs->until == WF_NO_DATE || theirs->until > after->enrolments[place].until))
-            after->enrolments[place].until = theirs->until;
+        else if (after->enrolments[index].until != WF_NO_DATE &&
+                 (theirs->until == WF_NO_DATE || theirs->until > after->enrolments[index].until))
+            after->enrolments[index].until = theirs->until;
     }
 }
 
-static void take_spans(struct person_state *after, const struct person_state *said)
+static void take_spans(struct person_state *after, const struct person_state *joined)
 {
-    for (int32_t i = 0; i < said->span_count && after->span_count < PERSON_SPANS; i++) {
-        const struct person_span *theirs = &said->spans[i];
+    for (int32_t i = 0; i < joined->span_count && after->span_count < PERSON_SPANS; i++) {
+        const struct person_span *theirs = &joined->spans[i];
         bool is_known = theirs->linked_at[0]; /* linked periods are not taken over */
         for (int32_t j = 0; j < after->span_count && !is_known; j++) {
             const struct person_span *own = &after->spans[j];
@@ -89,41 +89,41 @@ static void take_spans(struct person_state *after, const struct person_state *sa
     }
 }
 
-static void take_sealed(struct person_state *after, const struct person_state *said)
+static void take_sealed(struct person_state *after, const struct person_state *joined)
 {
     if (after->name.length == 0)
-        after->name = said->name;
+        after->name = joined->name;
     if (after->email.length == 0)
-        after->email = said->email;
+        after->email = joined->email;
     if (after->profile.length == 0)
-        after->profile = said->profile;
+        after->profile = joined->profile;
     if (!after->region[0] && !after->country[0]) {
-        memcpy(after->region, said->region, sizeof after->region);
-        memcpy(after->country, said->country, sizeof after->country);
+        memcpy(after->region, joined->region, sizeof after->region);
+        memcpy(after->country, joined->country, sizeof after->country);
     }
     if (!after->language[0])
-        memcpy(after->language, said->language, sizeof after->language);
+        memcpy(after->language, joined->language, sizeof after->language);
     if (!after->reader[0])
-        memcpy(after->reader, said->reader, sizeof after->reader);
+        memcpy(after->reader, joined->reader, sizeof after->reader);
 }
 
-static void take_opposed(struct person_state *after, const struct person_state *said)
+static void take_opposed(struct person_state *after, const struct person_state *joined)
 {
-    for (int32_t i = 0; i < said->opposed_count; i++)
-        (void)person_note_opposed(after, &said->opposed[i], true);
+    for (int32_t i = 0; i < joined->opposed_count; i++)
+        (void)person_note_opposed(after, &joined->opposed[i], true);
 }
 
 /* Lists where the ended record's keeper had the person.  Its periods stand in for its standings, which are not sent. */
 static void list_kept_at(const struct person_work *work, struct person_associations *list)
 {
-    const struct person_state *said = &work->event->said;
+    const struct person_state *joined = &work->event->joined;
     const struct person_associations *serves = &work->event->sender.serves;
     for (int32_t i = 0; i < serves->count; i++) {
         const char *association = serves->ids[i];
-        bool had = person_tie_to(said, association, serves) >= PERSON_ENTERED;
-        FOR_EACH (span, spans, said)
+        bool had = person_tie_to(joined, association, serves) >= PERSON_ENTERED;
+        FOR_EACH (span, spans, joined)
             had |= person_span_is_own(span) && strcmp(span->association, association) == 0;
-        if (had && !person_is_erased_at(said, association))
+        if (had && !person_is_erased_at(joined, association))
             person_associations_add(list, association);
     }
 }
@@ -140,7 +140,7 @@ static void take_keeper(struct person_work *work, const char *association)
      * other. */
     if (!has_portal && person_associations_have(&work->event->sender.keeper_serves, association))
         person_remember_portal(after, association, after->keeper);
-    person_remember_portal(after, association, work->event->said.keeper);
+    person_remember_portal(after, association, work->event->joined.keeper);
 }
 
 /* Carries over the proof that the ended record's associations mean this person, which they had only
@@ -151,7 +151,7 @@ static void take_proofs(struct person_work *work, const struct person_associatio
     struct person_associations proven = {0};
     bool is_shared = false;
     for (int32_t i = 0; i < kept_at->count; i++) {
-        if (person_tie_to(&work->event->said, kept_at->ids[i], &sender->serves) != PERSON_OWN)
+        if (person_tie_to(&work->event->joined, kept_at->ids[i], &sender->serves) != PERSON_OWN)
             continue;
         person_associations_add(&proven, kept_at->ids[i]);
         is_shared |=
@@ -163,17 +163,17 @@ static void take_proofs(struct person_work *work, const struct person_associatio
 
 /* Takes over the ended record's keeper as a portal, and its hours.  Hours that this other keeper
  * entered are assigned to its association, so that this record's keeper does not manage them. */
-static void take_keeper_and_hours(struct person_work *work, const struct person_state *said)
+static void take_keeper_and_hours(struct person_work *work, const struct person_state *joined)
 {
     struct person_associations kept_at = {0};
-    bool is_other = strcmp(said->keeper, work->after->keeper) != 0;
+    bool is_other = strcmp(joined->keeper, work->after->keeper) != 0;
     if (is_other)
         list_kept_at(work, &kept_at);
     for (int32_t i = 0; i < kept_at.count; i++)
         take_keeper(work, kept_at.ids[i]);
     take_proofs(work, &kept_at);
     if (kept_at.count == 0) /* the keeper may be gone */
-        person_associations(said, &kept_at);
+        person_associations(joined, &kept_at);
     for (int32_t i = person_take_activities(work); i < work->after->activity_count; i++) {
         struct person_activity *taken = &work->after->activities[i];
         if (taken->is_keepers && is_other) {
@@ -198,38 +198,39 @@ static void tell_everybody(struct person_work *work)
 struct wf_verdict person_rule_take_over(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_state *said = &work->event->said;
-    if (strcmp(said->joined, work->event->meta.self.id) != 0 || after->other_count == PERSON_OTHERS)
+    const struct person_state *joined = &work->event->joined;
+    if (strcmp(joined->joined, work->event->meta.self.id) != 0 ||
+        after->other_count == PERSON_OTHERS)
         return wf_ignored();
     memcpy(after->others[after->other_count++].id, work->event->meta.from.id,
            sizeof after->others[0].id);
-    if (after->reader[0] && said->reader[0] && strcmp(after->reader, said->reader) != 0)
+    if (after->reader[0] && joined->reader[0] && strcmp(after->reader, joined->reader) != 0)
         person_push(work, PERSON_END_READER, 0); /* or they could read one paper twice */
-    person_take_claims(after, said);
-    take_sealed(after, said);
-    person_take_contacts(after, said);
-    take_memberships(work, said);
-    take_enrolments(after, said);
-    take_spans(after, said);
-    take_opposed(after, said);
-    if (said->joint_count > 0) {
+    person_take_claims(after, joined);
+    take_sealed(after, joined);
+    person_take_contacts(after, joined);
+    take_memberships(work, joined);
+    take_enrolments(after, joined);
+    take_spans(after, joined);
+    take_opposed(after, joined);
+    if (joined->joint_count > 0) {
         person_take_applications(after, after);
-        person_take_applications(after, said);
+        person_take_applications(after, joined);
     }
-    FOR_EACH (portal, portals, said) {
-        if (!person_is_erased_at(said, portal->association))
+    FOR_EACH (portal, portals, joined) {
+        if (!person_is_erased_at(joined, portal->association))
             person_remember_portal(after, portal->association, portal->portal);
     }
-    take_keeper_and_hours(work, said);
-    wf_removed_take(&after->removed_hours, &said->removed_hours);
+    take_keeper_and_hours(work, joined);
+    wf_removed_take(&after->removed_hours, &joined->removed_hours);
     tell_everybody(work);
     return wf_applied();
 }
 
-void person_try_join(const struct intake_policy *policy, const struct person_event *said,
+void person_try_join(const struct intake_policy *policy, const struct person_event *handed,
                      wf_time now, struct person_state *state, struct person_effects *effects)
 {
-    (void)person_rule_take_over(&(struct person_work){policy, said, now, state, effects});
+    (void)person_rule_take_over(&(struct person_work){policy, handed, now, state, effects});
 }
 
 /* ---- joining two records: the one that ends, and forwards from then on ---- */
@@ -304,31 +305,31 @@ const char *person_continues_as(const struct person_state *state)
     return state->joined_last[0] ? state->joined_last : state->joined;
 }
 
-static void copy(struct person_state *after, const struct person_state *said)
+static void copy(struct person_state *after, const struct person_state *joined)
 {
-    after->name = said->name;
-    after->email = said->email;
-    after->profile = said->profile;
-    memcpy(after->region, said->region, sizeof after->region);
-    memcpy(after->country, said->country, sizeof after->country);
-    memcpy(after->language, said->language, sizeof after->language);
-    after->membership_count = said->membership_count;
-    memcpy(after->memberships, said->memberships, sizeof after->memberships);
-    after->enrolment_count = said->enrolment_count;
-    memcpy(after->enrolments, said->enrolments, sizeof after->enrolments);
-    after->known.claim_count = said->known.claim_count;
-    memcpy(after->known.claims, said->known.claims, sizeof after->known.claims);
-    after->known.hold_count = said->known.hold_count;
-    memcpy(after->known.holds, said->known.holds, sizeof after->known.holds);
-    after->span_count = said->span_count;
-    memcpy(after->spans, said->spans, sizeof after->spans);
-    after->recognition_count = said->recognition_count;
-    memcpy(after->recognitions, said->recognitions, sizeof after->recognitions);
-    after->sanction_count = said->sanction_count;
-    memcpy(after->sanctions, said->sanctions, sizeof after->sanctions);
-    after->joint_count = said->joint_count;
-    memcpy(after->joint, said->joint, sizeof after->joint);
-    take_opposed(after, said);
+    after->name = joined->name;
+    after->email = joined->email;
+    after->profile = joined->profile;
+    memcpy(after->region, joined->region, sizeof after->region);
+    memcpy(after->country, joined->country, sizeof after->country);
+    memcpy(after->language, joined->language, sizeof after->language);
+    after->membership_count = joined->membership_count;
+    memcpy(after->memberships, joined->memberships, sizeof after->memberships);
+    after->enrolment_count = joined->enrolment_count;
+    memcpy(after->enrolments, joined->enrolments, sizeof after->enrolments);
+    after->known.claim_count = joined->known.claim_count;
+    memcpy(after->known.claims, joined->known.claims, sizeof after->known.claims);
+    after->known.hold_count = joined->known.hold_count;
+    memcpy(after->known.holds, joined->known.holds, sizeof after->known.holds);
+    after->span_count = joined->span_count;
+    memcpy(after->spans, joined->spans, sizeof after->spans);
+    after->recognition_count = joined->recognition_count;
+    memcpy(after->recognitions, joined->recognitions, sizeof after->recognitions);
+    after->sanction_count = joined->sanction_count;
+    memcpy(after->sanctions, joined->sanctions, sizeof after->sanctions);
+    after->joint_count = joined->joint_count;
+    memcpy(after->joint, joined->joint, sizeof after->joint);
+    take_opposed(after, joined);
 }
 
 /* If two records were joined into each other at the same time, the one with the lower ID continues. */
@@ -346,27 +347,27 @@ static struct wf_verdict undo(struct person_work *work)
 struct wf_verdict person_rule_mirror(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_state *said = &work->event->said;
+    const struct person_state *joined = &work->event->joined;
     if (strcmp(work->event->meta.from.id, after->joined) != 0)
         return wf_ignored();
-    if (strcmp(said->joined, work->event->meta.self.id) == 0)
+    if (strcmp(joined->joined, work->event->meta.self.id) == 0)
         return undo(work);
-    if (said->state == PERSON_ERASED) {
+    if (joined->state == PERSON_ERASED) {
         memset(after->joined, 0, sizeof after->joined);
         memset(after->joined_last, 0, sizeof after->joined_last);
         return person_erase_all(work);
     }
-    bool moved = after->email.length != said->email.length ||
-                 memcmp(after->email.bytes, said->email.bytes, said->email.length) != 0;
-    person_follow_erasures(work, said);
-    person_follow_deaths(work, said);
+    bool moved = after->email.length != joined->email.length ||
+                 memcmp(after->email.bytes, joined->email.bytes, joined->email.length) != 0;
+    person_follow_erasures(work, joined);
+    person_follow_deaths(work, joined);
     for (int32_t i = after->known.hold_count - 1; i >= 0; i--) {
         struct person_hold hold = after->known.holds[i];
-        if (!person_is_held_at(said, hold.association))
+        if (!person_is_held_at(joined, hold.association))
             person_end_hold(work, hold.association);
     }
-    copy(after, said);
-    memcpy(after->joined_last, person_continues_as(said), sizeof after->joined_last);
+    copy(after, joined);
+    memcpy(after->joined_last, person_continues_as(joined), sizeof after->joined_last);
     if (moved)
         person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, NULL);
     person_notify_links(work, PERSON_FACTS, LINKED_APPLICANT, NULL);

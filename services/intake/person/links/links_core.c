@@ -11,12 +11,12 @@ static void push(struct page_effects *effects, enum page_effect_id kind, int32_t
 static struct wf_verdict take_link(struct page_state *after, const struct page_event *event,
                                    struct page_effects *effects)
 {
-    int32_t place = person_find_link(after->links, after->link_count, &event->link);
-    if (place >= 0 && event->ended) {
-        person_cut_link(after->links, &after->link_count, place);
+    int32_t index = person_find_link(after->links, after->link_count, &event->link);
+    if (index >= 0 && event->ended) {
+        person_cut_link(after->links, &after->link_count, index);
         return wf_applied();
     }
-    if (place >= 0)
+    if (index >= 0)
         return wf_ignored();
     if (after->is_full || (!event->ended && after->link_count == PAGE_LINKS)) {
         after->is_full = true;

@@ -63,10 +63,10 @@ int32_t person_find_link(const struct person_link *links, int32_t count,
     return -1;
 }
 
-void person_cut_link(struct person_link *links, int32_t *count, int32_t place)
+void person_cut_link(struct person_link *links, int32_t *count, int32_t index)
 {
     --*count; /* the order stays: it says which application came first */
-    memmove(&links[place], &links[place + 1], (size_t)(*count - place) * sizeof links[0]);
+    memmove(&links[index], &links[index + 1], (size_t)(*count - index) * sizeof links[0]);
     memset(&links[*count], 0, sizeof links[0]);
 }
 
@@ -82,31 +82,31 @@ static int32_t page_of(const struct person_link *link)
 int32_t person_keep_link(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
-    int32_t place = person_find_link(after->links, after->link_count, link);
+    int32_t index = person_find_link(after->links, after->link_count, link);
     int32_t page = page_of(link);
     bool is_own = link->role == LINKED_APPLICANT;
-    if (place < 0 && !is_own &&
+    if (index < 0 && !is_own &&
         (after->pages >> page & 1 || after->link_count >= PERSON_OWN_LINKS)) {
         after->pages |= 1u << page;
         person_push(work, PERSON_KEEP_ON_PAGE, page);
         return -1;
     }
-    if (place < 0 && after->link_count == PERSON_LINKS)
+    if (index < 0 && after->link_count == PERSON_LINKS)
         return PERSON_LINKS;
     if (after->state == PERSON_NONE)
         after->state = PERSON_KNOWN;
-    if (place < 0)
-        place = after->link_count++;
-    after->links[place] = *link;
-    return place;
+    if (index < 0)
+        index = after->link_count++;
+    after->links[index] = *link;
+    return index;
 }
 
 struct wf_verdict person_drop_link(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
-    int32_t place = person_find_link(after->links, after->link_count, link);
-    if (place >= 0)
-        person_cut_link(after->links, &after->link_count, place);
+    int32_t index = person_find_link(after->links, after->link_count, link);
+    if (index >= 0)
+        person_cut_link(after->links, &after->link_count, index);
     else if (after->pages >> page_of(link) & 1)
         person_push(work, PERSON_KEEP_ON_PAGE, page_of(link));
     else
@@ -117,12 +117,12 @@ struct wf_verdict person_drop_link(struct person_work *work, const struct person
 bool person_note_opposed(struct person_state *state, const struct person_link *link,
                          bool is_opposed)
 {
-    int32_t place = person_find_link(state->opposed, state->opposed_count, link);
+    int32_t index = person_find_link(state->opposed, state->opposed_count, link);
     is_opposed &= !person_is_erased_at(state, link->association);
-    if (is_opposed == (place >= 0))
+    if (is_opposed == (index >= 0))
         return false;
     if (!is_opposed || state->opposed_count == PERSON_OPPOSED)
-        person_cut_link(state->opposed, &state->opposed_count, is_opposed ? 0 : place);
+        person_cut_link(state->opposed, &state->opposed_count, is_opposed ? 0 : index);
     if (is_opposed)
         state->opposed[state->opposed_count++] = *link;
     return true;
@@ -162,9 +162,9 @@ void person_take_applications(struct person_state *state, const struct person_st
 static void tell_joined(struct person_work *work, const struct person_link *link)
 {
     struct person_state *after = work->after;
-    int32_t place = person_find_link(after->joint, after->joint_count, link);
-    if (place >= 0 && work->event->is.linked.ended)
-        person_cut_link(after->joint, &after->joint_count, place);
+    int32_t index = person_find_link(after->joint, after->joint_count, link);
+    if (index >= 0 && work->event->is.linked.ended)
+        person_cut_link(after->joint, &after->joint_count, index);
     if (after->joined[0])
         person_push(work, PERSON_PASS_LINK, 0);
     else if (after->other_count > 0)
@@ -208,8 +208,8 @@ struct wf_verdict person_rule_linked(struct person_work *work)
         person_note_closed(work->after, link);
     if (work->event->is.linked.ended)
         return is_news ? wf_applied() : dropped;
-    int32_t place = person_keep_link(work, link);
-    if (place == PERSON_LINKS)
+    int32_t index = person_keep_link(work, link);
+    if (index == PERSON_LINKS)
         return person_refuse(PERSON_REASON_LINKS_FULL);
     if (is_own) {
         tell_joined(work, link);
@@ -223,9 +223,9 @@ struct wf_verdict person_rule_linked(struct person_work *work)
     if (link->role == LINKED_RATER)
         person_note_letter_during_hold(work, link->association);
     if (link->role == LINKED_PAPER)
-        person_push(work, PERSON_TOUCHED, place)->categories = 1;
+        person_push(work, PERSON_TOUCHED, index)->categories = 1;
     else
-        person_push(work, PERSON_FACTS, place);
+        person_push(work, PERSON_FACTS, index);
     return wf_applied();
 }
 

@@ -57,10 +57,10 @@ struct wf_verdict person_rule_invited(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_event *event = work->event;
-    char place[STAFF_SCOPE_MAX + 1], home[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1], home[STAFF_SCOPE_MAX + 1];
     bool is_first = event->is.reader.size > 0;
     if (is_first ? after->state != PERSON_NONE
-                 : !wf_office_serves(wf_staff_association(event->meta.actor, place),
+                 : !wf_office_serves(wf_staff_association(event->meta.actor, scope),
                                      wf_staff_association(after->enroller, home)))
         return person_refuse(PERSON_REASON_OTHER_ASSOCIATION);
     if (event->is.reader.erases)
@@ -88,10 +88,10 @@ static void keep_sign_in(struct person_state *after, const struct person_state *
 }
 
 /* Joined records that share a reader also share its enroller and its address. */
-static void share_reader(struct person_state *after, const struct person_state *said)
+static void share_reader(struct person_state *after, const struct person_state *joined)
 {
-    after->sign_in = said->sign_in;
-    memcpy(after->enroller, enroller_of(said), sizeof after->enroller);
+    after->sign_in = joined->sign_in;
+    memcpy(after->enroller, enroller_of(joined), sizeof after->enroller);
 }
 
 void person_follow_sign_in(struct person_work *work, const struct person_state *before)
@@ -100,13 +100,13 @@ void person_follow_sign_in(struct person_work *work, const struct person_state *
     struct person_state *after = work->after;
     bool is_portal = person_is_portal(person_actor_of(event));
     bool is_shared = event->kind == PERSON_EVENT_SAID && after->reader[0] &&
-                     strcmp(after->reader, event->said.reader) == 0 &&
+                     strcmp(after->reader, event->joined.reader) == 0 &&
                      (!before->reader[0] || after->state == PERSON_JOINED);
     bool is_moved =
         event->kind == PERSON_EVENT_JOINING ||
         (after->state == PERSON_KNOWN && !person_is_same_text(&before->email, &after->email));
     if (is_shared)
-        share_reader(after, &event->said);
+        share_reader(after, &event->joined);
     else if (before->reader[0] && is_moved && !is_portal)
         keep_sign_in(after, before);
     bool is_confirmed = (event->kind == PERSON_EVENT_ADDRESS && is_portal) ||

@@ -17,8 +17,8 @@ static int32_t find_membership(const struct person_state *state, const char *ass
 const struct person_membership *person_membership_at(const struct person_state *state,
                                                      const char *association)
 {
-    int32_t place = find_membership(state, association);
-    return place < 0 ? NULL : &state->memberships[place];
+    int32_t index = find_membership(state, association);
+    return index < 0 ? NULL : &state->memberships[index];
 }
 
 static bool takes_others(const struct wf_policy_book *book, const char *id, wf_date on)
@@ -143,23 +143,23 @@ static struct wf_verdict set_membership(struct person_work *work, wf_date until)
 {
     struct person_state *after = work->after;
     const char *association = work->event->is.fact.association;
-    int32_t place = find_membership(after, association);
+    int32_t index = find_membership(after, association);
     enum person_reason_id reason = person_may_pass_on(work, association);
     if (reason != PERSON_REASON_NONE)
         return person_refuse(reason);
-    if (place < 0 && after->membership_count == PERSON_MEMBERSHIPS)
+    if (index < 0 && after->membership_count == PERSON_MEMBERSHIPS)
         drop_ended(work);
-    if (place < 0 && after->membership_count == PERSON_MEMBERSHIPS)
+    if (index < 0 && after->membership_count == PERSON_MEMBERSHIPS)
         return person_refuse(PERSON_REASON_MEMBERSHIPS_FULL);
     person_set_known_and_keeper(work);
-    if (place < 0) {
-        place = after->membership_count++;
-        after->memberships[place].until = WF_NO_DATE;
+    if (index < 0) {
+        index = after->membership_count++;
+        after->memberships[index].until = WF_NO_DATE;
     }
-    memcpy(after->memberships[place].association, association,
-           sizeof after->memberships[place].association);
+    memcpy(after->memberships[index].association, association,
+           sizeof after->memberships[index].association);
     tell_applications(work, association);
-    order(work, &after->memberships[place], until);
+    order(work, &after->memberships[index], until);
     return wf_applied();
 }
 
@@ -167,13 +167,13 @@ void person_restore_membership(struct person_work *work, const char *association
                                const struct person_membership *former)
 {
     struct person_state *after = work->after;
-    int32_t place = find_membership(after, association);
-    if (place < 0)
+    int32_t index = find_membership(after, association);
+    if (index < 0)
         return;
     if (former->association[0]) {
-        after->memberships[place] = *former;
+        after->memberships[index] = *former;
     } else {
-        after->memberships[place] = after->memberships[--after->membership_count];
+        after->memberships[index] = after->memberships[--after->membership_count];
         memset(&after->memberships[after->membership_count], 0, sizeof *former);
     }
     tell_applications(work, association);
@@ -240,22 +240,22 @@ struct wf_verdict person_rule_enrolled(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_enrolment *enrolment = &work->event->is.enrolment;
-    int32_t place = 0;
+    int32_t index = 0;
     if (!wf_policy_association(work->policy->book, enrolment->association))
         return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
-    while (place < after->enrolment_count &&
-           (strcmp(after->enrolments[place].association, enrolment->association) != 0 ||
-            after->enrolments[place].category != enrolment->category ||
-            after->enrolments[place].age_line != enrolment->age_line))
-        place++;
-    if (place == PERSON_ENROLMENTS)
-        place = drop_enrolments(work);
-    if (place == PERSON_ENROLMENTS)
+    while (index < after->enrolment_count &&
+           (strcmp(after->enrolments[index].association, enrolment->association) != 0 ||
+            after->enrolments[index].category != enrolment->category ||
+            after->enrolments[index].age_line != enrolment->age_line))
+        index++;
+    if (index == PERSON_ENROLMENTS)
+        index = drop_enrolments(work);
+    if (index == PERSON_ENROLMENTS)
         return person_refuse(PERSON_REASON_ENROLMENTS_FULL);
     person_set_known_and_keeper(work);
-    if (place == after->enrolment_count)
+    if (index == after->enrolment_count)
         after->enrolment_count++;
-    after->enrolments[place] = *enrolment;
+    after->enrolments[index] = *enrolment;
     person_notify_links(work, PERSON_FACTS, LINKED_REVIEWER, enrolment->association);
     return wf_applied();
 }

@@ -11,21 +11,21 @@
 /* Drops the oldest claim that is not PERSON_DIFFERENT, since those keep a wrong portal out. */
 static void make_room(struct person_known *known)
 {
-    int32_t place = 0;
-    while (place < PERSON_CLAIMS - 1 && known->claims[place].finding == PERSON_DIFFERENT)
-        place++;
+    int32_t index = 0;
+    while (index < PERSON_CLAIMS - 1 && known->claims[index].finding == PERSON_DIFFERENT)
+        index++;
     known->claim_count--;
-    memmove(&known->claims[place], &known->claims[place + 1],
-            (size_t)(known->claim_count - place) * sizeof known->claims[0]);
+    memmove(&known->claims[index], &known->claims[index + 1],
+            (size_t)(known->claim_count - index) * sizeof known->claims[0]);
 }
 
 static struct person_claim *claim_of(struct person_state *state, const char *portal,
                                      const char *association)
 {
     struct person_known *known = &state->known;
-    int32_t place = person_find_claim(state, portal, association);
-    if (place >= 0)
-        return &known->claims[place];
+    int32_t index = person_find_claim(state, portal, association);
+    if (index >= 0)
+        return &known->claims[index];
     if (known->claim_count == PERSON_CLAIMS)
         make_room(known);
     struct person_claim *claim = &known->claims[known->claim_count++];
@@ -114,11 +114,11 @@ void person_hand_over(struct person_work *work, const char *association)
     admit_association(work, "", association);
 }
 
-void person_take_claims(struct person_state *after, const struct person_state *said)
+void person_take_claims(struct person_state *after, const struct person_state *joined)
 {
-    person_take_holds(after, said);
-    for (int32_t i = 0; i < said->known.claim_count; i++) {
-        const struct person_claim *theirs = &said->known.claims[i];
+    person_take_holds(after, joined);
+    for (int32_t i = 0; i < joined->known.claim_count; i++) {
+        const struct person_claim *theirs = &joined->known.claims[i];
         if (theirs->finding != PERSON_OPEN &&
             person_find_claim(after, theirs->portal, theirs->association) < 0)
             *claim_of(after, theirs->portal, theirs->association) = *theirs;
@@ -136,10 +136,10 @@ static void mark_different_person(struct person_work *work, const char *portal)
     claim_of(after, portal, "")->finding = PERSON_DIFFERENT;
     for (int32_t i = 0; i < sender->serves.count; i++) {
         const char *association = sender->serves.ids[i];
-        int32_t place = person_find_claim(after, "", association);
+        int32_t index = person_find_claim(after, "", association);
         if (person_belongs_to(after, association) &&
             !person_is_home(after, association, &sender->keeper_serves) &&
-            (place < 0 || strcmp(after->known.claims[place].portal, portal) == 0))
+            (index < 0 || strcmp(after->known.claims[index].portal, portal) == 0))
             claim_of(after, portal, association)->finding = PERSON_DIFFERENT;
         person_hold(work, portal, association, false);
     }
@@ -158,15 +158,15 @@ void person_note_keeper(struct person_work *work)
 const struct person_sealed *person_compared_with(const struct person_state *state,
                                                  const char *actor, bool is_name)
 {
-    int32_t place = person_find_claim(state, actor, "");
+    int32_t index = person_find_claim(state, actor, "");
     bool is_keeper = strcmp(state->keeper, actor) == 0;
     const struct person_sealed *stored = is_name ? &state->name : &state->email;
     if (!person_is_portal(actor) || person_portal_finding(state, actor) != PERSON_OPEN ||
-        (is_keeper && place < 0) || (state->name.length == 0 && state->email.length == 0))
+        (is_keeper && index < 0) || (state->name.length == 0 && state->email.length == 0))
         return NULL;
     if (!is_keeper)
         return stored;
-    const struct person_claim *claim = &state->known.claims[place];
+    const struct person_claim *claim = &state->known.claims[index];
     return (is_name ? claim->name_differs : claim->email_differs) ? &state->known.replaced : stored;
 }
 

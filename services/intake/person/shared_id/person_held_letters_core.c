@@ -10,10 +10,10 @@
 
 static int32_t find(const struct person_known *known, const char *association)
 {
-    int32_t place = 0;
-    while (place < known->hold_count && strcmp(known->holds[place].association, association) != 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < known->hold_count && strcmp(known->holds[index].association, association) != 0)
+        index++;
+    return index;
 }
 
 bool person_is_held_at(const struct person_state *state, const char *association)
@@ -23,8 +23,8 @@ bool person_is_held_at(const struct person_state *state, const char *association
 
 const char *person_held_by(const struct person_state *state, const char *association)
 {
-    int32_t place = find(&state->known, association);
-    return place < state->known.hold_count ? state->known.holds[place].portal : "";
+    int32_t index = find(&state->known, association);
+    return index < state->known.hold_count ? state->known.holds[index].portal : "";
 }
 
 /* With `ends_links`, rating links already sent stop working, since a stranger may have them. */
@@ -32,13 +32,13 @@ void person_hold(struct person_work *work, const char *portal, const char *assoc
                  bool ends_links)
 {
     struct person_known *known = &work->after->known;
-    int32_t place = find(known, association);
-    if (place == PERSON_ASSOCIATIONS ||
+    int32_t index = find(known, association);
+    if (index == PERSON_ASSOCIATIONS ||
         person_association_finding(work->after, association) == PERSON_SAME ||
         person_is_home(work->after, association, &work->event->sender.keeper_serves))
         return;
-    struct person_hold *hold = &known->holds[place];
-    if (place == known->hold_count) {
+    struct person_hold *hold = &known->holds[index];
+    if (index == known->hold_count) {
         known->hold_count++;
         memcpy(hold->association, association, strlen(association));
         memcpy(hold->portal, portal, strlen(portal));
@@ -62,12 +62,12 @@ void person_note_letter_during_hold(struct person_work *work, const char *associ
 void person_end_hold(struct person_work *work, const char *association)
 {
     struct person_known *known = &work->after->known;
-    int32_t place = find(known, association);
-    if (place == known->hold_count)
+    int32_t index = find(known, association);
+    if (index == known->hold_count)
         return;
-    if (work->now >= known->holds[place].noticed_at)
+    if (work->now >= known->holds[index].noticed_at)
         person_notify_links(work, PERSON_ADDRESS_MOVED, LINKED_RATER, association);
-    known->holds[place] = known->holds[--known->hold_count];
+    known->holds[index] = known->holds[--known->hold_count];
     memset(&known->holds[known->hold_count], 0, sizeof known->holds[0]);
 }
 
@@ -79,13 +79,13 @@ void person_end_holds(struct person_work *work, const struct person_associations
     }
 }
 
-void person_take_holds(struct person_state *after, const struct person_state *said)
+void person_take_holds(struct person_state *after, const struct person_state *joined)
 {
     struct person_known *known = &after->known;
-    for (int32_t i = 0; i < said->known.hold_count && known->hold_count < PERSON_ASSOCIATIONS;
+    for (int32_t i = 0; i < joined->known.hold_count && known->hold_count < PERSON_ASSOCIATIONS;
          i++) {
-        const char *association = said->known.holds[i].association;
+        const char *association = joined->known.holds[i].association;
         if (!person_is_held_at(after, association) && !person_belongs_to(after, association))
-            known->holds[known->hold_count++] = said->known.holds[i];
+            known->holds[known->hold_count++] = joined->known.holds[i];
     }
 }

@@ -6,18 +6,18 @@
 
 static int32_t find(const struct person_state *state, const char *association)
 {
-    int32_t place = 0;
-    while (place < state->recognition_count &&
-           strcmp(state->recognitions[place].association, association) != 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < state->recognition_count &&
+           strcmp(state->recognitions[index].association, association) != 0)
+        index++;
+    return index;
 }
 
 const struct person_recognition *person_recognition_at(const struct person_state *state,
                                                        const char *association)
 {
-    int32_t place = find(state, association);
-    return place < state->recognition_count ? &state->recognitions[place] : NULL;
+    int32_t index = find(state, association);
+    return index < state->recognition_count ? &state->recognitions[index] : NULL;
 }
 
 static void drop_linked_spans(struct person_state *state, const char *association)
@@ -33,19 +33,19 @@ static void drop_linked_spans(struct person_state *state, const char *associatio
 struct wf_verdict person_rule_recognized(struct person_work *work)
 {
     struct person_state *after = work->after;
-    const struct person_recognition *told = &work->event->is.recognized.told;
+    const struct person_recognition *told = &work->event->is.recognized.entry;
     bool is_undone = work->event->is.recognized.is_undone;
-    int32_t place = find(after, told->association);
-    bool is_new = place == after->recognition_count;
+    int32_t index = find(after, told->association);
+    bool is_new = index == after->recognition_count;
     if (strcmp(told->as, work->event->meta.self.id) == 0)
         return person_refuse(PERSON_REASON_LINKED_TO_SELF);
-    if (is_new ? is_undone : !is_undone && strcmp(after->recognitions[place].as, told->as) == 0)
+    if (is_new ? is_undone : !is_undone && strcmp(after->recognitions[index].as, told->as) == 0)
         return wf_applied();
-    if (place == PERSON_RECOGNITIONS)
+    if (index == PERSON_RECOGNITIONS)
         return person_refuse(PERSON_REASON_RECOGNITIONS_FULL);
     drop_linked_spans(after, told->association);
     after->recognition_count += is_new - is_undone;
-    after->recognitions[place] = is_undone ? after->recognitions[after->recognition_count] : *told;
+    after->recognitions[index] = is_undone ? after->recognitions[after->recognition_count] : *told;
     if (is_undone)
         memset(&after->recognitions[after->recognition_count], 0, sizeof *told);
     if (is_undone || !told->as[0])
@@ -58,18 +58,19 @@ struct wf_verdict person_take_linked(struct person_work *work)
 {
     struct person_state *after = work->after;
     const struct person_event *event = work->event;
-    int32_t place = find(after, event->is.told.linked_at);
-    if (place == after->recognition_count ||
-        strcmp(after->recognitions[place].as, event->is.told.provider) != 0)
+    int32_t index = find(after, event->is.provided.linked_at);
+    if (index == after->recognition_count ||
+        strcmp(after->recognitions[index].as, event->is.provided.provider) != 0)
         return wf_ignored();
-    struct person_recognition *link = &after->recognitions[place];
+    struct person_recognition *link = &after->recognitions[index];
     memcpy(link->goes_on_as,
-           event->is.told.continues_as[0] ? event->is.told.continues_as : link->as,
+           event->is.provided.continues_as[0] ? event->is.provided.continues_as : link->as,
            sizeof link->goes_on_as);
     drop_linked_spans(after, link->association);
-    for (int32_t i = 0; i < event->is.told.span_count && after->span_count < PERSON_SPANS; i++) {
+    for (int32_t i = 0; i < event->is.provided.span_count && after->span_count < PERSON_SPANS;
+         i++) {
         struct person_span *span = &after->spans[after->span_count++];
-        *span = event->is.told.spans[i];
+        *span = event->is.provided.spans[i];
         memcpy(span->linked_at, link->association, sizeof span->linked_at);
     }
     person_notify_links(work, PERSON_FACTS, LINKED_RATER, link->association);

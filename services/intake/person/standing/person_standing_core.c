@@ -96,11 +96,11 @@ static struct person_span *open_span(struct person_state *state,
     return FIRST(span, spans, state, span->until == WF_NO_DATE && is_of(span, standing));
 }
 
-void person_drop_span(struct person_state *state, int32_t place)
+void person_drop_span(struct person_state *state, int32_t index)
 {
     state->span_count--;
-    memmove(&state->spans[place], &state->spans[place + 1],
-            (size_t)(state->span_count - place) * sizeof state->spans[0]);
+    memmove(&state->spans[index], &state->spans[index + 1],
+            (size_t)(state->span_count - index) * sizeof state->spans[0]);
     memset(&state->spans[state->span_count], 0, sizeof state->spans[0]);
 }
 
@@ -202,15 +202,15 @@ static void correct_spans(struct person_work *work, const struct person_standing
 /* Finds a period that an association verified.  Returns span_count if there is none. */
 static int32_t find_verified(const struct person_state *state, const struct person_span *verified)
 {
-    int32_t place = 0;
-    while (place < state->span_count &&
-           (!state->spans[place].is_verified ||
-            state->spans[place].category != verified->category ||
-            state->spans[place].age_line != verified->age_line ||
-            state->spans[place].from != verified->from ||
-            strcmp(state->spans[place].association, verified->association) != 0))
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < state->span_count &&
+           (!state->spans[index].is_verified ||
+            state->spans[index].category != verified->category ||
+            state->spans[index].age_line != verified->age_line ||
+            state->spans[index].from != verified->from ||
+            strcmp(state->spans[index].association, verified->association) != 0))
+        index++;
+    return index;
 }
 
 /* An association verifies an endorsement held elsewhere, or vets a provider. */
@@ -222,13 +222,13 @@ struct wf_verdict person_rule_verified(struct person_work *work)
         return person_refuse(PERSON_REASON_ASSOCIATION_UNKNOWN);
     if (verified->until != WF_NO_DATE && verified->until < verified->from)
         return person_refuse(PERSON_REASON_DATES_REVERSED);
-    int32_t place = find_verified(after, verified);
-    if (place == PERSON_SPANS)
+    int32_t index = find_verified(after, verified);
+    if (index == PERSON_SPANS)
         return person_refuse(PERSON_REASON_SPANS_FULL);
     person_set_known_and_keeper(work);
-    if (place == after->span_count)
+    if (index == after->span_count)
         after->span_count++;
-    after->spans[place] = *verified;
+    after->spans[index] = *verified;
     person_send_spans(work);
     return wf_applied();
 }
@@ -236,10 +236,10 @@ struct wf_verdict person_rule_verified(struct person_work *work)
 struct wf_verdict person_rule_verified_withdrawn(struct person_work *work)
 {
     struct person_state *after = work->after;
-    int32_t place = find_verified(after, &work->event->is.verified);
-    if (place == after->span_count)
+    int32_t index = find_verified(after, &work->event->is.verified);
+    if (index == after->span_count)
         return person_refuse(PERSON_REASON_SPAN_UNKNOWN);
-    person_drop_span(after, place);
+    person_drop_span(after, index);
     person_send_spans(work);
     return wf_applied();
 }
@@ -269,13 +269,13 @@ void person_notify_portals(struct person_work *work, enum person_effect_id kind,
 static int32_t find_standing(const struct person_state *state,
                              const struct person_standing *standing)
 {
-    int32_t place = 0;
-    while (place < state->standing_count &&
-           (strcmp(state->standings[place].association, standing->association) != 0 ||
-            state->standings[place].category != standing->category ||
-            state->standings[place].age_line != standing->age_line))
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < state->standing_count &&
+           (strcmp(state->standings[index].association, standing->association) != 0 ||
+            state->standings[index].category != standing->category ||
+            state->standings[index].age_line != standing->age_line))
+        index++;
+    return index;
 }
 
 static bool is_given_up(const struct person_standing *standing)
@@ -297,17 +297,17 @@ bool person_has_given_up(const struct person_state *state, const struct person_s
 static bool changes_only_cause(const struct person_state *state,
                                const struct person_standing *standing)
 {
-    int32_t place = find_standing(state, standing);
-    return place < state->standing_count && state->standings[place].status != STANDING_ACTIVE &&
+    int32_t index = find_standing(state, standing);
+    return index < state->standing_count && state->standings[index].status != STANDING_ACTIVE &&
            standing->status > STANDING_ACTIVE &&
-           is_given_up(&state->standings[place]) != is_given_up(standing);
+           is_given_up(&state->standings[index]) != is_given_up(standing);
 }
 
-static void cut_standing(struct person_state *state, int32_t place)
+static void cut_standing(struct person_state *state, int32_t index)
 {
     state->standing_count--;
-    memmove(&state->standings[place], &state->standings[place + 1],
-            (size_t)(state->standing_count - place) * sizeof state->standings[0]);
+    memmove(&state->standings[index], &state->standings[index + 1],
+            (size_t)(state->standing_count - index) * sizeof state->standings[0]);
     memset(&state->standings[state->standing_count], 0, sizeof state->standings[0]);
 }
 
@@ -327,23 +327,23 @@ static void make_room(struct person_state *state)
 static enum person_reason_id
 keep_standing(struct person_state *after, const struct person_standing *standing, bool is_corrected)
 {
-    int32_t place = find_standing(after, standing);
+    int32_t index = find_standing(after, standing);
     if (standing->status == STANDING_WITHDRAWN) {
-        if (place < after->standing_count)
-            cut_standing(after, place);
+        if (index < after->standing_count)
+            cut_standing(after, index);
         return PERSON_REASON_NONE;
     }
-    if (place == PERSON_STANDINGS) {
+    if (index == PERSON_STANDINGS) {
         make_room(after);
-        place = after->standing_count;
+        index = after->standing_count;
     }
-    if (place == PERSON_STANDINGS)
+    if (index == PERSON_STANDINGS)
         return PERSON_REASON_STANDINGS_FULL;
-    if (place == after->standing_count)
+    if (index == after->standing_count)
         after->standing_count++;
-    struct person_standing was = after->standings[place];
-    after->standings[place] = *standing;
-    after->standings[place].ended = was.ended + (was.status == STANDING_ACTIVE &&
+    struct person_standing was = after->standings[index];
+    after->standings[index] = *standing;
+    after->standings[index].ended = was.ended + (was.status == STANDING_ACTIVE &&
                                                  (standing->status != STANDING_ACTIVE ||
                                                   (is_corrected && standing->since != was.since)));
     return PERSON_REASON_NONE;

@@ -13,7 +13,7 @@
 static const struct record_member head[] = {
     RECORD(1, INT, listing, link_until),
     RECORD(2, BOOL, listing, choice.shows_number),
-    RECORD(3, TEXT, listing, choice.place),
+    RECORD(3, TEXT, listing, choice.location),
     RECORD(4, BOOL, listing, is_ended),
 };
 
@@ -74,6 +74,6 @@ int listing_decode(void *service, const ProtobufCMessage *payload, void *event,
     PAYLOAD_TEXT(&reader, decoded->association, from, association);
     PAYLOAD_TEXT(&reader, decoded->person, from, person_id);
     PAYLOAD_TEXT(&reader, decoded->language, from, language);
-    PAYLOAD_TEXT(&reader, decoded->choice.place, from, place);
+    PAYLOAD_TEXT(&reader, decoded->choice.location, from, place);
     return reader.bad ? -1 : 0;
 }

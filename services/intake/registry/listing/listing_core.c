@@ -85,5 +85,5 @@ bool listing_is_valid(const void *state, const char **broken)
 {
     const struct listing *listing = state;
     *broken = "nothing is shown unless the person had a link";
-    return listing->link_until || !(listing->choice.shows_number || listing->choice.place[0]);
+    return listing->link_until || !(listing->choice.shows_number || listing->choice.location[0]);
 }

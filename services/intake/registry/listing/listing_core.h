@@ -25,7 +25,7 @@ enum listing_reason_id {
 
 struct listing_choice {
     bool shows_number;
-    char place[LISTING_SEALED]; /* sealed; "": none */
+    char location[LISTING_SEALED]; /* sealed; "": none */
 };
 struct listing {
     uint32_t

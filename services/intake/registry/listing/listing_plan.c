@@ -23,8 +23,8 @@ static void send_link(struct wf_plan *plan, const struct listing_event *event,
 
 static void index_choice(struct wf_plan *plan, const struct listing_event *event)
 {
-    g_autofree char *value =
-        g_strdup_printf("%s %d %s", event->person, event->choice.shows_number, event->choice.place);
+    g_autofree char *value = g_strdup_printf("%s %d %s", event->person, event->choice.shows_number,
+                                             event->choice.location);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_PUT,
                                            .name = wf_bytes_of("listings"),
                                            .member = wf_bytes_of(event->meta.self.id),

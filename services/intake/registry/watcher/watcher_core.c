@@ -142,7 +142,7 @@ static struct wf_verdict rule_tell(struct work *work)
     if (!watch || !watch->is_confirmed || watch->shown == work->event->watch.shown)
         return wf_ignored();
     watch->shown = work->event->watch.shown;
-    work->effects->tell = watch->number;
+    work->effects->notify = watch->number;
     note_letter(work);
     return wf_applied();
 }

@@ -63,10 +63,10 @@ struct watcher_event {
     struct watcher_address address;
 };
 struct watcher_effects {
-    uint32_t ask, tell; /* the number of the watch that gets this letter, or 0 */
-    bool mails_link;    /* to sign in, with the last number */
-    uint64_t expired;   /* a bit for each confirmed watch of the state before */
-    bool forget;        /* destroy the key of the address */
+    uint32_t ask, notify; /* the number of the watch that gets this letter, or 0 */
+    bool mails_link;      /* to sign in, with the last number */
+    uint64_t expired;     /* a bit for each confirmed watch of the state before */
+    bool forget;          /* destroy the key of the address */
 };
 
 struct wf_verdict watcher_step(const void *policy, const void *before, const void *event,

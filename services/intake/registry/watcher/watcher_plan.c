@@ -95,7 +95,7 @@ static int watcher_plan(void *service, const void *before, const void *event,
     int32_t at = watcher_find(new, done->ask ? done->ask : told->watch.number);
     if (at >= 0)
         index_watch(plan, id, &new->watches[at], true);
-    if (at >= 0 && (done->ask || done->tell))
+    if (at >= 0 && (done->ask || done->notify))
         send_letter(plan, done->ask ? CONFIRM : CHANGED, id, new, at);
     if (old->watch_count > 0 || new->watch_count > 0)
         wf_plan_index(

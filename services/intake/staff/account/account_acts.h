@@ -10,7 +10,7 @@ intake_job_f account_perform;
 
 /* The workspace's questions; account_answers.c gives their arguments. */
 intake_answer_f account_answer, account_team_answer, account_names_answer, account_result_answer;
-/* The gateway's question: an object with `true` for each place that has staff, or a portal that is not revoked. */
+/* The gateway's question: an object with `true` for each scope that has staff, or a portal that is not revoked. */
 intake_answer_f account_served_answer;
 /* A new set of the associations and other scopes that have staff or a portal.  NULL on failure. */
 json_t *account_served(struct intake *intake, struct wf_error *error);

@@ -59,7 +59,7 @@ static void add_told(json_t *answer, const struct account_state *account)
             wf_put_number(answer, "toldOn", grant->notified_on);
     }
     for (int32_t i = 0; i < account->notified_count; i++) {
-        if (strcmp(account->told[i].association, STAFF_OPS) == 0)
+        if (strcmp(account->emailed[i].association, STAFF_OPS) == 0)
             wf_put_flag(answer, "wasTold", true);
     }
 }

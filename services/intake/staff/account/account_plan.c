@@ -143,7 +143,7 @@ static void write_to_account(struct outcome_plan *outcomes, const struct account
     }
 }
 
-static struct letter letter_to_others(const struct account_event *event, const char *place)
+static struct letter letter_to_others(const struct account_event *event, const char *scope)
 {
     bool is_at_ops = strcmp(event->grant.association, STAFF_OPS) == 0;
     if (event->kind == ACCOUNT_EVENT_TELL_WEBHOOK)
@@ -151,7 +151,7 @@ static struct letter letter_to_others(const struct account_event *event, const c
                                .values = {{"portal", event->portal}}};
     if (event->kind == ACCOUNT_EVENT_UNTIE)
         return (struct letter){.name = event->is_alone ? "staff-namesake-alone" : "staff-namesake",
-                               .association = place};
+                               .association = scope};
     if (event->is_concerned)
         return (struct letter){.name = "staff-role-near-own-case",
                                .values = {{"role", wf_role_words(event->grant.role)}}};
@@ -208,7 +208,7 @@ static int account_plan(void *service, const void *before, const void *event,
 {
     const struct account_event *act = event;
     struct outcome_plan outcomes = {.plan = plan, .meta = &act->meta};
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     if (verdict.step != WF_APPLIED)
         return 0;
     if (changes_team(act->kind))
@@ -224,7 +224,7 @@ static int account_plan(void *service, const void *before, const void *event,
         office_plan_card(service, plan, act->meta.self.id, after);
     write_to_account(&outcomes, act, after, effects);
     for (int32_t i = 0; i < act->coordinator_count; i++) {
-        struct letter letter = letter_to_others(act, wf_staff_association(act->meta.actor, place));
+        struct letter letter = letter_to_others(act, wf_staff_association(act->meta.actor, scope));
         letter.to = act->coordinators[i];
         send_letter(&outcomes, act, letter);
     }

@@ -23,7 +23,7 @@ int fees_read(const struct wf_fields *fields, void *state, struct wf_error *erro
 void fees_write(const void *state, struct wf_fields *fields);
 intake_decode_f fees_decode;
 /* A change as a line of WF_FEES_INDEX, from g_malloc. */
-char *fees_line(const struct fees_state *fees, int32_t place);
+char *fees_line(const struct fees_state *fees, int32_t index);
 /* Answers a StaffQuestion with {"version", "text", "link", "payingSet", "changes": [{"line", "set", "withdrawn"}]},
  * the oldest first.  Each of the three acts is {"on", "account", "reason"}, or absent. */
 intake_answer_f fees_answer;

@@ -53,10 +53,10 @@ void fees_write(const void *state, struct wf_fields *fields)
     wf_fields_sort(fields);
 }
 
-char *fees_line(const struct fees_state *fees, int32_t place)
+char *fees_line(const struct fees_state *fees, int32_t index)
 {
-    const struct fees_change *one = &fees->changes[place];
-    return g_strdup_printf("%d %d %d %d %s%s%s", place + 1, one->from, one->set.on,
+    const struct fees_change *one = &fees->changes[index];
+    return g_strdup_printf("%d %d %d %d %s%s%s", index + 1, one->from, one->set.on,
                            one->withdrawn.on, one->currency, one->amounts,
                            one->covers_season ? " " WF_FEES_SEASON : "");
 }

@@ -121,11 +121,11 @@ static struct wf_verdict step(const void *policy, const void *before, const void
     return wf_applied();
 }
 
-void staff_log_tag(const struct intake *intake, const char *place, int64_t number,
+void staff_log_tag(const struct intake *intake, const char *scope, int64_t number,
                    struct wf_bytes line, uint8_t tag[static STAFF_LOG_TAG])
 {
     struct wf_buffer text = {0};
-    wf_buffer_format(&text, STAFF_LOG "%s %lld ", place, (long long)number);
+    wf_buffer_format(&text, STAFF_LOG "%s %lld ", scope, (long long)number);
     wf_buffer_append(&text, line.data, line.length);
     wf_hmac(intake->person_key, wf_buffer_bytes(&text), tag);
     wf_buffer_fini(&text);
@@ -135,11 +135,11 @@ static void append(const struct intake *intake, const struct staff_log_event *ev
                    struct wf_plan *plan)
 {
     Endorse__V1__DeedCopied copy = ENDORSE__V1__DEED_COPIED__INIT;
-    const char *place = event->meta.self.id;
-    g_autofree char *name = g_strconcat(STAFF_LOG, place, NULL);
+    const char *scope = event->meta.self.id;
+    g_autofree char *name = g_strconcat(STAFF_LOG, scope, NULL);
     g_autofree char *oldest = g_strdup_printf("%lld", (long long)MAX(number - STAFF_LOG_KEPT, 1));
     uint8_t entry[STAFF_LOG_TAG + sizeof event->line];
-    staff_log_tag(intake, place, number, (struct wf_bytes){event->line, event->length}, entry);
+    staff_log_tag(intake, scope, number, (struct wf_bytes){event->line, event->length}, entry);
     memcpy(entry + STAFF_LOG_TAG, event->line, event->length);
     wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_LOG_APPEND,
                                            .name = wf_bytes_of(name),
@@ -147,7 +147,7 @@ static void append(const struct intake *intake, const struct staff_log_event *ev
                                            .value = {entry, STAFF_LOG_TAG + event->length},
                                            .score = number});
     copy.deed = (ProtobufCBinaryData){event->length, entry + STAFF_LOG_TAG};
-    if (strcmp(place, STAFF_OPS) != 0)
+    if (strcmp(scope, STAFF_OPS) != 0)
         wf_plan_send(plan, WF_MESSAGE_DEED_COPIED, STAFF_OPS, &copy.base);
 }
 

@@ -19,7 +19,7 @@ struct staff_log_state {
 extern const struct wf_machine staff_log_machine;
 intake_seal_f staff_log_seal;
 intake_decode_f staff_log_decode;
-void staff_log_tag(const struct intake *intake, const char *place, int64_t number,
+void staff_log_tag(const struct intake *intake, const char *scope, int64_t number,
                    struct wf_bytes line, uint8_t tag[static STAFF_LOG_TAG]);
 intake_answer_f staff_log_answer;
 /* Takes out of the rows of an answer what is about the asker's own case, and the accounts that were erased since.

@@ -39,14 +39,14 @@ struct reading {
 static void take_entry(void *context, uint64_t number, struct wf_bytes entry)
 {
     struct reading *reading = context;
-    int64_t place = (int64_t)number - reading->first;
+    int64_t index = (int64_t)number - reading->first;
     uint8_t tag[STAFF_LOG_TAG];
-    if (place < 0 || place >= CHUNK || entry.length <= STAFF_LOG_TAG)
+    if (index < 0 || index >= CHUNK || entry.length <= STAFF_LOG_TAG)
         return;
     struct wf_bytes packed = {entry.data + STAFF_LOG_TAG, entry.length - STAFF_LOG_TAG};
     staff_log_tag(reading->intake, reading->question->association, (int64_t)number, packed, tag);
     if (memcmp(tag, entry.data, STAFF_LOG_TAG) == 0)
-        reading->chunk[place] =
+        reading->chunk[index] =
             (const void *)wf_unpack(&endorse__v1__deed__descriptor, packed, &reading->arena);
 }
 
@@ -166,13 +166,13 @@ static bool has_room(const struct reading *reading)
 
 static int read_chunk(struct reading *reading, int64_t oldest, struct wf_error *error)
 {
-    const char *place = reading->question->association;
-    g_autofree char *name = g_strconcat(STAFF_LOG, place, NULL);
+    const char *scope = reading->question->association;
+    g_autofree char *name = g_strconcat(STAFF_LOG, scope, NULL);
     uint64_t last = 0;
     reading->first = MAX(reading->number - CHUNK + 1, oldest);
     memset(reading->chunk, 0, sizeof reading->chunk);
     wf_arena_clear(&reading->arena);
-    if (wf_store_log(wf_worker_store(reading->intake->worker), wf_partition(place), name,
+    if (wf_store_log(wf_worker_store(reading->intake->worker), wf_partition(scope), name,
                      (uint64_t)reading->first - 1, CHUNK, take_entry, reading, &last, error))
         return -1;
     while (reading->number >= reading->first && has_room(reading))

@@ -46,8 +46,8 @@ static void add_name(const struct own *own, json_t *names, json_t *row)
         own_subject_person(own, about, person);
         const struct person_entry *entry =
             person_directory_get(own->intake, person_directory_continued(own->intake, person));
-        bool is_named = person_entry_is_known_at(entry, own->place) &&
-                        person_directory_name(own->intake, person, own->place)[0];
+        bool is_named = person_entry_is_known_at(entry, own->scope) &&
+                        person_directory_name(own->intake, person, own->scope)[0];
         wf_put_text(names, about, is_named ? entry->name : "");
     }
     wf_put_optional(row, "aboutName", wf_text_in(names, about));
@@ -65,13 +65,13 @@ static enum own_kind judge_people(const struct own *own, const json_t *people)
 int staff_log_screen(struct intake *intake, const Endorse__V1__StaffQuestion *question,
                      bool is_search, json_t *rows, struct wf_error *error)
 {
-    const char *account = question->account, *place = question->association;
-    bool has_names = strcmp(place, STAFF_OPS) != 0 &&
+    const char *account = question->account, *scope = question->association;
+    bool has_names = strcmp(scope, STAFF_OPS) != 0 &&
                      (question->role == STAFF_COORDINATOR || question->role == STAFF_AUDITOR);
     json_auto_t *known = json_object();
     json_auto_t *names = json_object();
     struct own own;
-    int result = own_open(&own, intake, account, place, error);
+    int result = own_open(&own, intake, account, scope, error);
     for (size_t i = json_array_size(rows); result == 0 && i-- > 0;) {
         json_t *row = json_array_get(rows, i);
         const char *about = wf_text_in(row, "about"),

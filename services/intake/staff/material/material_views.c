@@ -55,7 +55,7 @@ static int judge_exam_act(const struct own *own, const struct wf_staff_request *
     int result = load_exam(own->intake, request->to.id, &exam, &is_published, error);
     if (exam && (is_published || request->message == WF_MESSAGE_MATERIAL_PUBLISHED)) {
         struct own member;
-        own_open_beside(&member, own, own->member, own->place);
+        own_open_beside(&member, own, own->member, own->scope);
         result = own_could_need(&member, exam, &is_needed, error);
         own_close(&member);
     }
@@ -68,13 +68,13 @@ int material_admit(const struct own *own, const struct wf_staff_request *request
 {
     const Endorse__V1__StaffQuestion *question = (const void *)request->payload;
     const struct account_state *account = &own->member->state;
-    uint32_t roles = account_roles_at(account, own->place);
+    uint32_t roles = account_roles_at(account, own->scope);
     bool may = true;
     if (request->message == WF_MESSAGE_MATERIAL_ASKED ||
         request->message == WF_MESSAGE_MATERIALS_ASKED) {
         /* The views trust the scope, account, and role that the question names. */
         roles |= account_roles_at(account, STAFF_OPS) & STAFF_AUDITOR;
-        may = strcmp(question->association, own->place) == 0 &&
+        may = strcmp(question->association, own->scope) == 0 &&
               strcmp(question->account, wf_staff_account(request->actor)) == 0 && question->role &&
               !(question->role & ~roles);
     } else if (strcmp(request->to.kind, material_machine.kind) == 0) {

@@ -305,7 +305,7 @@ static int judge_inactive_registry_off(struct own *own, struct wf_error *error)
     for (guint i = 0; result == 0 && i < closed->len; i++) {
         struct person_state *person = g_new0(struct person_state, 1);
         result = own_load_person(own, closed->pdata[i], person, error);
-        if (result == 0 && is_inactive_at(person, own->place))
+        if (result == 0 && is_inactive_at(person, own->scope))
             result = refuse(error, TEXT_OWN_INACTIVE);
         g_free(person);
     }
@@ -344,9 +344,9 @@ static int judge_account_act(const struct own *own, const struct wf_staff_reques
     const struct person_entry *entry =
         person_directory_get(own->intake, person_directory_continued(own->intake, act->person));
     if (act->kind == KIND(UNTIE) && entry->associations[0] &&
-        !person_entry_is_at(entry, own->place))
+        !person_entry_is_at(entry, own->scope))
         return refuse(error, TEXT_OWN_UNTIE_ELSEWHERE);
-    if (act->kind == KIND(GRANT) && strcmp(act->association, own->place) != 0 &&
+    if (act->kind == KIND(GRANT) && strcmp(act->association, own->scope) != 0 &&
         has_other_coordinator(own, act->association, request->to.id))
         return refuse(error, TEXT_OWN_HAS_COORDINATOR);
     return 0;
@@ -411,7 +411,7 @@ static void use_cached_closed_records(struct own *own, const char *actor)
 
 int own_admit(void *service, struct wf_staff_request *request, struct wf_error *error)
 {
-    char place[STAFF_SCOPE_MAX + 1];
+    char scope[STAFF_SCOPE_MAX + 1];
     struct own own;
     struct intake *intake = service;
     struct wf_clock *clock = wf_worker_clock(intake->worker);
@@ -427,7 +427,7 @@ int own_admit(void *service, struct wf_staff_request *request, struct wf_error *
         return -1;
     json_auto_t *arguments = json_loads(wf_named_text(request->payload, "json"), 0, NULL);
     own_open_as_read(&own, service, wf_staff_account(request->actor),
-                     wf_staff_association(request->actor, place));
+                     wf_staff_association(request->actor, scope));
     if (request->is_bulk_step)
         use_cached_closed_records(&own, request->actor);
     wf_forget_missing();

@@ -23,10 +23,10 @@ static bool is_question_here(const struct own *own, const struct account_member 
                              const char *person)
 {
     struct own theirs;
-    if (!account_roles_at(&member->state, own->place) &&
+    if (!account_roles_at(&member->state, own->scope) &&
         !(account_roles_at(&member->state, STAFF_OPS) & STAFF_AUDITOR))
         return false;
-    own_open_beside(&theirs, own, member, own->place);
+    own_open_beside(&theirs, own, member, own->scope);
     bool is = own_person(&theirs, person) == OWN_NAMESAKE;
     own_close(&theirs);
     return is;
@@ -34,10 +34,10 @@ static bool is_question_here(const struct own *own, const struct account_member 
 
 bool own_may_confirm(const struct own *own, const struct account_member *member, const char *person)
 {
-    uint32_t roles = account_roles_at(&own->member->state, own->place);
+    uint32_t roles = account_roles_at(&own->member->state, own->scope);
     bool has_say = roles & STAFF_COORDINATOR ||
                    (roles & STAFF_STAND_IN &&
-                    (account_roles_at(&member->state, own->place) & STAFF_COORDINATOR ||
+                    (account_roles_at(&member->state, own->scope) & STAFF_COORDINATOR ||
                      g_hash_table_contains(own->served, person)));
     return has_say && own_relation(own, person) == OWN_OTHER &&
            is_question_here(own, member, person);
@@ -105,7 +105,7 @@ static bool has_witness(const struct own *own, const char *invited)
         const struct account_member *member = at->data;
         for (int32_t i = 0; i < member->state.grant_count; i++) {
             const struct account_grant *grant = &member->state.grants[i];
-            if (grant->role == STAFF_COORDINATOR && strcmp(grant->association, own->place) == 0 &&
+            if (grant->role == STAFF_COORDINATOR && strcmp(grant->association, own->scope) == 0 &&
                 member != own->member && strcmp(member->card.id, invited) != 0 &&
                 strcmp(grant->given_by, own->member->card.id) != 0)
                 return true;
@@ -128,10 +128,10 @@ bool own_notify_of_role(struct own *own, const char *invited, GPtrArray *ids)
 /* ---- the condition ---- */
 
 static bool waits_for_operator(const struct own *any, const struct account_member *member,
-                               const char *person, const char *place)
+                               const char *person, const char *scope)
 {
     struct own own;
-    own_open_beside(&own, any, member, place);
+    own_open_beside(&own, any, member, scope);
     g_autoptr(GPtrArray) confirmers =
         own_is_denied(&own, person) ? own_confirmers(&own, person) : NULL;
     own_close(&own);
@@ -144,9 +144,9 @@ static void name_waiting(const struct own *any, const struct account_member *mem
     const struct account_state *account = &member->state;
     FOR_EACH (tie, ties, account) {
         for (int32_t n = 0; tie->kind == ACCOUNT_DENIED && n < account->grant_count; n++) {
-            const char *person = tie->person, *place = account->grants[n].association;
-            g_autofree char *line = g_strdup_printf("person/%s (%s)", person, place);
-            if (lines->len < NAMED_MAX && waits_for_operator(any, member, person, place))
+            const char *person = tie->person, *scope = account->grants[n].association;
+            g_autofree char *line = g_strdup_printf("person/%s (%s)", person, scope);
+            if (lines->len < NAMED_MAX && waits_for_operator(any, member, person, scope))
                 add_once(lines, line);
         }
     }

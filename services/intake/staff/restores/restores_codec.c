@@ -99,9 +99,9 @@ int restores_decode(void *service, const ProtobufCMessage *payload, void *event,
     return 0;
 }
 
-char *restores_log(const char *place, wf_time restored_at)
+char *restores_log(const char *scope, wf_time restored_at)
 {
-    return g_strdup_printf("lost:%s:%lld", place, (long long)restored_at);
+    return g_strdup_printf("lost:%s:%lld", scope, (long long)restored_at);
 }
 
 static void keep_part(const struct restores_event *event, struct wf_plan *plan)

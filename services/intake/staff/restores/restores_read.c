@@ -1,4 +1,4 @@
-/* Without arguments: {rows}, the place's notices.  With {at, after?}: the work that this restore lost, oldest first and
+/* Without arguments: {rows}, the scope's notices.  With {at, after?}: the work that this restore lost, oldest first and
  * in slices (wf_slice.h). */
 #include "restores.h"
 
@@ -29,7 +29,7 @@ static int find_erasure(const struct own *own, const char *subject, const char *
 {
     struct wf_about about = {0};
     (void)g_strlcpy(about.person, person, sizeof about.person);
-    (void)g_strlcpy(about.association, own->place, sizeof about.association);
+    (void)g_strlcpy(about.association, own->scope, sizeof about.association);
     if (g_str_has_prefix(subject, "application/"))
         (void)g_strlcpy(about.application, strchr(subject, '/') + 1, sizeof about.application);
     if (g_str_has_prefix(subject, "account/"))
@@ -52,7 +52,7 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
         return 0;
     const struct person_entry *entry =
         person_directory_get(own->intake, person_directory_continued(own->intake, person));
-    bool is_known = person_entry_is_known_at(entry, own->place);
+    bool is_known = person_entry_is_known_at(entry, own->scope);
     bool is_case = person[0] || g_str_has_prefix(act->about, "application/");
     /* A record that the restore lost may have been the asker's own, so the act on it is hidden. */
     bool is_veiled = is_case && !is_known && strcmp(act->actor, "self") != 0 &&
@@ -63,7 +63,7 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
         wf_put_text(row, "actor", act->actor);
         wf_put_number(row, "role", act->role);
     }
-    if (is_known && person_directory_name(own->intake, person, own->place)[0])
+    if (is_known && person_directory_name(own->intake, person, own->scope)[0])
         wf_put_text(row, "aboutName", entry->name);
     wf_put_flag(row, "isMissing", is_case && (!is_known || !stored[0]));
     wf_append(rows, row);
@@ -73,17 +73,17 @@ static int add_act(const struct own *own, const Endorse__V1__StaffQuestion *ques
 static int add_lost_work(struct intake *intake, const Endorse__V1__StaffQuestion *question,
                          const json_t *asked, json_t *answer, struct wf_error *error)
 {
-    const char *place = question->association;
-    g_autofree char *name = restores_log(place, wf_number_in(asked, "at"));
+    const char *scope = question->association;
+    g_autofree char *name = restores_log(scope, wf_number_in(asked, "at"));
     uint64_t after = (uint64_t)wf_number_in(asked, "after"), last = 0;
     struct part part = {0};
     struct own own;
     if (question->role & STAFF_EXAM_OFFICE)
         return wf_fail(error, WF_DENIED, "the exam office does not read this list");
-    if (own_open(&own, intake, question->account, place, error))
+    if (own_open(&own, intake, question->account, scope, error))
         return -1;
     wf_arena_init(&part.arena, 128 * WF_KIB);
-    int result = wf_store_log(wf_worker_store(intake->worker), wf_partition(place), name, after, 1,
+    int result = wf_store_log(wf_worker_store(intake->worker), wf_partition(scope), name, after, 1,
                               take_part, &part, &last, error);
     if (!result && !part.listed && after < last)
         result = wf_fail(error, WF_BROKEN, "a part of the list cannot be read");

@@ -11,10 +11,10 @@ static json_t *add_row(json_t *rows, wf_date on, const char *item, int64_t charg
 {
     json_t *row = json_pack("{s:i s:s s:I s:I}", "on", on, "item", item, "chargedMinor",
                             (json_int_t)charged, "paidMinor", (json_int_t)paid);
-    size_t place = json_array_size(rows);
-    while (place > 0 && people_int(json_array_get(rows, place - 1), "on") > on)
-        place--;
-    (void)json_array_insert_new(rows, place, row);
+    size_t index = json_array_size(rows);
+    while (index > 0 && people_int(json_array_get(rows, index - 1), "on") > on)
+        index--;
+    (void)json_array_insert_new(rows, index, row);
     return row;
 }
 

@@ -1,4 +1,4 @@
-#include "held_page.h"
+#include "accepted_page.h"
 
 #include "api.h"
 
@@ -9,12 +9,12 @@
 
 enum { READ_MAX = 1000000 };
 
-void held_page_begin(struct held_page *page, int64_t since_ms, size_t limit)
+void accepted_page_begin(struct accepted_page *page, int64_t since_ms, size_t limit)
 {
-    *page = (struct held_page){.limit = limit, .after = {.accepted_ms = since_ms}};
+    *page = (struct accepted_page){.limit = limit, .after = {.accepted_ms = since_ms}};
 }
 
-int held_order(const struct held_row *left, const struct held_row *right)
+int accepted_order(const struct accepted_row *left, const struct accepted_row *right)
 {
     if (left->accepted_ms != right->accepted_ms)
         return left->accepted_ms < right->accepted_ms ? -1 : 1;
@@ -23,21 +23,21 @@ int held_order(const struct held_row *left, const struct held_row *right)
     return strcmp(left->member, right->member);
 }
 
-bool held_page_wants(const struct held_page *page, const struct held_row *row)
+bool accepted_page_wants(const struct accepted_page *page, const struct accepted_row *row)
 {
     size_t subject = page->subject ? strlen(page->subject) : 0;
-    if (held_order(row, &page->after) <= 0)
+    if (accepted_order(row, &page->after) <= 0)
         return false;
     return !page->subject ||
            (strncmp(row->member, page->subject, subject) == 0 && row->member[subject] == ' ');
 }
 
-void held_page_offer(struct held_page *page, const struct held_row *row)
+void accepted_page_offer(struct accepted_page *page, const struct accepted_row *row)
 {
-    size_t place = page->count;
-    while (place > 0 && held_order(row, &page->rows[place - 1]) < 0)
-        place--;
-    if (place >= page->limit || (place > 0 && held_order(row, &page->rows[place - 1]) == 0))
+    size_t index = page->count;
+    while (index > 0 && accepted_order(row, &page->rows[index - 1]) < 0)
+        index--;
+    if (index >= page->limit || (index > 0 && accepted_order(row, &page->rows[index - 1]) == 0))
         return;
     if (page->count == page->capacity && page->count < page->limit) {
         page->capacity = page->capacity ? page->capacity * 2 : 64;
@@ -46,23 +46,23 @@ void held_page_offer(struct held_page *page, const struct held_row *row)
     }
     if (page->count < page->limit)
         page->count++;
-    memmove(&page->rows[place + 1], &page->rows[place],
-            (page->count - 1 - place) * sizeof *page->rows);
-    page->rows[place] = *row;
+    memmove(&page->rows[index + 1], &page->rows[index],
+            (page->count - 1 - index) * sizeof *page->rows);
+    page->rows[index] = *row;
 }
 
-void held_cursor_write(const struct held_row *row, char cursor[static HELD_CURSOR_MAX])
+void accepted_cursor_write(const struct accepted_row *row, char cursor[static ACCEPTED_CURSOR_MAX])
 {
-    char text[HELD_MEMBER_MAX + 48];
+    char text[ACCEPTED_MEMBER_MAX + 48];
     (void)snprintf(text, sizeof text, "%lld %u %s", (long long)row->accepted_ms, row->partition,
                    row->member);
-    (void)sodium_bin2base64(cursor, HELD_CURSOR_MAX, (unsigned char *)text, strlen(text),
+    (void)sodium_bin2base64(cursor, ACCEPTED_CURSOR_MAX, (unsigned char *)text, strlen(text),
                             sodium_base64_VARIANT_URLSAFE_NO_PADDING);
 }
 
-bool held_cursor_read(const char *cursor, struct held_row *row)
+bool accepted_cursor_read(const char *cursor, struct accepted_row *row)
 {
-    char text[HELD_MEMBER_MAX + 48];
+    char text[ACCEPTED_MEMBER_MAX + 48];
     size_t length = 0;
     long long ms;
     unsigned partition;
@@ -72,7 +72,7 @@ bool held_cursor_read(const char *cursor, struct held_row *row)
         return false;
     text[length] = '\0';
     if (sscanf(text, "%18lld %3u %n", &ms, &partition, &used) != 2 || used == 0 ||
-        partition >= WF_PARTITIONS || strlen(text + used) > HELD_MEMBER_MAX)
+        partition >= WF_PARTITIONS || strlen(text + used) > ACCEPTED_MEMBER_MAX)
         return false;
     row->accepted_ms = ms;
     row->partition = partition;
@@ -81,7 +81,7 @@ bool held_cursor_read(const char *cursor, struct held_row *row)
 }
 
 struct reading {
-    struct held_page *page;
+    struct accepted_page *page;
     unsigned partition;
     size_t seen, wanted;
 };
@@ -89,21 +89,21 @@ struct reading {
 static void take_row(void *context, struct wf_bytes member, int64_t score)
 {
     struct reading *reading = context;
-    struct held_row row = {.accepted_ms = score, .partition = reading->partition};
+    struct accepted_row row = {.accepted_ms = score, .partition = reading->partition};
     reading->seen++;
-    if (member.length > HELD_MEMBER_MAX)
+    if (member.length > ACCEPTED_MEMBER_MAX)
         return;
     memcpy(row.member, member.data, member.length);
     row.member[member.length] = '\0';
-    if (!held_page_wants(reading->page, &row))
+    if (!accepted_page_wants(reading->page, &row))
         return;
     reading->wanted++;
-    held_page_offer(reading->page, &row);
+    accepted_page_offer(reading->page, &row);
 }
 
 /* Rows of other subjects, and rows already shown at the cursor's millisecond, are skipped.  If that
  * leaves the page short, the read is repeated with a higher limit. */
-static int read_partition(struct held_page *page, struct wf_store *intake, const char *name,
+static int read_partition(struct accepted_page *page, struct wf_store *intake, const char *name,
                           unsigned partition, struct wf_error *error)
 {
     for (size_t limit = page->limit + 1;; limit *= 4) {
@@ -116,8 +116,8 @@ static int read_partition(struct held_page *page, struct wf_store *intake, const
     }
 }
 
-int held_page_read(struct held_page *page, struct wf_store *intake, const char *portal,
-                   struct wf_error *error)
+int accepted_page_read(struct accepted_page *page, struct wf_store *intake, const char *portal,
+                       struct wf_error *error)
 {
     char name[WF_ID_MAX + 8];
     const char *slash = page->subject ? strchr(page->subject, '/') : NULL;
@@ -131,9 +131,9 @@ int held_page_read(struct held_page *page, struct wf_store *intake, const char *
     return 0;
 }
 
-json_t *held_page_json(const struct held_page *page, const char *source)
+json_t *accepted_page_json(const struct accepted_page *page, const char *source)
 {
-    char cursor[HELD_CURSOR_MAX] = "", accepted[WF_TIME_TEXT];
+    char cursor[ACCEPTED_CURSOR_MAX] = "", accepted[WF_TIME_TEXT];
     json_t *object = json_object();
     json_t *events = json_array();
     for (size_t i = 0; i < page->count; i++) {
@@ -148,7 +148,7 @@ json_t *held_page_json(const struct held_page *page, const char *source)
         wf_append(events, event);
     }
     if (page->count == page->limit)
-        held_cursor_write(&page->rows[page->count - 1], cursor);
+        accepted_cursor_write(&page->rows[page->count - 1], cursor);
     wf_put_optional(object, "source", source);
     wf_put(object, "events", events);
     wf_put_text(object, "cursor", cursor);
@@ -156,8 +156,8 @@ json_t *held_page_json(const struct held_page *page, const char *source)
     return object;
 }
 
-void held_page_fini(struct held_page *page)
+void accepted_page_fini(struct accepted_page *page)
 {
     free(page->rows);
-    *page = (struct held_page){0};
+    *page = (struct accepted_page){0};
 }
