@@ -162,8 +162,13 @@ def check_no_one_waits_for_a_transcript_that_was_never_sent(scene):
     degree = re.search(r'value="of:(\w+)"', page.html)[1]
     page.submit("Save the document", what=f"of:{degree}", file=("transcript.pdf", pdf()))
     assert scene.is_on_today("Nia Two is waiting")
+    form = scene.robin.get(nia.staff_url + "/confirm")
+    answering = scene.robin.get(nia.staff_url + "/do/answer?item=NOTICE_TRANSCRIPTS")
     scene.robin.post(nia.staff_url + f"/do/transcript?item={degree}", official="yes")
     assert not scene.is_on_today("Nia Two") and "With the coordinator" not in nia.get(nia.url).text
+    assert f'name="degree-{degree}" value="answer"' in form.html, "the answer stands beside the copy"
+    answering.submit("Send the answer", note="Please order the other one.").submit("Send the answer")  # the first try is told of the change
+    sees(nia.get(nia.url + "/documents"), "Please order the other one.")
     scene.house.pass_time()
     assert "transcript" in scene.house.letter(nia.email, "Still missing").split("Still missing")[1]
 

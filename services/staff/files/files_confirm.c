@@ -85,6 +85,7 @@ static void add_degrees(struct sheet *sheet)
     struct page *page = sheet->page;
     const json_t *entries = json_object_get(sheet->file, "entries"),
                  *documents = json_object_get(sheet->file, "documents");
+    json_t *with_copy = NULL;
     FOR_EACH_IN (entry, entries) {
         const char *id = wf_text_in(entry, "entry");
         if (!wf_flag_in(entry, "is_degree") || wf_flag_in(entry, "dropped") ||
@@ -101,10 +102,12 @@ static void add_degrees(struct sheet *sheet)
                   one);
         }
         offer(sheet, "official", TEXT_CHOICE_PAPER, NULL);
+        with_copy = json_array_size(copies) > 0 ? sheet->part : with_copy;
     }
+    sheet->part = with_copy ? with_copy : sheet->part;
 }
 
-/* A notice about transcripts is shown with the last degree that lacks one. */
+/* A notice about transcripts is shown with the last degree that has a copy to check, or else the last that lacks one. */
 static void add_notice(struct sheet *sheet, json_t *notice)
 {
     struct page *page = sheet->page;

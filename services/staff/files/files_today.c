@@ -84,23 +84,23 @@ static void add_line(struct page *page, const struct line *line, const json_t *r
         {"before", wf_flag_in(row, "is_opposed_before") ? TEXT_AGAINST_BEFORE : ""},
         {"split", wf_flag_in(row, "split") ? TEXT_SPLIT : ""});
     /* A question changes the key, so that the day's email counts it although the file was on Today already. */
-    bool has_question = wf_flag_in(row, "has_question");
-    if (has_question)
+    int asked = (int)wf_number_in(row, "asked_topics");
+    if (asked > 0)
         detail = page_join(page, detail, " ", TEXT_HAS_QUESTION);
-    staff_todo(
-        page,
-        &(struct staff_todo){
-            .key = page_format(page, "%s/%s%s", line->wait, id, has_question ? "/asks" : ""),
-            .title = page_format_text(page, title, {"name", wf_text_in(row, "applicant_name")}),
-            .detail = detail,
-            .url = staff_url(page, "/applications/%s", id),
-            .button = line->button,
-            .button_url = button_url(page, line, row),
-            .person = wf_text_in(row, "applicant_id"),
-            .name = wf_text_in(row, "applicant_name"),
-            .since = wf_number_in(row, "since_at"),
-            .due = (wf_date)wf_number_in(row, "due_on"),
-            .lacks_registrar = lacks_registrar});
+    staff_todo(page, &(struct staff_todo){
+                         .key = page_format(page, "%s/%s%s", line->wait, id,
+                                            asked > 0 ? page_format(page, "/asks-%d", asked) : ""),
+                         .title = page_format_text(page, title,
+                                                   {"name", wf_text_in(row, "applicant_name")}),
+                         .detail = detail,
+                         .url = staff_url(page, "/applications/%s", id),
+                         .button = line->button,
+                         .button_url = button_url(page, line, row),
+                         .person = wf_text_in(row, "applicant_id"),
+                         .name = wf_text_in(row, "applicant_name"),
+                         .since = wf_number_in(row, "since_at"),
+                         .due = (wf_date)wf_number_in(row, "due_on"),
+                         .lacks_registrar = lacks_registrar});
 }
 
 /* One line for all applications that owe money, and one for all that have too much. */

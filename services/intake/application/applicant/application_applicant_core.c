@@ -117,6 +117,11 @@ static bool gathers(const struct application_state *state)
            requirements_bar(state) == SANCTION_NONE;
 }
 
+static bool has_words_of_staff(const struct application_work *work)
+{
+    return application_by_staff(work) && work->event->note && work->event->note[0];
+}
+
 struct wf_verdict application_rule_notice(struct application_work *work)
 {
     const struct application_notice *notice = &work->event->is.notice;
@@ -126,7 +131,8 @@ struct wf_verdict application_rule_notice(struct application_work *work)
         return application_is_draft(work->after->state) ? wf_applied()
                                                         : application_rule_refuse_submitted(work);
     wf_time *since = &work->after->noticed_at[notice->topic];
-    if (notice->ends && !*since)
+    /* Staff may confirm a thing and answer about it in one form, and the confirmation can end the notice first. */
+    if (notice->ends && !*since && !has_words_of_staff(work))
         return application_unchanged(work, APPLICATION_REASON_KNOWN);
     if (notice->ends && application_by_staff(work) && !work->after->portal[0] &&
         !gathers(work->after))
@@ -304,7 +310,7 @@ static bool gather(struct application_work *work, const char *was, const char *i
                      !is_quiet_step(event));
     bool answers = event->kind == APPLICATION_EVENT_NOTICE && event->is.notice.ends &&
                    event->is.notice.topic < NOTICE_ANSWER &&
-                   work->before->noticed_at[event->is.notice.topic];
+                   (work->before->noticed_at[event->is.notice.topic] || has_words_of_staff(work));
     bool opens = by_staff && gathers(work->after) &&
                  (answers || work->after->fee_count > work->before->fee_count ||
                   news_between(work->after->entries, was, is));

@@ -257,8 +257,8 @@ struct read_brief *read_brief_new(const struct intake_policy *policy,
     for (int32_t i = 0; i < state->advice_count; i++)
         brief->advised_on = MAX(brief->advised_on, state->advice[i].on);
     brief->is_advisor_asked = state->advisor_asked_at || state->noticed_at[NOTICE_FOR_ADVISOR];
-    brief->is_coordinator_asked =
-        state->noticed_at[NOTICE_FOR_ADVISOR] || state->noticed_at[NOTICE_FOR_COORDINATOR];
+    brief->asked_topics = (uint8_t)((state->noticed_at[NOTICE_FOR_ADVISOR] != 0) +
+                                    (state->noticed_at[NOTICE_FOR_COORDINATOR] != 0));
     brief->category = state->registration.category;
     brief->age_line = state->registration.age_line;
     brief->sector = state->registration.sector;

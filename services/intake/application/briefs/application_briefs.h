@@ -66,10 +66,10 @@ struct read_brief {
     char troubled[WF_ID_MAX + 1]; /* the last rater who bounced or stayed silent */
     char advisor[WF_ID_MAX + 1];
     bool is_advisor_asked; /* a question that they may read has no answer */
-    bool is_coordinator_asked;
-    wf_date advised_on; /* the advisor's last comment; 0: none */
-    int32_t bar;        /* requirements_bar */
-    bool is_mistaken;   /* it is open, and its applicant's ID is someone else's */
+    uint8_t asked_topics;  /* how many topics have a question that waits for the coordinator */
+    wf_date advised_on;    /* the advisor's last comment; 0: none */
+    int32_t bar;           /* requirements_bar */
+    bool is_mistaken;      /* it is open, and its applicant's ID is someone else's */
     int32_t question_count;
     struct application_needs needs;
     int64_t owed;      /* application_owed, or below 0 what was paid too much */
