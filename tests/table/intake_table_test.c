@@ -150,8 +150,8 @@ static const char *tell_paper(struct wf_buffer *did, struct wf_buffer *facts)
     for (int32_t i = 0; i < effects.paper.count; i++) {
         const struct paper_effect *effect = &effects.paper.list[i];
         wf_buffer_format(did, " %s",
-                         effect->kind == PAPER_SEND_HOLD && !effect->index ? "lift"
-                                                                           : names[effect->kind]);
+                         effect->kind == PAPER_SEND_HOLD && !effect->is_held ? "lift"
+                                                                             : names[effect->kind]);
     }
     wf_buffer_format(facts, "; job %u; version %u; %u bytes; hits %d; %s %d", paper->gathering,
                      paper->text.version, paper->answers.length + paper->text.sealed.length,

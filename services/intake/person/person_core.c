@@ -212,7 +212,7 @@ struct wf_verdict person_step(const void *policy, const void *before, const void
         return person_refuse(reason);
     wf_sparse_copy(&person_layout, after, person);
     if (!is_compared && person_is_outdated(&work)) {
-        person_push(&work, PERSON_NOTIFY_UNCHANGED, 1);
+        person_push(&work, PERSON_NOTIFY_UNCHANGED, 0)->is_outdated = true;
         return wf_applied();
     }
     struct wf_verdict verdict =

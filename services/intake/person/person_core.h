@@ -473,7 +473,7 @@ enum person_effect_id {
     PERSON_FACTS,         /* index of the link; -1: the event's link */
     PERSON_ADDRESS_MOVED, /* link */
     PERSON_TOUCHED,       /* link of a paper; categories: 1 if it answers the link */
-    PERSON_KEEP_ON_PAGE,  /* adds or ends the event's link; index of the page */
+    PERSON_KEEP_ON_PAGE,  /* adds or ends the event's link */
     PERSON_NOTIFY_PAGES,  /* categories: bits by role, bit 0: of a new address;
                           association or "" */
     PERSON_TOUCH_READER,
@@ -482,14 +482,14 @@ enum person_effect_id {
     PERSON_NOTIFY_FORMER, /* a letter to the former address; association or "" */
     PERSON_PASS_FORMER,   /* association: its standing decides on that letter */
     PERSON_END_LISTING_LINKS,
-    PERSON_PASS_ON,         /* the current fact, to the standing of its association */
-    PERSON_NOTIFY_STANDING, /* the current standing, portal */
-    PERSON_NOTIFY_REFUSAL,  /* the current refusal, to the portal it names */
-    PERSON_NOTIFY_UNCHANGED, /* tells the sending portal that nothing changed; index 1: a newer event counts */
-    PERSON_NOTIFY_REFUSED,   /* index: the reason; the record keeps only who sent the event */
+    PERSON_PASS_ON,          /* the current fact, to the standing of its association */
+    PERSON_NOTIFY_STANDING,  /* the current standing, portal */
+    PERSON_NOTIFY_REFUSAL,   /* the current refusal, to the portal it names */
+    PERSON_NOTIFY_UNCHANGED, /* tells the sending portal that nothing changed */
+    PERSON_NOTIFY_REFUSED,   /* the record keeps only who sent the event */
     PERSON_NOTIFY_STAFF_ACT, /* portal */
     PERSON_NOTIFY_NOTE,      /* the current note, portal */
-    PERSON_PASS_MEMBERSHIP,  /* association, until; index: 1 if it cuts a longer one back */
+    PERSON_PASS_MEMBERSHIP,  /* association, until */
     PERSON_PASS_ACTIVITY,    /* index of the activity, association; "": all with a
                              standing */
     PERSON_PASS_WITHDRAWN,   /* index of the activity before the step; to all with a standing */
@@ -513,10 +513,16 @@ enum person_effect_id {
 };
 struct person_effect {
     enum person_effect_id kind;
-    int32_t index;              /* of the link, or of the standing */
-    char portal[WF_ID_MAX + 1]; /* TELL_STANDING, TELL_NOTE, LEAVE_PROVIDER */
+    union {                           /* by `kind` */
+        int32_t index;                /* in the list that the kind names */
+        int32_t page;                 /* KEEP_ON_PAGE */
+        enum person_reason_id reason; /* NOTIFY_REFUSED */
+        bool is_outdated;             /* NOTIFY_UNCHANGED: a newer event counts */
+        bool cuts_back;               /* PASS_MEMBERSHIP: it ends a longer one early */
+    };
+    char portal[WF_ID_MAX + 1]; /* NOTIFY_STANDING, NOTIFY_NOTE, LEAVE_PROVIDER */
     char association[32];       /* PASS_ACTIVITY, ERASE_STANDING */
-    uint32_t categories;        /* TELL_PAGES, TOUCHED */
+    uint32_t categories;        /* NOTIFY_PAGES, TOUCHED */
     wf_date until;              /* PASS_MEMBERSHIP; WF_NO_DATE: no member anymore */
     int64_t details;            /* ARCHIVE_OWN: a join may just have given the entry these */
 };

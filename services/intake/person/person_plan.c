@@ -336,7 +336,7 @@ static void person_keep_on_page(struct person_planning *person, const struct per
     linked.ended = person->event->kind == PERSON_EVENT_LINKED ? person->event->is.linked.ended
                                                               : person->event->is.asked.ended;
     message.link = &linked;
-    tell_page(person, effect->index, &message);
+    tell_page(person, effect->page, &message);
 }
 
 static void person_tell_pages(struct person_planning *person, const struct person_effect *effect)
@@ -474,7 +474,7 @@ static void person_pass_member(struct person_planning *person, const struct pers
     const struct person_event *event = person->event;
     Endorse__V1__MembershipVerified verified = ENDORSE__V1__MEMBERSHIP_VERIFIED__INIT;
     Endorse__V1__MembershipExpired expired = ENDORSE__V1__MEMBERSHIP_EXPIRED__INIT;
-    bool ended = effect->index != 0;
+    bool ended = effect->cuts_back;
     bool is_its_event =
         (event->kind == PERSON_EVENT_MEMBERSHIP_VERIFIED ||
          event->kind == PERSON_EVENT_MEMBERSHIP_EXPIRED ||
@@ -981,10 +981,10 @@ static void carry_out(struct person_planning *person, const struct person_effect
         tell_fact(person);
         break;
     case PERSON_NOTIFY_UNCHANGED:
-        tell_unchanged(person, effect->index ? TEXT_OUTDATED : TEXT_UNCHANGED);
+        tell_unchanged(person, effect->is_outdated ? TEXT_OUTDATED : TEXT_UNCHANGED);
         break;
     case PERSON_NOTIFY_REFUSED:
-        tell_refusal(person, (enum person_reason_id)effect->index);
+        tell_refusal(person, effect->reason);
         break;
     case PERSON_NOTIFY_STAFF_ACT:
         tell_staff_act(person, effect->portal);

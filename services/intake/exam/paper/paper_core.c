@@ -31,10 +31,11 @@ struct work {
     struct paper_effects *effects;
 };
 
-static void push(struct work *work, enum paper_effect_id kind, int32_t index)
+static struct paper_effect *push(struct work *work, enum paper_effect_id kind, int32_t index)
 {
     work->effects->list[work->effects->count++] =
         (struct paper_effect){.kind = kind, .index = index};
+    return &work->effects->list[work->effects->count - 1];
 }
 
 static struct wf_verdict refuse(enum paper_reason_id reason)
@@ -428,7 +429,7 @@ static struct wf_verdict rule_appeal(struct work *work)
 {
     if (work->after->resolution == 0)
         return wf_ignored();
-    push(work, PAPER_SEND_APPEAL, work->event->is.appeal);
+    push(work, PAPER_SEND_APPEAL, 0)->appeal_kind = work->event->is.appeal;
     return wf_applied();
 }
 
@@ -477,7 +478,7 @@ static struct wf_verdict rule_hold_ordered(struct work *work)
         return refuse(PAPER_REASON_EXCLUDED);
     if (work->after->text.version == 0)
         return refuse(PAPER_REASON_NOT_SEALED);
-    push(work, PAPER_SEND_HOLD, work->event->is.hold);
+    push(work, PAPER_SEND_HOLD, 0)->is_held = work->event->is.hold;
     return wf_applied();
 }
 

@@ -192,8 +192,8 @@ enum paper_effect_id {
     PAPER_SEND_RESULT,
     PAPER_SEND_DOUBT,
     PAPER_SEND_FEEDBACK,
-    PAPER_SEND_APPEAL, /* index: kind */
-    PAPER_SEND_HOLD,   /* index: 1 held, 0 no longer */
+    PAPER_SEND_APPEAL,
+    PAPER_SEND_HOLD,
     PAPER_SEND_VOID,
     PAPER_FORGET_KEY, /* starts the job that destroys the key */
     PAPER_EXCLUDE,    /* index of the operator */
@@ -202,12 +202,16 @@ enum paper_effect_id {
 };
 struct paper_effect {
     enum paper_effect_id kind;
-    int32_t index;
+    union {                  /* by `kind` */
+        int32_t index;       /* LINK, UNLINK, EXCLUDE */
+        int32_t appeal_kind; /* SEND_APPEAL */
+        bool is_held;        /* SEND_HOLD; false: the hold is lifted */
+    };
 };
 struct paper_effects {
     int32_t count;
     struct paper_effect list[PAPER_EFFECTS];
-    struct application_paper_result result; /* TELL_RESULT */
+    struct application_paper_result result; /* SEND_RESULT */
 };
 
 struct wf_verdict paper_step(const void *policy, const void *before, const void *event, wf_time now,

@@ -266,11 +266,11 @@ static void carry_out(struct planning *planning, const struct paper_effect *effe
         send_feedback(planning);
         break;
     case PAPER_SEND_APPEAL:
-        send_appeal(planning, effect->index);
+        send_appeal(planning, effect->appeal_kind);
         break;
     case PAPER_SEND_HOLD:
-        send_hold(planning, effect->index != 0);
-        list_hold(planning, effect->index != 0);
+        send_hold(planning, effect->is_held);
+        list_hold(planning, effect->is_held);
         break;
     case PAPER_SEND_VOID:
         send_void(planning);

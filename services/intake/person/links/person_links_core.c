@@ -88,7 +88,7 @@ int32_t person_keep_link(struct person_work *work, const struct person_link *lin
     if (index < 0 && !is_own &&
         (after->pages >> page & 1 || after->link_count >= PERSON_OWN_LINKS)) {
         after->pages |= 1u << page;
-        person_push(work, PERSON_KEEP_ON_PAGE, page);
+        person_push(work, PERSON_KEEP_ON_PAGE, 0)->page = page;
         return -1;
     }
     if (index < 0 && after->link_count == PERSON_LINKS)
@@ -108,7 +108,7 @@ struct wf_verdict person_drop_link(struct person_work *work, const struct person
     if (index >= 0)
         person_cut_link(after->links, &after->link_count, index);
     else if (after->pages >> page_of(link) & 1)
-        person_push(work, PERSON_KEEP_ON_PAGE, page_of(link));
+        person_push(work, PERSON_KEEP_ON_PAGE, 0)->page = page_of(link);
     else
         return wf_ignored();
     return wf_applied();

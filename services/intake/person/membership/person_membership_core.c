@@ -44,7 +44,8 @@ static void pass(struct person_work *work, const char *association, bool cuts)
 {
     wf_date until = person_member_until(work->policy->book, work->after, association,
                                         wf_time_to_utc_date(work->now));
-    struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, cuts);
+    struct person_effect *effect = person_push(work, PERSON_PASS_MEMBERSHIP, 0);
+    effect->cuts_back = cuts;
     memcpy(effect->association, association, sizeof effect->association);
     effect->until = until;
 }

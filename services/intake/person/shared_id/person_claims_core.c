@@ -172,7 +172,7 @@ const struct person_sealed *person_compared_with(const struct person_state *stat
 
 static struct wf_verdict refuse_and_keep(struct person_work *work, enum person_reason_id reason)
 {
-    person_push(work, PERSON_NOTIFY_REFUSED, (int32_t)reason);
+    person_push(work, PERSON_NOTIFY_REFUSED, 0)->reason = reason;
     return wf_applied();
 }
 
