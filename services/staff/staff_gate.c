@@ -33,7 +33,7 @@ static json_t *ask_for_operations(struct page *page, const char *session)
     struct staff_visit *visit = visit_of(page);
     json_t *known =
         page_keep(page, json_incref(json_object_get(visit->server->ops_sessions, session)));
-    bool may_do_without = page->web.began < wf_number_in(known, "until");
+    bool may_do_without = page->web.began < wf_required_number(known, "until");
     const struct page_answer *answer = page_query(
         page, &(struct page_call){.message = WF_MESSAGE_ACCOUNT_ASKED,
                                   .to = page_format(page, "intake/account/%s", page->account),
@@ -43,11 +43,11 @@ static json_t *ask_for_operations(struct page *page, const char *session)
                                   .is_optional = may_do_without});
     if (answer->has_come && !answer->is_ok)
         return may_do_without ? known : NULL;
-    if (wf_flag_in(answer->json, "isSignedIn"))
+    if (wf_required_flag(answer->json, "isSignedIn"))
         staff_remember(visit->server->ops_sessions, session,
                        json_pack("{s:b, s:O, s:I}", "isSignedIn", true, "grants",
                                  json_object_get(answer->json, "grants"), "until",
-                                 (json_int_t)(known ? wf_number_in(known, "until")
+                                 (json_int_t)(known ? wf_required_number(known, "until")
                                                     : page->web.began + STAFF_SESSION_LIFE)));
     else if (answer->has_come)
         json_object_del(visit->server->ops_sessions, session);
@@ -68,7 +68,7 @@ bool staff_is_signed_in(struct page *page)
     json_t *account = !page->web.is_post && strcmp(page->association, STAFF_OPS) == 0
                           ? ask_for_operations(page, hex)
                           : staff_ask_account(page, json_pack("{s:s}", "session", hex));
-    if (wf_flag_in(account, "isSignedIn")) {
+    if (wf_required_flag(account, "isSignedIn")) {
         page->me = account;
         staff_remember(visit->server->sessions, hex, json_true());
     } else if (account) {
@@ -119,7 +119,7 @@ unsigned staff_roles_here(const struct page *page)
     unsigned roles = 0;
     FOR_EACH_IN (grant, grants) {
         if (staff_is(grant, "association", page->association))
-            roles |= (unsigned)wf_number_in(grant, "role");
+            roles |= (unsigned)wf_required_number(grant, "role");
     }
     return roles;
 }
@@ -141,7 +141,7 @@ static bool choose_role(struct page *page)
         allowed |= STAFF_STAND_IN;
     FOR_EACH_IN (grant, grants) {
         const char *scope = wf_text_in(grant, "association");
-        unsigned role = (unsigned)wf_number_in(grant, "role");
+        unsigned role = (unsigned)wf_required_number(grant, "role");
         bool is_here = strcmp(scope, page->association) == 0 ||
                        (role == STAFF_AUDITOR && page->policy && strcmp(scope, STAFF_OPS) == 0);
         bool is_better =

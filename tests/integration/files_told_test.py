@@ -373,6 +373,7 @@ def each_sees_only_their_own(house, robin, ours, theirs):
     robin.association, robin.role = MASS, "coordinator"
     with contextlib.closing(Owners(house.system)) as owners:
         assert "no such view" in owners.ask(robin, "FILES_ASKED", "intake", {"view": "lists"}).text
+        assert '"until" is missing' in owners.ask(robin, "FILES_ASKED", "intake", {"view": "book", "from": 0, "to": 99999}).text
         assert "no such part" in owners.ask(robin, "FILE_ASKED", f"intake/application/{ours.id}", {"part": "logs"}).text
     nothing = robin.get(f"{LIST}/nothing")
     for path in (theirs.url, f"{LIST}/{theirs.id}", f"{LIST}/{theirs.id}/decision", f"{ours.url}/do/nothing",

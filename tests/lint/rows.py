@@ -159,6 +159,13 @@ def views():
                 yield f"own_data_labels.def lacks {name}"
 
 
+def asked_views():
+    answering = " ".join(text for path, text in FILES.items() if re.fullmatch(PRODUCT, path))
+    for symbol in re.findall(r"(?m)^WF_VIEW\((\w+),", FILES["proto/endorse/v1/views.def"]):
+        if not re.search(rf"\bWF_VIEW_{symbol}\b", answering):
+            yield f"views.def has {symbol}, which no owner answers"
+
+
 def facts():
     """Pages, and the sentences of a copy, list only what is in "facts"."""
     for record in "application", "person":
@@ -324,6 +331,6 @@ def remedies():
 
 
 if __name__ == "__main__":
-    checks = (policy_keys, requirements, event_fields, stored_fields, stored_numbers, views, facts, members_read, people_read,
-              values, metrics, messages, personal_texts, machines, commands, remedies)
+    checks = (policy_keys, requirements, event_fields, stored_fields, stored_numbers, views, asked_views, facts, members_read,
+              people_read, values, metrics, messages, personal_texts, machines, commands, remedies)
     sys.exit("\n".join(finding for check in checks for finding in check()) or 0)

@@ -13,7 +13,8 @@ enum { WF_CASH_ROWS_MAX = 100 }; /* fit one frame, with all the lines that a pay
 
 static inline bool wf_cash_is_asked(const json_t *asked, wf_date first_on, wf_date last_on)
 {
-    return last_on >= wf_number_in(asked, "from") && first_on <= wf_number_in(asked, "until");
+    return last_on >= wf_required_number(asked, "from") &&
+           first_on <= wf_required_number(asked, "until");
 }
 
 static inline json_t *wf_cash_line_json(struct wf_cash_line line)

@@ -270,7 +270,8 @@ void apply_competencies(struct page *page)
         return;
     apply_add_section(&visit, "competencies");
     const json_t *areas = json_object_get(visit.model, "areas");
-    for (size_t i = 0; wf_flag_in(visit.model, "can_edit") && i < json_array_size(areas); i++) {
+    for (size_t i = 0; wf_required_flag(visit.model, "can_edit") && i < json_array_size(areas);
+         i++) {
         if (strcmp(wf_text_in(json_array_get(areas, i), "area"), page_field(page, "area")) == 0) {
             serve_area(&visit, entries, areas, i);
             return;
@@ -278,7 +279,8 @@ void apply_competencies(struct page *page)
     }
     for (size_t i = 0; i < json_array_size(items); i++) {
         const char *code = wf_text_in(json_array_get(items, i), "code");
-        if (wf_flag_in(visit.model, "can_edit") && strcmp(code, page_field(page, "item")) == 0) {
+        if (wf_required_flag(visit.model, "can_edit") &&
+            strcmp(code, page_field(page, "item")) == 0) {
             serve_one(&visit, entries, items, i);
             return;
         }

@@ -48,7 +48,7 @@ bool apply_add_documents(struct visit *visit)
                     apply_in(visit, wf_label("document", wf_text_in(row, "kind"), "")));
         wf_append(wf_flag_in(row, "removed") ? removed : kept, row);
     }
-    wf_put_flag(visit->model, "takes_more", wf_flag_in(list, "takes_more"));
+    wf_put_flag(visit->model, "takes_more", wf_required_flag(list, "takes_more"));
     wf_put(visit->model, "documents", kept);
     wf_put(visit->model, "removed_documents", removed);
     return list != NULL;

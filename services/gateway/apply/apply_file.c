@@ -60,7 +60,7 @@ bool apply_open_file(struct page *page, struct visit *visit)
     wf_put_text(model, "url", visit->url);
     wf_put_text(model, "endorsement", apply_category_title(visit, model));
     wf_put_flag(model, "can_edit",
-                wf_flag_in(model, "is_draft") && !wf_flag_in(model, "is_portals"));
+                wf_required_flag(model, "is_draft") && !wf_required_flag(model, "is_portals"));
     return true;
 }
 
@@ -68,9 +68,9 @@ bool apply_open_draft(struct page *page, struct visit *visit)
 {
     if (!apply_open_file(page, visit))
         return false;
-    if (!wf_flag_in(visit->model, "can_edit"))
+    if (!wf_required_flag(visit->model, "can_edit"))
         apply_done(visit, "", page->web.is_post ? TEXT_NO_DRAFT : NULL);
-    return wf_flag_in(visit->model, "can_edit");
+    return wf_required_flag(visit->model, "can_edit");
 }
 
 json_t *apply_requirement(const struct visit *visit, const char *code)
@@ -185,7 +185,7 @@ void apply_add_section(struct visit *visit, const char *name)
         add_notice(visit, &sections[i], visit->model);
         wf_put_text(visit->model, "heading", apply_in(visit, sections[i].title));
         wf_put_text(visit->model, "section", name);
-        if (wf_flag_in(visit->model, "can_edit"))
+        if (wf_required_flag(visit->model, "can_edit"))
             add_next(visit, i);
     }
 }
@@ -227,7 +227,7 @@ void apply_add_tasks(struct visit *visit)
 {
     json_t *tasks = json_array(), *others = json_object();
     apply_add_raters(visit);
-    if (wf_flag_in(visit->model, "can_edit"))
+    if (wf_required_flag(visit->model, "can_edit"))
         (void)apply_add_competencies(visit, true);
     for (const struct section *one = sections; one < sections + G_N_ELEMENTS(sections); one++) {
         json_auto_t *row = json_object();
@@ -279,12 +279,12 @@ void apply_file(struct page *page)
     if (!apply_open_file(page, &visit))
         return;
     json_t *model = visit.model;
-    const char *state = wf_text_in(model, "state");
+    const char *state = wf_required_text(model, "state");
     const json_t *lead = apply_requirement(&visit, "register-lead");
     if (page->web.is_post)
         mail_proof(&visit);
     apply_add_tasks(&visit);
-    for (size_t i = 0; wf_flag_in(model, "can_edit") && i < G_N_ELEMENTS(sections); i++) {
+    for (size_t i = 0; wf_required_flag(model, "can_edit") && i < G_N_ELEMENTS(sections); i++) {
         if (strcmp(sections[i].name, page_field(page, "after")) == 0)
             add_next(&visit, i);
     }

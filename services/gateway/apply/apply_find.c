@@ -193,10 +193,11 @@ json_t *find_fees_model(struct page *page, const json_t *answer, int category)
     for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
         const json_t *fee = wf_list_find(json_object_get(told, "fees"), "kind", kinds[i].name);
         if (fee)
-            wf_append(rows, json_pack("{s:s s:s}", "what", wf_in(page->web.locale, kinds[i].value),
-                                      "words",
-                                      wf_money(page->web.locale, wf_text_in(answer, "currency"),
-                                               wf_number_in(fee, "amountMinor"))));
+            wf_append(rows,
+                      json_pack("{s:s s:s}", "what", wf_in(page->web.locale, kinds[i].value),
+                                "words",
+                                wf_money(page->web.locale, wf_required_text(answer, "currency"),
+                                         wf_required_number(fee, "amountMinor"))));
     }
     return rows;
 }

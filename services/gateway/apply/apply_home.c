@@ -55,7 +55,8 @@ void apply_home(struct page *page)
 
 static bool may_rename(const struct visit *visit)
 {
-    return !wf_flag_in(visit->person, "is_portals") && !wf_flag_in(visit->person, "is_endorsed");
+    return !wf_required_flag(visit->person, "is_portals") &&
+           !wf_flag_in(visit->person, "is_endorsed");
 }
 
 /* "US-" */
@@ -134,7 +135,7 @@ void apply_details(struct page *page)
     struct visit visit;
     if (!apply_open(page, &visit))
         return;
-    bool may_move = !wf_flag_in(visit.person, "is_portals");
+    bool may_move = !wf_required_flag(visit.person, "is_portals");
     add_details(&visit);
     if (!visit.person)
         apply_done(&visit, "/start", NULL);
@@ -154,7 +155,7 @@ static const json_t *open_application(struct visit *visit, const char *code)
 {
     const json_t *all = with_titles(visit, "applications");
     return FIRST_IN(one, all,
-                    wf_flag_in(one, "is_open") && strcmp(wf_text_in(one, "code"), code) == 0);
+                    wf_required_flag(one, "is_open") && strcmp(wf_text_in(one, "code"), code) == 0);
 }
 
 void apply_check_standing(struct visit *visit)
@@ -226,6 +227,6 @@ void apply_begin(struct page *page)
     const json_t *earlier = json_object_get(visit.person, "applications");
     wf_put_flag(visit.model, "must_wait",
                 !visit.edition->simultaneous_categories &&
-                    ANY_IN(one, earlier, wf_flag_in(one, "is_open")));
+                    ANY_IN(one, earlier, wf_required_flag(one, "is_open")));
     apply_show(&visit, "apply_start.html", TEXT_START);
 }

@@ -10,7 +10,7 @@
 /* The advisor's sections are those on which they comment.  A paused application may be asked about for its sanction. */
 static bool can_ask_advisor(const struct visit *visit, const char *section)
 {
-    return wf_flag_in(visit->model, "advisor_reads") &&
+    return wf_required_flag(visit->model, "advisor_reads") &&
            json_object_get(visit->model, "advisor_name") &&
            !wf_flag_in(visit->model, "is_paused") && wf_label("section", section, NULL);
 }
@@ -71,7 +71,7 @@ void apply_questions(struct page *page)
         return;
     const char *about = apply_section_title(&visit, page_field(page, "section")),
                *section = about[0] ? page_field(page, "section") : "overall";
-    if (wf_flag_in(visit.model, "is_portals"))
+    if (wf_required_flag(visit.model, "is_portals"))
         apply_done(&visit, "", NULL);
     else if (page->web.is_post && ask(&visit, section))
         apply_done(&visit, "/questions#latest", TEXT_QUESTION_SENT);

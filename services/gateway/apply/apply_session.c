@@ -92,9 +92,9 @@ static void read_cookie(const struct gateway *gateway, const struct wf_http_requ
     (void)g_strlcpy(session->chosen, wf_text_in(said, "chosen"), sizeof session->chosen);
     session->sign_in.number = (uint32_t)wf_number_in(said, "number");
     if (wf_number_in(said, "restored") == restored_ms(gateway))
-        session->until = wf_number_in(said, "until");
+        session->until = wf_required_number(said, "until");
     else
-        session->was_restored = wf_number_in(said, "until") > restored_ms(gateway);
+        session->was_restored = wf_required_number(said, "until") > restored_ms(gateway);
     wf_buffer_fini(&text);
 }
 

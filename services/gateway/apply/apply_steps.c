@@ -145,7 +145,7 @@ void apply_fees(struct page *page)
     if (!apply_open_draft(page, &visit))
         return;
     const json_t *all = json_object_get(visit.model, "requirements");
-    const char *currency = wf_text_in(visit.model, "currency"), *locale = page->web.locale;
+    const char *currency = wf_required_text(visit.model, "currency"), *locale = page->web.locale;
     json_t *fees = json_array(), *unpaid = apply_fees_owed(page, visit.model);
     FOR_EACH_IN (one, all) {
         int64_t covered = wf_number_in(one, "covered");
@@ -249,8 +249,8 @@ void apply_check(struct page *page)
     if (!apply_open_file(page, &visit))
         return;
     json_t *model = visit.model;
-    if (wf_flag_in(model, "is_portals") || !wf_flag_in(model, "is_kept") ||
-        (page->web.is_post && !wf_flag_in(model, "can_edit"))) {
+    if (wf_required_flag(model, "is_portals") || !wf_flag_in(model, "is_kept") ||
+        (page->web.is_post && !wf_required_flag(model, "can_edit"))) {
         apply_done(&visit, "", NULL);
         return;
     }
@@ -258,7 +258,7 @@ void apply_check(struct page *page)
         apply_done(&visit, "", TEXT_SUBMITTED_NOW);
     (void)apply_add_documents(&visit);
     const json_t *entries = apply_all_entries(&visit);
-    if (wf_flag_in(model, "can_edit"))
+    if (wf_required_flag(model, "can_edit"))
         apply_compare_copies(&visit, entries);
     wf_put(model, "groups", by_kind(&visit, entries));
     apply_add_tasks(&visit);
@@ -277,7 +277,7 @@ void apply_category(struct page *page)
     apply_merge(&visit, json_pack("{s:[s]}", "category", apply_category_code(&visit, visit.model)));
     for (size_t i = 0; page->web.is_post && i < json_array_size(all); i++) {
         const json_t *other = json_array_get(all, i);
-        if (wf_flag_in(other, "is_open") &&
+        if (wf_required_flag(other, "is_open") &&
             strcmp(wf_text_in(other, "id"), wf_text_in(visit.model, "id")) != 0 &&
             strcmp(apply_category_code(&visit, other), page_field(page, "category")) == 0)
             page_problem(page, "category", TEXT_STARTED_BEFORE);
@@ -298,7 +298,7 @@ void apply_withdraw(struct page *page)
     struct visit visit;
     if (!apply_open_file(page, &visit))
         return;
-    if (!wf_flag_in(visit.model, "is_open") || wf_flag_in(visit.model, "is_portals") ||
+    if (!wf_required_flag(visit.model, "is_open") || wf_required_flag(visit.model, "is_portals") ||
         (page->web.is_post && apply_send(&visit, APPLICATION_WITHDRAWN, json_object())))
         apply_done(&visit, "", NULL);
     apply_add_raters(&visit);
@@ -344,7 +344,7 @@ void apply_exam(struct page *page)
         visit.model, "notice",
         json_incref(wf_list_find(json_object_get(visit.model, "notices"), "topic", "NOTICE_EXAM")));
     offer_waiting_note(&visit);
-    if (!exam || wf_flag_in(visit.model, "is_portals"))
+    if (!exam || wf_required_flag(visit.model, "is_portals"))
         apply_done(&visit, "", NULL);
     else if (page->web.is_post && appeal[0] &&
              apply_send(&visit, APPEAL_REQUESTED,

@@ -54,7 +54,7 @@ static bool ask_application(struct page *page, struct invoice *invoice)
                             .is_optional = true});
     page->applicant = NULL;
     invoice->fees =
-        apply_fees_owed(page, wf_flag_in(answer->json, "is_draft") ? answer->json : NULL);
+        apply_fees_owed(page, wf_required_flag(answer->json, "is_draft") ? answer->json : NULL);
     return answer->is_ok || answer->reply == WF_REPLY_NOT_FOUND;
 }
 
@@ -115,7 +115,8 @@ static void add_print(struct page *page, const struct invoice *invoice, json_t *
                                page_field(page, typed[i]), 0,
                                MIN(g_utf8_strlen(page_field(page, typed[i]), -1), TYPED_MAX))));
     FOR_EACH_IN (fee, invoice->fees)
-        wf_put_text(fee, "amount", wf_money(locale, currency, wf_number_in(fee, "amountMinor")));
+        wf_put_text(fee, "amount",
+                    wf_money(locale, currency, wf_required_number(fee, "amountMinor")));
     wf_date today =
         wf_policy_local_date(page->gateway->policies, page->frame.policy, page->web.now);
     wf_put(model, "fees", json_incref(invoice->fees));

@@ -16,7 +16,7 @@ json_t *pay_fee(const char *kind, const char *name, int64_t minor)
 
 int64_t pay_total(const json_t *fees)
 {
-    return SUM_IN(fee, fees, wf_number_in(fee, "amountMinor"));
+    return SUM_IN(fee, fees, wf_required_number(fee, "amountMinor"));
 }
 
 bool pay_is_offered(struct page *page, const json_t *fees)
@@ -76,8 +76,8 @@ static void show(struct page *page, const char *name, const json_t *order, const
                   wf_text_in(order, "url"), "is_on_file", g_str_has_prefix(back, "/my/"));
     wf_put_flag(model, "is_invoiced", g_str_has_prefix(back, "/invoice/"));
     wf_put_text(model, "amount",
-                order ? wf_money(page->web.locale, wf_text_in(order, "currency"),
-                                 wf_number_in(order, "amountMinor"))
+                order ? wf_money(page->web.locale, wf_required_text(order, "currency"),
+                                 wf_required_number(order, "amountMinor"))
                       : "");
     wf_put_text(model, "pay_text", page->frame.branding->paying.text);
     wf_put_text(model, "pay_link", page->frame.branding->paying.link);

@@ -128,7 +128,7 @@ static json_t *listing_model(struct page *page, const struct registry_entry *ent
     json_t *model = registry_about(page, entry);
     if (!entry)
         gateway_show_message(page, 404, TEXT_NO_ENTRY, TEXT_NO_ENTRY_HELP, NULL);
-    else if (!wf_flag_in(model, "may_choose"))
+    else if (!wf_required_flag(model, "may_choose"))
         gateway_show_message(page, 404, TEXT_LISTING, TEXT_NO_LISTING, NULL);
     return page_may_answer(page) ? model : NULL;
 }

@@ -93,7 +93,7 @@ json_t *renew_fees_owed(const struct renewal *renewal)
     int64_t fee = is_open(renewal) && !is_too_late
                       ? MAX(wf_number_in(need, "needed") - wf_number_in(need, "have"), 0)
                       : 0,
-            debt = wf_number_in(json_object_get(renewal->standing, "account"), "debtMinor");
+            debt = wf_required_number(json_object_get(renewal->standing, "account"), "debtMinor");
     bool is_return = fee > 0 && wf_flag_in(renewal->standing, "isReturn");
     const char *name = debt > 0    ? TEXT_RENEW_FEE_WITH_DEBT
                        : is_return ? TEXT_RENEW_FEE_RETURN

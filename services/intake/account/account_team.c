@@ -79,7 +79,7 @@ static void add_matching(json_t *team, const json_t *grants, const char *associa
 {
     FOR_EACH_IN (grant, grants) {
         const char *scope = json_string_value(json_object_get(grant, "association"));
-        if ((wf_number_in(grant, "role") & roles) &&
+        if ((wf_required_number(grant, "role") & roles) &&
             (!association[0] || strcmp(scope, association) == 0))
             wf_append(team, json_copy(grant));
     }

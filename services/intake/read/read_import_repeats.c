@@ -30,8 +30,8 @@ static json_t *add_hours(const struct looking *at, json_t *answer, const char *i
                          wf_date until, int32_t amount)
 {
     json_t *alike = json_object_get(answer, "alike");
-    if (amount <= 0 || from > wf_number_in(at->row, "until") ||
-        until < wf_number_in(at->row, "on") || json_array_size(alike) == ALIKE_MAX)
+    if (amount <= 0 || from > wf_required_number(at->row, "until") ||
+        until < wf_required_number(at->row, "on") || json_array_size(alike) == ALIKE_MAX)
         return NULL;
     json_t *entry =
         json_pack("{s:s s:i s:i s:i}", "id", id, "on", from, "until", until, "amount", amount);
@@ -43,8 +43,8 @@ static json_t *add_hours(const struct looking *at, json_t *answer, const char *i
 static void put_refusal(const struct looking *at, json_t *answer)
 {
     struct person_activity activity = {.rsc = (int32_t)wf_number_in(at->row, "amount"),
-                                       .from = (wf_date)wf_number_in(at->row, "on"),
-                                       .until = (wf_date)wf_number_in(at->row, "until")};
+                                       .from = (wf_date)wf_required_number(at->row, "on"),
+                                       .until = (wf_date)wf_required_number(at->row, "until")};
     (void)g_strlcpy(activity.provider, wf_text_in(at->row, "provider"), sizeof activity.provider);
     enum person_reason_id fault = person_hours_fault(&activity, wf_text_in(at->row, "person"),
                                                      wf_worker_now(at->intake->worker));
@@ -139,7 +139,8 @@ static void add_payment(const struct looking *at, const char *id, const struct a
 {
     int64_t amount = wf_number_in(at->row, "amount");
     wf_date on = fee->paid_on == WF_NO_DATE ? 0 : fee->paid_on;
-    if (amount && (on < wf_number_in(at->row, "on") || on > wf_number_in(at->row, "until")))
+    if (amount &&
+        (on < wf_required_number(at->row, "on") || on > wf_required_number(at->row, "until")))
         return;
     bool is_meant =
         fee->amount_minor == amount || strcmp(fee->payment, wf_text_in(at->row, "entry")) == 0;
@@ -269,7 +270,7 @@ static void note_paying(void *context, const char *id, const struct read_brief *
     const struct paying *paying = context;
     for (size_t k = 0; k < G_N_ELEMENTS(brief->payments); k++) {
         for (size_t i = 0; brief->payments[k].minor > 0 && i < json_array_size(paying->rows); i++) {
-            if (brief->payments[k].on == wf_number_in(json_array_get(paying->rows, i), "on"))
+            if (brief->payments[k].on == wf_required_number(json_array_get(paying->rows, i), "on"))
                 wf_put_text(paying->files, id, brief->applicant);
         }
     }
@@ -287,7 +288,7 @@ static void add_payer(const struct looking *at, const struct own *own, const cha
     wf_append(json_object_get(answer, "payers"),
               json_pack("{s:s s:s s:s s:s s:I s:I}", "person", id, "name", name[0] ? name : id,
                         "application", application, "id", wf_text_in(at->row, "id"), "on",
-                        (json_int_t)wf_number_in(at->row, "on"), "amount",
+                        (json_int_t)wf_required_number(at->row, "on"), "amount",
                         (json_int_t)wf_number_in(at->row, "amount")));
 }
 

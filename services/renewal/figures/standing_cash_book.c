@@ -136,8 +136,9 @@ static json_t *payment_row(const struct book *book, const struct source *source)
 static int find_sources(struct book *book, struct wf_error *error)
 {
     const struct roster *roster = book->roster;
-    wf_date until = (wf_date)CLAMP(wf_number_in(book->asked, "until"), 0, roster->at.today + 1),
-            from = (wf_date)CLAMP(wf_number_in(book->asked, "from"), 0, until);
+    wf_date until =
+                (wf_date)CLAMP(wf_required_number(book->asked, "until"), 0, roster->at.today + 1),
+            from = (wf_date)CLAMP(wf_required_number(book->asked, "from"), 0, until);
     for (int32_t year = MAX(wf_date_to_civil(from).year, FIRST_YEAR);
          year <= wf_date_to_civil(until).year; year++) {
         g_autofree char *index = index_of(roster->at.association->id, year);

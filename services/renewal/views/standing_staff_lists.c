@@ -219,7 +219,7 @@ static json_t *view_imports(void *context, const json_t *asked, struct wf_error 
     (void)json_object_del(import, "people");
     (void)json_object_update(answer, import);
     if (import && !wf_number_in(import, "at")) /* a stored row may have only the day */
-        wf_put_number(answer, "at", wf_number_in(import, "on") * WF_DAY);
+        wf_put_number(answer, "at", wf_required_number(import, "on") * WF_DAY);
     return answer;
 }
 
@@ -228,8 +228,8 @@ static json_t *view_imports(void *context, const json_t *asked, struct wf_error 
 
 static wf_date deadline_within(const wf_date *days, int kind, const json_t *asked)
 {
-    bool is_within = days[kind] != 0 && days[kind] >= wf_number_in(asked, "firstDay") &&
-                     days[kind] <= wf_number_in(asked, "lastDay");
+    bool is_within = days[kind] != 0 && days[kind] >= wf_required_number(asked, "firstDay") &&
+                     days[kind] <= wf_required_number(asked, "lastDay");
     return is_within ? days[kind] : 0;
 }
 
@@ -345,8 +345,8 @@ static json_t *entries_in_full(const struct standing *standing)
 /* The most that a payment could be meant to cover: what is charged, a renewal that has not opened, or a return. */
 static int64_t max_owed(const json_t *shown)
 {
-    int64_t charged = wf_number_in(json_object_get(shown, "account"), "owedMinor"),
-            to_return = wf_number_in(json_object_get(shown, "wayBack"), "owed");
+    int64_t charged = wf_required_number(json_object_get(shown, "account"), "owedMinor"),
+            to_return = wf_required_number(json_object_get(shown, "wayBack"), "owed");
     return MAX(charged > 0 ? charged : to_return, wf_number_in(shown, "feeOwed"));
 }
 
@@ -368,8 +368,8 @@ static json_t *view_payments(void *context, const json_t *asked, struct wf_error
         FOR_EACH_IN (payment, all) {
             if (g_strcmp0(wf_text_in(payment, "id"),
                           json_string_value(json_object_get(row, "entry"))) == 0 ||
-                (wf_number_in(payment, "on") >= wf_number_in(row, "on") &&
-                 wf_number_in(payment, "on") <= wf_number_in(row, "until")))
+                (wf_required_number(payment, "on") >= wf_required_number(row, "on") &&
+                 wf_required_number(payment, "on") <= wf_required_number(row, "until")))
                 (void)json_array_append(alike, payment);
         }
         json_t *answer =
@@ -488,12 +488,12 @@ static json_t *view_fees(void *context, const json_t *asked, struct wf_error *er
             .kind = STANDING_ON_FEE,
             .is_by_staff = true,
             .payment = {.kind = (int32_t)MAX(wf_number_in(row, "kind"), STANDING_FEE_RENEWAL),
-                        .amount_minor = wf_number_in(row, "amount"),
+                        .amount_minor = wf_required_number(row, "amount"),
                         .set_aside_minor = wf_number_in(row, "setAside"),
                         .is_for_earlier = wf_flag_in(row, "isForEarlier")},
-            .dated_on = (wf_date)wf_number_in(row, "on")};
+            .dated_on = (wf_date)wf_required_number(row, "on")};
         (void)g_strlcpy(fee.payment.id, wf_text_in(row, "id"), sizeof fee.payment.id);
-        (void)g_strlcpy(fee.payment.currency, wf_text_in(asked, "currency"),
+        (void)g_strlcpy(fee.payment.currency, wf_required_text(asked, "currency"),
                         sizeof fee.payment.currency);
         if (roster_open(roster, person)) {
             /* A person's rows are adjacent, and each is judged after those before it. */

@@ -18,7 +18,7 @@ static const char *home_of(struct page *page, const json_t *account)
 {
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
     return staff_home(page, wf_text_in(first, "association"),
-                      (unsigned)wf_number_in(first, "role"));
+                      (unsigned)wf_required_number(first, "role"));
 }
 
 /* A session's cookie ends in this, so that its holder can be told when a later restore has ended it. */
@@ -126,7 +126,7 @@ static void enter_printed_link(struct page *page, const json_t *account)
     const json_t *first = json_array_get(json_object_get(account, "grants"), 0);
     (void)g_strlcpy(visit->association, wf_text_in(first, "association"),
                     sizeof visit->association);
-    page->role = (enum staff_role)wf_number_in(first, "role");
+    page->role = (enum staff_role)wf_required_number(first, "role");
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_PRINTED_LINK});
 }
 
@@ -186,7 +186,7 @@ static unsigned roles_held(const json_t *account)
     const json_t *grants = json_object_get(account, "grants");
     unsigned roles = 0;
     FOR_EACH_IN (grant, grants)
-        roles |= (unsigned)wf_number_in(grant, "role");
+        roles |= (unsigned)wf_required_number(grant, "role");
     return roles;
 }
 
@@ -206,7 +206,7 @@ static json_t *places_of(struct page *page, const json_t *grants)
     json_t *places = json_array();
     FOR_EACH_IN (grant, grants) {
         const char *association = wf_text_in(grant, "association");
-        unsigned role = (unsigned)wf_number_in(grant, "role");
+        unsigned role = (unsigned)wf_required_number(grant, "role");
         bool audits_all = role == STAFF_AUDITOR && strcmp(association, STAFF_OPS) == 0;
         add_place(page, places, association, role);
         for (int32_t k = 0; audits_all && k < page->book->count; k++)

@@ -57,7 +57,7 @@ static json_t *line_model(struct page *page, const json_t *line)
                   "paid_by", method_of(page, payment), "number",
                   is_named ? wf_text_in(payment, "number") : "", "application",
                   is_named ? wf_text_in(payment, "application") : "", "amount",
-                  book_money(page, wf_number_in(line, "minor")), "set_aside",
+                  book_money(page, wf_required_number(line, "minor")), "set_aside",
                   wf_number_in(line, "aside") ? book_money(page, wf_number_in(line, "aside")) : "",
                   "return_url", can_return ? book_returned_url(page, payment) : "", "on",
                   json_object_get(line, "on"), "minor", json_object_get(line, "minor"), "aside",
@@ -91,7 +91,7 @@ static void download(struct page *page, const json_t *rows, const json_t *model)
         wf_sheet_text(sheet, wf_text_in(row, "purpose"));
         wf_sheet_text(sheet, wf_text_in(row, "paid_by"));
         wf_sheet_text(sheet, wf_text_in(row, "number"));
-        wf_sheet_number(sheet, (double)wf_number_in(row, "minor") / 100);
+        wf_sheet_number(sheet, (double)wf_required_number(row, "minor") / 100);
         wf_sheet_number(sheet, (double)wf_number_in(row, "aside") / 100);
         wf_sheet_text(sheet, wf_text_in(row, "application"));
         wf_sheet_end_row(sheet);
@@ -119,7 +119,7 @@ static void add_to(struct total *total, const json_t *line)
     int32_t kind = people_int(line, "cash_kind");
     *(kind == WF_CASH_PAYMENT    ? &total->received
       : kind == WF_CASH_RETURNED ? &total->returned
-                                 : &total->refunded) += wf_number_in(line, "minor");
+                                 : &total->refunded) += wf_required_number(line, "minor");
 }
 
 /* Checks and cards reach the bank in different ways, so each method has its own total. */

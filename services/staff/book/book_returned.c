@@ -82,7 +82,7 @@ static void add_words(struct page *page, json_t *part, const json_t *first)
     wf_put_text(part, "purpose", book_purpose(part));
     wf_put_text(part, "day", people_day(page, part, "paidOn"));
     wf_put_number(part, "minor", json_integer_value(json_array_get(paid, 2)));
-    wf_put_text(part, "amount", book_money(page, wf_number_in(part, "minor")));
+    wf_put_text(part, "amount", book_money(page, wf_required_number(part, "minor")));
     wf_put_flag(part, "is_chosen",
                 page->web.is_post ? wf_list_has(page_fields(page, "part"), key)
                                   : people_int(part, "paidOn") == people_int(first, "paidOn"));
@@ -148,7 +148,7 @@ static void save(struct page *page, const json_t *parts, bool is_undo)
         page_problem(page, NULL, json_string_value(problem));
     int64_t minor = 0;
     FOR_EACH_IN (part, chosen)
-        minor += wf_number_in(part, "minor");
+        minor += wf_required_number(part, "minor");
     if (!page_has_problems(page))
         page_done(page, wf_text_in(json_array_get(parts, 0), "url"),
                   page_format_text(page, is_undo ? TEXT_DONE_UNRETURNED : TEXT_DONE_RETURNED,

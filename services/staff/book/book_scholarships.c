@@ -31,7 +31,7 @@ static json_t *awards_of(struct page *page, const json_t *parts, struct book_per
             continue;
         if (last && staff_is(last, "application", wf_text_in(part, "application")) &&
             staff_is(last, "id", wf_text_in(part, "id"))) {
-            wf_put_more(last, "minor", wf_number_in(part, "minor"));
+            wf_put_more(last, "minor", wf_required_number(part, "minor"));
             continue;
         }
         wf_append(awards, last = json_copy(part));
@@ -54,12 +54,12 @@ static json_t *funds_of(struct page *page, const json_t *awards)
                       json_pack("{s:s s:s s:i s:i s:i}", "key", key, "fund",
                                 wf_text_in(award, "fund"), "open", 0, "endorsed", 0, "closed", 0));
         json_t *fund = wf_list_find(funds, "key", key);
-        wf_put_more(fund, "minor", wf_number_in(award, "minor"));
+        wf_put_more(fund, "minor", wf_required_number(award, "minor"));
         wf_put_more(fund, wf_text_in(award, "status"), !json_object_get(seen, pair));
         wf_put_flag(seen, pair, true);
     }
     FOR_EACH_IN (fund, funds)
-        wf_put_text(fund, "amount", staff_money(page, wf_number_in(fund, "minor")));
+        wf_put_text(fund, "amount", staff_money(page, wf_required_number(fund, "minor")));
     return staff_sorted(page, funds, "fund");
 }
 
@@ -69,7 +69,7 @@ static void add_words(struct page *page, json_t *award)
     wf_put_text(award, "day", people_short_day(page, people_int(award, "on")));
     wf_put_text(award, "endorsement", people_title(page, award));
     wf_put_text(award, "state", staff_look_up(statuses, wf_text_in(award, "status")));
-    wf_put_text(award, "amount", staff_money(page, wf_number_in(award, "minor")));
+    wf_put_text(award, "amount", staff_money(page, wf_required_number(award, "minor")));
     wf_put_flag(award, "can_undo", wf_text_in(award, "url")[0]);
 }
 
@@ -83,7 +83,7 @@ static void download(struct page *page, const json_t *awards, const json_t *mode
         wf_sheet_text(sheet, wf_text_in(award, "endorsement"));
         wf_sheet_text(sheet, wf_text_in(award, "state"));
         wf_sheet_date(sheet, staff_iso(page, people_int(award, "on")));
-        wf_sheet_number(sheet, (double)wf_number_in(award, "minor") / 100);
+        wf_sheet_number(sheet, (double)wf_required_number(award, "minor") / 100);
         wf_sheet_end_row(sheet);
     }
     people_download(page,

@@ -46,7 +46,7 @@ static const char *title_of(struct page *page, const json_t *order, const json_t
                                 : titles[staff_is(task, "kind", "dispute")][wf_flag_in(
                                       task, "isPending")][wf_flag_in(task, "isReversed")],
                             {"name", name_of(page, order)},
-                            {"amount", staff_money(page, wf_number_in(task, "amountMinor"))});
+                            {"amount", staff_money(page, wf_required_number(task, "amountMinor"))});
 }
 
 /* What to do at Stripe about an open task, or "". */
@@ -68,22 +68,23 @@ static void today(struct page *page)
             if (!wf_flag_in(task, "isOpen"))
                 continue;
             const char *title = title_of(page, order, task);
-            staff_todo(page,
-                       &(struct staff_todo){
-                           .key = page_format(page, "card/%s/%d", wf_text_in(task, "id"),
-                                              wf_flag_in(task, "isReversed") +
-                                                  2 * wf_flag_in(task, "isPending")),
-                           .title = title,
-                           .detail = page_format_text(
-                               page, TEXT_LINE, {"advice", advice_of(task)},
-                               {"amount", staff_money(page, wf_number_in(order, "amountMinor"))},
-                               {"date", staff_day(page, (wf_date)wf_number_in(order, "on"))}),
-                           .url = staff_url(page, "/cards/%s", wf_text_in(order, "order")),
-                           .button = TEXT_OPEN,
-                           .person = wf_text_in(order, "person"),
-                           .name = name_of(page, order),
-                           .since = wf_policy_midnight(page->book, page->policy,
-                                                       (wf_date)wf_number_in(task, "on"))});
+            staff_todo(
+                page,
+                &(struct staff_todo){
+                    .key = page_format(page, "card/%s/%d", wf_text_in(task, "id"),
+                                       wf_flag_in(task, "isReversed") +
+                                           2 * wf_flag_in(task, "isPending")),
+                    .title = title,
+                    .detail = page_format_text(
+                        page, TEXT_LINE, {"advice", advice_of(task)},
+                        {"amount", staff_money(page, wf_required_number(order, "amountMinor"))},
+                        {"date", staff_day(page, (wf_date)wf_required_number(order, "on"))}),
+                    .url = staff_url(page, "/cards/%s", wf_text_in(order, "order")),
+                    .button = TEXT_OPEN,
+                    .person = wf_text_in(order, "person"),
+                    .name = name_of(page, order),
+                    .since = wf_policy_midnight(page->book, page->policy,
+                                                (wf_date)wf_required_number(task, "on"))});
         }
     }
 }
@@ -98,12 +99,13 @@ static const char *fee_id(struct page *page, const json_t *order, const json_t *
 
 static int64_t kept_at_stripe(const json_t *order)
 {
-    return MAX(wf_number_in(order, "amountMinor") - wf_number_in(order, "backMinor"), 0);
+    return MAX(wf_required_number(order, "amountMinor") - wf_required_number(order, "backMinor"),
+               0);
 }
 
 static int64_t held_on_record(const json_t *order)
 {
-    return SUM_IN(fee, json_object_get(order, "fees"), wf_number_in(fee, "heldMinor"));
+    return SUM_IN(fee, json_object_get(order, "fees"), wf_required_number(fee, "heldMinor"));
 }
 
 /* An entry by hand may stand for this very payment, or for its refund.  Only a person can tell. */
@@ -112,10 +114,10 @@ static void note_lookalikes(json_t *order, const json_t *entries)
     FOR_EACH_IN (entry, entries) {
         if (wf_number_in(entry, "method") == WF_METHOD_CHECKOUT)
             continue;
-        if (wf_number_in(entry, "refunded") > 0)
+        if (wf_required_number(entry, "refunded") > 0)
             wf_put_flag(order, "has_other_refund", true);
-        else if (wf_number_in(entry, "on") == wf_number_in(order, "on") &&
-                 wf_number_in(entry, "amount") == kept_at_stripe(order))
+        else if (wf_required_number(entry, "on") == wf_required_number(order, "on") &&
+                 wf_required_number(entry, "amount") == kept_at_stripe(order))
             wf_put_flag(order, "has_twin", true);
     }
 }
@@ -141,7 +143,7 @@ static bool compare(struct page *page, const json_t *orders)
     struct import_source source = people_source(page);
     json_auto_t *people = NULL, *standings = NULL, *asked = json_array();
     FOR_EACH_IN (order, orders) {
-        json_int_t on = wf_number_in(order, "on");
+        json_int_t on = wf_required_number(order, "on");
         wf_append(asked,
                   json_pack("{s:s s:I s:I s:i}", "person", wf_text_in(order, "person"), "on",
                             on - IMPORT_NEAR_DAYS, "until", on + IMPORT_NEAR_DAYS, "amount", 1));
@@ -159,7 +161,8 @@ static bool compare(struct page *page, const json_t *orders)
             const json_t *entry = wf_list_find(entries, "id", fee_id(page, order, fee));
             wf_put_flag(fee, "isOnRecord", entry != NULL);
             wf_put_number(fee, "heldMinor",
-                          wf_number_in(entry, "amount") - wf_number_in(entry, "refunded"));
+                          wf_required_number(entry, "amount") -
+                              wf_required_number(entry, "refunded"));
         }
     }
     return has_joined ? compare(page, orders) : !page_is_waiting(page);
@@ -172,14 +175,14 @@ static json_t *order_model(struct page *page, const json_t *order)
     int64_t kept = kept_at_stripe(order), held = held_on_record(order);
     FOR_EACH_IN (task, json_object_get(model, "tasks")) {
         wf_put_text(task, "title", title_of(page, order, task));
-        wf_put_text(task, "day", staff_day(page, (wf_date)wf_number_in(task, "on")));
+        wf_put_text(task, "day", staff_day(page, (wf_date)wf_required_number(task, "on")));
         wf_put_text(task, "advice", advice_of(task));
     }
     wf_put_flag(model, "is_open",
                 ANY_IN(task, json_object_get(order, "tasks"), wf_flag_in(task, "isOpen")));
     wf_put_text(model, "name", name_of(page, order));
-    wf_put_text(model, "day", staff_day(page, (wf_date)wf_number_in(order, "on")));
-    wf_put_text(model, "amount", staff_money(page, wf_number_in(order, "amountMinor")));
+    wf_put_text(model, "day", staff_day(page, (wf_date)wf_required_number(order, "on")));
+    wf_put_text(model, "amount", staff_money(page, wf_required_number(order, "amountMinor")));
     wf_put_text(model, "kept", staff_money(page, kept));
     wf_put_text(model, "held", staff_money(page, held));
     if (wf_flag_in(order, "isCompared") && kept != held)
@@ -206,7 +209,7 @@ static void show_month(struct page *page)
                  *orders = ask_list(page, month_of(page, first));
     if (!orders || !compare(page, orders))
         return;
-    int64_t total = SUM_IN(order, orders, wf_number_in(order, "amountMinor")),
+    int64_t total = SUM_IN(order, orders, wf_required_number(order, "amountMinor")),
             kept = SUM_IN(order, orders, kept_at_stripe(order));
     const char *next = month_of(page, first + 31);
     json_t *model = json_pack(
@@ -247,23 +250,23 @@ static struct page_call correction_of(struct page *page, const json_t *order, co
 {
     const char *application = wf_text_in(order, "application"), *id = fee_id(page, order, fee);
     const json_t *tasks = json_object_get(order, "tasks");
-    int64_t on =
-        what == ENTER
-            ? wf_number_in(order, "on")
-            : MAX_IN(task, tasks, wf_flag_in(task, "isPending") ? 0 : wf_number_in(task, "on"));
+    int64_t on = what == ENTER
+                     ? wf_required_number(order, "on")
+                     : MAX_IN(task, tasks,
+                              wf_flag_in(task, "isPending") ? 0 : wf_required_number(task, "on"));
     bool is_dated =
         what != UNDO_REFUNDS ||
         ANY_IN(task, tasks, wf_flag_in(task, "isReversed") && !wf_flag_in(task, "isPending"));
-    const char *day = staff_iso(page, (wf_date)MAX(on, wf_number_in(order, "on")));
+    const char *day = staff_iso(page, (wf_date)MAX(on, wf_required_number(order, "on")));
     struct page_call call = {
         .to = application[0] ? page_format(page, "intake/application/%s", application)
                              : page_format(page, "intake/person/%s", wf_text_in(order, "person")),
         .number = (unsigned)wf_number_in(fee, "kind") << 2 | what};
     if (what == ENTER) {
         call.message = application[0] ? WF_MESSAGE_FEE_PAID : WF_MESSAGE_STANDING_FEE_PAID;
-        call.data =
-            json_pack("{s:s s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(fee), "method",
-                      "METHOD_CHECKOUT", "currency", wf_text_in(order, "currency"), "paidOn", day);
+        call.data = json_pack("{s:s s:s s:s s:s s:s}", "paymentId", id, "kind", kind_of(fee),
+                              "method", "METHOD_CHECKOUT", "currency",
+                              wf_required_text(order, "currency"), "paidOn", day);
     } else if (application[0]) {
         call.message = WF_MESSAGE_FILE_ACT;
         call.data =
@@ -298,9 +301,9 @@ static bool make_agree(struct page *page, const json_t *order)
     bool lacks = held_on_record(order) < kept_at_stripe(order);
     const char *held = lacks ? "amountMinor" : "heldMinor";
     FOR_EACH_IN (fee, lacks ? fees : NULL) {
-        int64_t whole = wf_number_in(fee, "amountMinor");
+        int64_t whole = wf_required_number(fee, "amountMinor");
         bool is_there = wf_flag_in(fee, "isOnRecord");
-        if (wf_number_in(fee, "heldMinor") < whole &&
+        if (wf_required_number(fee, "heldMinor") < whole &&
             !correct(page, correction_of(page, order, fee, is_there ? UNDO_REFUNDS : ENTER,
                                          is_there ? 0 : whole)))
             return false;

@@ -144,7 +144,7 @@ static bool open_fees(struct check *at)
             if (wf_number_in(payment, "kind") == wf_number_in(fee, "kind"))
                 wf_put_more(fee, "owed", -wf_number_in(payment, "amount"));
         }
-        if (wf_number_in(fee, "owed") > 0 && !wf_flag_in(fee, "isClosed"))
+        if (wf_required_number(fee, "owed") > 0 && !wf_flag_in(fee, "isClosed"))
             (void)json_array_append(at->fees, fee);
     }
     return found != NULL;
@@ -188,7 +188,7 @@ static void add_payment(const struct check *at, json_t *payments, int64_t kind, 
 static bool sets_aside(const struct check *at, json_t *payments, int64_t extra)
 {
     json_t *last = json_array_get(payments, json_array_size(payments) - 1);
-    if (extra <= 0 || extra >= wf_number_in(last, "amount"))
+    if (extra <= 0 || extra >= wf_required_number(last, "amount"))
         return false;
     bool is_chosen = strcmp(typed(at, "aside"), wf_number(extra)) == 0;
     wf_put(at->line, "aside",
@@ -215,13 +215,14 @@ static int64_t pay_application(const struct check *at, const char *application, 
     FOR_EACH_IN (fee, at->fees) {
         if (!staff_is(fee, "application", application))
             continue;
-        owed += wf_number_in(fee, "owed");
-        (void)json_array_insert(fees, wf_number_in(fee, "owed") == rest ? 0 : json_array_size(fees),
-                                fee);
+        owed += wf_required_number(fee, "owed");
+        (void)json_array_insert(
+            fees, wf_required_number(fee, "owed") == rest ? 0 : json_array_size(fees), fee);
     }
     for (size_t i = 0; rest > 0 && i < json_array_size(fees); i++) {
         const json_t *fee = json_array_get(fees, i);
-        int64_t part = i + 1 < json_array_size(fees) ? MIN(rest, wf_number_in(fee, "owed")) : rest;
+        int64_t part =
+            i + 1 < json_array_size(fees) ? MIN(rest, wf_required_number(fee, "owed")) : rest;
         add_payment(at, payments, wf_number_in(fee, "kind"), part);
         note(at, page_format(page, "%s: %s.", import_fee_name(wf_number_in(fee, "kind")),
                              staff_money(page, part)));
@@ -254,7 +255,7 @@ static void note_late(const struct check *at, int64_t owed)
         const json_t *one = json_array_get(entries, i);
         if (staff_is(one, "item", "late-fee") &&
             people_int(one, "due") >= people_int(at->person, "opensOn") &&
-            owed <= wf_number_in(one, "chargedMinor"))
+            owed <= wf_required_number(one, "chargedMinor"))
             note(at,
                  page_format_text(at->page, TEXT_CHECK_LATE, {"due", staff_day(at->page, due)}));
     }

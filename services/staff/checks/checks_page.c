@@ -19,7 +19,7 @@ static void add_item(struct page *page, struct wf_bulk *bulk, const json_t *line
         Endorse__V1__FeePaid fee = ENDORSE__V1__FEE_PAID__INIT;
         fee.payment_id = (char *)wf_text_in(payment, "id");
         fee.kind = (Endorse__V1__FeeKind)wf_number_in(payment, "kind");
-        fee.amount_minor = wf_number_in(payment, "amount");
+        fee.amount_minor = wf_required_number(payment, "amount");
         fee.currency = (char *)staff_edition(page)->currency;
         fee.paid_on = (char *)staff_iso(page, people_int(payment, "on"));
         fee.association = (char *)(application[0] ? "" : page->association);

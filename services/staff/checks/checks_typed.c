@@ -56,7 +56,7 @@ void checks_doubt_repeat(struct page *page, const struct import_row *row, const 
                   import_ask_alike(&source, row->topic ? IMPORT_HOURS : IMPORT_PAYMENTS, row)),
         "alike");
     FOR_EACH_IN (one, alike) {
-        int64_t amount = wf_number_in(one, "amount");
+        int64_t amount = wf_required_number(one, "amount");
         if (g_str_has_prefix(wf_text_in(one, "id"), key) ||
             (!row->topic && payment_is_other_check(people_one(page, row->id), wf_text_in(one, "id"),
                                                    row->title, row->hundredths)))

@@ -95,7 +95,7 @@ void paper_add_undo_facts(const struct staff_form *form)
     wf_put_text(model, "paper_day", people_day(page, paper, "on"));
     wf_put_text(model, "paper_member", people_day(page, paper, "memberUntil"));
     wf_put_text(model, "paper_check",
-                check ? staff_money(page, wf_number_in(check, "amount")) : "");
+                check ? staff_money(page, wf_required_number(check, "amount")) : "");
     wf_put_text(model, "paper_hours",
                 hundredths ? wf_hundredths(hundredths, TEXT_HOUR, TEXT_HOURS) : "");
     wf_put(form->facts, "paper", model);

@@ -128,7 +128,7 @@ static bool add_rows(struct page *page, json_t *model)
             wf_append(gone, json_string(wf_label("document", wf_text_in(one, "kind"), "")));
     }
     wf_put_text(model, "documents_url", list_url(page));
-    wf_put_flag(model, "takes_documents", wf_flag_in(list, "takes_more"));
+    wf_put_flag(model, "takes_documents", wf_required_flag(list, "takes_more"));
     wf_put_flag(model, "can_download", page->role != STAFF_AUDITOR);
     wf_put_flag(model, "manages_documents", page->role == STAFF_COORDINATOR);
     return list != NULL;
@@ -165,7 +165,7 @@ static json_t *open_person(struct page *page)
     json_t *model = page_keep(page, json_pack("{s:b}", "is_person", true));
     if (!add_rows(page, model))
         return NULL;
-    if (wf_flag_in(model, "takes_documents") ||
+    if (wf_required_flag(model, "takes_documents") ||
         json_array_size(json_object_get(model, "removed_documents")) ||
         json_array_size(json_object_get(model, "documents")))
         return model;

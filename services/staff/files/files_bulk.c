@@ -20,7 +20,7 @@ static const json_t *conflict_of(struct page *page, const json_t *file, const js
 
 static bool is_involved(struct page *page, const json_t *file, const json_t *colleague)
 {
-    return wf_flag_in(conflict_of(page, file, colleague), "isInvolved") ||
+    return wf_required_flag(conflict_of(page, file, colleague), "isInvolved") ||
            wf_list_has(json_object_get(file, "involved"), wf_text_in(colleague, "person"));
 }
 
@@ -49,8 +49,9 @@ void files_reviewers(struct page *page)
     FOR_EACH_IN (colleague, colleagues) {
         json_t *candidate = page_keep(page, json_copy(colleague));
         wf_put_flag(candidate, "is_involved", is_involved(page, file, candidate));
-        wf_put_text(candidate, "namesake",
-                    wf_flag_in(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
+        wf_put_text(
+            candidate, "namesake",
+            wf_required_flag(candidate, "is_involved") ? "" : namesake_of(page, file, candidate));
         if (!staff_find(json_object_get(file, "reviews"), "reviewer_id",
                         json_object_get(candidate, "person")))
             wf_append(candidates, json_incref(candidate));

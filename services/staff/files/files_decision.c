@@ -119,7 +119,7 @@ void files_decision(struct page *page)
     if (!files_add_evidence(page, file) || !approval || !items || !conflict)
         return;
     files_add_ratings(page, file); /* Only a reading shows which of them are lost. */
-    wf_put_flag(file, "has_own_part", wf_flag_in(conflict, "isInvolved"));
+    wf_put_flag(file, "has_own_part", wf_required_flag(conflict, "isInvolved"));
     files_fill_verdict(page, file);
     if (!page->web.is_post && !wf_text_in(file, "typed_words")[0])
         fill_from_reviews(page, file, items);
@@ -129,7 +129,8 @@ void files_decision(struct page *page)
     wf_put_text(file, "stage_name", files_stage_name(file));
     wf_put_flag(file, "is_early", staff_is(file, "stage", "review"));
     wf_put_flag(file, "has_form",
-                wf_flag_in(file, "can_decide") || page->web.is_post); /* nothing typed is lost */
+                wf_required_flag(file, "can_decide") ||
+                    page->web.is_post); /* nothing typed is lost */
     wf_put_flag(file, "narrow", true);
     files_show(page, "files_decision.html", TEXT_DECISION, file);
 }
@@ -267,7 +268,7 @@ void files_correction(struct page *page)
         return;
     add_letter(page, file, json_object_get(trial, "letter"));
     wf_put_text(file, "refusal", wf_text_in(trial, "refusal"));
-    wf_put_text(file, "state_name", files_name("state", wf_text_in(file, "state")));
+    wf_put_text(file, "state_name", files_name("state", wf_required_text(file, "state")));
     wf_put_flag(file, "narrow", true);
     files_show(page, "files_correction.html", TEXT_CORRECTION, file);
 }

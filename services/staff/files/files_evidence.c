@@ -20,7 +20,7 @@ static const char *amount(struct page *page, const json_t *file, const char *uni
 {
     const char *text =
         strcmp(unit, "minor-units") == 0
-            ? wf_money(page->locale, wf_text_in(file, "currency"), number)
+            ? wf_money(page->locale, wf_required_text(file, "currency"), number)
             : wf_hundredths(strcmp(unit, "hour-hundredths") == 0 ? number : 100 * number,
                             files_name("one", unit), files_name("many", unit));
     return page_format(page, "%s", text);

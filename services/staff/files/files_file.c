@@ -22,7 +22,7 @@ static enum step step_of(const json_t *file)
         return STEPS;
     if (staff_is(file, "state", "exam-eligible"))
         return STEP_EXAM;
-    if (wf_flag_in(file, "is_draft"))
+    if (wf_required_flag(file, "is_draft"))
         return STEP_SUBMITTED;
     return staff_is(file, "stage", "decision") ? STEP_DECISION : STEP_REVIEW;
 }

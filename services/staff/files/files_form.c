@@ -299,7 +299,7 @@ static json_t *fees_owed(struct page *page, const json_t *file)
 const char *files_format_owed(struct page *page, const json_t *file)
 {
     const json_t *owed = fees_owed(page, file);
-    int64_t sum = SUM_IN(fee, owed, wf_number_in(fee, "amountMinor"));
+    int64_t sum = SUM_IN(fee, owed, wf_required_number(fee, "amountMinor"));
     return page_format(page, "%s", wf_money(page->locale, wf_text_in(file, "currency"), sum));
 }
 

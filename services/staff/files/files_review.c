@@ -118,7 +118,7 @@ static json_t *read_review(struct page *page, json_t *file, bool is_draft)
     bool objects = !is_draft && json_object_get(act, "decision") &&
                    !staff_is(act, "decision", "DECISION_APPROVE");
     const char *words = objects || is_draft ? read_words(page, file, objects) : "";
-    if (objects && !wf_flag_in(file, "coordinator_decides") && !words[0] &&
+    if (objects && !wf_required_flag(file, "coordinator_decides") && !words[0] &&
         json_array_size(json_object_get(act, "reasons")) == 0)
         page_problem(page, "about",
                      TEXT_CHOOSE_ABOUT); /* the applicant's letter needs one or the other */

@@ -385,10 +385,11 @@ static json_t *built_on_of(struct page *page, const struct taking *taking)
                           : wf_flag_in(one, "isApprovedWith") ? TEXT_STAYS_APPROVED
                           : wf_flag_in(one, "isReturnedWith") ? TEXT_STAYS_RETURNED
                                                               : TEXT_STAYS_REFUNDED;
-        wf_append(all, json_pack("{s:s s:s s:s s:s}", "why", why, "name",
-                                 name_of(page, taking, wf_text_in(one, "id")), "day",
-                                 staff_day(page, people_int(one, "on")), "paid",
-                                 is_hours ? "" : staff_money(page, wf_number_in(one, "amount"))));
+        wf_append(all,
+                  json_pack("{s:s s:s s:s s:s}", "why", why, "name",
+                            name_of(page, taking, wf_text_in(one, "id")), "day",
+                            staff_day(page, people_int(one, "on")), "paid",
+                            is_hours ? "" : staff_money(page, wf_required_number(one, "amount"))));
     }
     return all;
 }

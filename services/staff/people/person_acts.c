@@ -284,7 +284,7 @@ static const char *entry_words(struct page *page, const json_t *person)
         return TEXT_ENTRY_UNKNOWN;
     if (is_payment)
         return page_format_text(page, TEXT_ENTRY_PAYMENT,
-                                {"amount", staff_money(page, wf_number_in(entry, "amount"))},
+                                {"amount", staff_money(page, wf_required_number(entry, "amount"))},
                                 {"day", people_day(page, entry, "on")});
     return page_format_text(
         page, TEXT_ENTRY_HOURS,

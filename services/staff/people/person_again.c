@@ -21,7 +21,7 @@ static const char *describe_payment(struct page *page, const struct import_row *
                                     const json_t *one)
 {
     const char *application = wf_text_in(one, "application");
-    int64_t amount = wf_number_in(one, "amount"), kind = wf_number_in(one, "kind");
+    int64_t amount = wf_required_number(one, "amount"), kind = wf_number_in(one, "kind");
     const char *said = page_format_text(
         page, application[0] ? TEXT_ALIKE_FEE : TEXT_ALIKE_PAYMENT,
         {"amount", staff_money(page, amount)}, {"date", people_day(page, one, "on")},
@@ -42,7 +42,7 @@ static const char *describe(struct page *page, bool is_payment, const struct imp
                             const json_t *one)
 {
     const char *day = people_day(page, one, "on");
-    int64_t amount = wf_number_in(one, "amount");
+    int64_t amount = wf_required_number(one, "amount");
     if (is_payment)
         return describe_payment(page, row, one);
     return page_format_text(

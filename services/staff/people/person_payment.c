@@ -58,7 +58,7 @@ static const char *place_among_alike(struct page *page, const json_t *person, co
     int count = 0, index = 0;
     FOR_EACH_IN (one, payments) {
         count += people_int(one, "on") == people_int(payment, "on") &&
-                 wf_number_in(one, "amount") == wf_number_in(payment, "amount");
+                 wf_required_number(one, "amount") == wf_required_number(payment, "amount");
         index = one == payment ? count : index;
     }
     return count > 1 ? page_format_text(page, TEXT_PLACE, {"place", page_format(page, "%d", index)},
@@ -68,7 +68,8 @@ static const char *place_among_alike(struct page *page, const json_t *person, co
 
 json_t *payment_model(struct page *page, const json_t *person, const json_t *payment)
 {
-    int64_t amount = wf_number_in(payment, "amount"), refunded = wf_number_in(payment, "refunded");
+    int64_t amount = wf_required_number(payment, "amount"),
+            refunded = wf_required_number(payment, "refunded");
     enum wf_method method = (enum wf_method)people_int(payment, "method");
     return json_pack(
         "{s:b s:b s:b s:s s:s s:s s:s s:s s:s s:s s:s}", "is_by_card", method == WF_METHOD_CHECKOUT,
@@ -97,13 +98,13 @@ void payment_add_return_files(struct page *page, const json_t *person, json_t *m
     const json_t *files = json_object_get(person, "paidReturns"), *way_back = return_of(person);
     const char *open = payment_return_file(person);
     bool is_asked_for =
-        wf_flag_in(person, "isReturn") && wf_number_in(way_back, "owed") > 0 && !open[0];
+        wf_flag_in(person, "isReturn") && wf_required_number(way_back, "owed") > 0 && !open[0];
     json_t *paid = staff_put_list(model, "paid_on_files");
     for (size_t i = 0; is_asked_for && i < json_array_size(files); i++) {
         const json_t *file = json_array_get(files, i);
         if (people_int(file, "on") >= people_int(way_back, "since"))
             wf_append(paid, json_pack("{s:s s:s}", "file", wf_text_in(file, "id"), "amount",
-                                      staff_money(page, wf_number_in(file, "paid"))));
+                                      staff_money(page, wf_required_number(file, "paid"))));
     }
     wf_put_text(model, "leave_ended", people_day(page, way_back, "leaveEndedOn"));
     wf_put_text(model, "return_file", open);
@@ -130,7 +131,7 @@ static bool returns_on_file(const json_t *person)
 /* What a payment is for if no one says otherwise. */
 static bool is_likely_return(const struct page *page, const json_t *person)
 {
-    return wf_number_in(return_of(person), "owed") > 0 && !returns_on_file(person) &&
+    return wf_required_number(return_of(person), "owed") > 0 && !returns_on_file(person) &&
            (payment_request_of(person).is_open ||
             (!is_just_missed(page, person) && payment_sum(person, "debtMinor") == 0));
 }
@@ -140,7 +141,7 @@ static int64_t expected(const struct page *page, const json_t *person, bool is_f
 {
     int64_t missed = wf_number_in(person, "missedOwed"), owed = payment_sum(person, "owedMinor");
     if (is_for_return && return_of(person))
-        return wf_number_in(return_of(person), "owed");
+        return wf_required_number(return_of(person), "owed");
     if (missed > 0 && people_int(person, "missedUntil") != 0 &&
         (is_just_missed(page, person) || people_int(person, "due") == 0))
         return missed + payment_sum(person, "debtMinor");
@@ -217,7 +218,7 @@ static int64_t paid_ahead(const json_t *person)
         if (people_int(one, "due") < due)
             sum += wf_number_in(one, "left");
         else
-            sum += wf_number_in(one, "heldMinor");
+            sum += wf_required_number(one, "heldMinor");
     }
     return sum;
 }

@@ -29,7 +29,7 @@ static json_t *member_model(struct page *page, json_t *member)
 {
     const char *association = wf_text_in(member, "association"),
                *account = wf_text_in(member, "account");
-    unsigned role = (unsigned)wf_number_in(member, "role");
+    unsigned role = (unsigned)wf_required_number(member, "role");
     bool is_here = strcmp(association, page->association) == 0,
          is_me = strcmp(account, page->account) == 0;
     json_t *row = json_copy(member);
@@ -319,7 +319,7 @@ static void today(struct page *page)
     const json_t *team = staff_colleagues(page, roles_offered(page));
     FOR_EACH_IN (member, team) {
         const char *account = wf_text_in(member, "account");
-        unsigned role = (unsigned)wf_number_in(member, "role");
+        unsigned role = (unsigned)wf_required_number(member, "role");
         if (wf_flag_in(member, "hasDied"))
             staff_todo(page, &(struct staff_todo){
                                  .key = page_format(page, "died/%s/%u", account, role),

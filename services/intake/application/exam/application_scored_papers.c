@@ -156,8 +156,8 @@ static json_t *groups_of(const GPtrArray *entries, const char *scope, const json
         }
         bool is_own = !wf_flag_in(taken_back, words[HANDLE]) &&
                       wf_office_serves(scope, words[ASSOCIATION]) &&
-                      strcmp(words[SITTING], wf_text_in(asked, "from")) >= 0 &&
-                      strcmp(words[SITTING], wf_text_in(asked, "until")) <= 0;
+                      strcmp(words[SITTING], wf_required_text(asked, "from")) >= 0 &&
+                      strcmp(words[SITTING], wf_required_text(asked, "until")) <= 0;
         if (!json_object_get(open, words[RUBRIC]))
             wf_put(open, words[RUBRIC], json_array());
         json_t *papers = json_object_get(open, words[RUBRIC]);

@@ -64,8 +64,9 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
         name = check[0]                            ? check
                : wf_flag_in(payment, "is_by_card") ? TEXT_ROW_CARD
                                                    : TEXT_ROW_PAYMENT;
-    json_t *row = add_row(rows, people_int(entry, "on"), name, wf_number_in(entry, "chargedMinor"),
-                          wf_number_in(entry, "paidMinor"));
+    json_t *row =
+        add_row(rows, people_int(entry, "on"), name, wf_required_number(entry, "chargedMinor"),
+                wf_required_number(entry, "paidMinor"));
     wf_put_flag(row, "is_bounce", staff_is(entry, "item", "returned"));
     if (staff_is(entry, "item", "gift"))
         wf_put_flag(model, "has_gift", true);
@@ -77,9 +78,10 @@ static void add_entry(json_t *rows, json_t *model, const json_t *entry)
 static int64_t add_fee(struct page *page, json_t *rows, const json_t *fee, int64_t cost)
 {
     wf_date on = staff_date_in(fee, "paidOn", 0), returned_on = staff_date_in(fee, "returnedOn", 0);
-    int64_t paid = wf_number_in(fee, "amountMinor"), aside = wf_number_in(fee, "setAsideMinor"),
-            back = returned_on ? paid : wf_number_in(fee, "refundedMinor"),
-            kept = wf_number_in(fee, "heldMinor"), aside_back = back - (paid - aside - kept),
+    int64_t paid = wf_required_number(fee, "amountMinor"),
+            aside = wf_number_in(fee, "setAsideMinor"),
+            back = returned_on ? paid : wf_required_number(fee, "refundedMinor"),
+            kept = wf_required_number(fee, "heldMinor"), aside_back = back - (paid - aside - kept),
             over = MAX(0, kept - cost);
     wf_date back_on = returned_on ? returned_on : MAX(on, staff_date_in(fee, "refundedOn", on));
     (void)add_row(
@@ -143,7 +145,7 @@ static const char *late_payment(struct page *page, const json_t *person)
     wf_date due = people_int(person, "due"), opens = people_int(person, "opensOn");
     bool is_charged =
         ANY_IN(one, entries, staff_is(one, "item", "late-fee") && people_int(one, "due") >= opens);
-    return is_charged && wf_number_in(account, "owedMinor") > 0 &&
+    return is_charged && wf_required_number(account, "owedMinor") > 0 &&
                    people_int(held, "formOn") >= opens && people_int(held, "formOn") <= due &&
                    due != 0 && people_int(last, "on") > due && people_int(last, "returnedOn") == 0
                ? people_day(page, last, "on")
@@ -160,12 +162,12 @@ static void add_notes(struct page *page, json_t *model, const json_t *person)
     wf_put_text(model, "late_payment", late_payment(page, person));
     wf_put_text(model, "return_fee", signed_money(page, of_return));
     wf_put_text(model, "old_debt",
-                signed_money(page, MAX(0, wf_number_in(account, "debtMinor") - of_return)));
-    wf_put_flag(model, "has_credit", wf_number_in(account, "creditMinor") > 0);
+                signed_money(page, MAX(0, wf_required_number(account, "debtMinor") - of_return)));
+    wf_put_flag(model, "has_credit", wf_required_number(account, "creditMinor") > 0);
     if (note)
         wf_put(model, "fee_note",
                json_pack("{s:s s:s s:b}", "day", people_day(page, note, "on"), "amount",
-                         staff_money(page, wf_number_in(note, "amount")), "was_refused",
+                         staff_money(page, wf_required_number(note, "amount")), "was_refused",
                          wf_flag_in(note, "isRefused")));
 }
 
@@ -183,10 +185,10 @@ void person_add_account(struct page *page, json_t *model, const json_t *person)
         add_entry(rows, model, entry);
     FOR_EACH_IN (row, rows) {
         wf_date on = people_int(row, "on");
-        balance += wf_number_in(row, "chargedMinor") - wf_number_in(row, "paidMinor");
+        balance += wf_required_number(row, "chargedMinor") - wf_required_number(row, "paidMinor");
         wf_put_text(row, "date", on > 1 ? people_short_day(page, on) : "");
-        wf_put_text(row, "charged", signed_money(page, wf_number_in(row, "chargedMinor")));
-        wf_put_text(row, "paid", signed_money(page, wf_number_in(row, "paidMinor")));
+        wf_put_text(row, "charged", signed_money(page, wf_required_number(row, "chargedMinor")));
+        wf_put_text(row, "paid", signed_money(page, wf_required_number(row, "paidMinor")));
         wf_put_text(row, "balance", balance_words(page, balance));
     }
     wf_put_text(model, "balance", json_array_size(rows) > 0 ? balance_words(page, balance) : "");

@@ -93,7 +93,7 @@ static json_t *read_payment(struct page *page, const json_t *line, const char *d
     const char *seen = page_field(page, field_of(page, line, "owed"));
     if (amount <= 0)
         add_problem(page, line, "amount", TEXT_ENTER_AMOUNT);
-    if (strcmp(seen, wf_number(wf_number_in(line, "owed"))) != 0)
+    if (strcmp(seen, wf_number(wf_required_number(line, "owed"))) != 0)
         add_problem(page, line, "amount", TEXT_NOTICE_OWED_CHANGED);
     return json_pack("{s:s* s:s s:s s:i s:s s:s}", "method",
                      payment_method_in(page, field_of(page, line, "method")), "paymentId",

@@ -137,8 +137,8 @@ static void add_account(struct workbook *book, const json_t *person)
             item = staff_is(entry, "item", "returned") ? TEXT_CELL_RETURNED : TEXT_CELL_PAYMENT;
         ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", WHO(person), people_int(entry, "on"), item,
                 people_int(payment ? payment : entry, "due"), "", wf_text_in(payment, "reference"),
-                in_units(wf_number_in(entry, "chargedMinor")),
-                in_units(wf_number_in(entry, "paidMinor")));
+                in_units(wf_required_number(entry, "chargedMinor")),
+                in_units(wf_required_number(entry, "paidMinor")));
     }
 }
 
@@ -211,8 +211,8 @@ static void add_fees(struct page *page, struct workbook *book, const json_t *fil
     const json_t *fees = json_object_get(ask_file(page, file, "evidence"), "fees");
     FOR_EACH_IN (fee, fees) {
         wf_date on = staff_date_in(fee, "paidOn", 0);
-        double paid = in_units(wf_number_in(fee, "amountMinor")),
-               back = in_units(wf_number_in(fee, "refundedMinor"));
+        double paid = in_units(wf_required_number(fee, "amountMinor")),
+               back = in_units(wf_required_number(fee, "refundedMinor"));
         ADD_ROW(book, ACCOUNTS, "[ss i s i ss ff]", APPLICANT(file), on,
                 wf_label("fee", wf_text_in(fee, "kind"), TEXT_CELL_PAYMENT), 0,
                 wf_text_in(file, "id"), wf_text_in(fee, "reference"), paid, paid);
