@@ -37,7 +37,7 @@ FAULTS = [
     ("halves are rounded down", SECOND, "200 * p + q, under", "200 * p, under"),
     ("the third replaces on the small scale", SECOND, "return 100 * k * c;", "return 100 * c;"),
     ("the nearer is the lower", SECOND, "? higher : lower;\n        return share", "? lower : higher;\n        return share"),
-    ("the span is measured from the middle", SECOND, "10000 * (most_of(amounts) - least_of(amounts))", "10000 * (most_of(amounts) - amounts[B])"),
+    ("the span is measured from the middle", SECOND, "10000 * (max_of(amounts) - min_of(amounts))", "10000 * (max_of(amounts) - amounts[B])"),
     ("a pack without a pass mark passes", SECOND, "if (pack->pass_percent < 0 || ", "if ("),
     ("a third counts without a trigger", SECOND, "(triggered || is(pack->unasked, \"counts\"))", "true"),
     ("an appeal keeps the score but not the criteria", SECOND, "memcpy(last.criteria, standing.criteria, sizeof last.criteria);", ""),
