@@ -12,7 +12,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 HERE = Path(__file__).resolve().parent
-HEAD = "| Command | Result | Measured |\n|---|---|---|\n"
+HEAD = "| Command | Result | Runs |\n|---|---|---|\n"
+SETTING = re.compile(r"(?m)^Measured (at .*)\.$")
 Line = dict[str, Any]
 
 
@@ -100,11 +101,15 @@ def draw(name: str, lines: list[Line]) -> None:
         plot("memory.svg", ("applications", "Ended applications"), "Memory of Redis, MiB", {"redis_mib": ""}, lines)
 
 
-def setting_of(runs: int) -> str:
+def setting() -> str:
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=HERE, capture_output=True, text=True, check=False).stdout
     model = re.search(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text())
-    return (f"{'one run' if runs == 1 else f'{runs} runs'} at {commit.strip() or 'an unknown commit'}, "
-            f"{len(os.sched_getaffinity(0))} cores, {model[1] if model else os.uname().machine}")
+    return f"at {commit.strip() or 'an unknown commit'}, on {len(os.sched_getaffinity(0))} cores of {model[1] if model else os.uname().machine}"
+
+
+def runs_of(page: str, count: int, measured: str) -> str:
+    """Only a row that was measured apart from the table names its own commit and processor."""
+    return str(count) if measured in SETTING.findall(page) else f"{count}, {measured}"
 
 
 def report(name: str, count: int) -> bool:
@@ -122,7 +127,8 @@ def report(name: str, count: int) -> bool:
     draw(name, lines)
     verdict = "" if is_good else ". **It failed**"
     page = HERE / "README.md"
-    page.write_text(with_row(page.read_text(), f"| `{bench.command}` | {result_of(bench.result, runs)}{verdict} | {setting_of(count)} |"))
+    text = page.read_text()
+    page.write_text(with_row(text, f"| `{bench.command}` | {result_of(bench.result, runs)}{verdict} | {runs_of(text, count, setting())} |"))
     return is_good
 
 
@@ -135,6 +141,9 @@ def main() -> None:
         parser.error("--runs must be at least 1")
     if unknown := set(options.names) - set(BENCHES):
         parser.error(f"there is no row for {', '.join(sorted(unknown))}; see --help")
+    if not options.names:
+        page = HERE / "README.md"
+        page.write_text(SETTING.sub(f"Measured {setting()}.", page.read_text()))
     if failed := [name for name in options.names or BENCHES if not report(name, options.runs or BENCHES[name].runs)]:
         sys.exit(f"These failed: {', '.join(failed)}. Their messages are above.")
 

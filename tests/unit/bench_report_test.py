@@ -13,3 +13,7 @@ page, row = (report.HERE / "README.md").read_text(), "| `staff 7` | new | now |"
 written = report.with_row(page, row).splitlines()
 written.remove(row)
 assert written == [line for line in page.splitlines() if not line.startswith("| `staff")]
+
+table = "Measured at abc, on 2 cores of X.\n"
+assert report.runs_of(table, 3, "at abc, on 2 cores of X") == "3"
+assert report.runs_of(table, 1, "at def, on 2 cores of X") == "1, at def, on 2 cores of X"
