@@ -1,5 +1,7 @@
-/* Decodes messages into events.  They come from our own programs, so a bad field is a bug and
- * parks the standing.  A portal's mistake goes on to the core, which refuses it with a reason. */
+/* Decodes the messages to a standing into a struct standing_event; standing_decode() is the entry point. Most are
+ * facts: events of a portal or of staff, which intake wraps in a StandingFact. Each row of standing_facts.def expands
+ * here into the reader of one fact. Messages come from our own programs, so a bad field is a bug and parks the
+ * standing. A portal's mistake goes on to the core, which refuses it with a reason. */
 #include "standing_service.h"
 
 #include "wf_bulk_key.h"
@@ -51,7 +53,7 @@ static void read_day(struct wf_payload_reader *reader, wf_date *to, const char *
     if (*to == WF_NO_DATE)
         *to = 0;
 }
-/* The verbs of standing_facts.def. */
+/* The rows of standing_facts.def use these macros to copy a field of the fact into the event. */
 #define DAY(to, field) read_day(reader, &event->to, from->field, #field)
 #define TEXT(to, row, field) PAYLOAD_FIELD(reader, event->to, row, from, field)
 #define COPY(to, field) event->to = from->field

@@ -1,3 +1,8 @@
+/* The step function of a standing, which holds one person's endorsements (designations) at one association, with their
+ * renewals. standing_step() is pure: it takes a state and an event, and gives the next state and its effects, such as
+ * letters and reports. It works on a copy, `work->after`. The table in standing_cells.def picks the rule for the event
+ * and the phase. If that rule applies, a fixed series of follow-ups adjusts audits, paused deadlines, and letters. Most
+ * rules are in the *_core.c files of the subfolders. This file ends with the invariants of a stored state. */
 #include "standing_rules.h"
 
 #include "wf_grid.h"

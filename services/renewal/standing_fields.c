@@ -1,4 +1,6 @@
-/* Stored fields.  Never change a number or a name.  A missing date is 0, as in the state. */
+/* Writes a standing to its stored fields, and reads it back. The field "head" holds the single members, and each list,
+ * such as the payments, is a collection. A RECORD row gives one member its stored number and type. Never change a
+ * number or a name. A missing date is 0, as in the state. Reading also converts the formats of earlier releases. */
 #include "standing_service.h"
 
 #include "record_words.h"

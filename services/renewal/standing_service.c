@@ -1,4 +1,5 @@
-/* The service's resources, and the tables of its machine. */
+/* Describes the machine `standing` to the runtime: its callbacks, the reasons for its refusals, and the messages that
+ * it handles. It also sets up and frees the service's resources. */
 #include "standing_service.h"
 
 #include "wf_materials.h"

@@ -1,4 +1,8 @@
-/* Which cycle runs, and the renewal that completes it. */
+/* Decides which renewal cycle runs, and renews the designations that lack nothing. A designation is one endorsement of
+ * the person, and the running cycle ends on the earliest due date of the active ones. Rules call
+ * standing_cycle_settle() after they change a status or a due date, and standing_try() after they store a fact that may
+ * complete a renewal or a return. A renewal stores its charge, moves `term` to `last`, and begins the next term. The
+ * previous cycle is tried too, since facts that are dated in time can still complete a missed renewal. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"
@@ -183,6 +187,7 @@ void standing_renew_again(struct standing_work *work, struct standing_designatio
     standing_cycle_settle(work);
 }
 
+/* Renews each designation that is due on `due` and lacks nothing. */
 static void try_cycle(struct standing_work *work, wf_date due)
 {
     unsigned complete = 0;

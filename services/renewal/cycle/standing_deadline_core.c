@@ -1,5 +1,8 @@
-/* The opening, the due date, the grace period, and the lapse, also after an outage. See
- * docs/deadlines.md. */
+/* Moves a renewal through its phases as time passes: CURRENT until it opens, OPEN through the last day on time, GRACE
+ * while a late person stays on the registry, and then the lapse. standing_next_deadline() tells the runtime when to
+ * send the next tick, and standing_cycle_time() handles a tick for the cycle. A tick that comes long after its time
+ * means that Endorse was down, and near a deadline the person then gets more days. A designation (one endorsement) is
+ * `overdue` if it lapsed by missing a renewal that facts dated in time can still complete. See docs/deadlines.md. */
 #include "standing_rules.h"
 
 /* The moment after the last day on time. */

@@ -1,4 +1,8 @@
-/* The dates of a renewal, derived from its due date. See docs/deadlines.md. */
+/* Derives the dates of a renewal from its due date, which also identifies its cycle. In order, they are the opening,
+ * the last day on time (standing_in_time_until), the last day on the registry (standing_listed_until), and the last day
+ * for a late renewal (standing_last_day). The last three start from the policy, and add the cycle's extension and its
+ * days `given` for delayed letters and outages. This file also switches between the two cycles that a standing keeps,
+ * and moves due dates when the policy has changed them. See docs/deadlines.md. */
 #include "standing_rules.h"
 
 enum { MONTHS = 12 };

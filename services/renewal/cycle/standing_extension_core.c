@@ -1,4 +1,7 @@
-/* Extensions of a renewal, an audit, or a leave, and their Undo. See docs/deadlines.md,
+/* Gives a person more time, and takes the last extension of a renewal back. The event names only a date, so
+ * standing_extend() picks what to extend: a leave, an audit that ends before the renewal, or else the renewal.
+ * Extending a missed renewal ends its lapse. An extension that is given after the last day on time lengthens only the
+ * late period, so the late fee stays. `cycle.undo` keeps what the extension replaced. See docs/deadlines.md,
  * "More time". */
 #include "standing_rules.h"
 

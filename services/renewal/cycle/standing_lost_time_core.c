@@ -1,4 +1,8 @@
-/* Gives back the time that a mistake or an outage took. See docs/undo.md, "Lost time". */
+/* Gives back the time to renew that a mistake or an outage took. After a mistake, the person gets the days that they
+ * had left, and at least STANDING_FAIR_DAYS. A slip, which staff undo on the day of its entry, gives none. Time is
+ * stored in the cycle, either as a date (`extended_until`) or as days added to its deadlines (`given`, or `late_given`
+ * for the late period alone). `cycle.undo` holds what the Undo of an extension would restore, and is adjusted here so
+ * that such an Undo does not take the given time away. See docs/undo.md, "Lost time". */
 #include "standing_rules.h"
 
 #include "wf_fees.h"

@@ -1,4 +1,8 @@
-/* A complete renewal opens again when something that it needed is withdrawn. See docs/undo.md. */
+/* Opens a complete renewal again when something that it needed is withdrawn, such as a payment or hours. Rules call
+ * standing_recheck_last_renewal() after the withdrawal. It judges each designation's previous term (`last`) before and
+ * after the step, and reopens it only if the step made the difference. The person then gets time to renew, unless staff
+ * undid their own act on the day of its entry (a slip), or the renewal had ended a lapse. A loss to an inactive
+ * designation is noted in `lost_while_out`, and judged when it is active again. See docs/undo.md. */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -1,4 +1,8 @@
-/* An endorsement arrives by an approval or a transfer. See docs/grants.md, "A grant". */
+/* Adds an endorsement (a designation) to a standing. A grant comes from an approved application, from a transfer or its
+ * Undo, or from a record of the same person that was joined into this one. standing_grant(), at the end, tells the
+ * cases apart. If the designation is not active here, hold() begins it anew, or undo_move() restores it as it was
+ * before a transfer. If it is active, a second approval is noted in `also`, and another standing's grant can bring an
+ * earlier start or a later due date. See docs/grants.md, "A grant". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -64,6 +68,7 @@ static void begin(struct standing_designation *one, const struct standing_event 
     one->assumed_start = event->grant.is_start_assumed ? event->grant.endorsed_on : 0;
 }
 
+/* Makes the designation active with the dates of the grant, or sanctioned if a sanction is in force. */
 static void hold(struct standing_work *work, struct standing_designation *one)
 {
     const struct standing_event *event = work->event;

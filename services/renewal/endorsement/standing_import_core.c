@@ -1,5 +1,8 @@
-/* An imported endorsement, with the release and the Undo of its import. See docs/grants.md,
- * "An import". */
+/* Handles the three events of an import, by which an association brings in its existing endorsements. standing_import()
+ * stores one endorsement as `unreleased`: the standing then meets no deadline, and its letters are muted, while staff
+ * check the list. standing_release() ends that wait, and gives the person time to renew. standing_withdraw_import()
+ * takes the endorsement out again, within STANDING_UNDO_DAYS. An imported designation keeps the ID of its import in
+ * `application`. See docs/grants.md, "An import". */
 #include "standing_rules.h"
 
 #include <string.h>

@@ -1,4 +1,8 @@
-/* The charges of an account: open ones follow the rules, and complete ones are stored. */
+/* Prices renewals, and builds a person's account from their charges. The charge of a complete renewal or return is
+ * stored, so that no later rule changes it. An open one is computed from the policy each time. standing_account() makes
+ * a line for each charge of both kinds, and standing_settle() spreads the payments over the lines. Designations with
+ * one due date share one charge, the highest. When the stored list is full, its oldest charge is summed into the
+ * opening line (STANDING_CHARGE_EARLIER). Amounts are in minor units, such as cents. */
 #include "standing_rules.h"
 
 #include "wf_fees.h"

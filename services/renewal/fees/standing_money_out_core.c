@@ -1,5 +1,8 @@
-/* Money that leaves the account or is set aside: a removed payment, a returned check, a refund, and
- * a gift. Each has its Undo. See docs/account.md. */
+/* The rules for money that leaves a person's account: a removed payment, a returned check, a refund, and the
+ * coordinator's decision to keep what is left as a gift or to make it a credit. A loss of money can reopen the last
+ * renewal. Code that removes a payment or a waiver calls standing_before_loss() first and standing_after_loss()
+ * afterward. The latter compares the two accounts, and adjusts the late fee and the last day of each stored charge that
+ * suffered. Both leave that out for a slip, which staff undo on the day of its entry. See docs/account.md. */
 #include "standing_rules.h"
 
 #include "wf_bulk_key.h"

@@ -1,5 +1,7 @@
-/* Converts the money of records from before format 5. They had no charges: each cycle stored the
- * date range of its payments. This makes charges from those ranges, and invents no credit. */
+/* Converts the money of records from before format 5. They had no charges: each cycle stored the date range of its
+ * payments. This makes charges from those ranges, and invents no credit. standing_read() calls standing_convert_money()
+ * for each such record. Payments from before the cycles that are still kept are summed into the account's opening
+ * line. */
 #include "standing_rules.h"
 #include "standing_service.h"
 

@@ -1,3 +1,7 @@
+/* Answers the questions about money that the workspace and the letters ask of a standing: which renewal a payment is
+ * for, what is still owed, and whether a missed renewal can still be completed. Nothing here changes the standing. Most
+ * functions take a struct standing_case, which is a standing with its policy and today's date, and VIEW_OF() lets them
+ * ask the core's rules. standing_removal() predicts what a withdrawal would do by running the real step on a copy. */
 #include "standing_payable.h"
 
 #include "standing_rules.h"

@@ -1,4 +1,8 @@
-/* Payments, and the receipts for them. See docs/account.md. */
+/* Records a payment toward a renewal or a return, and sends the receipts. standing_pay() ignores a repeat, checks the
+ * payment, stores it in order of date, and tries to complete what it pays for. Staff can enter money whatever the
+ * person's status, while a portal's is refused if it does not fit that status. A payment that staff enter gets a
+ * receipt, unless it is imported. `is_notice_unsent` marks it until the receipt is sent, or until the renewal's
+ * confirmation serves as one. See docs/account.md. */
 #include "standing_rules.h"
 
 #include <string.h>

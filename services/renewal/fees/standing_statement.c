@@ -1,3 +1,7 @@
+/* Builds the statement of a person's account. Each charge and each payment becomes several dated rows, such as a fee
+ * with its late fee and waiver, or a payment with its refunds. Rows without an amount are dropped, the rest are sorted
+ * by date, and a last pass adds the running balance. Money that pays no charge and is no credit, such as dues or a
+ * gift, gets a charge row of its own, so that it does not lower the balance. */
 #include "standing_statement.h"
 
 #include "standing_rules.h"
@@ -40,7 +44,7 @@ static void add_rows(struct standing_statement *statement, const struct standing
     }
 }
 
-/* A refund that came back is a refund with the other sign. */
+/* Adds the rows of one payment. A reversed refund appears as a refund with the opposite sign. */
 static void add_payment(struct standing_statement *statement, const struct standing_payment *one,
                         const struct standing_use *use)
 {

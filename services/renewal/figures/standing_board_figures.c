@@ -1,5 +1,9 @@
-/* The board's figures. One pass over all standings (the walk) yields the rows of every list, and
- * each figure counts its rows. See docs/figures.md. */
+/* The yearly figures for an association's board, such as how many were endorsed, renewed, or lapsed. A standing shows
+ * only its present, so at each step figures_plan() writes what the standing is about to forget into indexes: earlier
+ * statuses (points), renewals, and payments. To answer a question, one pass over all standings (the walk) merges those
+ * indexes with the present states, treats joined records as one person, and yields a struct row for each thing that
+ * counts. figures_view() counts the rows and figures_list() lists them, so a figure and its list agree.
+ * See docs/figures.md. */
 #include "standing_roster.h"
 
 #include "standing_rules.h"
@@ -248,6 +252,7 @@ void figures_note(struct roster_entry *entry, const struct standing *standing)
 #define HELD_AT(entry, place)                                                                      \
     (&g_array_index((entry)->designations, struct roster_designation, place))
 
+/* One member of an index, parsed. Its kind says which of the enums of positions applies to `numbers`. */
 struct kept {
     enum kept_kind { KEPT_YEAR, KEPT_POINT, KEPT_PAYMENT } kind;
     int64_t numbers[NUMBERS_MAX];

@@ -1,5 +1,7 @@
-/* The accounts' part of the cash book.  Most payments are read from the standings.  Those that an erasure or a full list
- * took off an account are read from the index that also keeps them for the board's figures. */
+/* Renewal's part of the cash book, which lists the money that came in and went out within a span of days. Most payments
+ * are read from the standings. Those that an erasure or a full list takes off an account are first written to the index
+ * "paid:<association>:<year>", which the board's figures read too. Each member of that index is a person's ID, followed
+ * by the PAID_... numbers. standing_view_book() gathers both sources, sorts them by person, and answers one slice. */
 #include "standing_roster.h"
 
 #include "standing_rules.h"
@@ -98,7 +100,7 @@ static int by_key(const void *left, const void *right)
     return strcmp(((const struct source *)left)->key, ((const struct source *)right)->key);
 }
 
-/* A member from an earlier release has only what was held of the payment in the end. */
+/* A member from an earlier release has only the net amount of the payment. */
 static json_t *member_row(const char *member)
 {
     g_auto(GStrv) words = g_strsplit(member, " ", 0);

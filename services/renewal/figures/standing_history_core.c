@@ -1,5 +1,8 @@
-/* Builds and counts histories. Only changes between active and not active count, so a new way of
- * leaving needs no code here. See docs/figures.md. */
+/* Builds and counts the history of one endorsement, for the board's figures. A history is an array of points, and a
+ * point is a status with the day from which it held. standing_points_passed() finds the points that a step overwrites,
+ * so that they can be indexed. standing_history_add() replays them one by one, and drops those that an Undo or a
+ * correction took back. standing_history_count() reports one year. Only changes between active and not active count, so
+ * another way of leaving needs no code here. See docs/figures.md. */
 #include "standing_history.h"
 
 #include <string.h>
@@ -208,7 +211,7 @@ static enum standing_figure figure_of(const struct standing_point *history, size
     return (enum standing_figure)history[index].figure;
 }
 
-/* Returns the point to count at `*slot`. If a short leave spans a due date and that renewal is
+/* Returns the point to count at `*place`. If a short leave spans a due date and that renewal is
  * then missed, skips the leave and the return, so that only the lapse counts, in its own year. */
 static struct standing_point counted_at(const struct standing_point *history, size_t count,
                                         size_t *place)

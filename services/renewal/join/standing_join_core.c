@@ -1,5 +1,8 @@
-/* Joins two records of one person in one step, so that no letter describes a half-joined state. See
- * docs/joins.md. */
+/* Joins two records of one person. standing_join() runs on both standings. The one that ends gives up what it has, and
+ * the plan sends that to the one that continues. There, take_over() merges designations, phase, cycles, money, and
+ * audit in one step, so that no letter describes a half-joined state. `own` belongs to the record that continues, and
+ * `theirs` to the one that ended. If both have an endorsement active, the earlier start and the later due date stay.
+ * Hours are not merged here, since intake sends them. See docs/joins.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -331,6 +334,7 @@ static bool take_designation(struct standing_work *work, const struct standing_d
 
 /* ---- cycles ---- */
 
+/* Adds what one record knows of a cycle. A renewal keeps the earlier signature, and a return (`due` is 0) the later. */
 static void add_facts(struct standing_cycle *sum, const struct standing_cycle *one)
 {
     wf_date (*keep)(wf_date, wf_date) = sum->due != 0 ? earlier : standing_later;
@@ -358,6 +362,7 @@ static void add_facts(struct standing_cycle *sum, const struct standing_cycle *o
     sum->given = standing_later(sum->given, one->given);
 }
 
+/* Each of the two records has a running cycle, a previous one, and one that is set aside. */
 enum { CYCLES = 6 };
 
 /* What both records know of one cycle. */

@@ -1,5 +1,8 @@
-/* The payments, exceptions, and forms of joined records, and which of them an event means. See
- * docs/joins.md. */
+/* Merges the charges, payments, and exceptions of two records of one person, and afterward finds the entry that an
+ * event means. IDs are unique only within a record, so a join can give an entry a numbered ID. Each payment or
+ * exception that comes over remembers its old record and ID in `former`. An event that was sent to the ended record
+ * names that record in `sent_to`. standing_follow_join() rewrites its IDs before any rule runs, or refuses it if it
+ * could hit the other record's entry or form. See docs/joins.md. */
 #include "standing_rules.h"
 
 #include "wf_id_numbered.h"

@@ -1,4 +1,7 @@
-/* Tries a join on copies of two standings, for the page that confirms it. See docs/joins.md. */
+/* Shows staff what a join of two records would give, on the page that confirms it. standing_view_joined() copies both
+ * standings, runs the real step on the copies, and stores nothing. It returns the result as a coordinator would see it,
+ * with two warnings: that the join makes someone active again, and that one record has a payment that was removed from
+ * the other. See docs/joins.md. */
 #include "standing_roster.h"
 #include "standing_rules.h"
 

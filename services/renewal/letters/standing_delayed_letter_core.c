@@ -1,5 +1,8 @@
-/* A deadline pauses while the letter announcing it is unsent, and the person gets the lost days
- * back. See docs/delays.md, "Delayed letters". */
+/* Handles the courier's reports that a letter is delayed, was sent, or bounced; standing_hear_mail() is the rule for
+ * them. A deadline pauses while the letter that announces it is unsent, and the person gets the lost days back.
+ * `late[]` holds the awaited letter for each of three deadlines: the end of a renewal, of an audit, and of a leave. Its
+ * `given_on` keeps the same days from being given twice. A deadline also moves if it is earlier than the date that the
+ * delayed letter named. See docs/delays.md, "Delayed letters". */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -152,6 +155,7 @@ static bool has_missed(const struct standing_work *work)
     return standing_has_overdue(work->after) || work->after->phase == STANDING_LAPSED;
 }
 
+/* The days by which the deadline falls before the date that the letter named. */
 static int32_t days_short(const struct standing_work *work, enum standing_end end, wf_date due)
 {
     const struct standing *after = work->after;

@@ -1,6 +1,8 @@
-/* The values that fill each letter in deploy/mail. Their names are in the courier's
- * templates_standing.def. Dates travel as YYYY-MM-DD, so that the courier can move a deadline when
- * a letter is late. See docs/letters.md. */
+/* Turns a letter that the core decided on (struct standing_mail) into a request to the courier, with the named values
+ * that fill its template in deploy/mail. standing_letters.def says which fill_...() function serves each letter, and
+ * each put_...() adds values. Many sentences of a template appear only if their value is set, so leaving a value out is
+ * how this file chooses the wording. The names are in the courier's templates_standing.def. Dates travel as YYYY-MM-DD,
+ * so that the courier can move a deadline when a letter is late. See docs/letters.md. */
 #include "standing_service.h"
 
 #include "standing_payable.h"

@@ -1,4 +1,8 @@
-/* Lists of what a renewal or a return lacks, for letters and pages.  No names: the courier adds those. */
+/* Says in words what a renewal or a return (reinstatement) still lacks, for letters and pages. The two main functions,
+ * standing_renewal_items() and standing_return_items(), get a judgement, which has a needed and an actual amount for
+ * each requirement, and turn each gap into one item of a struct standing_items. A list has a language, and in()
+ * translates a text into it. standing_items_format() makes a sentence or lines of the list, and frees it. The last
+ * section words a single requirement. No text here has a person's name, since the courier adds those. */
 #include "standing_rules.h"
 #include "standing_service.h"
 

@@ -1,4 +1,7 @@
-/* Tells the courier what changed, so that it can correct or drop letters that are still unsent. */
+/* Tells the courier what changed, so that it can correct or drop letters that are still unsent. A letter can wait long
+ * after its values were filled in. For each applied step, standing_mail_facts() compares the standing before and after,
+ * and writes "mail facts" that the courier reads before it sends: the deadlines that moved, the letters that an Undo
+ * canceled, and the endorsements that came, went, or were renamed. */
 #include "standing_service.h"
 
 #include "wf_mail_facts.h"

@@ -1,3 +1,7 @@
+/* Formats a designation (one endorsement) as the key and the values that the public registry's indexes store. An active
+ * one has a value in `registry`. One that has left the registry has a value in `registry-ended`, so that an old link
+ * can say since when it is gone. A first or last day that an import did not know is left out. standing_registry_plan.c
+ * writes the values, and standing_registry.h gives their formats. */
 #include "standing_registry.h"
 
 #include "wf_category_names.h"

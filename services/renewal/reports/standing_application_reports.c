@@ -1,4 +1,7 @@
-/* What applications hear of a sanction and of a grant. */
+/* Sends the two messages that applications wait for. GrantAnswered tells an approved application that its endorsement
+ * is on record, or what stopped it; `grant.asked` is not 0 if the application wants that answer. SanctionTold says
+ * whether a sanction, or a statement that is still owed after one, bars the person. It is sent when that changes, when
+ * it stops a grant, or on request. */
 #include "standing_service.h"
 
 #include <string.h>

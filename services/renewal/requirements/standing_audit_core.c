@@ -1,5 +1,9 @@
-/* Audits of attested renewals, drawn or opened by short hours: selection, result, and deadline. See
- * docs/audits.md. */
+/* Audits, in which a person shows the records behind their hours. One opens when a renewal is drawn by lot, when the
+ * hours entered for an attested renewal fall short, or when staff order it (`ordered`). `audit` is then ASKED until
+ * staff enter a result or its time runs out. A satisfied audit goes back to NONE. A FAILED one blocks renewal, or
+ * lapses the endorsements if the policy says so. While nothing is active, an audit is put off as NEXT, and `aside`
+ * keeps what is needed to resume it. `result` keeps the state before the last result, for its Undo.
+ * See docs/audits.md. */
 #include "standing_rules.h"
 
 #include <string.h>
@@ -132,6 +136,7 @@ static void tell(struct standing_work *work, enum standing_template letter)
         (uint16_t)concerned(work->after, active != 0 ? active : blocked_designations(work->before));
 }
 
+/* Resumes an audit that was set aside while nothing was active. */
 static void take_up(struct standing_work *work, unsigned designations)
 {
     struct standing *after = work->after;

@@ -1,4 +1,7 @@
-/* The renewal form, and its withdrawal. See docs/renewing.md, "The form and the signatures". */
+/* Takes a person's renewal form, and withdraws it. A form is stored as its date, `renewal_on`, in the term of each
+ * designation that it covers. That date, and not the day of arrival, must lie within the renewal. A form whose hours
+ * fall short is kept, and can be sent again to count later hours. `first_on` then keeps the first date, which decides
+ * whether the renewal is late. See docs/renewing.md, "The form and the signatures". */
 #include "standing_rules.h"
 
 wf_date standing_form_day(const struct standing_term *term)

@@ -1,4 +1,8 @@
-/* Hours that a renewal asks for: kept once, counted for every designation. See docs/hours.md. */
+/* Keeps a person's hours of training and of reflective supervision (RSC), and counts them for a renewal. An entry
+ * (struct standing_activity) is stored once, and counted anew for each designation. standing_hours_for() finds the
+ * term's first and last day, sets what the policy and any waivers require, and adds up the entries. An entry that
+ * reaches beyond those days is divided by days. One that does not count in full gets a doubt, which says why. Hours are
+ * in hundredths. See docs/hours.md. */
 #include "standing_rules.h"
 
 #include "wf_hours.h"

@@ -1,3 +1,8 @@
+/* Builds judgements, which explain a renewal or a return: a rule for each requirement, with what is needed and what the
+ * person has, and a doubt for each entry of hours that does not count in full. The core decides, and this file only
+ * asks it for the figures. judge() adds the rules of one designation. Pages and letters judge the standing as it is.
+ * For the journal, standing_judge_event() compares the standing before and after a step, names each designation's
+ * result, and adds the rules behind a renewal, a lapse, or a form. */
 #include "standing_judgement.h"
 
 #include "standing_rules.h"

@@ -1,5 +1,7 @@
-/* "I have paid" and "I am a member", and the coordinator's "no". A "yes" is the payment or the
- * membership itself. See docs/renewing.md, "Waiting for the office". */
+/* Handles notices, by which a person says "I have paid" or "I am a member" before the office has recorded it. A notice
+ * meets no requirement. It can pause the deadline, though, until the coordinator answers. A "yes" is the payment or the
+ * membership itself, so only the "no" has a rule here. Each cycle has one notice for each of the two topics.
+ * See docs/renewing.md, "Waiting for the office". */
 #include "standing_rules.h"
 
 static const unsigned needs[STANDING_NOTICE_COUNT] = {

@@ -1,5 +1,9 @@
-/* A renewal that waits only for the office does not lapse, whether it waits for a provider, a notice, or a signature. See
- * docs/renewing.md, "Waiting for the office". */
+/* Pauses the deadline of a renewal that waits only for the association's office: for its check of a supervision
+ * provider, its decision on a signature, or its answer to a notice that the person has paid or is a member. What a
+ * renewal "lacks" is all that is unmet, and what the person "owes" leaves out those three. A pause is not stored, but
+ * computed from that difference. Each applied step calls standing_end_pause() and standing_begin_pause(), which give
+ * time if the deadline passed during the wait, and schedule a letter. See docs/renewing.md, "Waiting for the
+ * office". */
 #include "standing_rules.h"
 
 unsigned standing_owes(const struct standing_work *work, const struct standing_designation *one)

@@ -1,5 +1,8 @@
-/* A death, a resignation, a retirement, or a move away, and the archiving or removal of one
- * endorsement. See docs/leaving.md, "Endings" and "The archive". */
+/* Ends all of a person's endorsements, after a death, a resignation, a retirement, or a move away. The second half
+ * archives one endorsement, or removes it as a mistake. take_out() saves a designation's state in `ended`, and
+ * bring_back() restores it for an Undo. Endings are numbered, and an Undo takes back the latest. A death is also kept
+ * in `died_on`: while that is set, each step ends whatever has arrived, and sends no letter. See docs/leaving.md,
+ * "Endings" and "The archive". */
 #include "standing_rules.h"
 
 #include <string.h>

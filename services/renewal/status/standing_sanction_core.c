@@ -1,4 +1,8 @@
-/* Sanctions and their lifts. See docs/leaving.md. */
+/* Records sanctions and their lifts. A sanction suspends each endorsement of the person that is active, on leave, or
+ * emeritus. Several can be in force, and the standing stays SANCTIONED until the last is lifted. A lift makes nothing
+ * active: the person must still be reinstated. Each entry of `sanctions` keeps what its own Undo needs. Its `spared`
+ * has the bits of the designations that an earlier sanction accounts for, or is UINT16_MAX if another sanction was in
+ * force when it came. See docs/leaving.md. */
 #include "standing_rules.h"
 
 #include <string.h>

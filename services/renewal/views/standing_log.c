@@ -1,4 +1,7 @@
-/* The steps and letters on a person's page (wf_steps.h). */
+/* Writes and reads the log of steps and letters that staff see on a person's page (wf_steps.h). For an applied step,
+ * standing_log_plan() stores one JSON entry: a sentence for the event, one for each renewal, reopening, or lapse that
+ * followed, the names of the letters, and what the page needs to offer an Undo. A step with nothing to say gets no
+ * entry. The functions at the end answer questions from the log. */
 #include "standing_roster.h"
 #include "standing_rules.h"
 #include "wf_category_names.h"
@@ -107,7 +110,7 @@ void standing_format_reopened(const struct standing_case *at,
                    {"loss", losses[one->reopened.lost]});
 }
 
-/* Renewals, reopenings, and lapses follow from other facts, so no event says them. */
+/* Renewals, reopenings, and lapses follow from other facts, so no event describes them. */
 static void say_change(const struct standing_case *at, const struct standing_designation *was,
                        const struct standing_designation *is, struct wf_buffer *out)
 {

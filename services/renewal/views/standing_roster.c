@@ -1,3 +1,8 @@
+/* Keeps a copy of every standing in memory, by association, so that the staff's lists need not load each one. A step
+ * marks its standing as changed, and roster_read() has the mirror (wf_mirror.h) fetch what changed. An entry holds the
+ * stored fields, and a summary that is made again each day and after each change. roster_open() decodes one entry into
+ * a single shared struct, which the next call overwrites. The file also has the daily round, which finds what changed
+ * fees or rules have completed, and the helpers for indexes of past facts. */
 #include "standing_roster.h"
 
 #include "wf_config.h"
@@ -279,7 +284,7 @@ void roster_index_put(struct wf_plan *plan, const char *name, const char *member
 }
 
 /* Indexes imports. The member "<import>" holds the time of the import, and
- * "<import> <person> <place>" the import date of an endorsement that was undone. */
+ * "<import> <person> <slot>" the import date of an endorsement that was undone. */
 static void plan_import(struct wf_plan *plan, const struct standing_event *event,
                         const struct standing *before, const struct standing *after)
 {

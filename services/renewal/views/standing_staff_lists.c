@@ -1,5 +1,8 @@
-/* What the staff workspace, the terminal, and the renewal page ask of renewal. See docs/reports.md,
- * "What staff read". */
+/* Answers what the staff workspace, the terminal, and the renewal page ask of renewal. Questions and answers are JSON,
+ * and nothing here changes a standing. standing_lists_answer() takes questions about a whole association: it refreshes
+ * the roster, which has every standing and its summary in memory, and calls the view that the question names.
+ * standing_detail_answer() takes questions about one standing. A comment such as `"rows" {ids}` gives a view's name and
+ * the members of its question, and after a colon, its answer. See docs/reports.md, "What staff read". */
 #include "standing_payable.h"
 #include "standing_roster.h"
 #include "standing_rules.h"

@@ -1,3 +1,7 @@
+/* Reduces a standing to a struct standing_summary, from which the staff's lists, the coordinator's Today page, and the
+ * board's figures are counted. standing_summarize(), at the end, finds the renewal that is owed and what it lacks. From
+ * that it derives the person's stage, and the flags and dates of the tasks that wait for the coordinator, such as a
+ * payment to confirm or money that is left over. A summary holds only for the day on which it is made. */
 #include "standing_summary.h"
 
 #include "standing_history.h"

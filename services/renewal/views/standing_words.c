@@ -1,4 +1,7 @@
-/* The story of a standing: its events, its state, and what it waits for. */
+/* Puts a standing into sentences, for its story and for the workspace. standing_format_event() says what one event was.
+ * standing_format_waiting_on() says what the standing waits for: one text for its phase, and then a sentence for each
+ * further matter, such as an open audit or an unsent letter. This file picks the texts and fills in their values. The
+ * wording is in standing_texts.def. */
 #include "standing_rules.h"
 #include "standing_service.h"
 
@@ -224,6 +227,7 @@ static void say_state(const struct standing_case *at, struct wf_buffer *out)
     wf_buffer_fini(&missing);
 }
 
+/* Adds the space before a further sentence. */
 static struct wf_buffer *then(struct wf_buffer *out)
 {
     wf_buffer_text(out, " ");
