@@ -1,4 +1,5 @@
-/* A round seal on a clear background.  Measures are pixels. */
+/* Draws the badge of an endorsement as a PNG: a round seal on a clear background, with the order's texts and logo. The
+ * order is the JSON object that draw.h describes. Measures are pixels. */
 #include "draw.h"
 
 #include <gdk-pixbuf/gdk-pixbuf.h>

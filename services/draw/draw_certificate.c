@@ -1,4 +1,6 @@
-/* One page, landscape.  Measures are points. */
+/* Draws the certificate of an endorsement as a PDF of one landscape page: a border, the statement, and a QR code by
+ * which it can be checked. Each text is a member of the order, the JSON object that draw.h describes. Measures are
+ * points. */
 #include "draw.h"
 
 #include <cairo-pdf.h>

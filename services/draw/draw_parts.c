@@ -1,4 +1,6 @@
-/* Texts, colors, the QR code, and the logo. */
+/* The parts that certificates and badges share: texts, colors, the QR code, the logo, and the warning band. Their
+ * content comes from the order, the JSON object that draw.h describes. A text shrinks until it fits its box. A logo
+ * comes as PNG or JPEG in base64, and is scaled and laid on white. */
 #include "draw.h"
 
 #include <gdk-pixbuf/gdk-pixbuf.h>

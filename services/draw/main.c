@@ -1,4 +1,6 @@
-/* endorse-draw: an order on standard input becomes a file on standard output.  See SPEC.md. */
+/* endorse-draw: reads an order, a JSON object of finished texts, on standard input, and writes a certificate (PDF) or a
+ * badge (PNG) to standard output. If no font has one of the characters, it writes nothing and exits with EXIT_NO_FONT.
+ * See SPEC.md. */
 #include "draw.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
-/* endorse-reference: SPEC.md.  Wiring only. */
+/* The entry point of endorse-reference, which asks raters for reference ratings and keeps their answers. This file only
+ * connects the service to the runtime: its settings, its keys, and the three questions that it answers. See SPEC.md. */
 #include "ratings_service.h"
 
 #include "wf_config.h"

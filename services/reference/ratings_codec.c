@@ -1,5 +1,8 @@
-/* Decodes messages into events.  A bad field from another program is a bug and parks the
- * aggregate.  A rater's mistake goes on to the core, which refuses it with a reason. */
+/* Decodes messages into events of the machine `ratings`; ratings_decode(), at the end, is the entry point. A bad field
+ * from another program is a bug and parks the aggregate. A rater's mistake goes on to the core, which refuses it with a
+ * reason. A rater's act arrives here as ratings_seal() left it, with their words sealed in `kept`, so answers are
+ * unsealed for the core to check. ratings_pin_form() runs before a request is stored, and writes into it which version
+ * of the form applies. */
 #include "ratings_service.h"
 
 #include "wf_form_message.h"

@@ -1,5 +1,9 @@
-/* The machine `ratings`.  The grid handles one request at a time, and a tick visits every request.
- * See SPEC.md, "States and events". */
+/* The pure rules of the machine `ratings`, whose state is all the rating requests of one application. A request emails
+ * a rater a link to a form, reminds them, and judges whether their answer counts. ratings_step() finds the requests
+ * that an event is about, and for each runs the rule_...() that the grid in ratings_cells.def names for the event and
+ * the request's state. A tick visits every request. A link works only while its `generation` is the request's. A
+ * "paper" is a rater's sealed draft or answer, of which the state keeps only the length and the hash. See SPEC.md,
+ * "States and events". */
 #include "ratings_core.h"
 
 #include "wf_days.h"

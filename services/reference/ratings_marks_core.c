@@ -1,4 +1,7 @@
-/* Which answers the reviewers should read first, and what an applicant may learn.  Pure.
+/* Two pure rules about a rater's answer. The first marks the answers that reviewers should read first: those that do
+ * not recommend the applicant, and those whose mean in a section is far below that of the other ratings. Means are in
+ * hundredths of a point, and 0 stands for no score. The second says what the applicant may learn of an answer: nothing
+ * if they waived that right, and otherwise the lesser of what the rater was promised and what today's policy allows.
  * See SPEC.md, "What reviewers should read first" and "What raters were promised". */
 #include "ratings_core.h"
 

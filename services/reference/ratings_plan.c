@@ -1,5 +1,7 @@
-/* Decisions -> messages to intake and courier, and the papers' index.  See SPEC.md, "Events" and
- * "Secrecy" and "Letters". */
+/* Turns an applied step of the machine `ratings` into what the runtime commits with it. The core's effects have a slot
+ * for each request. From those, ratings_plan() makes reports to intake, letters to raters, withdrawals of unsent
+ * letters, and changes to the index of sealed drafts ("papers"). A letter carries only the application, request, and
+ * generation of its link, and never the token. See SPEC.md, "Events", "Secrecy", and "Letters". */
 #include "ratings_service.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,6 @@
-/* The service's resources, and the tables of its machine. */
+/* Describes the machine `ratings` to the runtime: its callbacks, the reasons for its refusals, and the messages that it
+ * handles. A handler's row can also name a function that prepares the message before it is stored, and one that finds
+ * the application from a link's token. The service's forms are loaded here too. */
 #include "ratings_service.h"
 
 #include "wf_materials.h"
