@@ -1,3 +1,7 @@
+/* Chooses the list of competencies for an application (`file`) when an event registers it or changes its category.
+ * The pure rules cannot read the lists, so the choice is made before them and journaled with the event.  A
+ * registration gets a choice for its own category and for each held change of category, and the rules keep the one
+ * that fits. */
 #include "competency_lists.h"
 
 #include "wf_competencies.h"

@@ -1,3 +1,12 @@
+/* Looks up in other records what the pure rules need to know about an event for an application or a person.
+ * Chiefly, that is which associations its sender serves, and whether the sender means the same person by an ID as
+ * the record does.  person_check_add() wraps a handler's seal step, which prepares a payload for the journal.
+ * seal_and_check() then appends the findings (`found`) to the payload as one more protobuf field, so a replay
+ * decides the same way.
+ *
+ * A person's keeper is the portal that can change their record.  A portal's card has its settings, including the
+ * associations that it serves.
+ * See person/SPEC.md, "Whose person it is". */
 #include "person_sender_check.h"
 
 #include "admission_floor.h"

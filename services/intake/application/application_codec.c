@@ -1,4 +1,8 @@
-/* The stored fields of an application.  Never change or reuse a number or a name. */
+/* Writes an application's state to the store, and reads it back.  Each table gives the members of one struct the
+ * numbers under which they are stored.  The field "head" has the single values, a few optional fields have the exam
+ * and the coordinator's decisions, and each list, such as the raters, is a collection.  The collections of an ended
+ * application whose entries have details are folded, which means compressed.  Never change or reuse a number or a
+ * name. */
 #include "application_codec.h"
 
 #include "record_collection.h"

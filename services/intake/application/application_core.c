@@ -1,5 +1,11 @@
-/* The application: the grid of states and events, registration, held events and ends.
- * See SPEC.md. */
+/* The state machine of an application.  application_step() takes a state and an event, and gives the next state and
+ * a list of effects, which application_plan.c turns into messages.  It is pure.  application_apply() checks the
+ * sender and calls the rule that application_cells.def names for the event and the state.  A rule changes
+ * work->after, a copy of work->before, and the copy is discarded unless the event is applied.  A TICK is the event
+ * that a deadline brings.
+ *
+ * This file has the rules for the registration, for events that are held because they came before it, and for
+ * withdrawal and expiry.  The other rules are in the *_core.c files of the subfolders.  See SPEC.md. */
 #include "application_rules.h"
 
 #include "application_judge.h"
@@ -263,6 +269,7 @@ void application_forget_dates(struct application_state *state)
     state->exam.resolved_on = WF_NO_DATE;
 }
 
+/* When a held event is refused if the registration has still not come. */
 static wf_time endorsed_until(const struct application_work *work,
                               const struct application_held *held)
 {

@@ -106,7 +106,7 @@ enum application_topic { /* of a notice, and the section of a requirement */
                          NOTICE_FOR_COORDINATOR,
                          NOTICE_TOPICS
 };
-/* The things that staff confirm have these places: each topic, then each rater, then each entry. */
+/* The things that staff confirm have these indexes: each topic, then each rater, then each entry. */
 enum { THING_RATERS = NOTICE_EXAM, THING_ENTRIES = THING_RATERS + APPLICATION_RATERS };
 enum { THINGS = THING_ENTRIES + APPLICATION_ENTRIES };
 /* How such a thing stands.  Stored as a digit: never change the order. */

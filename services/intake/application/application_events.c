@@ -1,5 +1,7 @@
-/* Messages -> events of the application.  One function for each kind of event; the table at the end
- * says which message makes which. */
+/* Decodes the protobuf messages that an application receives into struct application_event, which the pure rules
+ * take.  application_decode() looks the message up in the table `decodings` near the end, which names the kind of
+ * event and the function that copies its fields.  The PAYLOAD_ macros note a bad field in the reader, so there is
+ * one check at the end.  A message can also carry findings: what intake looked up in other records when it arrived. */
 #include "application_codec.h"
 
 #include "application_details.h"

@@ -1,3 +1,7 @@
+/* Says when an application has waited long enough that operators should see a condition in `endorsectl status`: for
+ * a silent rater, a missing reviewer, or exam results that are missing or held.  Each step gives wf_plan_watch() the
+ * time at which the condition begins, as of the states before and after the step.  WF_NEVER means that it does not
+ * apply. */
 #include "application_overdue.h"
 
 #include "application_exam.h"

@@ -1,4 +1,8 @@
-/* Turns an application's effects into messages.  See SPEC.md. */
+/* Turns a step of an application into a plan: the messages and index writes that are committed with the new state.
+ * The runtime calls application_plan() after the pure rules have decided.  A refused event yields a refusal for its
+ * sender.  Otherwise each effect becomes a message, such as an outcome for the portal, a rating request, a grant to
+ * the standing, or a letter.  Then comes what follows from comparing the two states, such as the log and the
+ * indexes.  The file ends with application_machine, which declares applications to the runtime.  See SPEC.md. */
 #include "application_plan.h"
 
 #include "account.h"

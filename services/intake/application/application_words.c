@@ -1,4 +1,7 @@
-/* An application's story and what it waits for.  People appear by ID only. */
+/* Puts an application into sentences.  application_format_event() describes one event for the application's story,
+ * its history as people read it.  application_format_waiting() says what the application waits for and until when.
+ * Letters and pages also use the descriptions of categories, entries, fees, and reasons.  The TEXT_ names are
+ * templates from application_texts.def, whose blanks wf_format_text() fills.  People appear by ID only. */
 #include "application_words.h"
 
 #include "application_exam.h"

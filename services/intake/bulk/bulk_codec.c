@@ -1,4 +1,8 @@
-/* A bulk act's stored fields, its parts, and their results.  Stored numbers and names must never change. */
+/* Stores a bulk act, which is many acts that are stored as one and then run by themselves, such as an import.  It
+ * arrives in parts; a part has items, each for one person or application; and an item has steps, each an ordinary
+ * act.  The state holds only a head and counts, while each part and its results are separate values that expire.
+ * The steps' payloads are sealed under a secret that is destroyed when the bulk act closes.  Stored numbers and
+ * names must never change. */
 #include "bulk.h"
 
 #include "erasure.h"

@@ -1,5 +1,10 @@
-/* Carries out the next few parts of a bulk act, and reports them in order.  Nothing here is stored: after a crash those parts
- * start over, and their steps get their earlier results through their idempotency keys. */
+/* Carries out the next few parts of a bulk act, such as an import, and reports them in order.  A struct bulk_run is
+ * one part, and has a task for each of its items.  A task sends its item's steps one at a time, as ordinary acts of
+ * whoever began the bulk act, and polls for a result that is still pending.  bulk_perform() starts runs after a
+ * commit, and bulk_runs_turn() advances them between other work.
+ *
+ * Nothing here is stored: after a crash those parts start over, and their steps get their earlier results through
+ * their idempotency keys. */
 #include "bulk.h"
 
 #include "bulk_floor.h"

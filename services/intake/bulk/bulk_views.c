@@ -1,4 +1,8 @@
-/* What the workspace and the terminal read of an association's bulk acts. */
+/* Answers what the workspace and the terminal ask about an association's bulk acts, such as imports: the list, the
+ * progress of one, and its items with their results and the steps that would undo them.  The states are kept in
+ * memory by a wf_mirror, which reloads those that changed, while items are read from the store a few parts at a
+ * time.  The comment on each view gives its "name" and its JSON {arguments}.  "Shared" rows are what an import has
+ * in common with another. */
 #include "bulk.h"
 
 #include "application_briefs.h"

@@ -1,4 +1,8 @@
-/* Who may see and change documents, and what they are told.  Every refusal reads the same. */
+/* Decides who may see and change uploaded documents, and answers reads of them.  Documents lie on a shelf, which
+ * belongs to an application or to a person at one association.  A struct visit says who asks about which shelf, and
+ * admit() checks that against the owner's current record.  documents_seal() does so before an act is journaled, and
+ * makes a new document's key; documents_answer() does so for a read.  Every refusal reads the same, so it does not
+ * reveal what exists. */
 #include "documents.h"
 
 #include "application_codec.h"

@@ -1,4 +1,6 @@
-/* The deletion of documents' files, and what other machines tell the documents. */
+/* Deletes the files of documents from the disk.  When a step gives documents up, its plan asks for a job after the
+ * commit.  That job, documents_perform(), deletes the file of each GOING document on the shelf and reports it back
+ * as an event.  An erasure deletes all files of a shelf directly, and then sends the shelf a message. */
 #include "documents.h"
 
 #include "wf_config.h"

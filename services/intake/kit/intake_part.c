@@ -1,4 +1,8 @@
-/* Joins the floors' tables, and calls their hooks. */
+/* Intake is built of floors: folders that each declare their machines, handlers, questions, and hooks in a struct
+ * intake_part.  intake_declare() joins these into the tables that the runtime takes.  Each message for a machine
+ * gets a handler with that machine's decoder, unless it is a question.  A floor's own row can then change the
+ * handler, and any floor's guard can wrap it.  The other functions pass a call on to the floors that have a hook for
+ * it. */
 #include "intake_part.h"
 
 #include <string.h>

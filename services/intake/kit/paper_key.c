@@ -1,3 +1,6 @@
+/* Makes the random names and keeps the keys of exam papers.  Each paper's texts are encrypted under a key of its
+ * own, so destroying that key makes them unreadable.  The store has the key only encrypted under the installation's
+ * essay key. */
 #include "paper_key.h"
 
 #include "wf_seal.h"

@@ -1,5 +1,12 @@
-/* Shows an application by application_members.def, and makes the values that do not fit a row.  See
- * SPEC.md, "Views". */
+/* Makes the JSON of an application for one audience, such as a portal, a coordinator, a reviewer, or the applicant.
+ * application_members.def and own_members.def list each member with who may see it.  They are included near the end,
+ * where they expand into the functions named *_view.  Most functions above them compute a value that does not fit in
+ * a row, so their callers are in those lists.  application_view() prepares what the wanted part needs, and picks its
+ * view.
+ *
+ * `at` is the struct application_showing of this answer, and a step is an entry of the application's log, which is
+ * newest first.  A helper that fails sets at->has_failed, which voids the whole answer.
+ * See SPEC.md, "Views". */
 #include "read_view.h"
 
 #include "account.h"
@@ -300,7 +307,6 @@ static json_t *advice_of(SHOWING *at)
     return advice;
 }
 
-/* Even a count of ratings can tell what a rater answered. */
 /* Reviewers and advisors are volunteers from the same profession, and money has no part in their work. */
 static bool hides_money(const SHOWING *at, const char *requirement)
 {
@@ -338,7 +344,7 @@ static const json_t *last_message(const SHOWING *at)
     return FIRST_IN(step, at->log, is_message(at, step));
 }
 
-/* As many as fit a frame, oldest first. */
+/* The newest questions and answers that fit a frame, with the oldest of them first. */
 static json_t *newest_messages(SHOWING *at, wf_show_f *view, bool *is_cut)
 {
     json_t *list = json_array();
@@ -363,6 +369,7 @@ static bool advisor_reads(SHOWING *at)
     return wf_list_find(team, "person", at->state->advisor) != NULL;
 }
 
+/* Ratings are among these, because even a count of them can tell what a rater answered. */
 static bool is_confidential(enum requirement_id id)
 {
     return requirement_row(id)->of == REQUIREMENT_OF_RATERS || id == REQUIREMENT_SANCTION ||
@@ -542,7 +549,7 @@ static json_t *involved(const struct application_state *state)
     return list;
 }
 
-/* NULL before its release, and for operators. */
+/* The exam's result.  NULL before its release, and for operators. */
 static json_t *exam_result(const SHOWING *at)
 {
     static const struct application_effect told = {.outcome.id = INTAKE_OUTCOME_EXAM_RESULT};
@@ -604,7 +611,7 @@ static const json_t *current_notice(SHOWING *at, int32_t topic)
     return wf_number_in(step, "at") < at->state->noticed_at[topic] - WF_SECOND ? NULL : step;
 }
 
-/* Of questions, all that wait. */
+/* The applicant's note on a topic.  For a topic of questions, it joins all those since the last answer. */
 static json_t *note_of(SHOWING *at, int32_t topic)
 {
     g_autoptr(GString) all = g_string_new(
@@ -641,7 +648,7 @@ static json_t *messages_of(SHOWING *at)
     return list;
 }
 
-/* What the applicant was asked before this round.  NULL: nothing, in words. */
+/* What the applicant was asked before this round.  NULL if no request had words. */
 static json_t *last_request(SHOWING *at)
 {
     bool was_asked = at->state->round > 1 && application_is_with_reviewers(at->state->state);

@@ -1,5 +1,8 @@
-/* Shows a person by person_members.def, and makes the values that do not fit a row.  See
- * SPEC.md, "Views". */
+/* Makes the JSON of a person's record, and of their hours of training and supervision, for one audience.
+ * person_members.def lists each member with who may see it.  It is included in the middle, where it expands into
+ * head_view, hours_view, and the like.  The functions above it compute values for its rows, and those below it
+ * return a whole person or one slice of hours.  `at` is the struct person_showing of this answer.
+ * See SPEC.md, "Views". */
 #include "read_view.h"
 
 #include "application_details.h"

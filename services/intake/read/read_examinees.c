@@ -1,5 +1,8 @@
-/* The registrar's lists of examinees and sittings, from the briefs.  See
- * SPEC.md, "What staff read". */
+/* Answers the registrar's questions about examinees and sittings, from the briefs (summaries of applications in
+ * memory).  take_file() makes a row of each application's current attempt, of each earlier one, and of each absence,
+ * and gives it a stage such as "scheduled" or "scoring".  The view that was asked for picks among the rows.  The
+ * answer is one slice of them, with the members that examinee_members.def lists, and counts over all of them.
+ * See SPEC.md, "What staff read". */
 #include "read.h"
 
 #include "application_exam_plan.h"

@@ -1,5 +1,11 @@
-/* An association's applications for the workspace, from briefs in memory.  See
- * SPEC.md, "What staff read". */
+/* Answers the workspace's questions about an association's applications ("files"), from their briefs, the summaries
+ * in memory.  read_files(), at the end, chooses by the view and the asker's role.  For a list, the coordinator's
+ * Today page, or the yearly figures, a view function sees each application in turn, adds to the counts, and says
+ * whether it is a row.  A row's `side` says who must act next, where "me" is the coordinator, and `own` says whether
+ * it is the asker's own case.
+ *
+ * The last section finds the person whom a typed name and address mean.
+ * See SPEC.md, "What staff read". */
 #include "read_view.h"
 
 #include "own_case.h"

@@ -49,7 +49,7 @@ static struct application_entry *add(const struct fitting *at, enum application_
     return entry;
 }
 
-/* It ended `ago` months before today. */
+/* Adds a period of work that ended `ago` months before today. */
 static void add_work(const struct fitting *at, int32_t kind, int32_t months, int32_t ago,
                      int32_t families)
 {

@@ -1,3 +1,8 @@
+/* Helps an import avoid entering something twice.  For each row of a list, person_entries() returns what the person
+ * already has on record: their membership, hours that share a day with the row, or similar payments and the fees
+ * that are owed.  It can also say who has a payment with a given ID.  Strangers to the association and the asker's
+ * own records yield nothing.  A struct looking has the current row, and room for one person and one application
+ * (`file`).  read_import_repeats.h gives the JSON. */
 #include "read_import_repeats.h"
 
 #include "application_codec.h"

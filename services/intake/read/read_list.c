@@ -1,4 +1,8 @@
-/* One slice of a portal's list, by partition and then by ID. See SPEC.md, "Lists". */
+/* Makes one slice of a portal's list of applications or people; a struct read_list says which.  It walks an index by
+ * partition and then by ID, loads the records that the index marks as possibly the portal's, and keeps the rows that
+ * pass the filters.  A slice ends at a limit of rows, loads, bytes, or partitions, so it can be empty although more
+ * follow.  The answer says where to go on.
+ * See SPEC.md, "Lists". */
 #include "read.h"
 
 #include "intake.h"
@@ -22,7 +26,8 @@ struct slice {
     char after[WF_ID_MAX + 1], last_own[WF_ID_MAX + 1];
 };
 
-/* The first candidate from this node on, or NULL. */
+/* The first node from this one on whose index row names the portal, and the applicant if one is asked for; or NULL.
+ * A row of just "1" names no one, so its record has to be loaded. */
 static GTreeNode *candidate(const struct slice *slice, GTreeNode *node)
 {
     for (; node; node = g_tree_node_next(node)) {

@@ -1,5 +1,8 @@
-/* What an applicant's own pages read: whose mailbox has signed in, and their applications.  See
- * SPEC.md, "What applicants read". */
+/* Answers the gateway's questions for an applicant's own pages.  read_session() says which of the association's
+ * people have the email address that signed in, with their applications and endorsements.  read_own_file() returns a
+ * part of one application (a "file"), if it is the asker's.  A comment that begins with {names} lists the JSON
+ * arguments of a question.
+ * See SPEC.md, "What applicants read". */
 #include "read_view.h"
 
 #include "application_staff.h"

@@ -1,5 +1,8 @@
-/* Reads from the store what a person's copy needs besides their record.  See
- * SPEC.md, "A person's copy". */
+/* Makes the head of a person's copy, the data that an association holds about them and hands over on request.  The
+ * record alone is not enough, so read_own_data_person() first gathers the rest into `opened`: the sealed profile and
+ * contact details, the IDs of joined records, and the choices for the registry.  It also lists the ratings that the
+ * person declined.
+ * See SPEC.md, "A person's copy". */
 #include "read_view.h"
 
 #include "listing_codec.h"

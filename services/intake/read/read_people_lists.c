@@ -1,5 +1,9 @@
-/* The lists of an association's people, in which a linked record is shown once.  See
- * person/SPEC.md, "Names for the staff". */
+/* The views that list an association's people, mostly from the directory in memory.  A page first asks for "ids",
+ * and then for the "rows" of those that it shows.  A record that the association has linked to another person, such
+ * as a rater who proved to be someone endorsed, can be folded into that person's row.  Other views list possible
+ * duplicates, joined records, and waiting erasures.  The comment on each view gives its "name" and its JSON
+ * {arguments}.
+ * See person/SPEC.md, "Names for the staff". */
 #include "read_people_pages.h"
 
 #include "person_log.h"

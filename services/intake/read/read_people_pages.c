@@ -1,5 +1,11 @@
-/* What the pages about people read: what all views share, the views of one person, and the table of
- * views.  See person/SPEC.md, "Names for the staff". */
+/* Answers the questions that staff and the gateway ask about an association's people.  A question names a view,
+ * which person_views_answer(), at the end, looks up in its table.  This file has the viewing_ helpers that all views
+ * share, and the views of one person.  The comment on each view gives its "name" and its JSON {arguments}.
+ *
+ * A struct person_entry is a person's summary in the directory, which is in memory.  viewing_load() reads a whole
+ * record into viewing->state, which holds one at a time.  A join merges two records of one person: one ends, and the
+ * other continues.
+ * See person/SPEC.md, "Names for the staff". */
 #include "read_people_pages.h"
 
 #include "person_codec.h"
@@ -17,7 +23,7 @@ const struct person_entry *viewing_entry(const struct viewing *viewing, const ch
     return person_entry_is_known_at(entry, viewing->association) ? entry : NULL;
 }
 
-/* By last name. */
+/* The association's people, sorted by last name. */
 GPtrArray *viewing_entries(const struct viewing *viewing)
 {
     return viewing->association[0]

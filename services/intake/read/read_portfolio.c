@@ -1,5 +1,8 @@
-/* An application's entries with their details, and the competencies that they cover.  See
- * SPEC.md, "Entries and competencies". */
+/* Reads the parts of an application that need more than its state: a page of entries with their sealed details, the
+ * list of competencies with the number of entries that name each, and an advisor's comments.  application_view()
+ * calls most of it, with `at` describing the application and its reader.  A material is a text that the association
+ * brings, here its list of competencies.
+ * See SPEC.md, "Entries and competencies". */
 #include "read_view.h"
 
 #include "application_details.h"
@@ -64,7 +67,7 @@ void read_format_competencies(const struct application_showing *at, const json_t
                            json_object_get(details, "competencies"), text);
 }
 
-/* The places of the entries that are asked for, by kind.  -1: the cursor names none. */
+/* The indexes of the entries that are asked for, by kind.  -1: the cursor names none. */
 static int32_t choose(const struct application_showing *at,
                       int32_t indexes[static APPLICATION_ENTRIES])
 {

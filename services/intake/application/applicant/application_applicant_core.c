@@ -1,4 +1,10 @@
-/* What applicants do for themselves, and what they leave to the coordinator to confirm.
+/* The rules for applicants who work on their own pages: what they may send, reminding a rater, and notices.  A
+ * notice asks the coordinator to confirm something that applicants cannot vouch for, such as a payment, and waits in
+ * `noticed_at` under its topic.
+ *
+ * After each step, application_update_notices() compares a summary of the draft (struct glance) before and after.
+ * It ends the notices that are settled, and tells the applicant if someone else has changed what the draft lacks.
+ * Changes by staff are gathered into one letter, which leaves ten minutes after the last of them.
  * See SPEC-applicant.md, "The applicant's own acts". */
 #include "application_judge.h"
 #include "application_rules.h"
@@ -150,6 +156,7 @@ struct glance {
     char stands[THINGS + 1];
 };
 
+/* With `only_theirs`, what merely waits for the coordinator to confirm it does not count as lacking. */
 static struct glance glance_at(const struct application_work *work,
                                const struct application_state *state, bool only_theirs)
 {

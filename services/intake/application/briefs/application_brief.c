@@ -1,4 +1,10 @@
-/* An application in brief: its stage, whom it waits for, and since when.
+/* A brief is a summary of one application, small enough to keep in memory for the lists of staff.  read_brief_new()
+ * makes it from the state, as one allocation: the struct, then its reviewers, its exam if it has one, and its
+ * questions for the coordinator.  So two briefs can be compared byte by byte.
+ *
+ * read_progress_of() works out from a brief where the application stands today: its stage, what it waits for, who
+ * can move it on, since when, and until when.  These are codes that the workspace puts into words, and the side "me"
+ * is the coordinator.  A "file" is an application.
  * See read/SPEC.md, "What staff read". */
 #include "application_briefs.h"
 
@@ -314,7 +320,7 @@ bool read_brief_equal(const struct read_brief *one, const struct read_brief *oth
     return size_of(one) == size_of(other) && memcmp(one, other, size_of(one)) == 0;
 }
 
-/* ---- where it stands ---- */
+/* ---- where the application stands ---- */
 
 static wf_time start_of(const struct read_asked *asked, wf_date day)
 {

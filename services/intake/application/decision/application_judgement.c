@@ -1,4 +1,7 @@
-/* The judgement in the journal line of an event: what was decided, by which rules.
+/* Adds judgements to the journal line of an application's event.  A judgement records what was decided, by which
+ * rules of which edition, and what met them.  The plan calls application_record(), which goes through the step's
+ * effects and writes one for each accepted or incomplete submission, result of a review, and correction.  A `mind`
+ * is a decision, one of DECIDES_..., on which the reviewers agree.
  * See requirements/SPEC.md, "Judgements in the journal". */
 #include "application_plan.h"
 

@@ -1,3 +1,11 @@
+/* Keeps the details of an application's entries: their words, such as a title or an employer, which no rule reads.
+ * They are sealed (encrypted) before the event is journaled, and the state has only a digest of them.  An index in
+ * the store has a working copy until the application ends; after that, readers search the journal by the digest.
+ * The details that could identify the applicant, called identifiers, have a second index for the redaction of exam
+ * papers.
+ *
+ * The file also stores an outline of the entries when a review sends the application back, so that the next round
+ * can see what changed, and finds an advisor's comments. */
 #include "application_details.h"
 
 #include "application_codec.h"

@@ -18,7 +18,8 @@ void application_details_plan(const struct intake *intake, struct wf_plan *plan,
                               const struct application_state *before,
                               const struct application_state *after);
 
-/* A new object with the details of the entries at those places, each under its ID, or NULL.  Those that no journal has any more are missing.
+/* A new object with the details of the entries at those indexes, each under its ID, or NULL.
+ * Those that no journal has any more are missing.
  * Only inside the answer to a question about that application, which must fail at once on NULL. */
 json_t *application_details_open(const struct intake *intake, const char *id,
                                  const struct application_state *state, const int32_t *indexes,
@@ -54,7 +55,7 @@ int application_details_hide_erased(const struct intake *intake, const char *sup
 /* Tells the versions of a sealed text apart, and is never 0. */
 int32_t application_digest(const char *sealed);
 
-/* The codes of the sections on which an advisor comments, by their stored place. */
+/* The codes of the sections on which an advisor comments, by their stored index. */
 extern const char *const application_sections[APPLICATION_SECTIONS];
 int32_t application_section_named(const char *code); /* -1: there is none */
 /* Like application_details_open, with the words of each comment under its section.  They are still sealed. */

@@ -1,4 +1,11 @@
-/* The attempts before the current one, which are kept in brief.  See SPEC-exam.md. */
+/* Keeps the attempts at the exam that came before the current one.  state->exam is the current attempt in full, and
+ * state->attempts has summaries of up to EXAM_EARLIER earlier ones, oldest first.  An appeal or a correction can
+ * still concern those, so the functions here convert in both directions.
+ *
+ * A parameter `earlier` counts the summaries from 1, and 0 means the current attempt.  Sets of parts are bits
+ * (EXAM_ONE, EXAM_TWO).  In a summary, `essays` is the handle of the essays written in that attempt, and `paper` is
+ * the handle whose new results go to it.
+ * See SPEC-exam.md. */
 #include "application_exam.h"
 
 #include <string.h>

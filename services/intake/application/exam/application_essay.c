@@ -1,3 +1,8 @@
+/* Takes in the essays of an exam (part two), so that their text is never journaled in the clear.
+ * application_seal_essay() runs first: it makes a random handle and a key for the paper, and replaces the answers
+ * with their encrypted form.  application_decode_essay() then makes the event, and checks the number of answers and
+ * the chosen prompts against the exam form.  If the event is not accepted, application_discard_essay() destroys the
+ * key. */
 #include "application_essay.h"
 
 #include "application_codec.h"

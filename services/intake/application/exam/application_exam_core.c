@@ -1,4 +1,15 @@
-/* The exam of an application: sittings, parts, retakes, appeals.  See SPEC-exam.md. */
+/* The rules for the exam of an approved application: sittings, results, corrections, retakes, and appeals.  They are
+ * pure: each application_rule_ function changes work->after and queues outcomes and letters.
+ *
+ * Part one arrives as a count of correct answers.  Part two is essays, which become a paper that readers score
+ * elsewhere; each result of a paper is a numbered `resolution`.  An attempt goes from EXAM_SCHEDULED through
+ * EXAM_SCORING to EXAM_FAILED or, if passed, EXAM_OVER.  decide() ends it when both parts have a result and nothing,
+ * such as a hold on the results, is in the way.  A passed part carries over to the retake.
+ *
+ * An appeal or a correction can change an earlier attempt, and settle() then carries its passes into the current
+ * one.  An integer `earlier` counts those attempts from 1, with 0 for the current one.  Sets of parts are bits
+ * (EXAM_ONE, EXAM_TWO), while EXAM_PART_ONE and EXAM_PART_TWO are the numbers in events.
+ * See SPEC-exam.md. */
 #include "application_rules.h"
 
 #include "application_exam.h"
@@ -289,6 +300,7 @@ struct wf_verdict application_rule_exam_scheduled(struct application_work *work)
 
 /* ---- the end of an attempt ---- */
 
+/* After a failed attempt, sets the first day for a retake, and restarts the time of eligibility. */
 static void begin_waiting(struct application_work *work)
 {
     struct application_exam *exam = &work->after->exam;

@@ -1,4 +1,7 @@
-/* An application's exam: messages to its paper and outcomes for the portal.  See SPEC-exam.md. */
+/* Builds what an application sends out about its exam.  The first half has the messages to its paper, the record in
+ * which the essays are scored: the sealed essays with the people who must not read them, an appeal, and the paper's
+ * end.  The second half makes the JSON data of the exam's outcomes for the portal.
+ * See SPEC-exam.md. */
 #include "application_exam_plan.h"
 
 #include "application_exam.h"

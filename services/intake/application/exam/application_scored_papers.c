@@ -1,5 +1,9 @@
-/* Papers of one rubric form groups in the order in which they were first scored.  The index is only added to, so no
- * retake, erasure, or replaced essay changes a full group, and two reports differ by whole groups or not at all. */
+/* Chooses the papers that the report on the exam readers' agreement counts.  report_note_result() adds a paper to an
+ * index when it is first scored, and report_pass_on() turns that index into groups for the exam service to count.
+ *
+ * Papers of one rubric form groups of STAFF_REPORT_GROUP in the order in which they were first scored, and only full
+ * groups are reported.  The index is only added to, so no retake, erasure, or replaced essay changes a full group.
+ * Two reports thus differ by whole groups or not at all, and comparing them cannot single out a paper. */
 #include "application_scored_papers.h"
 
 #include "wf_arena.h"

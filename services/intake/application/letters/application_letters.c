@@ -1,5 +1,10 @@
-/* The arguments of an application's letters.  The templates are in deploy/mail, and
- * services/courier/letter/templates/templates_application.def lists the arguments of each.
+/* Fills in an application's letters.  application_letter() takes a mail effect and the state, and gives the name of
+ * the template, the recipient, and the named texts (arguments) that the courier puts into the template.
+ * put_arguments(), near the end, has a case for each letter.  A struct draft is the letter being written, not a
+ * draft application: a longer argument is built in draft->text, and put_text() moves it into the arguments.
+ *
+ * The templates are in deploy/mail, and services/courier/letter/templates/templates_application.def lists the
+ * arguments of each.
  * See SPEC-letters.md. */
 #include "application_words.h"
 

@@ -1,5 +1,10 @@
-/* Who gets a letter, and what happens when one is late or fails.  See SPEC-letters.md, "Letters"
- * and "Letters that leave late". */
+/* Decides which letters an application sends, as part of its pure rules.  Rules ask for a letter through
+ * application_queue_mail(), which drops those that must not go out.  After each event, application_follow_up() adds
+ * the letters that follow from what changed, such as receipts, and sets the reminders.
+ *
+ * The last section takes the courier's reports.  While a letter that names a deadline is late, that deadline cannot
+ * pass (`late_letter`), and afterward it moves by the days that were lost.
+ * See SPEC-letters.md, "Letters" and "Letters that leave late". */
 #include "application_rules.h"
 
 #include "application_exam.h"

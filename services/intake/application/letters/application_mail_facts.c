@@ -1,3 +1,7 @@
+/* A letter can wait at the courier while its application changes.  So each step notes the changes that would make
+ * such a letter outdated, with their time: a closing, the loss or change of an advisor, and a new category.  An
+ * empty value removes a note.
+ * See courier/SPEC-delays.md, "Outdated letters". */
 #include "application_mail_facts.h"
 
 #include "application_words.h"

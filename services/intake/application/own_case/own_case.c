@@ -1,4 +1,11 @@
-/* Which records are a staff member's own. */
+/* Staff are often applicants themselves, and must not work on their own cases.  This file finds out whether a
+ * person's record or an application is a staff member's own, and whether they have a part in someone else's.
+ *
+ * own_open() fills a struct own for one request, from the accounts and the directory of people.  A record is tied to
+ * the member if their account names it or they share an email address.  It is a namesake if it has or had their name
+ * and is not confirmed as someone else's.  Both kinds are "closed" to the member.  Records are compared by the ID
+ * under which they continue after a join.
+ * See account/SPEC.md, "Own cases". */
 #include "own_case.h"
 
 #include "application_codec.h"

@@ -1,4 +1,8 @@
-/* Facts from the records of the people on an application.
+/* The rules cannot read other records, so an application keeps its own copy of what it needs to know about its
+ * people.  It links to the records of its applicant, raters, reviewers, and providers of supervision, which then
+ * send PERSON_FACTS events.  application_rule_person_facts() takes these by role, and ignores one that has nothing
+ * new.  A span is a period in which someone was endorsed or vetted; the first section answers questions about the
+ * stored spans.
  * See SPEC-evidence.md, "Who counts as endorsed". */
 #include "application_rules.h"
 

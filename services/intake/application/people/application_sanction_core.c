@@ -1,5 +1,8 @@
-/* An application waits while a sanction is in its way, and goes on by itself afterward.  So does a
- * return that is not needed.  See SPEC-reinstatement.md, "Sanctions" and "Reinstatement". */
+/* Pauses an application while something bars its grant, and resumes it afterward.  A bar (requirements_bar) is a
+ * sanction in force, a statement that is still owed after one, or a reinstatement that is not needed because the
+ * applicant is still endorsed.  After each step, application_apply_sanction_change() compares the bar with the one
+ * that was last announced, and acts on a change.
+ * See SPEC-reinstatement.md, "Sanctions" and "Reinstatement". */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,4 +1,8 @@
-/* Raters of an application: asking, replacing, what reference reports.
+/* The rules for an application's raters, who give the reference ratings.  Each item of state->raters is one request,
+ * numbered by its position.  Items are never removed: a canceled one is marked `replaced`, and asking again adds
+ * another.  Naming a rater links their record, and the request goes to the reference service once that record has
+ * answered.  That service keeps the answers, and reports how each request stands.  A rating with `kept_by` was given
+ * elsewhere, as on paper.
  * See SPEC-evidence.md, "Raters". */
 #include "application_judge.h"
 #include "application_rules.h"

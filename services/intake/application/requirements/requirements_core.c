@@ -1,4 +1,10 @@
-/* Requirements about the applicant, signatures, fees, transcripts, and training.  See SPEC.md. */
+/* Judges an application by one edition of its association's rules, as of one day.  requirements_judge(), near the
+ * end, is pure and fills a list with results and doubts.  A result says of one requirement what is needed, what the
+ * application has, and which items count toward it.  A doubt says why an entry, a payment, or a rating does not
+ * count.  Each judge_ function adds the requirements that apply, and waivers come last.
+ *
+ * This file judges the applicant, signatures, fees, transcripts, and training, and has the judging_ helpers that the
+ * folder shares.  See SPEC.md. */
 #include "requirements_rules.h"
 
 #include "application_judge.h"

@@ -1,4 +1,8 @@
-/* The raters and providers of a draft whose endorsement only the coordinator can confirm.
+/* Finds the raters and providers of supervision about whom the coordinator should be asked, because a draft needs
+ * them to be endorsed and their records do not show it.  The functions read a list of requirements that is already
+ * judged.  QUESTION_OPEN is always asked, and QUESTION_IF_SUGGESTED only if the name suggests another record that
+ * may be the same person's.  The stand of a rater or an entry sums this up for the applicant: it counts, waits for
+ * the coordinator, was denied, or is lacking.
  * See SPEC-evidence.md, "Who counts as endorsed". */
 #include "requirements_core.h"
 

@@ -1,4 +1,9 @@
-/* Reflective supervision received: who gave it, in which window of time.
+/* Judges the hours of reflective supervision/consultation (RSC) that an applicant has received.  judge_rsc(), at the
+ * end, works in two steps.  sift() drops the entries that cannot count, such as those of a provider who did not
+ * qualify, and records a doubt that says why.  Then, since a category can limit the months and the number of
+ * providers, best_window() tries a window from each entry's first day and keeps the best.  An entry counts only if
+ * all of it lies in the window.  If the hours fall short, the judgement also suggests a period that would have more
+ * if entries were divided.
  * See SPEC.md, "Reflective supervision received". */
 #include "requirements_rules.h"
 
@@ -17,7 +22,7 @@ struct rsc_window {
 struct rsc_hours {
     wf_date from, until;
     struct wf_hours hours;
-    int16_t provider, place; /* in the application */
+    int16_t provider, place; /* the provider's number, and the entry's index in the application */
     bool about_given;
 };
 struct rsc_file {
@@ -34,7 +39,7 @@ struct rsc_provider {
 struct rsc_providers { /* of a window, in the order of their first entries in it */
     struct rsc_provider list[APPLICATION_ENTRIES];
     int16_t
-        slot[APPLICATION_ENTRIES]; /* by the provider's number: 1 + place in the list; 0: none */
+        slot[APPLICATION_ENTRIES]; /* by the provider's number: 1 + index in the list; 0: none */
     int32_t count;
 };
 

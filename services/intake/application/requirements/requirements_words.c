@@ -1,3 +1,7 @@
+/* Presents a judged list of requirements in three forms: as the Judgement message that the journal keeps, as
+ * sentences for letters and pages, and as JSON for a portal.  The list of what is missing and the JSON are made by
+ * way of the message, whose rules and doubts are in the same order as the list's.  A doubt is the reason why an item
+ * does not count.  The JSON has a budget of bytes, so that an outcome fits its message. */
 #include "requirements_words.h"
 
 #include "outcome_plan.h"

@@ -1,4 +1,9 @@
-/* The application review: reviewers and their decisions.  See SPEC-review.md, "Review". */
+/* The rules for the review of a submitted application: assigning reviewers, taking the decisions that a portal
+ * reports, and ending the round.  The decisions that count make a tally, and application_advice() says what the
+ * tally amounts to under the edition's rules.  The result of the round (its `mind`) is the coordinator's ruling if
+ * there is one, or else that advice where reviewers decide.  application_resolve() acts on it: it approves, asks for
+ * more information, defers, or notes that the reviewers differ.
+ * See SPEC-review.md, "Review". */
 #include "application_rules.h"
 
 #include "application_judge.h"

@@ -1,5 +1,7 @@
-/* A portal knows a reviewer by its own ID, and the workspace by their account.  A family or an office can share an
- * address, so the names must be alike too. */
+/* Finds out whether a reviewer is already on an application under another ID (a twin), as its applicant, advisor,
+ * rater, provider, or reviewer.  That can happen because a portal knows people by its own IDs, and the workspace by
+ * their accounts.  Two IDs are twins if they have the same email address and their names are alike; the address is
+ * not enough, since a family or an office can share one. */
 #include "application_same_reviewer.h"
 
 #include "account.h"

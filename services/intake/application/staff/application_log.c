@@ -1,4 +1,7 @@
-/* The log of a file: the steps that staff's pages tell of (wf_steps.h).
+/* Writes the log of an application (a "file"), which its pages show.  A step adds at most one JSON entry,
+ * with what the state does not keep: who on the staff did what and why, what the applicant typed, and which letters
+ * went out.  Reasons and other free text arrive sealed and are stored that way.  The log is a ring (wf_steps.h), so
+ * keep() stores some entries under names of their own, where ordinary steps do not overwrite them.
  * See SPEC-review.md, "Other acts of staff". */
 #include "application_staff.h"
 

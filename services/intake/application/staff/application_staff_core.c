@@ -1,5 +1,8 @@
-/* What only staff do to an application, apart from deciding it: reminders, and changes to its
- * evidence.  See SPEC-review.md, "Other acts of staff". */
+/* The rules for what only staff do to an application, apart from deciding it: notes, discounting a rating, resending
+ * a rater's link, a coordinator's reminder (a nudge), and an advisor's comments.  Reminders and the letter about
+ * comments wait for APPLICATION_UNDO_WINDOW before they leave.  The last section keeps those timers and the
+ * reviewers' due dates; a tick fires the timers that are due.
+ * See SPEC-review.md, "Other acts of staff". */
 #include "application_rules.h"
 
 #include "application_judge.h"

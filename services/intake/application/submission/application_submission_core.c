@@ -1,4 +1,10 @@
-/* A submission is judged when it arrives and, while incomplete, again with each new fact.
+/* Judges a submission, and moves a complete one on to its review or, if it needs none, to its approval.  A portal's
+ * submission waits in state->form, and application_judge_form() judges it again after each event, because a missing
+ * fact may still arrive.  A submission by staff or the applicant is accepted or refused at once.
+ *
+ * The first section chooses the day and the edition by which the requirements are judged, also for pages and
+ * letters.  A `partial` submission is enough only for emerging status, and `recheck` means that the approval must
+ * judge it again.
  * See SPEC.md, "Submission". */
 #include "application_rules.h"
 
