@@ -1,3 +1,6 @@
+/* Builds sentences for people.  wf_format_values fills each {{name}} in a text, sentence by sentence.  A sentence with
+ * a missing or empty value is left out, and so is a line that loses all its sentences.  The other functions write a
+ * list with "and", and a figure with its noun. */
 #include "wf_format_text.h"
 
 #include <inttypes.h>

@@ -1,3 +1,5 @@
+/* Writes the log: one line of JSON on standard error for each call.  An ID selects the level and a fixed meaning from a
+ * table.  The caller's format gives "key=value" pairs, which become members of the line. */
 #include "wf_log.h"
 
 #include "wf_bytes.h"

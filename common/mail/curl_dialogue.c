@@ -1,3 +1,10 @@
+/* One SMTP session with the mail relay, which a sender thread of curl_mailer.c uses for letter after letter.
+ * curl_dialogue_send blocks until it has an answer.  It tries again if a reused connection was stale, or if the relay
+ * rejected an OAuth token.
+ *
+ * libcurl does not say how far a conversation got, so its callbacks follow the commands and replies.  They track a
+ * "phase", which selects the timeout, and a "step", which tells an operator where a failure happened.  judge() turns
+ * the result into a struct wf_mail_answer; a letter that was sent in full but not confirmed is WF_MAIL_UNCERTAIN. */
 #include "curl_dialogue.h"
 
 #include "curl_engine.h"

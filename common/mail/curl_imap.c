@@ -1,5 +1,7 @@
-/* libcurl connects, starts TLS, and signs in.  The commands are ours, because its own FETCH marks a message as read,
- * and its custom requests do not deliver literals. */
+/* A minimal IMAP client, with which curl_mailbox.c reads returned mail.  It sends one command at a time, blocks until
+ * the tagged answer, and passes each other response to a callback.  libcurl connects, starts TLS, and signs in.  The
+ * commands are ours, because libcurl's FETCH marks a message as read, and its custom requests do not deliver
+ * literals. */
 #include "curl_imap.h"
 
 #include "curl_engine.h"

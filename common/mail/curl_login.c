@@ -1,3 +1,6 @@
+/* Gives a libcurl handle the login for a mail server, for both SMTP and IMAP: a password, or an OAuth access token if a
+ * client ID is set.  The token is fetched over HTTPS when wf_mail_token.c says that it is due, and all threads share
+ * it.  Each token has a serial number, so a thread can report which one a server rejected. */
 #include "curl_login.h"
 
 #include "curl_engine.h"

@@ -1,5 +1,7 @@
-/* A scan lists the recent messages, reads a few headers of those that are new to it, and fetches what looks like a
- * report.  The server searches only by date, because Gmail and Exchange each search headers in their own way. */
+/* Finds bounce reports in an IMAP mailbox (wf_mailbox.h), and changes nothing there: what has been handled is
+ * remembered only in memory, by UID.  A scan lists the recent messages, reads a few headers of those that are new to
+ * it, and fetches what looks like a report.  The server searches only by date, because Gmail and Exchange each search
+ * headers in their own way. */
 #include "curl_mailbox.h"
 
 #include "curl_imap.h"

@@ -1,5 +1,7 @@
-/* The loop's thread gives letters to the senders and takes their answers; an eventfd wakes it.  Each sender is a thread with a
- * connection of its own, which it keeps for a while. */
+/* Sends letters to an SMTP relay without blocking the worker's loop (wf_mailer.h).  The loop's thread puts each letter
+ * in the `waiting` queue.  A sender, which is a thread with a connection of its own (curl_dialogue.c), takes it, sends
+ * it, and puts it in the `answered` queue.  An eventfd then wakes the loop, and turn() calls the letter's callback.
+ * Senders start on demand, and keep an idle connection for a short while. */
 #include "curl_mailer.h"
 
 #include "curl_dialogue.h"

@@ -1,3 +1,5 @@
+/* Reads returned mail from a local Maildir folder (wf_mailbox.h).  A scan offers each file in new/ to a callback, whose
+ * answer decides its fate: the file is deleted, left for the next scan, or moved to cur/ if it was not understood. */
 #include "maildir_mailbox.h"
 
 #include "wf_mail_return.h"

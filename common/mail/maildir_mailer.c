@@ -1,3 +1,6 @@
+/* A mailer (wf_mailer.h) that writes each letter into a Maildir folder instead of sending it.  It answers in the next
+ * turn, with the codes that a relay would give.  To try out failures, mail to the domain bounce.example is rejected,
+ * and mail to defer.example fails temporarily. */
 #include "maildir_mailer.h"
 
 #include <errno.h>

@@ -1,3 +1,10 @@
+/* Decides whom an SMTP refusal blames: us as the sender, the recipient's address, this one letter, or no one, so that
+ * it is worth trying later.  WF_MAIL_BLAME_EITHER means that the reply does not tell.
+ *
+ * wf_mail_reply_line reads a reply line by line, and keeps its codes and what its words suggest, by the tables in the
+ * .def files.  The codes normally decide.  A "hint" from the words settles an unclear code, and a "doubt" is a phrase
+ * that can overrule blaming the address.  A refusal is "wide" if its cause affects many letters, and "narrow" if it
+ * affects only one recipient or message. */
 #include "wf_mail_judge.h"
 
 #include <ctype.h>

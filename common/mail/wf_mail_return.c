@@ -1,3 +1,8 @@
+/* Reads a message from the mailbox for returned mail, and decides whether it is a bounce, which of our letters it is
+ * about, and whose fault that is.  wf_mail_return_read walks the MIME parts and gathers evidence in a struct reading.
+ * The letter's ID, 32 hexadecimal digits before an "@", comes from the address that the report was sent to, or from the
+ * enclosed letter's headers.  The verdict comes from the delivery status part (RFC 3464), which is judged like an SMTP
+ * reply.  A message that names none of our letters has the kind WF_MAIL_RETURN_NONE. */
 #include "wf_mail_return.h"
 
 #include "wf_mime.h"

@@ -1,3 +1,6 @@
+/* Keeps the state of the OAuth access token for a mail login; curl_login.c makes the requests.  Each function takes one
+ * piece of news and updates `ask_at`, the time of the next request: shortly before a good token expires, after a
+ * doubling pause if a request failed, or at once if a mail server rejected the token. */
 #include "wf_mail_token.h"
 
 #include <jansson.h>

@@ -1,5 +1,7 @@
-/* Settings come from one flat file for all programs, the environment, and flags.  Each value is checked
- * against its row of the table. */
+/* Reads a program's settings and secrets at its start.  The table of settings is common_settings followed by the
+ * service's own, and each value is checked against its row.  Later sources override earlier ones: the default, the one
+ * flat file that all programs share, ENDORSE_* variables, and flags.  Secrets come separately, from the program's
+ * "credential": lines of "name value" in a file or on a descriptor. */
 #include "wf_config.h"
 
 #include "wf_conf_file.h"

@@ -1,3 +1,6 @@
+/* Helpers for a timeline, which lists the events and emails of one application or person.  Several programs each answer
+ * with their own rows as JSON, and wf_timeline_merge joins them, matching emails by ID.  A reply leaves out every row
+ * that concerns the exam, and every other row of the same moment, which could give it away. */
 #include "wf_timeline.h"
 
 #include "wf_json.h"

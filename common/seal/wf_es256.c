@@ -1,3 +1,6 @@
+/* ECDSA on the curve P-256 with SHA-256, through libcrypto, for the ES256 signatures of wf_jws.c.  A key is only its
+ * secret number of 32 bytes, from which each call derives the public point.  JWS writes a signature as r and s side by
+ * side, while libcrypto uses DER, so both directions convert. */
 #include "wf_es256.h"
 
 #include "wf_error.h"

@@ -1,3 +1,6 @@
+/* Makes and checks JSON Web Signatures in compact form (RFC 7515), with Ed25519 or ES256.  A key is derived from a seed
+ * of 32 bytes, and its thumbprint (RFC 7638) is the digest of its public JWK.  Verifying takes the algorithm from our
+ * own key, and never from the text's header. */
 #include "wf_jws.h"
 
 #include "wf_error.h"

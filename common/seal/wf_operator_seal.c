@@ -1,3 +1,6 @@
+/* Signs an exam operator's act, and checks that signature.  A "seal" here is an Ed25519 signature, and nothing is
+ * encrypted.  It covers the act together with its type, its aggregate, and a time, so it fits nothing else.  A seal
+ * that also covers an idempotency key does not expire; any other is valid only near its time. */
 #include "wf_operator_seal.h"
 
 #include "wf_arena.h"

@@ -1,3 +1,7 @@
+/* Encrypts ("seals") texts with XChaCha20-Poly1305, and provides SHA-256 and HMAC.  Sealed bytes are the nonce, the
+ * ciphertext, and the tag.  The scope, which says where a text belongs, is authenticated but not stored, so a text that
+ * is moved elsewhere does not open.  The deterministic form derives its nonce from the key, the scope, and the text, so
+ * that sealing the same text again gives the same bytes. */
 #include "wf_seal.h"
 
 #include "wf_error.h"

@@ -1,3 +1,6 @@
+/* Secrets and signatures for webhooks, in the form of Standard Webhooks: "v1" is an HMAC with a portal's secret, and
+ * "v1a" is Ed25519.  Both sign "<id>.<seconds>.<body>".  A portal's keys are derived from the installation's webhook
+ * key, a purpose, and the portal's ID, so they need no storage.  A secret that is given instead is kept sealed. */
 #include "wf_webhook.h"
 
 #include "wf_keyring.h"

@@ -1,3 +1,6 @@
+/* The table of rules for the fields of messages, and its index by message type.  The list of rules is included twice:
+ * first to assert that every field of free text says whether it can be personal, and then to make the rows.
+ * wf_field_rows gives a message's rows in the order of its descriptor's fields. */
 #include "wf_fields.h"
 
 #include "wf_error.h"

@@ -1,5 +1,7 @@
-/* JSON -> message.  The types cannot nest in themselves (tests/unit/field_rules_test.c), so the recursion
- * is as deep as the schema, however deep the JSON. */
+/* Converts parsed JSON into a protobuf-c message in an arena, by the message's descriptor and protobuf's JSON mapping.
+ * It checks names and types only; wf_validate.c checks the values.  The first fault ends the reading, and its JSON path
+ * is built as the recursion unwinds.  The types cannot nest in themselves (tests/unit/field_rules_test.c), so the
+ * recursion is only as deep as the schema, however deep the JSON. */
 #include "wf_field_size.h"
 #include "wf_json.h"
 #include "wf_path.h"

@@ -1,3 +1,5 @@
+/* Builds a Judgement, the stored account of a decision: each rule with what it needed, what the person had, and which
+ * items counted, and then any doubts and reasons.  The functions at the end write its parts as JSON. */
 #include "wf_judgement.h"
 
 #include "wf_member.h"

@@ -1,3 +1,7 @@
+/* Rewrites the personal texts in a packed message: those whose field is marked WF_PRIVACY_SEALED.  The message is
+ * unpacked, each such text that is not empty goes through the caller's function, which may seal or open it, and the
+ * message is packed again.  An event that it carries in "type" and "data" is treated likewise.  Bytes that cannot be
+ * unpacked are passed on unchanged. */
 #include "wf_sealed_fields.h"
 
 #include "wf_arena.h"

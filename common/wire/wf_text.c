@@ -1,3 +1,5 @@
+/* Tests of a text's form, on which the validation of messages builds.  The first half finds characters that could hide
+ * or reorder what a person reads.  The second half has one predicate for each fixed form, such as a slug or a URL. */
 #include "wf_text.h"
 
 #include "wf_validate.h"

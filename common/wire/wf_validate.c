@@ -1,3 +1,7 @@
+/* Checks an unpacked protobuf message against the rules for its fields (wf_fields.h), such as a text's form and length
+ * or a number's range.  It walks the message by its descriptor, into lists and inner messages, and stops at the first
+ * fault.  The caller gets the field's JSON path and a sentence for the sender that says what is allowed.  Even a field
+ * without a rule must hold readable text or a known enumeration value, and unknown fields are refused. */
 #include "wf_validate.h"
 
 #include "wf_field_size.h"

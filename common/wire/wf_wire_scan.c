@@ -1,3 +1,6 @@
+/* Walks packed protobuf bytes without unpacking them, to check their framing and to find strings that contain a NUL.
+ * protobuf-c gives strings as C strings, so a NUL would silently cut one short.  wf_scan_mark_nul replaces each such
+ * NUL with a control character, which validation refuses. */
 #include "wf_wire_scan.h"
 
 #include <string.h>

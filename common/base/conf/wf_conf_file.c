@@ -1,3 +1,7 @@
+/* Parses one configuration file with libconfuse, and reports its first error with the file's name and line.  The caller
+ * describes the options in a struct wf_conf_kind.  libconfuse accepts a file that ends inside a section, so a last line
+ * with WF_CONF_END_KEY is appended.  Only the top level knows that key, so an error about it means an unclosed
+ * brace. */
 #include "wf_conf_file.h"
 
 #include <glib.h>

@@ -1,3 +1,7 @@
+/* The arithmetic of one payment: its method, its refunds, what is left of it, and its lines in the cash book.  Amounts
+ * are in minor units, such as cents.  Part of a payment may be "set aside" for something other than the fee, such as
+ * dues.  A refund comes out of the fee first, unless it is marked as a refund of that part.  Refunds that come back are
+ * listed as one negative refund. */
 #include "wf_payment.h"
 
 #include "wf_card.h"

@@ -1,3 +1,6 @@
+/* The courier's HTTP client (wf_http_client.h), over libcurl.  A request returns at once; curl_engine.c drives it from
+ * the worker's loop, and a callback gets the answer.  Since a URL may come from outside, each resolved address is
+ * checked against the allowed "reach" (wf_reach.h) just before its socket opens, and no redirect or proxy is used. */
 #include "curl_http_client.h"
 
 #include "curl_engine.h"

@@ -1,5 +1,9 @@
-/* Sends commits to Redis: encodes the arguments of deploy/redis/endorse.lua, and reads its
- * results. */
+/* Sends commits to Redis and reads their results.  A commit is one atomic write for one aggregate, which a function of
+ * deploy/redis/endorse.lua checks and carries out.  Each is encoded as "words" (MessagePack strings): a binary header,
+ * the keys that it touches, and then its arguments.  Their order must match the Lua code.
+ *
+ * Many commits share one function call, and all calls use the first connection, so results arrive in order.
+ * redis_commit waits for them.  redis_send only queues the calls, and redis_collect takes their results later. */
 #include "redis_inner.h"
 
 #include <stdio.h>
@@ -228,6 +232,8 @@ static void put_score(struct wf_buffer *call, int64_t score, struct wf_bytes min
     put_bytes(call, text, (size_t)length);
 }
 
+/* Writes an index change as three words.  The first is the letter of its operation; "k" and "y" stand for a log and a
+ * sorted set whose old entries are also cut off. */
 static void put_index(struct wf_buffer *call, const struct wf_index *index)
 {
     static const char letters[] = {

@@ -1,4 +1,7 @@
-/* Reading journals for their copy: redis_journals.h. */
+/* Gives endorse-audit the journals in Redis (wf_journals.h): it reads entries for the audit copy, trims old ones, and
+ * reports how much memory Redis uses.  A journal is one Redis stream for each service and partition, and an entry's ID
+ * is "<ms>-<n>".  An entry that is not a journal line is passed on as text and not skipped.  The connection is opened
+ * on first use, and again after it is lost. */
 #include "redis_journals.h"
 
 #include "redis_inner.h"

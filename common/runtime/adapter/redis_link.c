@@ -1,4 +1,9 @@
-/* One connection to Redis: redis_link.h. */
+/* One pipelined connection to Redis.  The redis_put functions write commands into a buffer in Redis's wire format;
+ * hiredis sends that buffer and parses the replies, which callers take in the order of their commands.
+ *
+ * If replicas must confirm the data, each batch of commands ends with a PUBLISH and a WAIT, and its replies are held
+ * back until the WAIT succeeds (redis_link.h says why).  The table at the end turns Redis's error replies into our
+ * error codes, with advice for an operator. */
 #include "redis_link.h"
 
 #include <signal.h>

@@ -64,7 +64,7 @@ void redis_link_send(struct redis_link *link);
 /* ---- answers ---- */
 
 /* Next reply, in the order of the commands; the caller frees it with freeReplyObject.  NULL: the
- * connection is lost and closed (WF_AGAIN).  An error reply is a reply: redis_link_fails. */
+ * connection is lost and closed (WF_AGAIN).  An error reply is a reply: redis_reply_fails. */
 redisReply *redis_link_reply(struct redis_link *link, struct wf_error *error);
 /* Returns the next reply if it has this `type` (or is nil, where allowed).  Otherwise frees it, fills
  * the error, and returns NULL. */

@@ -1,4 +1,9 @@
-/* Loading, resuming and reading back. */
+/* The reading half of the Redis store (wf_store.h): aggregates, outboxes, timers, dead letters, indexes, and journals.
+ * Most functions queue their commands, wait for the replies, and pass each row to the caller's callback.
+ *
+ * Letters in a key say what it holds: "a" an aggregate's fields, "k" its parked messages, and for a whole partition "o"
+ * the outbox, "t" the timers, "d" the dead letters, and "j" the journal.  Named indexes are "x:h:" (hash), "x:z:"
+ * (sorted set), "x:l:" (log), and "x:n:" (counter). */
 #include "redis_inner.h"
 
 #include <stdio.h>

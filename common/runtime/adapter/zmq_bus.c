@@ -1,3 +1,9 @@
+/* The bus between programs (wf_bus.h), over ZeroMQ.  Each running instance binds one ROUTER to a socket file in the run
+ * directory; other programs' frames arrive there and are answered there.  To send, it connects one DEALER to each peer
+ * on first use, and that peer's answers come back on it.  The socket for portals, the "door", is set up in zmq_door.c.
+ *
+ * Sending and receiving never block.  bus_wait polls all sockets, together with the descriptors that other code
+ * watches, and sets `maybe` on each readable socket.  bus_receive then reads those until they are empty. */
 #include "zmq_bus.h"
 
 #include "zmq_parts.h"

@@ -1,7 +1,8 @@
+/* The "door" of the bus (zmq_bus.c), where portals' events come in: a ROUTER socket that is encrypted with CURVE.  In
+ * each handshake, libzmq asks a handler whether the client's public key may enter, by its authentication protocol, ZAP.
+ * zmq_door_admit is that handler.  It asks the service, and names an admitted connection by its key. */
 #include <errno.h>
-/* The portals' door: a ROUTER with CURVE, and the ZAP handler that lets keys in.
- *
- * ZAP is answered inside the loop and not by a thread of its own: the list of keys then needs no lock, and a
+/* ZAP is answered inside the loop and not by a thread of its own: the list of keys then needs no lock, and a
  * handshake waits no longer than a turn.  The handler is bound before the door, and the door has a ZAP domain:
  * without either, libzmq lets every key in. */
 #include "zmq_parts.h"

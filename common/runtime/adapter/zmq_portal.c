@@ -1,3 +1,5 @@
+/* The portal's side of the ZeroMQ door, with which endorsectl publishes events as a portal would.  It is one DEALER
+ * socket with CURVE keys that sends DoorRequest messages and receives DoorReply messages. */
 #include "zmq_portal.h"
 
 #include <errno.h>

@@ -1,3 +1,7 @@
+/* Fetches old journal lines from endorse-audit, which has them after they are trimmed from Redis.  The worker's loop
+ * must not wait for another program, so a question that needs such lines is suspended: it is copied into a struct
+ * wf_archive_kept, and the lines are requested page by page.  When they have come, or audit has failed to answer,
+ * wf_archive_resume queues the question again, and it runs from the start with `archived` set. */
 #include "wf_archive.h"
 
 #include <sodium.h>

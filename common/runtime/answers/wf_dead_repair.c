@@ -1,4 +1,9 @@
-/* Operators' acts on dead letters: trial, retry, repair, discard, and restore.
+/* Carries out an operator's act on a dead letter, the report of a message that could not be applied.  Later messages
+ * for the same aggregate wait behind that one in its parked list.
+ *
+ * A trial stores nothing.  A retry applies the message again, and a repair first rebuilds a damaged aggregate from its
+ * journal.  A discard drops the message, and a restore brings a discarded letter back.  Every act but a trial is first
+ * recorded in the aggregate's journal.  Once the head of the list is gone, the messages behind it are applied in order.
  * See proto/SPEC-operations.md, "Mending". */
 #include "wf_letter.h"
 

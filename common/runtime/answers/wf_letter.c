@@ -1,3 +1,6 @@
+/* Finds and unpacks stored dead letters, for the code that lists and repairs them.  A "letter" here is never an email:
+ * it is the report of a message that could not be applied.  Its ID begins with its partition in two hexadecimal digits,
+ * so a lookup reads only that partition.  The texts of a struct wf_letter live in the turn's pool. */
 #include "wf_letter.h"
 
 #include <stdlib.h>

@@ -1,3 +1,9 @@
+/* Reads a portal's outcomes after a given sequence number, for the doors and for webhooks.  Recent outcomes are in the
+ * portal's log in Redis.  If the next one has been trimmed from there, endorse-audit is asked for it, and reading goes
+ * on when the answer arrives.  So the `done` callback may run at once or in a later turn.
+ *
+ * A struct reading holds one such request until finish() frees it.  Its rows never skip a number: outcomes that neither
+ * source has are reported as lost. */
 #include "wf_outcomes.h"
 
 #include "wf_archive.h"

@@ -1,4 +1,7 @@
-/* Questions: answered between turns, from what is committed. */
+/* Answers the requests that a turn has collected in worker->asks.  They run after the turn's commits are settled, so
+ * they see only what is stored.  A service's own question goes to its `answer` function, with the aggregate's state if
+ * it names one.  wf_operator_run handles the requests that every program answers alike, such as status, show, and acts
+ * on dead letters.  An error code becomes the status of the reply. */
 #include "wf_answers.h"
 #include "wf_archive.h"
 #include "wf_member.h"

@@ -1,4 +1,10 @@
-/* Runs one replay at a time, a slice for each question, so that normal work goes on in between. */
+/* Answers an operator's replay, which decides journal lines again without storing anything.  For one aggregate, it
+ * reports whether each line still comes out as recorded.  For all aggregates, it runs every line under both the rules
+ * in force and proposed rules, and reports where the two differ.
+ *
+ * Only one replay runs at a time.  The asker repeats its question with a session ID, and each question does one bounded
+ * slice, so that normal work goes on in between.  Partitions are taken in turn: first the old lines from the audit
+ * copy, then those still in Redis.  wf_replay_step.c decides each line. */
 #include "wf_replay.h"
 
 #include "wf_trail.h"

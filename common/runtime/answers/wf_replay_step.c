@@ -1,3 +1,7 @@
+/* Decides one journal line, deadline, or work on a state that exists only in memory (struct wf_replayed), for replays
+ * and repairs.  The order is that of a live decision: read the state, decode the event, run the machine's step and its
+ * plan, and write the state back.  No commit is made and no message is sent.  A line brings its own time and entropy,
+ * so the same rules give the same result. */
 #include "wf_replay.h"
 
 #include <stdlib.h>
@@ -140,6 +144,7 @@ void wf_replay_work(struct wf_worker *worker, struct wf_work *work, struct wf_re
     settle(worker, status, &error, result);
 }
 
+/* A packed line begins with its aggregate (tag 0x0a, length, text), so the line need not be unpacked. */
 bool wf_replay_is_line_of(struct wf_bytes line, const char *aggregate)
 {
     size_t length = strlen(aggregate);

@@ -1,3 +1,6 @@
+/* Tells what became of an event: whether it was applied, changed nothing, was refused, or is still pending.  The first
+ * result is stored with the event's receipt.  An event that was held or parked gets a later result under the same key,
+ * and that one may name another aggregate that judges it (`judged_by`), where the search then goes on. */
 #include "wf_results.h"
 
 #include "wf_format_text.h"

@@ -1,4 +1,9 @@
-/* The story of an aggregate: its lines of the journal, what it is now, what it waits for. */
+/* Answers `endorsectl show` with an aggregate's story: its present state, what it waits for, and its journal lines as
+ * sentences, which the aggregate's machine words.  Old lines come from the audit copy, and the rest from a scan of the
+ * partition's journal in Redis.  Where lines are missing, the story says so.  wf_story_read passes the same lines to a
+ * callback instead.
+ *
+ * Both entry points return 1 if the question is suspended until the old lines arrive; it then runs again. */
 #include "wf_answers.h"
 #include "wf_archive.h"
 #include "wf_format_text.h"

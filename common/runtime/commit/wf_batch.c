@@ -1,5 +1,10 @@
-/* The middle of a turn: load, step in order, commit, settle.  One round is enough unless a gate rejects a
- * commit. */
+/* The middle of a worker's turn.  A batch is the turn's "works", each one message, act, or deadline for one aggregate.
+ * wf_batch_run loads the aggregates that are not cached, decides the works in order, commits them together, and settles
+ * the results.  A work stays "open" until it has ended; if a gate (a check in the store) rejects its commit, it may be
+ * decided again in another round.
+ *
+ * The second half of the file lets the loop go on while the store is still writing: such a batch is "in flight", and
+ * "lands" when its results arrive. */
 #include "wf_commit_path.h"
 #include "wf_store_round.h"
 

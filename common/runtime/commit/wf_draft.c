@@ -1,4 +1,7 @@
-/* Drafts the parts of a commit: gates, changed fields, journal line, the record of an act. */
+/* Builds the parts of a struct wf_commit for one work (a message, act, or deadline).  wf_draft_begin takes the batch's
+ * next free commit and sets its gates, which the store checks before it writes: the aggregate's expected version, and a
+ * message's number in its lane.  The other functions add the journal line, the changed fields, and the answer that a
+ * repeated act gets.  They also advance the cached aggregate (the "entity"), as if the commit had succeeded. */
 #include "wf_commit_path.h"
 #include "wf_seal.h"
 

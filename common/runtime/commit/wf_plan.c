@@ -1,3 +1,9 @@
+/* A plan collects what a decision does besides changing its aggregate's state: messages to send, index changes, jobs to
+ * perform, and the result for the sender.  A machine's `plan` function fills it through the functions here.  They only
+ * copy into the turn's pool and advance the sender's lane counters; nothing leaves before the commit is on disk.
+ *
+ * Messages from one aggregate to another are numbered, and their IDs derive from those numbers.  A message to a
+ * "one-shot" machine always has number 1, so its sender keeps no counter for it. */
 #include "wf_plan.h"
 
 #include "wf_seal.h"

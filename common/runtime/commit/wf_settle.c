@@ -1,4 +1,9 @@
-/* After the commits: what became of each work, and who is told. */
+/* Finishes each work (a message, act, or deadline for one aggregate) once the store has answered its commit.  After a
+ * successful write, wf_settle_commit brings the timers, the outbox, and the counts in memory up to date.  Otherwise it
+ * drops the cached aggregate, and either ends the work, such as a duplicate, or leaves it open to be decided again.
+ *
+ * wf_settle_notify then tells the sender, by a reply, a callback, or an acknowledgment, and starts the jobs that the
+ * commit has released.  Acknowledgments are collected, and go out in one frame for each peer. */
 #include "wf_commit_path.h"
 #include "wf_prelude.h"
 
@@ -170,7 +175,7 @@ void wf_settle_discard(struct wf_worker *worker, struct wf_work *work)
     work->kept = (struct wf_bytes){0};
 }
 
-/* ---- of each commit ---- */
+/* ---- the result of each commit ---- */
 
 void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
 {
@@ -215,7 +220,7 @@ void wf_settle_commit(struct wf_worker *worker, struct wf_work *work)
     }
 }
 
-/* ---- telling ---- */
+/* ---- notifying the sender ---- */
 
 static const struct {
     Endorse__V1__AckStatus ack;

@@ -1,5 +1,10 @@
-/* One decision: payload -> event -> step -> commit.  It updates the cached entity as if the commit had
- * succeeded; wf_settle.c drops the entity if it has not. */
+/* Decides one work (a message, act, or deadline) for one loaded aggregate, and drafts its commit.  step() validates and
+ * seals the payload, reads the state into worker->before, decodes the event, and runs the machine.  The verdict is
+ * applied, refused, ignored, or later; for the first two, the machine's plan adds the messages and index changes.  A
+ * work that fails goes back to its sender, or is parked for an operator.
+ *
+ * Nothing is committed here.  The cached aggregate (the "entity") is updated as if the commit had succeeded, so that
+ * the batch's next work builds on it; wf_settle.c drops the entity if the commit fails. */
 #include "wf_commit_path.h"
 #include "wf_config.h"
 #include "wf_format_text.h"
@@ -39,6 +44,8 @@ void wf_step_expose_damage(struct wf_worker *worker, const struct wf_entity *ent
 
 /* ---- verdicts ---- */
 
+/* Puts the aggregate's next deadline in the commit, unless the store has it already.  The store keeps times as doubles,
+ * so one beyond 2^53 counts as never. */
 static void set_timer(struct wf_work *work, struct wf_commit *commit, wf_time due)
 {
     struct wf_entity *entity = work->entity;
@@ -81,6 +88,8 @@ static void end_parked(struct wf_worker *worker, struct wf_commit *commit, const
     add_index(worker, commit, wf_plan_later_result(&worker->pool, act_key, &result.base));
 }
 
+/* An ignored work gets no journal line.  It still needs a commit if that advances a lane, stores an act's answer, or
+ * removes a parked message. */
 static void ignored(struct wf_worker *worker, struct wf_work *work)
 {
     work->intent = WF_END_IGNORED;

@@ -1,3 +1,9 @@
+/* Judges the health of the whole installation, for `endorsectl status` and the operations pages.  The input is a
+ * snapshot: each program's heartbeat row as JSON, the supervisor's report, and a few observations such as free disk
+ * space.  wf_health_judge adds up the rows and makes one finding for each condition (something that needs a person's
+ * attention).  Programs report some conditions themselves; others, such as a silent program, are inferred here.
+ *
+ * find() raises a condition, and merges repeated reports into the earliest time and one list of details. */
 #include "wf_health.h"
 
 #include "wf_member.h"
@@ -302,7 +308,7 @@ void wf_health_judge(const struct wf_snapshot *snapshot, struct wf_health *healt
     count_up(health);
 }
 
-/* ---- telling ---- */
+/* ---- reporting ---- */
 
 const char *wf_health_remedy(enum wf_condition condition, bool is_container)
 {

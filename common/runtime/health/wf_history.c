@@ -1,5 +1,7 @@
-/* The series: for each span {slot: {queue: {"waiting", "done"}}}. A slot without samples is absent,
- * and so is a queue with nothing to count. */
+/* Records the queues' figures over time, from periodic samples of the installation's health.  The history is a JSON
+ * object with a series for each span (hour, day, and month), shaped as {slot: {queue: {"waiting", "done"}}}.  A slot is
+ * a time divided by the span's step; "waiting" is the highest figure in that slot, and "done" is the sum.  A slot
+ * without samples is absent, and so is a queue with nothing to count. */
 #include "wf_history.h"
 
 #include "wf_list.h"

@@ -1,4 +1,10 @@
-/* When incidents begin, join, and end. See proto/SPEC-operations.md, "History". */
+/* Keeps the list of incidents that operators see, such as an outage or a crash, from periodic samples of the
+ * installation's health.  An incident is a JSON object with "kind", "from", "until" (0 while it lasts), and "who",
+ * which counts the times for each name.
+ *
+ * In each sample, hold() opens or confirms an incident for everything that is wrong, and end_the_rest() closes the
+ * others.  Restarts and crashes are entered afterward, from what a program reports once it is back.  Nothing is
+ * recorded that could reveal activity in the blind exam.  See proto/SPEC-operations.md, "History". */
 #include "wf_history.h"
 
 #include "wf_list.h"

@@ -1,5 +1,7 @@
-/* Turns incoming frames, queued acts, and due deadlines into work, with every check that needs no
- * state. See proto/SPEC.md, "Frames between programs". */
+/* Fills a turn's batch.  wf_dispatch_collect makes a "work" of each queued act, message to this instance itself, due
+ * deadline, and message from another program, and makes every check that needs no stored state.  Each source has a
+ * limit, so that none starves the others.  Acknowledgments, replies, and pings need no work and are handled at once;
+ * requests go to wf_dispatch_request.c.  See proto/SPEC.md, "Frames between programs". */
 #include "wf_loop.h"
 #include "wf_prelude.h"
 

@@ -1,5 +1,7 @@
-/* Requests of gateway and endorsectl: an act becomes work, a question waits for the end of the
- * turn. See proto/SPEC.md, "Acts". */
+/* Takes a Request frame from another program, such as the gateway, the workspace, or endorsectl.  refusal() checks that
+ * the sender may ask for this message at all, and the service's `admit` function checks a request of staff.  Then an
+ * act joins the turn's batch, and a question or a dry run waits for the end of the turn.  A staff request for another
+ * program's case is forwarded there, and its reply is passed back.  See proto/SPEC.md, "Acts". */
 #include "wf_applicant.h"
 #include "wf_bulk_key.h"
 #include "wf_card.h"

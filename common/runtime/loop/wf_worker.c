@@ -1,4 +1,8 @@
-/* The worker's loop: creating it, one turn, draining, and shutdown. */
+/* The single-threaded loop of every service: its creation, one turn, and its shutdown.  A turn (wf_worker_turn) waits
+ * for a frame or the next timer, settles the commits whose results have arrived, collects a batch of new work, decides
+ * and commits it, sends the outbox, answers questions, and does the periodic upkeep.  If the store fails, the loop
+ * keeps turning, answers BUSY, and reconnects.  After a stop it "drains": it finishes the work in hand, within a time
+ * limit. */
 #include "wf_archive.h"
 #include "wf_commit_path.h"
 #include "wf_loop.h"

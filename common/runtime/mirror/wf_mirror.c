@@ -1,3 +1,7 @@
+/* Keeps a service's in-memory view of one kind of aggregate up to date without reading them all again.  A commit that
+ * changes the view writes the aggregate's version (its "stamp") to an index, and raises its partition's counter (its
+ * "mark").  A refresh reads all marks, compares the stamps of the partitions whose mark has changed, and passes the
+ * changed aggregates to the source's `take` function.  A large load is spread over several calls. */
 #include "wf_mirror.h"
 
 #include "wf_format_text.h"

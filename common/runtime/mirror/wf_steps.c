@@ -1,3 +1,6 @@
+/* Writes and reads the entries that a page shows under "What happened".  Each is a JSON object in the aggregate's own
+ * hash index, and carries the version of the commit that wrote it.  A hash has no order, so reading sorts the entries
+ * by version and drops repeats.  "Folding" replaces many entries by one compressed member, to save memory. */
 #include "wf_steps.h"
 
 #include "record_squeeze.h"

@@ -1,3 +1,6 @@
+/* A view is one named kind of answer to a page's question: the question's JSON names it in "view", and the answer is
+ * JSON that must fit one frame.  This file finds the view that is asked for, calls the service's handler for it, and
+ * builds parts that several views share. */
 #include "wf_views.h"
 
 #include "wf_json.h"

@@ -1,3 +1,9 @@
+/* The worker's cache of aggregates, each held as a struct wf_entity.  It is a hash table with a list in order of use,
+ * and wf_cache_trim evicts the least recently used until the byte budget is met.
+ *
+ * Stored fields whose names begin with '_' are the runtime's own, and become members of the entity: _v is the version
+ * stamp, _i the incarnation, _h the head of the journal's hash chain, _p the parked flag, _b the build, _k the
+ * checkpoint's key, and "_>address" the last number sent to that address.  All other fields belong to the machine. */
 #include "wf_cache.h"
 
 #include <inttypes.h>

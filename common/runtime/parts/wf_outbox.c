@@ -1,4 +1,8 @@
-/* The outbox in memory: lanes, their entries, acknowledgements, and trims. */
+/* The in-memory copy of the outbox: committed messages that their receivers have yet to acknowledge.  They are kept in
+ * lanes, one for each pair of sending and receiving aggregate, and only a lane's first entry is ever in flight.
+ * wf_outbox_relay.c does the sending.  An acknowledged entry becomes a "trim", which waits to be deleted from the
+ * store, usually by the partition's next commit.  Over the memory budget, later entries are kept without their bytes,
+ * which are loaded from the store again when they are needed. */
 #include "wf_outbox_inner.h"
 
 #include <inttypes.h>

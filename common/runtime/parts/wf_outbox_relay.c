@@ -1,5 +1,8 @@
-/* Sends entries, retries them, and pings a silent peer. See proto/SPEC.md, "Lanes and the
- * relay". */
+/* Sends the outbox's messages to their receivers until they are acknowledged.  A lane is the queue from one aggregate
+ * to another, and has at most one message in flight.  A "remote" is one receiving instance; it has a list of lanes that
+ * are ready to send, and a credit that limits its messages in flight.  A message without an answer is sent again with
+ * growing delays, and a silent remote is pinged.  Messages to this instance itself skip the bus, through
+ * wf_outbox_take_local.  See proto/SPEC.md, "Lanes and the relay". */
 #include "wf_outbox_inner.h"
 
 #include "wf_arena.h"

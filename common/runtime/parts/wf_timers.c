@@ -1,3 +1,7 @@
+/* The worker's deadlines in memory, at most one for each aggregate.  A hash table finds an aggregate's timer, and a
+ * binary heap gives the earliest.  A timer whose work cannot be done yet is "held": it leaves the heap for a plain list
+ * until its `not_before`.  The store has all timers, and memory may have only the earliest of a partition, so
+ * wf_timers_set leaves out one that is due after `known_until`; a later load brings it. */
 #include "wf_timers.h"
 
 #include <stdlib.h>

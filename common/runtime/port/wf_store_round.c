@@ -1,4 +1,7 @@
-/* A round temporarily replaces four of the adapter's functions with versions that cache. */
+/* Saves round trips to the store while one batch is decided, which is called a round.  It temporarily replaces four of
+ * the adapter's functions with versions that cache encryption keys and counters.  Keys that the batch has "foreseen"
+ * are read together, and most new keys are written together when the round ends, before the commits that depend on
+ * them. */
 #include "wf_store_round.h"
 
 #include <glib.h>
@@ -44,7 +47,7 @@ static void free_key(void *data)
     g_free(key);
 }
 
-/* Takes the value. */
+/* Caches a key, and takes ownership of its value. */
 static void remember(struct round *round, struct wf_secret_read read)
 {
     read.name = g_strdup(read.name);

@@ -1,3 +1,7 @@
+/* Writes a C struct as bytes for the store, and reads it back, by a table that gives each member's number, type, and
+ * offset.  The bytes follow the protobuf wire format.  A member that is zero, empty, or no date is left out, and an
+ * enumeration (RECORD_NAMED) is stored by its name.  The reader skips numbers that its table lacks, so members can be
+ * added and retired. */
 #include "record_inner.h"
 
 #include "wf_time.h"

@@ -1,3 +1,6 @@
+/* Stores the lists in an aggregate's state, each of which is an array with a count.  Every item becomes a field of its
+ * own, named "<list>:<position>", so that a commit writes only the items that have changed.  The lists can instead be
+ * "folded" into one compressed field, which takes less memory.  The reader accepts both forms. */
 #include "record_collection.h"
 
 #include "record_squeeze.h"

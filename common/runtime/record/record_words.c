@@ -1,3 +1,6 @@
+/* Reads aggregates that are stored in format 1, in which each field is one line of words.  A struct record_words names
+ * a field and lists, in order, the member that each of its words fills.  record_read_words finds that row for every
+ * stored field, and converts each word by its member's type.  record_words.h describes the words. */
 #include "record_words.h"
 
 #include "record_inner.h"

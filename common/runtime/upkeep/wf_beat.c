@@ -1,4 +1,7 @@
-/* Writes this instance's heartbeat row. See proto/SPEC-operations.md, "Heartbeat rows". */
+/* Writes this instance's heartbeat row: one JSON object with its queues, conditions, rules, and counters, from which
+ * the installation's health is judged.  The row is stored every few seconds, and less often while the program is idle.
+ * At the start, wf_beat_recall reads the previous process's last row, to carry on its totals and the ages of its
+ * conditions, and to learn whether it crashed.  See proto/SPEC-operations.md, "Heartbeat rows". */
 #include "wf_upkeep.h"
 
 #include "wf_member.h"
@@ -13,7 +16,7 @@ static const wf_time busy_every = 2 * WF_SECOND;
 static const wf_time idle_every = 10 * WF_SECOND;
 static const wf_time durable_every = 5 * WF_MINUTE;
 
-/* Takes the value. */
+/* Appends a member to the row, and releases `value`. */
 static void write_member(struct wf_buffer *json, const char *name, json_t *value)
 {
     char *text = json_dumps(value, JSON_COMPACT);

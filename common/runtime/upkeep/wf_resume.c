@@ -1,4 +1,8 @@
-/* Loads outbox and timers from the store: at the start, after an outage, and in a slow sweep. */
+/* Keeps the worker's memory in step with the store.  wf_resume_all loads the outbox, the timers, and the counts of dead
+ * letters for the partitions that this instance owns.  When the store is lost, wf_resume_lost forgets the cache, the
+ * outbox, and the timers, and wf_resume_try reconnects with growing delays and loads again.  In between,
+ * wf_resume_sweep deletes acknowledged messages ("trims") from the stored outbox, and loads what did not fit in
+ * memory. */
 #include "wf_loading.h"
 #include "wf_upkeep.h"
 
@@ -261,7 +265,7 @@ int wf_resume_try(struct wf_worker *worker, struct wf_error *error)
     return 0;
 }
 
-/* ---- in between ---- */
+/* ---- periodic work while the store is connected ---- */
 
 static bool lacks_timers(const struct wf_worker *worker, unsigned partition)
 {

@@ -1,3 +1,6 @@
+/* Works out which client a request comes from.  Behind trusted proxies, X-Forwarded-For is read from right to left, up
+ * to the first address that is not trusted.  Every address is held as 16 bytes, with IPv4 mapped into IPv6.  For
+ * limits, a client is one IPv4 address or one IPv6 /64 network. */
 #include "http_address.h"
 
 #include <arpa/inet.h>

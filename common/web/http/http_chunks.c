@@ -1,3 +1,6 @@
+/* Decodes a chunked request body (RFC 9112, section 7.1) as its bytes arrive.  It is a state machine that takes the
+ * framing one character at a time and copies chunk data in bulk, so the input may break off anywhere.  Extensions and
+ * trailers are checked and skipped, up to a limit on their length. */
 #include "http_chunks.h"
 
 #include <glib.h>

@@ -1,3 +1,9 @@
+/* Checks a request's header block before any other code parses it.  The server calls http_guard_within with all bytes
+ * so far, and the verdict is to wait for more, to refuse with a status and a sentence, or to pass.  A pass comes with a
+ * struct http_frame, which says where the header block ends and how the body is delimited.
+ *
+ * The checks are strict, so that a proxy and this server cannot read one request in two ways.  They cover line ends and
+ * sizes, the request line, each header, the target, the host, and last the body's length.  No state is kept. */
 #include "http_guard.h"
 
 #include "wf_format_text.h"

@@ -1,3 +1,6 @@
+/* Reads the header block of a request, and writes that of a response.  http_head_open relies on http_guard.c to have
+ * checked the syntax.  It splits the block in place with NULs, and keeps offsets, since the buffer may move while the
+ * body arrives.  Every response gets the same security headers, and "no-store" unless it sets Cache-Control. */
 #include "http_head.h"
 
 #include "http_text.h"

@@ -1,3 +1,5 @@
+/* Small helpers for HTTP handlers: URL escapes, cookies, entity tags, errors as application/problem+json, and routes.
+ * In a route's pattern, the segment "{}" matches any one segment of the path, which becomes a parameter. */
 #include "http_text.h"
 
 #include "wf_member.h"

@@ -1,3 +1,10 @@
+/* The HTTP/1.1 server of the programs that serve pages or the API.  It has no threads: the worker's loop calls
+ * wf_http_turn, which serves the sockets that epoll reports.  A connection reads a header block (HEAD), which
+ * http_guard.c must pass, and then the BODY.  It is then HANDLED: the program gets the request with a ticket, and
+ * answers through wf_http_answer, at once or in a later turn.
+ *
+ * Every connection has a place in a "share", a quota that the program chooses for each request, or in the "lobby" while
+ * it has no request.  A full share may evict a connection to make room (http_slots.h). */
 #include "wf_http.h"
 
 #include "http_address.h"
@@ -468,7 +475,7 @@ static void read_head(struct wf_http *http, struct connection *connection)
     refuse(http, connection, verdict.status, verdict.text);
 }
 
-/* ---- what the sockets tell ---- */
+/* ---- socket events ---- */
 
 static void advance(struct wf_http *http, struct connection *connection)
 {

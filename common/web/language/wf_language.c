@@ -1,3 +1,6 @@
+/* Chooses between English and Spanish for a page or a letter, and translates texts.  The English text is itself the
+ * key: wf_in looks it up in a gettext catalog that is built into the program, and returns it unchanged if there is no
+ * translation.  In a template, the texts to translate stand between [[ and ]]. */
 #include "wf_language.h"
 
 #include "language_assets.h"

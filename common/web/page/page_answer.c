@@ -1,4 +1,6 @@
-/* The answers: a page in its layout, any other body, and a redirection with its sentence. */
+/* Sets a page's response: a template inside layout.html, any other body, or a redirect after an act.  A page function
+ * may run several times, so these functions do nothing in a run that still waits for an answer, has failed, or has a
+ * response already.  A redirect can leave a sentence in a cookie, which the next page shows once. */
 #include "page_site.h"
 
 #include "wf_config.h"

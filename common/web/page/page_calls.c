@@ -1,4 +1,10 @@
-/* Questions and acts of a page: each is sent once, and its answer is kept for the later runs. */
+/* Sends a page's questions and acts to the programs that own the data.  A page function never waits.  A call whose
+ * answer has not come returns an empty one, and the function runs again from the top once all answers are there.  So
+ * each call is kept in a struct call under a key that is the same in every run, and later runs find its answer there.
+ *
+ * An act's key is also its idempotency key, unless the page gives one, so a form that is sent twice acts once.  A TRIAL
+ * is a dry run.  A SIDE_ACT is sent even if the form has problems, and the page handles failure.  Where the site
+ * retries, a call that is answered BUSY is sent again until its timeout. */
 #include "page_site.h"
 
 #include "wf_config.h"
@@ -201,6 +207,7 @@ static bool is_event(const struct call *call)
            g_str_has_prefix(call->to, "intake/person/");
 }
 
+/* The act is stored but not decided yet, so the call turns into a repeated question about its result. */
 static void await_result(struct call *call)
 {
     call->is_pending = true;

@@ -1,4 +1,7 @@
-/* Templates, with what the kit adds to every model, and forms filled in again as they were sent. */
+/* Turns a page's template and model into HTML.  page_render joins the included templates, translates them, and adds the
+ * names that every template may use: typed_<field>, error_<field>, and invalid_<field> for a form's fields, and a few
+ * such as "problems".  page_restore_choices then marks the boxes, radio buttons, and options in the finished HTML as
+ * they were sent, so that a form with a problem comes back as it was filled in. */
 #include "page_site.h"
 
 #include "wf_language.h"

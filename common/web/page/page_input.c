@@ -1,4 +1,7 @@
-/* What was typed and uploaded, and what is wrong with it. */
+/* Reads what a visitor sent to a page.  page_read runs once for a request, and copies the query, the form's fields, the
+ * uploads, and a few headers into the page, which may outlive the request.  Each field is a list of tidied texts.  A
+ * form can be "carried" to the next page in hidden fields, files included.  A "problem" is a sentence about what is
+ * wrong with the input, which the form shows when it comes back. */
 #include "page_site.h"
 
 #include "http_multipart.h"

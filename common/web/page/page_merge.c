@@ -1,3 +1,7 @@
+/* Keeps a form from overwriting what someone else changed after it was shown.  The form carries a hidden digest of each
+ * value as it was "seen".  When it is posted, page_merge compares the seen, the posted, and the stored value of each
+ * field.  A change by others alone replaces the posted value.  If both changed a field in different ways, the form gets
+ * a problem and comes back. */
 #include "page_merge.h"
 
 #include "page_site.h"
@@ -70,7 +74,7 @@ static enum changer changer_of(struct page *page, const char *name, const json_t
     return posted == seen && !json_is_object(stored) ? ONLY_OTHERS : BOTH;
 }
 
-/* Codes, and dates as a form sends them, are not for reading. */
+/* Reports a disputed field.  The stored value is quoted only if it is words, and not a code or a raw date. */
 static void tell(struct page *page, const char *name, const json_t *stored)
 {
     const char *words =

@@ -1,4 +1,8 @@
-/* The life of a page: its runs, and their memory. */
+/* Runs a page, which is one request and the function that serves it.  That function never waits: if it needs an answer
+ * that has not come, the run ends, and page_run calls it again from the top when the answers are there.  The first run
+ * that waits for nothing sends the response and frees the page.
+ *
+ * Memory that is given to page_keep or page_own lasts until the end of the run.  A stash lasts across runs. */
 #include "page_site.h"
 
 #include "wf_log.h"
@@ -54,6 +58,8 @@ void page_free(struct page *page)
     page_wipe(page);
 }
 
+/* A twin is a page that is still serving the same form for the same browser, as after a double click.  Its response
+ * then answers this request too. */
 bool page_joins_its_twin(struct page *page)
 {
     const struct page_base *web = page_base(page);

@@ -1,4 +1,6 @@
-/* The server of a program's pages. */
+/* Connects a program's pages to its HTTP server and to the worker's loop.  In each turn, page_site_turn serves the
+ * sockets, sends the calls that waiting pages have queued, and runs the pages whose pause is over.  The requests that
+ * need no page, such as /livez and /robots.txt, are answered here too. */
 #include "page_site.h"
 
 #include "wf_config.h"

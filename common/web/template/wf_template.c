@@ -1,3 +1,9 @@
+/* Renders an HTML template, in a small dialect of Mustache, from a JSON model.  {{name}} writes a value escaped, and
+ * {{&name}} writes it as it is.  {{#name}} opens a section for an object or for each row of a list, {{?name}} one that
+ * is shown if the value is set, and {{^name}} one that is shown if it is not; {{/name}} closes each.
+ *
+ * There is no parse tree: render_run scans the text and recurses into sections.  A name is looked up from the innermost
+ * section outward. */
 #include "wf_template.h"
 
 #include <glib.h>
