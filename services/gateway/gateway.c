@@ -1,3 +1,9 @@
+/* The gateway's settings, start and shutdown, routing, and periodic work.  The gateway is the HTTP server for the
+ * public, applicants, raters, portals, and operations.  on_head() runs before a request's body is read: it sets the
+ * size limit and the "share", a pool of slots that keeps one kind of visitor from crowding out the others.
+ * on_request() then hands the request to its route in gateway_routes.def.  gateway_turn() runs in each pass of the
+ * loop: it reconnects the two readers of Redis (for intake's and renewal's keys), updates the registry, and resumes
+ * pages. */
 #include "gateway.h"
 
 #include "api.h"

@@ -1,4 +1,7 @@
-/* How the handlers answer. */
+/* Connects the gateway to the page kit (page.h), and sends the answers that many routes share.  gateway_serve_page()
+ * turns a request into a page and runs its function.  gateway_style holds the hooks by which the kit gets the layout
+ * (the "frame"), the actor, and the pages for failures.  The last part serves handlers that answer without the kit,
+ * and turns the HTTP server's own refusals into HTML for people. */
 
 #include "api.h"
 #include "apply.h"

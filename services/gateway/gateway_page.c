@@ -1,3 +1,6 @@
+/* Makes the model of the layout around each HTML page: navigation, the association's branding, the language switch,
+ * and the footer, all from a struct gateway_frame.  The page kit calls gateway_frame_model() for its pages, and
+ * gateway_page() renders a template inside the layout for an answer that is made without the kit. */
 #include "gateway_page.h"
 
 #include "gateway_assets.h"

@@ -1,4 +1,8 @@
-/* Finds the sheet, headings, and columns of uploaded or pasted trainings, with the import's readers.
+/* Turns an uploaded or pasted spreadsheet of trainings into the form fields that apply_paste.c judges.
+ * apply_read_sheet() parses it on a thread, chooses a sheet, finds the row of headings, and gives each column a
+ * "meaning", such as title, day, or hours.  It guesses from the headings and the cells, and asks the visitor when it
+ * is unsure.  Each cell then becomes a field named for its meaning and row, such as "day7".  The meaning UNITS is
+ * continuing education units (CEUs), and SAID is the row's topic in the sheet's own words.
  * See SPEC-applicants.md, "Trainings from a spreadsheet". */
 #include "apply_trainings.h"
 
@@ -119,7 +123,7 @@ static size_t count_of(const struct sheet *sheet, enum meaning meaning)
     return count;
 }
 
-/* Also counts the cells of each kind. */
+/* What most cells of a column look like: a title, a day, or hours.  `seen` gets the count of each. */
 static enum meaning mostly(const struct sheet *sheet, size_t column, size_t seen[static MEANINGS])
 {
     for (size_t row = sheet->first; row < sheet->rows; row++)
@@ -187,6 +191,8 @@ static void guess_columns(struct sheet *sheet)
         guess_first_day(sheet, place[DAY]);
 }
 
+/* Takes the visitor's choice for each column, or else guesses.  False: the form has a problem, as when a needed
+ * column is missing, a meaning is given twice, or a guess must be confirmed. */
 static bool settle_columns(struct sheet *sheet)
 {
     struct page *page = sheet->visit->page;

@@ -1,4 +1,7 @@
-/* Competencies from their own side: the applicant takes one area or one competency at a time, and checks the entries that show it.
+/* The pages on which an applicant says which of their entries (education, work, training, supervision) show each
+ * competency.  They go through one area of competencies at a time, or through one competency (an "item") at a time,
+ * and check a box for each entry that shows it.  The codes of competencies are stored on the entries, so saving
+ * sends each changed entry to intake again with its new list.  apply_competencies() chooses the page.
  * See SPEC-applicants.md, "Competencies". */
 #include "apply_trainings.h"
 #include "wf_competencies.h"

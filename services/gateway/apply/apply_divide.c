@@ -1,5 +1,7 @@
-/* Divides, in one step, the entries of supervision that cross the applicant's best period.
- * See SPEC-applicants.md, "The best period". */
+/* The page that divides entries of supervision at the edges of the applicant's best period.  Where supervision
+ * counts only within a window of months, intake reports the best such window.  For each entry that crosses an edge
+ * of it, the applicant types how many hours fell inside.  The entry is cut down to those, and the other hours become
+ * new entries before and after the period, in proportion to their days.  See SPEC-applicants.md, "The best period". */
 #include "apply_trainings.h"
 #include "import_typed.h"
 #include "wf_hours.h"

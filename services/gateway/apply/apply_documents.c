@@ -1,4 +1,8 @@
-/* An applicant's own uploads: for an application, or as proof for an audit.  See SPEC-applicants.md, "The task list". */
+/* The pages on which people upload, remove, restore, and download their own documents.  A "shelf" holds the
+ * documents of one application, or a person's proof for audits if the address names no application (params.values[1]
+ * is empty).  wf_document_page.h moves the files; this file checks the limit on uploads, and ties a transcript to
+ * its degree.  Several files of one form are stored one after the other, and wf_document_turn() says which one is in
+ * hand.  See SPEC-applicants.md, "The task list". */
 #include "apply_trainings.h"
 
 #include "wf_document_page.h"

@@ -1,4 +1,9 @@
-/* Education, work, training, and reflective supervision.  See SPEC-applicants.md, "The task list". */
+/* The pages that list, add, edit, and remove the entries of an application: education, work, training, and
+ * reflective supervision ("rsc", whose supervisor is the "provider").  apply_entries() is the list of one kind, and
+ * apply_entry() is the form.  Entries are read from intake as JSON, and saved by sending the event that a portal
+ * would send.  A removed entry is kept, with the flag "dropped".  A page function runs again from the top when the
+ * answers that it asked for have arrived (page.h), so NULL or false often means "not yet".
+ * See SPEC-applicants.md, "The task list". */
 #include "apply_trainings.h"
 #include "import_typed.h"
 #include "wf_hours.h"
@@ -83,6 +88,7 @@ json_t *apply_entry_data(const json_t *entry)
 
 /* ---- saving ---- */
 
+/* Whether the entry has a supervisor whose name cannot be shown, because it is missing or was erased. */
 static bool hides_supervisor(const json_t *entry)
 {
     bool is_rsc = wf_text_in(entry, "providerId")[0];

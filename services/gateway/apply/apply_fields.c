@@ -1,4 +1,7 @@
-/* Reads, fills, and draws the forms of apply_fields.def. */
+/* The fields of the forms for entries, driven by the table apply_fields.def.  Its rows serve three jobs: reading and
+ * checking a sent form into an event's data, filling a form from a stored entry, and making the model that draws the
+ * fields.  A renewal's form for hours is drawn from the same rows, under their `renewal_name`.  The order of enum
+ * type matters: types up to EMAIL are free text, HOURS to NUMBER are figures, and those from CHOICE on are chosen. */
 #include "apply.h"
 
 #include "import_typed.h"

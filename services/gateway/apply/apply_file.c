@@ -1,4 +1,8 @@
-/* An application's first page: where it stands, and its task list.  See SPEC-applicants.md, "The task list". */
+/* An application's first page, which shows where it stands and its task list.  "File" here means an application.
+ * apply_open_file() asks intake for it and copies the answer into the page's model, and the application's other
+ * pages begin with that too.  Intake has already judged each requirement.  This file groups the requirements into
+ * the sections of the task list, and gives each section its status, what is missing, and any notice (the applicant's
+ * message to the coordinator).  See SPEC-applicants.md, "The task list". */
 #include "apply.h"
 
 #include "apply_texts.def"

@@ -1,5 +1,8 @@
-/* "Find my category", for people and for portals.  Intake judges, and nothing is stored.
- * See SPEC-registry.md, "Find my category". */
+/* "Find my category": someone gives their education, work, training, and supervision in a few figures, and learns
+ * which categories of endorsement they fit and what the others lack.  serve_find() is the public form, and
+ * serve_fit() is the same question in the portals' API.  Both check the figures, collect them in the JSON object
+ * `said`, and ask intake, which judges them and stores nothing.  Other public pages get their fees from the same
+ * question, through find_ask_fees().  See SPEC-registry.md, "Find my category". */
 #include "apply_find.h"
 
 #include "api.h"

@@ -1,4 +1,8 @@
-/* A person's own page, the start of an application, and their details.  See SPEC-applicants.md, "Starting". */
+/* Three pages of someone who is signed in at /my/<association>: apply_home() lists their applications and
+ * endorsements, apply_details() changes their name, residence, and email address, and apply_begin() starts an
+ * application.  A newcomer has no record in intake (visit->person is NULL) until they start their first application.
+ * If a portal keeps the record ("is_portals"), the name and the address cannot be changed here.
+ * See SPEC-applicants.md, "Starting". */
 #include "apply_trainings.h"
 
 #include "page_mail.h"
@@ -59,7 +63,7 @@ static bool may_rename(const struct visit *visit)
            !wf_flag_in(visit->person, "is_endorsed");
 }
 
-/* "US-" */
+/* The prefix of region codes in the association's country, such as "US-". */
 static const char *country_of(const struct visit *visit)
 {
     return page_format(visit->page, "%s-", visit->association->locale + strlen("en-"));

@@ -1,5 +1,8 @@
-/* An entry is typed once: what a person has elsewhere is offered to an application, and trainings also to their renewal.
- * See SPEC-applicants.md, "An entry is typed once". */
+/* Saves people from typing an entry twice.  Entries of a person's other applications are offered to the one in hand,
+ * and trainings also pass between applications and the hours for their renewal.  A "source" is an application's ID,
+ * or RECORD for those hours, and an "offer" is an entry of a source that the target lacks.  A copy shares an ID with
+ * its original (lasting_id), so that an edit of a training can be applied to its copies.  apply_known() copies into
+ * an application, and apply_hours() into the renewal.  See SPEC-applicants.md, "An entry is typed once". */
 #include "apply_trainings.h"
 
 #include "import_list.h"
@@ -104,8 +107,9 @@ static bool are_alike(const json_t *one, const json_t *other)
            !ends_before(one, other) && !ends_before(other, one);
 }
 
-/* Whether the target (`there`) already has this entry of `source`.  An entry of the target matches
- * at most one entry of each source, since two real sessions of one day can look the same. */
+/* Whether the target (`there`) already has this entry of `source`.  An entry of the target matches at most one entry
+ * of each source, since two real sessions of one day can look the same; "met_in" notes the source that it last
+ * matched. */
 static bool is_there(json_t *entry, const json_t *there, const char *source)
 {
     json_t *twin = wf_list_find(there, "id", wf_text_in(entry, "id"));

@@ -1,4 +1,8 @@
-/* What all of the applicant's pages share: sending events, and saying things in the visitor's language. */
+/* Helpers that all of the applicant's pages share, and that the renewal pages borrow.  apply_act() sends an event to
+ * intake as a portal would, counts it against the limits on email, and turns a refusal into a sentence for the
+ * applicant.  The others read common fields, and put dates, categories, and states into the visitor's language.
+ * Most take the `struct visit` (apply.h), which holds what one run of a page knows, including the model for its
+ * template. */
 #include "apply.h"
 
 #include "page_merge.h"

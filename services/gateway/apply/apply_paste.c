@@ -1,7 +1,9 @@
-/* Shows the rows of a spreadsheet as they were understood, and saves them: an application's trainings, or a renewal's hours.
- * See SPEC-applicants.md, "Trainings from a spreadsheet".
- *
- * Nothing is stored in between: each row's cells are fields of the form, which is judged anew whenever it is sent. */
+/* Shows the rows of a spreadsheet as they were understood, and saves them as an application's trainings or a
+ * renewal's hours.  apply_columns.c has turned each cell into a form field, such as "day7".  Nothing is stored in
+ * between: the cells travel in the form, and every row is judged again whenever it is sent.  judge() takes one row,
+ * and leaves it out (a total, or a "twin" of a known entry), asks about it (complain, doubt), or finds it ready.
+ * Questions such as the order of day and month are asked once for all rows.  Rows are saved only when no question is
+ * open.  See SPEC-applicants.md, "Trainings from a spreadsheet". */
 #include "apply_trainings.h"
 
 #include "import_ranges.h"
@@ -389,6 +391,7 @@ static const char *why_uncounted(const struct paste *paste)
                : TEXT_ROW_NOT_ASKED;
 }
 
+/* Whether the row is no training, but a sum, a year that heads a group, a repeated heading, or a caption. */
 static bool is_total(const struct paste *paste)
 {
     const char *day = cell_of(paste, "day"), *title = cell_of(paste, "title");

@@ -1,5 +1,8 @@
-/* Naming, reminding, and replacing raters.  The applicant sees what they typed, and never a record or an answer.
- * See SPEC-applicants.md, "Raters". */
+/* The pages on which an applicant names, reminds, and replaces raters, the people who give a reference rating.
+ * apply_raters() lists each request with its state, and apply_rater() is the form.  A rater with a known name and
+ * address keeps their record in intake, and anyone else gets a new one.  With each rater, the applicant chooses
+ * whether to waive seeing the rating.  These pages show only what the applicant typed, never a rater's record or
+ * answers.  See SPEC-applicants.md, "Raters". */
 #include "apply.h"
 
 #include "page_mail.h"
@@ -128,7 +131,7 @@ static bool is_same_mailbox(struct page *page, const char *one, const char *othe
                                               page_own(page, wf_watcher_id(key, other))) == 0;
 }
 
-/* By the address, or without one by the name. */
+/* Whether this rater is already awaited or has answered.  It compares addresses, or names if `email` is NULL. */
 static bool is_asked(struct visit *visit, const char *name, const char *email,
                      const json_t *replaced)
 {

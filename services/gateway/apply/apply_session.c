@@ -1,4 +1,9 @@
-/* Signing in by a mailed link, and the session that follows.  See SPEC-applicants.md, "Signing in". */
+/* Signing in to the applicant's pages under /my/<association>.  apply_sign_in() has a link mailed, and apply_enter()
+ * exchanges it for a sealed cookie with the address and the link's number.  Each later page begins with
+ * apply_open(), which asks intake whether that session still holds and which people have the address.  Intake keeps
+ * an address's links in an aggregate called its "watcher".  A link can also carry a "move", which changes the
+ * address of a person (the "mover").  A restore from a backup ends all earlier links and sessions.
+ * See SPEC-applicants.md, "Signing in". */
 #include "apply.h"
 
 #include "http_guard.h"
@@ -210,6 +215,7 @@ static bool ask_session(struct visit *visit)
     return answer != NULL;
 }
 
+/* Whether the form came from one of our own pages: no other site sent it, and it has a valid token. */
 static bool is_ours(struct page *page)
 {
     return !page->web.is_from_elsewhere && page_has_token(page, &(wf_time){0});

@@ -1,4 +1,7 @@
-/* Signing, fees, messages to the coordinator, submitting, and what comes afterward.
+/* The smaller pages of an application: signing, fees, messages to the coordinator ("notices"), checking and
+ * submitting, changing the category, withdrawing, and the exam.  Each page function opens the application, which
+ * loads it into visit.model; on a POST it sends events to intake; and it ends by showing its template.  That last
+ * step also follows a successful POST, where the redirect of apply_done() has already answered the request.
  * See SPEC-applicants.md, "The task list" and "Afterward". */
 #include "apply_trainings.h"
 
@@ -31,7 +34,7 @@ static bool give_notice(struct visit *visit, const char *topic, const char *note
     return apply_send(visit, NOTICE_GIVEN, data);
 }
 
-/* A second message replaces the one that waits, so it begins with those words.  An answered one is not at stake. */
+/* A second message replaces one that the coordinator has not answered, so the form starts with that text. */
 static void offer_waiting_note(struct visit *visit)
 {
     const json_t *notice = json_object_get(visit->model, "notice");
@@ -76,7 +79,8 @@ static bool sign(struct visit *visit, const struct wf_material *code,
            (!agreement || apply_send(visit, AGREEMENT_SIGNED, signature(visit, agreement)));
 }
 
-/* Staff enter a paper with the version in force, which is not its text if it was signed before that was published. */
+/* The text that the applicant signed, or NULL if it is not known.  Staff enter a signature on paper under the
+ * version in force, which cannot be the signed text if it was published after that day. */
 static const struct wf_material *signed_text(struct visit *visit, enum wf_material_kind kind,
                                              const char *version, const char *day)
 {
@@ -242,7 +246,7 @@ static json_t *by_kind(struct visit *visit, const json_t *entries)
     return groups;
 }
 
-/* It is also how an application is read once it has been submitted. */
+/* The page for checking and submitting a draft.  It also shows an application once it has been submitted. */
 void apply_check(struct page *page)
 {
     struct visit visit;

@@ -1,3 +1,6 @@
+/* Writes the body of /metrics in the Prometheus text format.  ops_metrics() takes the health of the installation
+ * (wf_health.h), whose rows are the workers' heartbeats, and the gateway's own counters.  Each helper appends one or
+ * a few families of metrics, and every name gets the prefix "endorse_". */
 #include "ops_metrics.h"
 
 #include "wf_member.h"

@@ -1,4 +1,7 @@
-/* /ops, /ops/dead/<program>, /metrics.  See SPEC.md, "Operations". */
+/* The routes for operators and monitors: /ops, /ops/dead/<program>, /metrics, /readyz, and /healthz.  The gateway
+ * reads the workers' heartbeat rows ("beats") from the store at intervals, and each request judges the health of the
+ * installation from the latest copy.  Only the page of dead letters asks the programs themselves.
+ * See SPEC.md, "Operations". */
 
 #include "gateway.h"
 #include "wf_format_text.h"

@@ -1,5 +1,7 @@
-/* An invoice for someone who pays another's fees.  Nothing of it is stored.  Its link shows what is owed and takes a card,
- * and opens nothing else.  See services/courier/cards/SPEC.md, "Invoices". */
+/* An invoice for someone who pays another person's fees.  Nothing of it is stored: invoice_offer() makes a signed
+ * link that names the person, the application (none for a renewal), and the link's last day.  serve_invoice() asks
+ * what is owed whenever the link is opened, and lets the visitor print the invoice or pay by card.  The link opens
+ * nothing else.  See services/courier/cards/SPEC.md, "Invoices". */
 #include "pay.h"
 
 #include "registry_pages.h"

@@ -1,4 +1,8 @@
-/* The way to Stripe's checkout and back, and the sandbox's pretend checkout. */
+/* Paying by card: the way to Stripe's checkout and back, and the sandbox's pretend checkout.  Only the courier talks
+ * to Stripe.  pay_begin() places an order with it and redirects to /pay/<order>, where serve_pay() polls the order
+ * until the checkout is ready and sends the browser there.  Stripe leads back to the same page, which then shows the
+ * result.  An order's ID begins with the ID of its "payer", the courier's record for one application or one person's
+ * account. */
 #include "pay.h"
 
 #include "wf_card.h"
@@ -52,7 +56,8 @@ static bool is_in(const json_t *order, const char *state)
     return strcmp(wf_text_in(order, "state"), state) == 0;
 }
 
-/* The cookie that pay_begin() left, since Stripe must not get the link of a renewal or an invoice. */
+/* The page to go back to after paying.  Stripe must not get the private link of a renewal or an invoice, so
+ * pay_begin() leaves that in a cookie. */
 static const char *way_back(struct page *page, const json_t *order)
 {
     const char *association = page->frame.policy->id, *kept = page_cookie(page, WAY_BACK);

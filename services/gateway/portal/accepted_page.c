@@ -1,3 +1,7 @@
+/* Builds one page of GET /v1/events, the list of a portal's accepted events.  In each partition, intake keeps a
+ * sorted set "held:<portal>" whose members are "<subject> <event ID>" and whose scores are the times of acceptance.
+ * The partitions are read in turn, and the page keeps the earliest `limit` rows after the cursor.  A cursor is the
+ * last row's time, partition, and member, in base64. */
 #include "accepted_page.h"
 
 #include "api.h"

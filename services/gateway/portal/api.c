@@ -1,3 +1,7 @@
+/* What the routes of the portals' HTTP API share.  api_serve() authenticates the portal, parses a JSON body, and
+ * runs the route as a page function (page.h).  The other functions send JSON, and check the query, the body, and the
+ * portal's rate.  A check that fails answers the request and returns false, as api_refuse() always does, so a route
+ * can chain its checks with && and ||. */
 #include "api.h"
 
 #include "wf_json.h"

@@ -1,4 +1,8 @@
-/* POST /v1/events: one event or a batch is validated, handed to intake, and answered after the commit.
+/* POST /v1/events, by which a portal publishes one CloudEvent or a batch.  serve_publish() authenticates the portal,
+ * validates each event, takes its quota, and binds an Idempotency-Key to the events.  go_on() then sends the events
+ * to intake, a window at a time, and on_done() takes each receipt and calls go_on() again.  An event names the
+ * unanswered one before it about the same subject, so that intake keeps their order.  A struct batch holds the
+ * request until every event has ended, so an event is reported as accepted only after intake's commit.
  * See SPEC.md, "Authentication" and "`POST /v1/events`". */
 
 #include "api.h"

@@ -1,5 +1,9 @@
-/* A portal reads its applications, its people, and its associations' requirements.  The owners make the JSON and
- * decide whose case it is.  services/intake/read/SPEC.md. */
+/* The GET routes by which a portal reads its applications, its people, and its associations' requirements.  Each
+ * route fills a struct reading, and begin() turns the query into a PortalRead question.  The owner of the data
+ * (intake, or renewal for a standing) decides whether the case is this portal's, and makes the JSON; the gateway
+ * opens the sealed texts in it.  A list is collected slice by slice across the partitions.  A route runs again when
+ * its answers have arrived (page.h), so a list keeps its progress in the page's stash.
+ * See services/intake/read/SPEC.md. */
 
 #include "api.h"
 #include "wf_json.h"

@@ -1,3 +1,7 @@
+/* Authenticates a portal's HTTP requests and limits their rate.  A bearer token is "<portal ID>.<secret>".  The ID
+ * selects a slot in a small cache, which holds the portal's "card": the hashes of its tokens and what it may send,
+ * read from intake's store and refreshed after PORTAL_CARD_MS.  The slot also counts the unanswered requests, and
+ * has a token bucket (`tokens`) that is measured in thousandths of an event. */
 #include "portal_door.h"
 
 #include "wf_seal.h"
@@ -150,7 +154,7 @@ bool portal_may_speak_for(const struct portal_slot *slot, const char *associatio
     return may;
 }
 
-/* Events a second are thousandths of an event a millisecond. */
+/* A rate in events a second equals thousandths of an event a millisecond, so the refill needs no factor. */
 static int64_t tokens_at(const struct portal_slot *slot, wf_time now)
 {
     int64_t max = slot->rate * PORTAL_BURST_S * 1000;

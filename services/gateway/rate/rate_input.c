@@ -1,3 +1,7 @@
+/* A rater's answers to a rating form, held as a struct rate_input: a score and a remark for each item, a
+ * recommendation, and closing remarks.  This file reads them from a posted form or a stored draft, checks them
+ * against the form's definition, and puts them into the message for endorse-reference.  Each fault becomes a
+ * "finding" that is shown to the rater.  A draft is checked like a final rating, except that it may lack answers. */
 #include "rate_input.h"
 
 #include <stdio.h>

@@ -1,3 +1,8 @@
+/* Merges a rater's posted form with the stored draft, since the same link may be open on two devices.  The form's
+ * hidden field "seen" has a digest of each field as that page last knew it.  A posted value wins if the stored one
+ * is still what the page saw, or if the page wrote it itself.  If both sides changed a field, it is a "dispute": the
+ * stored choice stays, or both texts are kept, and the rater is told.  Fields are numbered in pairs of a choice and
+ * a text: first the recommendation and the closing remarks, then each item's score and remark. */
 #include "rate_merge.h"
 
 #include "wf_language.h"

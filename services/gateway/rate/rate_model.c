@@ -1,3 +1,7 @@
+/* Makes the JSON models for the templates of a rater's pages: the introduction, the form, the list of questions, the
+ * page for declining, and the "door", which a link shows in place of the form once it is answered or closed.  The
+ * input is a struct rate_view, which describes the request, and for the form also the answers and their "findings"
+ * (faults to show).  Nothing here asks another program or sends a reply. */
 #include "rate_model.h"
 
 #include "gateway_page.h"
@@ -142,6 +146,7 @@ static void add_progress(json_t *model, const struct wf_form *form, const struct
     wf_put_number(model, "done", done);
 }
 
+/* A rating does not count if too many of its answers say "not enough information". */
 bool rate_will_not_count(const struct rate_view *view, const struct rate_input *input)
 {
     uint32_t count = 0;

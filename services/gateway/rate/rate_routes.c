@@ -1,4 +1,8 @@
-/* A rater's request: ask the owner what the link opens, then show it or act.  See SPEC.md, "Raters". */
+/* The routes under /rate/<token>, where a rater fills in a reference rating.  The token is the rater's only
+ * credential.  Every route calls serve() with what the rater wants (enum rate_want).  look() asks endorse-reference,
+ * the owner of the request, what the link opens; then a page is shown, or an act begins, saves, submits, or declines
+ * the rating.  If the request changed between the look and the act, serve() looks again.  rate_visit.c draws the
+ * replies.  See SPEC.md, "Raters". */
 
 #include "rate_visit.h"
 #include "wf_arena.h"

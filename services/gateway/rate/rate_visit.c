@@ -1,3 +1,7 @@
+/* The replies to a rater, for the routes in rate_routes.c.  rate_visit_read() unpacks what endorse-reference says
+ * about the link into visit->link, and prepares the view from which the pages are drawn.  Each rate_send_ function
+ * then answers the request: with a page, or with JSON or one sentence if the autosave script sent it.  The "door" is
+ * the page that a link shows in place of the form once it is answered or closed. */
 #include "rate_visit.h"
 
 #include "page_mail.h"

@@ -1,3 +1,7 @@
+/* Has certificates and badge pictures drawn by the program endorse-draw, one child process at a time, so that the
+ * gateway's loop does not wait for them.  A job's "order" is the JSON that the child reads, and its output is the
+ * file.  draw_queue_turn() collects a finished child and starts the next job.  Recent files are cached by the digest
+ * of their order.  If too many jobs wait, in all or for one client, a new one ends with DRAW_BUSY. */
 #include "draw_queue.h"
 
 #include "http_text.h"

@@ -1,3 +1,7 @@
+/* Loads the public registry into memory and keeps it current.  The rows come from renewal's index, and the names
+ * from intake.  Both programs keep a "mark" for each partition, a counter that moves with every change.  The
+ * gateway's loop calls registry_feed_turn(), which looks at the marks about once a second.  While the feed is
+ * behind, each turn reads one batch of names or one partition's rows, so that requests are served in between. */
 #include "registry_feed.h"
 
 #include "wf_branding.h"

@@ -1,3 +1,8 @@
+/* Turns entries of the public registry into JSON: registry_page_model() for the template of an association's list,
+ * registry_entry_model() for the page of one entry, and registry_json() for the public API.  An entry is one
+ * endorsement, and its "handle" is its public ID.  The caller has already run the search; struct registry_page
+ * brings the query, the result, and the association's settings.  A "line" is an age line: 1 is infant (IMH), 2 is
+ * early childhood (ECMH), and 0 in a query means both. */
 #include "registry_model.h"
 
 #include "gateway_page.h"

@@ -1,3 +1,7 @@
+/* Helpers that the registry's page functions share: finding the entry that an address names, making its model, and
+ * sending intake a visitor's act or question.  While the registry is still loading, or if there is no such entry,
+ * the helper answers the request itself and returns false or NULL.  The pages are public, so registry_may_ask()
+ * limits how many requests a second may ask intake. */
 #include "registry_pages.h"
 
 #include "endorse/v1/internal.pb-c.h"

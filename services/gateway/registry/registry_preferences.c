@@ -1,3 +1,7 @@
+/* Mirrors two of intake's indexes in memory.  A "listing" says whether a registry entry shows a location or a
+ * number.  A "watch" is someone's wish to hear by email when an entry changes.  registry_preferences_turn() reloads
+ * one partition at a time when its change counter ("mark") has moved.  Once all are current, it compares the status
+ * that each watcher was last notified of with the one that the registry shows, and reports differences to intake. */
 #include "registry_preferences.h"
 
 #include "registry_pages.h"
@@ -157,7 +161,8 @@ bool registry_preferences_link_ended(struct gateway *gateway, const struct wf_li
 
 /* ---- comparing ---- */
 
-/* If a report is lost, the difference is still there at the next try.  Without `told`, the watch is stopped. */
+/* Tells intake what the registry shows for a watch, or stops the watch if `notified_of` is 0.  If a report is lost,
+ * the difference is still there at the next try. */
 static void report(struct page *page)
 {
     const struct registry_watch *watch = page_stashed(page);

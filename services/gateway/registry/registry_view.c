@@ -1,3 +1,8 @@
+/* One association's public registry in memory, with the searches over it.  A "slice" owns the entries of one
+ * partition.  registry_feed.c puts in their rows first and their names later, and an entry is found only once it has
+ * a name.  It is then in three indexes: by handle or number, by equal name (a ring of namesakes), and, unless it has
+ * ended or is unlisted, by name for searching.  The two sorted arrays for browsing are updated lazily: changes wait
+ * in `to_sort` and `gone` until a query calls settle().  A "line" is an age line, 1 or 2. */
 #include "registry_view.h"
 
 #include "wf_error.h"
@@ -210,7 +215,8 @@ static struct registry_entry *enter(struct slice *slice, const struct registry_r
     return entry;
 }
 
-/* Updates the status and dates of an existing entry. */
+/* Updates the status and dates of an existing entry.  Someone who has died is "spared" the list of inactive
+ * endorsements: their entry counts as ended. */
 static void stay(struct registry_list *list, struct registry_entry *entry, struct registry_row row)
 {
     entry->is_spared = entry->has_died && strcmp(row.status, "inactive") == 0;
@@ -439,6 +445,7 @@ static void merge(struct registry_list *list, enum registry_order order)
     }
 }
 
+/* Brings the sorted arrays up to date, and frees the removed entries that they still pointed to. */
 static void settle(struct registry_list *list)
 {
     if (list->is_stale)
@@ -625,7 +632,8 @@ void registry_list_gather(struct registry_list *list, const struct registry_quer
     (void)wf_names_search(list->names, query->name, gather, &search);
 }
 
-/* NULL while the other record's entry has not come or has no name. */
+/* The entry that takes this one's place after two records of a person were joined.  NULL while that entry has not
+ * come or has no name. */
 static const struct registry_entry *continuation(struct registry_list *list,
                                                  const struct registry_entry *entry)
 {

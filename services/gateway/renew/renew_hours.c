@@ -1,5 +1,9 @@
-/* A renewal's hours, on the list, form, and spreadsheet of an application.  See services/renewal/docs/hours.md, "Entering
- * hours".  Those pages draw them; this file reads them from the person's record, and writes them to it. */
+/* The hours of training and reflective supervision ("rsc") that a person enters for their renewal.  The list, the
+ * form, and the spreadsheet page are those of an application (apply/), so this file translates: it presents the
+ * hours on the person's record as an application's entries, and turns a form or a row into an act for that record.
+ * The import's readers parse the figures.  `hours` is mostly one such item, not a number.  People can change only
+ * items that they entered themselves (the ID begins with RENEW_OWN), and only in the current period.
+ * See services/renewal/docs/hours.md, "Entering hours". */
 #include "renew.h"
 
 #include "apply_trainings.h"
@@ -425,7 +429,7 @@ static void show_form(struct renewal *renewal, const char *kind)
     renew_show(renewal, "apply_entry.html", item[0] ? TEXT_CHANGE_ENTRY : adding);
 }
 
-/* The topic decides, whichever form sent it. */
+/* Whether the form is for "training" or "rsc".  A chosen topic decides that, whichever of the two forms sent it. */
 static const char *kind_asked(struct page *page)
 {
     struct import_row hours;

@@ -1,4 +1,8 @@
-/* The models of the pages on which people renew. */
+/* Draws the overview that a renewal link opens, and the form that asks for such a link.  renew_routes.c has already
+ * read the person and their "standing": renewal's JSON about their endorsements at one association.  Its "needs"
+ * give, for each requirement, what is needed and what the person has.  Each put_ function turns one part of that
+ * into members of the template's model.  A "return" makes a lapsed endorsement active again, and a "notice" is the
+ * person's word that they have paid or are a member. */
 #include "renew.h"
 
 #include "page_mail.h"

@@ -1,3 +1,7 @@
+/* Reads an email that a sandbox saved instead of sending, and turns it into JSON: the models of the pages at
+ * /sandbox/mail, and the items of GET /v1/sandbox/mail.  Only a few headers and the first part of the body are kept,
+ * and the text is split at its URLs so that they can be shown as links.  The header X-Endorse-Case (`asker`) names
+ * the record that asked for the email, from which mail_case_of() tells whose case it is. */
 #include "mail_view.h"
 
 #include "gateway_page.h"

@@ -1,4 +1,7 @@
-/* /v1/sandbox/clock: a portal advances a sandbox's clock, one deadline at a time (wf_advance.h).
+/* /v1/sandbox/clock: a portal reads or advances a sandbox's clock.  A move goes one deadline at a time
+ * (wf_advance.h), so that things happen in the same order as in real time.  go_on() runs as a page without a
+ * request: it polls the programs until all have been idle for some rounds ("calm"), has intake set the next offset,
+ * and repeats.  The portal's request only watches the move, and gets 202 if that outlasts it.
  * See SPEC.md, "Sandbox mail, clock, and scores". */
 
 #include "api.h"

@@ -1,4 +1,7 @@
-/* /sandbox/mail: emails that were saved instead of sent.  See SPEC.md, "Sandbox mail, clock, and scores". */
+/* The mailbox of a sandbox, which saves emails in a maildir instead of sending them, and its pages at /sandbox/mail.
+ * gateway_mail_keys() queues a visitor for a scan of the maildir, which gateway_mail_turn() carries out in small
+ * steps.  The visitor's callback gets one key for each email, newest first: the file's time in MAIL_KEY_DIGITS
+ * digits, a hyphen, and its name.  See SPEC.md, "Sandbox mail, clock, and scores". */
 
 #include "sandbox_mailbox.h"
 
