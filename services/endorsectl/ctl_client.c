@@ -1,4 +1,9 @@
-/* Requests to the programs, over the bus. */
+/* How endorsectl's commands talk to the running programs.  The first request opens a client on the bus.  A request
+ * goes to the instance that owns the partition of its address, and carries a number that the reply repeats.  With an
+ * idempotency key it is an "act", which may change something; without one it is a question.  Most functions send one
+ * request and block until its reply or a timeout, and wait longer while a program loads its data.
+ * ctl_ask_everybody() asks many instances at once, and ctl_act_all() keeps a window of acts in flight and resends
+ * the unanswered ones. */
 #include "ctl_installation.h"
 
 #include "wf_arena.h"

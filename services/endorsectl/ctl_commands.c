@@ -1,4 +1,8 @@
-/* Reads the command line, finds the command that it names, and prints the help. */
+/* Reads endorsectl's command line, finds the command that it names, and runs it or prints its help.  The table in
+ * ctl_commands.def has commands, groups (which may have a `usual` command for when none is named), and notes for the
+ * help.  A row's usage text is also its grammar: "--name" is a flag, "--name VALUE" takes a value, and
+ * "--name VALUE ..." may be repeated.  ctl_run() parses with the options of all commands, and then checks the line
+ * against the one named. */
 #include "ctl_installation.h"
 #include "ctl_record.h"
 

@@ -1,4 +1,7 @@
-/* What deploy/run left in <state>/installation.json: where the doors are, how many of each program run. */
+/* What endorsectl knows of the installation from its files.  deploy/run leaves <state>/installation.json, which says
+ * where the sockets and doors are and how many instances of each program run.  This file also reads keys from
+ * <state>/secrets, finds the files that ship with the program, and hands the commands backup, keys, machines, and
+ * repair to their Python scripts. */
 #include "ctl_installation.h"
 #include "redis_store.h"
 #include "wf_keyring.h"

@@ -1,3 +1,7 @@
+/* Prints judgements for the commands show, decision explain, and policy dry-run.  A judgement comes as JSON.  Each
+ * of its "rules" is one requirement, with what is needed, what the person has, the unit of both, and the entries
+ * that met it ("by").  Each of its "doubts" says why an entry does not count.  Hours are in hundredths, and money is
+ * in minor units such as cents. */
 #include "ctl_judged.h"
 
 #include "ctl_locale.h"

@@ -1,3 +1,6 @@
+/* What all commands of endorsectl print with: tables and JSON, filled and wrapped sentences, and errors with their
+ * exit codes.  A command builds its rows as JSON once, and ctl_table() prints them as aligned columns or, with
+ * --json, as they are.  Formatted strings live until the program ends, so callers never free them. */
 #include "ctl.h"
 
 #include "wf_time.h"

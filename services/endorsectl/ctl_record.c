@@ -1,3 +1,6 @@
+/* Enters what operators do in the terminal into the Record, the log of staff's and operators' acts that the
+ * workspace shows.  An entry is a Deed message to intake, for one association or for "ops".  Some commands make
+ * their own entries.  For those in the table below, ctl_run_recorded() makes one after the command has succeeded. */
 #include "ctl_record.h"
 
 #include "ctl_rows.h"

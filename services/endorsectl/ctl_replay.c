@@ -1,3 +1,7 @@
+/* Has one instance of a program replay its journal, for decision explain and policy dry-run.  The replay comes in
+ * slices, each of which names the session with which to ask for the next.  A reported line becomes a JSON row that
+ * sets what was recorded ("was") beside what the replay decides ("now").  Reports of missing lines, of gaps in the
+ * audit copy, and of cases that could not be reproduced go into `total` instead. */
 #include "ctl_replay.h"
 
 #include "endorse/v1/journal.pb-c.h"

@@ -1,3 +1,6 @@
+/* Asks the running programs for their heartbeat rows, the JSON in which each instance reports its state.  Every
+ * instance starts with a placeholder whose state is "silent", and its answer replaces that.  The rows also carry the
+ * offset of the business clock, which a sandbox can move ahead of the wall clock. */
 #include "ctl_rows.h"
 
 #include "ctl_installation.h"

@@ -1,5 +1,7 @@
-/* endorsectl backup. The scripts in services/admin/backup handle the files, and call this command
- * to send their messages to intake. */
+/* endorsectl backup announce: tells the running programs of a restore.  The scripts in services/admin/backup handle
+ * the files, and pass this command a JSON "order" on standard input.  It notifies the portals, repeats the erasures
+ * that the backup lacks, cancels erasures that were waiting, repeats revocations ("endings"), and gives each
+ * association its list of lost work.  It prints what it erased, canceled, and revoked as JSON. */
 #include "audit_erasure_list.h"
 #include "ctl_erasures.h"
 #include "ctl_installation.h"

@@ -1,5 +1,8 @@
-/* endorsectl decision explain: what was decided, by which rules, and on what evidence.  The owning program
- * also replays the journal, which reveals a changed journal, core or rule. */
+/* endorsectl decision explain: what was decided about a case, by which rules, and on what evidence.  The program
+ * that owns the case replays its journal and returns a row for each line (ctl_replay.h).  In a row, "was" and the
+ * members that end in "Was" are what was recorded, and "now" and those in "Now" are what the replay decides.  A
+ * difference reveals a changed journal, core, or rule.  Unless it is excused (mark_recorded_only), the command exits
+ * with CTL_DISAGREES, as it does if lines are missing. */
 #include "command_policy.h"
 #include "ctl_installation.h"
 #include "ctl_locale.h"

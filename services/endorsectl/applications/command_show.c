@@ -1,4 +1,7 @@
-/* endorsectl show: the history of a record, what it is waiting for, and which requirements it meets. */
+/* endorsectl show: the history of a record, what it is waiting for, and which requirements it meets.  An ID does not
+ * say what kind of record it names, so every possible "home" is asked.  Each one that knows the ID returns a
+ * "story": its state, and its journal in sentences.  The lines of all stories are merged by time, and emails that
+ * have not left are listed too.  If some program does not answer, the rest is printed with a warning. */
 #include "ctl_judged.h"
 #include "ctl_locale.h"
 #include "wf_sealed_text.h"

@@ -1,4 +1,7 @@
-/* endorsectl exam pin, split, correct, hold, resume and unblind: acts that need an operator's signature. */
+/* The exam commands that need an operator's signature (ctl_operator.h).  `pin` clears a reader of a conflict with a
+ * paper, `split` records the committee's scores, `correct` answers a reader who wants to change their scores, `hold`
+ * and `resume` stop and free a result, and `unblind` reveals who wrote a paper.  Each checks its arguments and sends
+ * one signed message; exam or intake decides whether the operator may do it. */
 #include "command_exam.h"
 #include "ctl_operator.h"
 

@@ -1,5 +1,7 @@
-/* endorsectl exam assign: assigns readers to exams, and reports the plan's quality or why no plan
- * exists. */
+/* endorsectl exam assign: assigns readers to the exams of a problem file, without a running installation.  answer()
+ * has the assignment library make a plan, and the rest of this file reports it as text or JSON.  If some readings
+ * cannot be filled, each "certificate" proves a shortage: it names exams that want more readings than their possible
+ * readers have room for.  "Reviewer" here means an exam reader, and "severity" is how harshly one scores. */
 #include "command_exam.h"
 
 #include "assignment_problem.h"

@@ -1,5 +1,8 @@
-/* The page of `endorsectl exam stats --page FILE.html`: the JSON figures as charts and tables, in one
- * self-contained file. */
+/* Writes the page of `endorsectl exam stats --page FILE.html`, one self-contained file of charts and tables.
+ * ctl_exam_page() takes the statistics as JSON, from a score file or a running installation, and makes the model for
+ * the template exam_stats.html, including all SVG coordinates.  The sections are the agreement of two readers
+ * (kappa, and intraclass correlation or ICC), each reader's severity, and the "lottery": how much the pass rate
+ * depends on which pair reads.  A figure that is missing is NAN here, and a dash on the page. */
 #include "command_exam.h"
 
 #include "ctl_assets.h"

@@ -1,4 +1,8 @@
-/* endorsectl exam replay: checks from the audit copy alone that no one steered a paper to a reader.
+/* endorsectl exam replay: checks from the audit copy alone that no one steered a paper to a reader.  Readers are
+ * drawn with a secret seed whose hash is announced.  The command feeds exam's journal lines to pool_replay, which
+ * makes every plan of assignments again and reports the faults, and a "period" for each seed.  This file compares
+ * the seeds with the hashes from --announced, and prints the result.  The draws "repeat" if there is no fault, no
+ * mismatch of hashes, and no break in the copy.  The command itself is at the end of the file.
  * See services/exam/pool/SPEC.md, "The auditor's replay". */
 #include "ctl.h"
 
@@ -67,6 +71,7 @@ static void find_never_used(struct account *account)
     g_ptr_array_sort(account->never_used, by_text);
 }
 
+/* Adds up the periods, and decides whether the whole check passes (`repeats`). */
 static void sum_up(struct account *account)
 {
     const struct pool_replay_report *report = account->report;

@@ -1,4 +1,8 @@
-/* endorsectl exam stats: agreement per set and score, severity and lottery of a crossed table. */
+/* endorsectl exam stats: how well exam readers agree, from the score file that --scores names.  Without a file,
+ * command_exam_running.c asks the installation.  A file of pairs has two readers' scores for each essay, and gives
+ * their agreement for each set and score.  In a "crossed" file, every reader scored every exam.  It gives intraclass
+ * correlations (ICC), each reader's severity, and the "lottery": how the pass rate varies with the pair of readers.
+ * The figures are built as JSON, from which the text and the HTML page are made. */
 #include "command_exam.h"
 
 #include "scores_file.h"

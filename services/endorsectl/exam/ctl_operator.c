@@ -1,3 +1,6 @@
+/* Signs the exam acts and questions that only a registered operator may send.  --as names the operator, and --key
+ * the file with their secret key.  The signature covers the message's type, its address, its content, and the
+ * business time.  It goes into the field "seal", which every such message has and which is found here by its name. */
 #include "ctl_operator.h"
 
 #include "ctl_installation.h"

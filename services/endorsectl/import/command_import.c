@@ -1,5 +1,8 @@
-/* endorsectl import: brings in a new association's list of endorsed professionals, or any other kind.  A dry run shows how the
- * file is read and asks what only a person can know.  No one gets an email until the import is released. */
+/* endorsectl import endorsed, memberships, payments, and hours: brings in a spreadsheet of one association.
+ * run_job() reads the rows, finds each row's person, and judges the rows against what is on record.  Each row ends
+ * up ready, left out, or unclear.  An unclear row has questions that only a person can answer, with options on the
+ * next run (struct import_answers).  Unless it is a dry run, the ready rows go to intake as one bulk act, and
+ * tell_job() prints the report.  No one gets an email until the import is released. */
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_rows.h"

@@ -1,5 +1,9 @@
-/* endorsectl import list, release, and undo.  Renewal knows each import of endorsements, wherever it was made, and
- * intake the bulk acts of the last month. */
+/* endorsectl import list, release, and undo.  Releasing an import lets its emails go out, and undoing takes it back;
+ * both are planned by the shared import code and carried out by intake as a bulk act.  What is known of an import
+ * comes from three sources.  `import` is renewal's view of an import of endorsements, wherever it was made.
+ * `history` sums up intake's bulk acts of the last month, for any kind of import.  "old" is the file that an earlier
+ * version of Endorse kept.  After one question fails, the run asks no more, and callers check run->is_unanswered at
+ * the end. */
 #include "import.h"
 
 #include "ctl_installation.h"
@@ -216,6 +220,7 @@ static int find_import(struct import_run *run, const char *id)
     return 0;
 }
 
+/* Fails with the reason if the import cannot be undone, or released, at this time. */
 static int check_import(struct import_run *run, const json_t *history, bool is_undo)
 {
     const json_t *import = ask_import(run, true);

@@ -1,3 +1,6 @@
+/* Connects the shared import code to endorsectl's client.  import_port() gives it the functions with which to ask,
+ * to act, and to show progress.  import_carry_out() hands intake a bulk act, waits for it, and returns each item's
+ * result.  Once a question has failed, import_ask() asks nothing more, so the run keeps that error. */
 #include "import.h"
 
 #include <stdio.h>

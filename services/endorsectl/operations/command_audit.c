@@ -1,5 +1,8 @@
-/* endorsectl audit: the signed copy of all journals (services/audit/SPEC.md).  Status and acknowledge ask the
- * running program; the others need only its files. */
+/* endorsectl audit: the commands for the audit copy, the signed files into which endorse-audit copies all journals.
+ * `verify` checks its hashes and signatures, `show` lists one record's lines, and `checkpoint` prints the latest
+ * signed checkpoint, which can be kept ("deposited") elsewhere and given to a later `verify`.  Damaged parts are
+ * repaired from another copy, or "given up", which accepts them as lost.  All these need only the files.  `status`
+ * and `acknowledge` ask the running program about its alarms.  See services/audit/SPEC.md. */
 #include "ctl.h"
 #include "ctl_installation.h"
 #include "ctl_rows.h"

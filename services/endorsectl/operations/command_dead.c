@@ -1,4 +1,7 @@
-/* endorsectl dead: messages that could not be applied. */
+/* endorsectl dead: lists and resolves dead letters, the messages that a program could not apply.  Every command
+ * first collects the letters from all instances of the programs in `owners`, and chooses among them by ID or by
+ * --record and --cause.  Try, retry, repair, discard, and restore differ only in their struct verb: each sends its
+ * step to the letter's own instance, one letter at a time.  All but try are entered in the Record. */
 #include "ctl_installation.h"
 #include "ctl_record.h"
 

@@ -1,4 +1,8 @@
-/* endorsectl mails list and retry: emails that were not delivered.  They are known by ID, never by name or address. */
+/* endorsectl mails list and retry: the emails that the courier has not delivered.  They are known by ID, never by
+ * name or address, and those to exam readers are only counted by week.  A retry sends the courier an act for each
+ * chosen email.  follow() then reads the list again until each has been sent or has failed again, for at most
+ * TIMEOUT_S, and say() prints the counts.  A "paced" email waits for its turn under the sending limit, and
+ * "refused-us" means that the mail server takes no email from us. */
 #include "ctl_record.h"
 #include "ctl_rows.h"
 

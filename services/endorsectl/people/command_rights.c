@@ -1,4 +1,7 @@
-/* endorsectl people: finding a person, their copy of what is held, a join of their records, and their erasure. */
+/* endorsectl people: the commands for a person's rights over their data.  They find a person, export the copy of
+ * what an association holds, join two records of one person, and order, cancel, or list erasures.  Each works at one
+ * association, and reads the same views as its coordinator would.  Without --yes, `join` and `erase` only show what
+ * they would do.  After a join, one record continues, and the other points to it with "joinedTo". */
 #include "command_exam.h"
 #include "ctl_erasures.h"
 #include "ctl_installation.h"

@@ -1,5 +1,7 @@
-/* endorsectl staff: adds the workspace's first account, gives a sign-in link when email does not
- * work, and makes the changes that no colleague can. */
+/* endorsectl staff: adds the workspace's first account, gives a sign-in link when email does not work, and makes the
+ * changes that no colleague can.  An account's ID is derived from its email address (find_member), and each change
+ * is an AccountAct to intake and an entry in the Record.  A role has a scope, which is one association or "ops".  To
+ * "tie" a person's record to an account says that it is the staff member's own, which keeps them off their own case. */
 #include "ctl_erasures.h"
 #include "ctl_installation.h"
 #include "ctl_record.h"
@@ -100,7 +102,8 @@ static void add_records(json_t *records, const json_t *rows)
     }
 }
 
-/* Fills `roles` with the member's, and `records` with what intake says at each of their places, by ID. */
+/* Fills `roles` with the member's roles, and `records`, by person ID, with the records that may be the member's own
+ * in the scope of each role. */
 static int read_records(struct ctl *ctl, const struct member *member, json_t *roles,
                         json_t *records, struct wf_error *error)
 {

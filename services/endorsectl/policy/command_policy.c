@@ -1,4 +1,7 @@
-/* endorsectl policy: writes, checks, shows, and compares policy files. */
+/* endorsectl policy new and check, and the helpers that all policy commands share.  A policy folder has a file for
+ * each association, and network.conf with the rules that they inherit.  A folder without network.conf is "completed"
+ * to the search path "<folder>:<installed folder>".  A "figure" is one value of a rule, with the file, line, and
+ * source that it comes from. */
 #include "command_policy.h"
 
 #include "ctl_installation.h"

@@ -1,4 +1,7 @@
-/* endorsectl policy diff: what changes for people between two dates, or between two folders of files. */
+/* endorsectl policy diff: which rules change between two dates at one association, or between two folders of policy
+ * files.  compare() lists the figures (the values of the rules) of both sides, which come in the same order, and
+ * makes a "change" of each pair that differs.  Two folders are compared on the first day of every edition in either.
+ * The text prints a change once for all the associations and categories that share it, while --json lists each. */
 #include "command_policy.h"
 
 #include <stdio.h>

@@ -1,5 +1,8 @@
-/* endorsectl policy dry-run: real cases under other rules.  Each owner replays its own journal through its own
- * machines; what the files alone can tell is policy diff. */
+/* endorsectl policy dry-run: which real cases would have gone differently under the rules in another folder.
+ * Intake, reference, and renewal replay their own journals with those rules, and report where what was recorded
+ * ("was") differs from the replay ("now").  A row with version 0 holds a case's final state on both sides.  This
+ * file folds the rows into one entry for each case, and prints cases that change alike together.  `policy diff`
+ * compares only the files. */
 #include "command_policy.h"
 #include "ctl_installation.h"
 #include "ctl_replay.h"

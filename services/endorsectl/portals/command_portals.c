@@ -1,5 +1,8 @@
-/* endorsectl portals: who may publish.  A portal has up to two CURVE keys (ZeroMQ) and two bearer tokens (HTTP), so
- * that it can rotate them.  They are shown once; intake stores only the public key and the hash of the token. */
+/* endorsectl portals: registers and manages portals, the outside systems that publish events and read "outcomes"
+ * (the numbered reports of what happened).  The commands list and show portals, add, change, and revoke them, rotate
+ * their keys, and push outcomes to a webhook again.  Intake keeps each portal, and each changed setting is an act of
+ * its own.  A portal has up to two CURVE keys (ZeroMQ) and two bearer tokens (HTTP), so that it can rotate them.
+ * They are made here and shown once; intake stores only the public key and the hash of the token. */
 #include "ctl.h"
 #include "ctl_installation.h"
 #include "ctl_portals.h"
@@ -334,7 +337,7 @@ struct changes {
         *vendor; /* NULL: stays */
 };
 
-/* Those that a new portal can have too. */
+/* Reads the options that `portals add` and `portals set` share. */
 static struct changes take_changes(const struct ctl *ctl)
 {
     return (struct changes){.associations = ctl_value(ctl, "--associations"),

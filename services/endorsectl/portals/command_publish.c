@@ -1,9 +1,9 @@
-/* endorsectl publish and outcomes: a reference client for the ZeroMQ door.
- *
- * It keeps as many events in flight as the door allows.  It resends a BUSY event after the given delay, and
- * an unanswered one after five seconds.  The ID stays the same, so nothing is applied twice.  The events about
- * one subject keep their order.
- * See proto/SPEC.md, "The order of a batch". */
+/* endorsectl publish and outcomes: a reference client for the ZeroMQ door, through which portals reach intake.
+ * `publish` reads one CloudEvent from each line of a file, and `outcomes` pages through what happened to a portal's
+ * cases.  A "flight" is an event that has no final receipt yet, and there are as many at a time as the door allows.
+ * A BUSY event is resent after the given delay, and an unanswered one after five seconds.  The ID stays the same, so
+ * nothing is applied twice.  Each flight points to the one before it about the same subject, so that they keep their
+ * order.  See proto/SPEC.md, "The order of a batch". */
 #include "ctl_installation.h"
 
 #include "wf_cloudevent.h"
