@@ -1,3 +1,7 @@
+/* The courier as a whole: it sends the other programs' letters (emails) and webhooks, and takes card payments.  This
+ * file has its settings, the table that routes each message to a state machine, and the hooks that the worker's loop
+ * calls.  The machines only decide.  After a decision is committed, courier_perform passes its job to the part that
+ * talks to the outside, and courier_turn lets those parts work once in each pass of the loop.  See SPEC.md. */
 #include "courier.h"
 
 #include "bounce_mailbox.h"

@@ -1,3 +1,7 @@
+/* Counts the letters and webhook updates that still have to leave, for the queues that operators see.  Each plan
+ * reports the count of its own letter (an "effect") or webhook (an "endpoint").  At a start, courier_find_pending
+ * rebuilds the counts from the stored timers and from the list of queued letters.  See proto/SPEC-operations.md,
+ * "Queues". */
 #include "courier_pending.h"
 
 #include "effect_codec.h"

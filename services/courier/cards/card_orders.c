@@ -1,4 +1,7 @@
-/* The calls that an order makes: to Stripe for its checkout, and to intake for its fees. */
+/* Makes the calls that a card order needs, when the payer's machine (payer_core.c) asks for one.  By the order's state,
+ * card_perform creates a checkout at Stripe, checks or closes it, or sends the next paid fee to intake.  Each result
+ * goes back to the machine as a CardNews message.  A checkout carries a sealed copy of its order, so a payment can be
+ * recorded even if a restore has lost the order. */
 #include "cards.h"
 
 #include "courier_acts.h"

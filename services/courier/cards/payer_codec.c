@@ -1,4 +1,6 @@
-/* The payer's messages, stored fields, plan, and story. */
+/* Connects the payer's machine (payer_core.c) to the runtime.  A payer holds the card orders of one application or
+ * account.  In order, this file decodes messages into events, maps the state to stored fields, turns a decision into a
+ * call for card_orders.c, and words events for the story that operators read. */
 #include "cards.h"
 
 #include "courier_codec.h"

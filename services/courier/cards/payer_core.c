@@ -1,3 +1,8 @@
+/* Decides what happens to the card orders of one application or account, without any I/O.  An order is queued, gets a
+ * checkout at Stripe, is paid, and is recorded at intake one fee at a time; an unpaid one ends.  Only one checkout can
+ * be open.  A "task" is a refused fee, a refund, or a dispute that the coordinator should look at.  payer_step finds
+ * the event's order and runs the rule_ function that payer_cells.def names for the event and the order's state.  Then
+ * advance() asks for the next call that is due.  See SPEC.md, "An order". */
 #include "payer_core.h"
 
 #include "wf_grid.h"
@@ -6,7 +11,8 @@
 
 static const wf_time call_lost_after = 15 * WF_SECOND; /* a call times out sooner */
 static const wf_time first_retry = 200, longest_retry = 10 * WF_MINUTE, poll_every = 2 * WF_MINUTE;
-/* A checkout is reused only while it leaves time to pay.  An old order gets none, since a restore may have lost its first. */
+/* A checkout is reused only while it leaves time to pay.  An old order gets none, since a restore may have lost its
+ * first. */
 static const wf_time reused_for = 40 * WF_MINUTE, open_for = WF_HOUR, starts_within = WF_MINUTE;
 
 struct work {
@@ -203,7 +209,8 @@ static struct wf_verdict rule_failed(struct work *work)
 
 /* ---- recording the payment ---- */
 
-/* Passes the order's next fee, which is on record unless the event has a reason.  False: there is no room for the task. */
+/* Passes the order's next fee, which is on record unless the event has a reason.  False: there is no room for the
+ * task. */
 static bool pass_fee(const struct work *work)
 {
     struct order *order = work->order;
@@ -254,8 +261,9 @@ static struct wf_verdict rule_pretend(struct work *work)
 
 /* ---- money that went back ---- */
 
-/* The task for this news, or NULL if the news changes nothing.  A reversal is final, and needs a look, since the refund may
- * have been entered by hand.  Stripe does not say when a status changed, so the task gets the day on which we saw that. */
+/* The task for this news, or NULL if the news changes nothing.  A reversal is final, and needs a look, since the refund
+ * may have been entered by hand.  Stripe does not say when a status changed, so the task gets the day on which we saw
+ * that. */
 static struct card_task *task_for(const struct work *work, const struct card_task *news)
 {
     struct card_task *task = WITH_ID(tasks, work->after, news->id);
@@ -271,8 +279,8 @@ static struct card_task *task_for(const struct work *work, const struct card_tas
     return task;
 }
 
-/* Each sweep reports every refund and dispute again.  A refund of fees that were refused needs no look, since that is the
- * usual answer to them. */
+/* Each sweep reports every refund and dispute again.  A refund of fees that were refused needs no look, since that is
+ * the usual answer to them. */
 static struct wf_verdict rule_went_back(struct work *work)
 {
     struct card_task *task = task_for(work, &work->event->task);
@@ -324,8 +332,8 @@ static struct order *order_of(struct payer *payer, const struct payer_event *eve
     return task ? WITH_ID(orders, payer, task->order) : NULL;
 }
 
-/* Ends every step: starts the order that waited, and makes one call that is due.  If a crash loses the call's result, the
- * deadline repeats the call. */
+/* Ends every step: starts the order that waited, and makes one call that is due.  If a crash loses the call's result,
+ * the deadline repeats the call. */
 static void advance(const struct work *work, struct payer_effects *effects)
 {
     struct payer *after = work->after;

@@ -1,3 +1,6 @@
+/* Connects the machine of one letter (effect_core.c) to the runtime.  "Effect" is the stored name for a letter.  In
+ * order, this file decodes and checks messages into events, maps the state to stored fields, and shows the state and
+ * its events to operators.  It ends with effect_machine, the table through which the worker calls all of that. */
 #include "effect_codec.h"
 
 #include "courier.h"

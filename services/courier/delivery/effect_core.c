@@ -1,3 +1,8 @@
+/* Decides the life of one letter (an "effect"), without any I/O.  A letter may be held until a time or queued under a
+ * sending limit.  Then it is attempted, and retried on a schedule, until it is sent, bounces, is withdrawn, or is given
+ * up.  Its "asker" is the aggregate that requested it, and hears how it ended.  effect_step runs the rule_ function
+ * that effect_cells.def names for the event and the state.  A rule changes a copy of the state, and sets flags in
+ * `effects` that effect_plan.c carries out. */
 #include "effect_core.h"
 
 #include "courier_retry_schedule.h"

@@ -1,6 +1,9 @@
-/* Turns a decision about a letter into reports, its row in the operators' list, and the attempt
- * itself.  See SPEC-mail.md, "Reports" and "Undelivered letters", and
- * SPEC-delays.md, "Letters that announce a deadline". */
+/* Turns a decision about a letter (an "effect") into what is committed with it: the job for the next attempt, reports
+ * to the "asker" that requested the letter, and its row in the operators' list of undelivered letters.  effect_plan, at
+ * the end, is the entry point.  A letter that names a deadline and leaves late gives the lost days back: the printed
+ * date moves, and the asker is told how far.  Letters of the exam desk are not listed, since that would reveal who is a
+ * reader.  See SPEC-mail.md, "Reports" and "Undelivered letters", and SPEC-delays.md, "Letters that announce a
+ * deadline". */
 #include "courier_pending.h"
 #include "deliveries.h"
 #include "effect_codec.h"
@@ -84,6 +87,7 @@ static void report(const struct effect_event *event, const struct effect *before
     wf_plan_send(plan, message, sent->asker.id, &reported.base);
 }
 
+/* Whether the letter goes to an address that the person had before. */
 bool effect_is_to_former(const struct effect_mail *mail)
 {
     return strcmp(mail->template_name, "address-changed") == 0 ||

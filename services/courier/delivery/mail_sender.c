@@ -1,3 +1,9 @@
+/* Carries out the attempts that a letter's machine (effect_core.c) has decided on.  Each attempt is a `struct job`,
+ * which waits until a connection to the relay is free.  The sender then reads the recipient's record, checks that the
+ * letter is not outdated, writes it, and hands it to the mailer.  The result goes back to the machine as a
+ * MailAttempted message, also when the attempt ends before the relay has it.  The relay's answers also set the pace of
+ * the queue, and raise or end the operators' conditions about the relay.  See SPEC-templates.md, "Headers" and
+ * "Templates", and SPEC.md, "The shell". */
 #include "mail_sender.h"
 
 #include "courier_acts.h"
@@ -134,6 +140,8 @@ static void tell_trouble(struct mail_sender *sender, const struct wf_mail_answer
     }
 }
 
+/* Whether operators should hear of this refusal.  One that names no limit counts only if it is surely about us, and no
+ * letter was accepted since this attempt began. */
 static bool is_trouble(struct mail_sender *sender, const struct job *job,
                        const struct wf_mail_answer *refusal)
 {

@@ -1,3 +1,9 @@
+/* Fills in one letter, for the mail sender and for previews in the workspace.  A template's placeholders get two kinds
+ * of values: those that every letter has (mail_placeholders.def), such as names, links, and the signature; and the
+ * arguments of the request.  mail_letter_fill computes both, puts any notes about a delay first, and renders the
+ * subject and body.  mail_letter_write adds the HTML part and the headers.  A letter's "look" is its association's
+ * branding, language, and wording.  effect_value returns a request's argument, or NULL, so many arguments serve as
+ * flags.  See SPEC-templates.md, "Headers" and "Templates". */
 #include "mail_letter.h"
 
 #include "cards.h"
@@ -36,6 +42,7 @@ static const char *text_or(const char *text, const char *otherwise)
     return text[0] ? text : otherwise;
 }
 
+/* Where one kind of mailed link leads, and the key that its token is made with. */
 struct door {
     const uint8_t *key;
     const char *url, *path;
@@ -471,6 +478,7 @@ static const struct mail_template *template_of(const struct mail_look *look)
     return look->own.text ? &look->own : look->standard;
 }
 
+/* Writes the notes that open a delayed letter, such as its date of writing or that its deadline has passed. */
 static void write_notes(const struct courier *courier, const struct mail_letter *letter,
                         const char *contact, struct wf_buffer *body)
 {

@@ -1,3 +1,8 @@
+/* Decides whether a delayed letter should still be sent, given the other letters from the same asker (the aggregate
+ * that requested it) to the same person.  The bits below are topics.  For each template, news.def gives the topics that
+ * it announces, those that it ends, and those that it corrects as a mistake.  news_judge drops a letter that a newer
+ * one has ended.  It also drops a correction of a letter that never left, unless the recipient still needs it.
+ * See SPEC-delays.md, "Outdated letters". */
 #include "news_core.h"
 
 #include <string.h>
@@ -153,6 +158,8 @@ static bool is_displaced(const struct news *older, const struct news *correction
     return ends(correction, older);
 }
 
+/* A newer letter can make this one obsolete.  An older one matters if this is a correction: `was_told` says that the
+ * mistake may have reached the recipient, and `is_needed` that the correction is useful even if it did not. */
 struct news_verdict news_judge(const struct news *letter, const struct news *others, size_t count)
 {
     struct news_verdict verdict = {0};

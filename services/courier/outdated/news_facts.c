@@ -1,3 +1,7 @@
+/* Edits the arguments of a delayed letter just before it is sent, so that it is still true.  The letter's asker (the
+ * aggregate that requested it) notes later changes as facts, which the caller passes in `facts->noted`.  From them,
+ * this file renames or removes categories, moves deadlines, and marks the letter as dropped if it has no point any
+ * more.  Emptying an argument removes its sentence from the letter.  See SPEC-delays.md, "Outdated letters". */
 #include "news_facts.h"
 
 #include "news_dates.h"
@@ -32,6 +36,8 @@ static bool replace_title(char *list, const char *old, const char *new)
     return true;
 }
 
+/* Applies the changes of category titles that were noted after the letter was written.  Such a fact holds its time and
+ * the new title, which is empty for a removal.  `removes` selects the removals, or else the renamings. */
 static bool replace_titles(const struct news_facts *facts, wf_time written, char *list,
                            bool removes)
 {
@@ -151,6 +157,7 @@ static bool has_passed(const struct news_facts *facts, const char *value)
     return value && wf_date_parse(value, &day) && day < facts->today;
 }
 
+/* If the date in the argument `first` has passed, replaces it with the one in `second`. */
 static bool fall_back(const struct news_facts *facts, struct effect_mail *mail, const char *first,
                       const char *second)
 {

@@ -1,3 +1,8 @@
+/* Gathers from the store what is needed to judge whether a letter is outdated.  An index lists the letters from one
+ * asker (the aggregate that requested them) to one person, by the time of writing.  Before an attempt, the mail sender
+ * calls effect_news_judge, which loads those letters and the facts that the asker has noted since.  news_core.c then
+ * gives the verdict, and news_facts.c updates the letter.  A fresh letter that corrects nothing skips this.
+ * See SPEC-delays.md, "Outdated letters". */
 #include "news_other_letters.h"
 
 #include "effect_codec.h"

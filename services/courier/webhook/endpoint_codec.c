@@ -1,3 +1,6 @@
+/* Connects the machine of one portal's webhook (endpoint_core.c) to the runtime.  In order, this file decodes messages
+ * into events, maps the state to its stored field, turns a decision into jobs for webhook_sender.c and reports to
+ * intake, and words the state and its events for operators. */
 #include "endpoint_codec.h"
 
 #include "courier_codec.h"

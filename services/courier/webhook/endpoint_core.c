@@ -1,3 +1,7 @@
+/* Decides the deliveries to one portal's webhook (an "endpoint"), without any I/O.  The portal's outcomes are numbered,
+ * so the state needs no queue: `latest` is the newest, `delivered` is the last that arrived, and each attempt sends the
+ * next one.  Failures are retried on a schedule, until the webhook is given up and switched off.  endpoint_step runs
+ * the rule_ function that endpoint_cells.def names for the event and the state. */
 #include "endpoint_core.h"
 
 #include "courier_retry_schedule.h"
