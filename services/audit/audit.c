@@ -1,3 +1,9 @@
+/* The main loop of endorse-audit, which copies every journal from Redis into signed files, the "copy".  Each call of
+ * audit_turn does a bounded piece of work, so that questions are answered in between.  After a start, it verifies the
+ * existing files.  Then it runs cycles: carry out the recorded trims ("cuts") in Redis, copy new lines, decide the next
+ * trims, sign a checkpoint, and compare a few old lines with Redis again.  It also keeps the index current and watches
+ * the backups.  `is_disk` tells the two kinds of failure apart: after one of the disk, the files are opened and read
+ * anew; after one of Redis, the cycle is only retried. */
 #include "audit.h"
 
 #include "audit_trim.h"

@@ -1,4 +1,8 @@
-/* Each entry stands in brackets, so that one cut short by a full disk is not read as another. */
+/* Appends to the file `erasures`, which lets a restore repeat what happened after its backup was made.  The writer of
+ * the audit copy passes each journal line here, and the table `notes` picks those that erase someone or change a right
+ * of access.  An erasure is written as <...> and a change as [...], so that an entry cut short by a full disk is not
+ * read as another.  Each line starts with a checksum, and the first line gives the file's size, so damage shows.
+ * See SPEC.md, "Backups". */
 #include "audit_erasure_list.h"
 
 #include "wf_arena.h"

@@ -1,3 +1,8 @@
+/* Adds up the records of the audit copy, one at a time, into a `struct audit_state`.  audit_state_take, at the end,
+ * checks that a record can follow those before it, and applies it; a checkpoint must repeat the counts and hashes
+ * computed here.  A "stream" is the journal of one service and partition.  A "head" is the chain hash of an aggregate's
+ * latest line, and the next line "fits" if it continues that hash.  A line that does not fit is still copied, but
+ * marked.  See SPEC-copy.md, "Bodies". */
 #include "audit_state.h"
 
 #include "wf_journal.h"

@@ -1,4 +1,7 @@
-/* Tracks where each day ends in each stream, to compute trims. See SPEC.md, "What leaves Redis". */
+/* Computes and records "cuts": the points up to which a journal stream is trimmed from Redis, once the audit copy has
+ * its lines.  For each stream, it notes the last entry of each day, so that a cut falls at the end of a day.  A cut
+ * also says how many lines the stream will then lack, so that the trim raises no alarm.  An entry's ID is the pair (ms,
+ * n).  See SPEC.md, "What leaves Redis". */
 #include "audit_state.h"
 
 #include <inttypes.h>

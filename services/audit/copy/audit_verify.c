@@ -1,3 +1,7 @@
+/* Verifies and reads an audit copy from its folder alone.  Verifying has two passes.  A survey (audit_survey.c) checks
+ * the signatures of each file and lists all damage.  Then the newest generation, and each undamaged older one, is
+ * replayed into an audit_state, which checks the counts and hashes.  The second half of the file returns journal lines,
+ * each only once, although several generations may hold it. */
 #include "audit_verify.h"
 
 #include "audit_scan.h"

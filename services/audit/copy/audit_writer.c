@@ -1,3 +1,8 @@
+/* Appends records to the files of the audit copy.  Each record is applied to an audit_state and buffered; a flush syncs
+ * the buffer to disk, and then appends and syncs a signed checkpoint.  A new writer first resumes: it reads the newest
+ * generation back, and cuts off an end that a crash has torn.  Any other damage is left as it is, and a new generation
+ * begins with an alarm.  `reached` marks how far the copy has been signed, so that a missing end is noticed.  The
+ * folder is locked only during a turn, so that a repair (a "visitor") can work in between. */
 #include "audit_writer.h"
 
 #include "audit_erasure_list.h"
@@ -520,6 +525,8 @@ static int open_last(struct audit_writer *writer, uint64_t length, struct wf_err
     return 0;
 }
 
+/* Ends the resuming.  The scan stopped `length` bytes into its file, and `reason` says why, or is NULL at a clean end.
+ * A clean or torn end is continued, unless the copy once reached further.  Anything else begins a new generation. */
 static int settle(struct audit_writer *writer, wf_time now, uint64_t length, const char *reason,
                   struct audit_resumed *resumed, struct wf_error *error)
 {

@@ -1,3 +1,8 @@
+/* Judges an audit folder as a whole.  audit_walk.c reports on single files; this file keeps those reports sorted by
+ * file ID, and adds what shows only between files: a missing file, a missing end, or a gap after a lost folder.  Signed
+ * "notes" in the copy say how far it once reached, and which damage was given up; other damage is "open".  After a lost
+ * folder, the numbers of generations jump past the next multiple of AUDIT_SEAM, which is called a "seam".
+ * See SPEC-copy.md, "Damage". */
 #include "audit_survey.h"
 
 #include "audit_scan.h"

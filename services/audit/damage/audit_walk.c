@@ -1,3 +1,8 @@
+/* Walks through one file of the audit copy, block by block, and does not stop at damage.  Bytes that form no block are
+ * a "hole", and are skipped.  A "point" is a count of records with the chain hash so far.  At each checkpoint, the
+ * stretch before it is proved if it has no hole and the computed point equals the signed one.  The findings go into a
+ * `struct audit_file`: its extent (`is`), and marks for damage and for the notes in proved stretches.
+ * See SPEC-copy.md, "Damage". */
 #include "audit_walk.h"
 
 #include "audit_scan.h"

@@ -1,5 +1,7 @@
-/* Keeps the index up to date, rechecks all files periodically, and acts on the damage found. See
- * SPEC.md, "The slow pass" and SPEC-copy.md, "Generations". */
+/* The running audit's watch over its own files; audit.c calls it from its loop.  It keeps the index up to date, and has
+ * each file read again every few days (the "slow pass").  Damage raises a condition for operators.  If it is in the
+ * generation that is being written, a new generation begins.  See SPEC.md, "The slow pass" and SPEC-copy.md,
+ * "Generations". */
 #include "audit.h"
 
 #include "audit_scan.h"

@@ -1,3 +1,7 @@
+/* Finds journal lines that were changed after they were copied, which a stream's length does not show.  Each step reads
+ * the next few lines of the copy's newest generation, checks the copy's own hash chain, and fetches the same entries
+ * from Redis.  An entry that differs, or is missing without a known cause, raises an alarm.  Damage in the files is
+ * reported to the caller.  At the end, the reading starts over.  See SPEC.md, "Rereading". */
 #include "audit_reread.h"
 
 #include "wf_seal.h"
@@ -129,6 +133,7 @@ static void note_length(void *context, size_t index, uint64_t length,
     *(uint64_t *)context = length;
 }
 
+/* Raises an alarm for an entry that differs or is missing, unless a trim or an earlier alarm accounts for it. */
 static int tell_entry(struct audit_writer *writer, struct wf_journals *journals, wf_time now,
                       const struct comparison *comparison, size_t index, bool *is_disk,
                       struct wf_error *error)

@@ -1,3 +1,8 @@
+/* Opens and queries the SQLite index of the audit copy; audit_index_pass.c fills it.  The index holds no journal lines,
+ * only each line's file and offset (the column `place`) and a short digest, so a line is read from its file and checked
+ * whenever it is served.  A line is "proved" if a signed checkpoint covers it.  To "doubt" a file is to have it read
+ * again.  The index is only a cache, and deletes itself if it is corrupt.  It also keeps the figures on Redis's memory
+ * and on each portal's use of it.  See SPEC.md, "What it serves". */
 #include "audit_index_pages.h"
 #include "audit_index_tables.h"
 

@@ -1,5 +1,7 @@
-/* Serves old lines to their owners, and old outcomes for portals.  See SPEC.md, "What it
- * serves". */
+/* Answers other programs that need what has been trimmed from Redis: old journal lines for the program that owns them,
+ * and a portal's old outcomes.  The asker must prove its name.  Each answer is one page, found through the index and
+ * written field by field into the reply.  While the index is being built, the asker is told to try again.  See SPEC.md,
+ * "What it serves". */
 #include "audit.h"
 
 #include "wf_arena.h"
