@@ -1,4 +1,8 @@
-/* What a reader does to a seat.  See SPEC.md, "A seat" and "Pages". */
+/* Handles the forms that an exam reader posts on the page of a seat, their assignment to one paper.  The field "do"
+ * names the button, here called a "deed".  serve_seat_post, at the end, checks the session and the form's token, and
+ * sends the act to the seat's machine.  A sheet of scores is first merged with the stored draft and checked.  A page
+ * function runs again when the answer arrives, so desk_once sends the act only on the first run.  See SPEC.md, "A seat"
+ * and "Pages". */
 #include "desk.h"
 
 #include "page_merge.h"

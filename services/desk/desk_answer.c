@@ -1,4 +1,6 @@
-/* The desk's calls to machines, its short pages, and its hooks for the page kit (page_site.h). */
+/* What the desk's pages share: calls to its machines and to intake, short pages such as "gone" and "try again", and the
+ * hooks for the page kit (page_site.h).  A page function runs again each time that an answer arrives, and desk_once
+ * keeps it from repeating its call.  An error page shows back what the reader typed, so that their work is not lost. */
 #include "desk.h"
 
 #include "desk_assets.h"

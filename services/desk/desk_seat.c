@@ -1,4 +1,6 @@
-/* Loads a seat and sends the page for its state.  See SPEC.md, "Pages". */
+/* Shows an exam reader one of their seats, which is their assignment to one paper.  The seat is read directly from the
+ * store: first its state, and then its sealed text and sheet, which must match the hashes in the state.  Both are
+ * opened only for this page, and desk_seat_free wipes them.  The state selects the template.  See SPEC.md, "Pages". */
 #include "desk.h"
 
 #include "page_merge.h"

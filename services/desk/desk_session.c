@@ -1,4 +1,7 @@
-/* Sessions and form tokens.  See SPEC.md, "Sign-in". */
+/* Recognizes who visits the desk, and whether a posted form is ours.  The session cookie is "<reader>.<secret>", and
+ * the reader's stored state holds only a digest of the secret.  A form's token is derived from the same secret.  Before
+ * sign-in there is no session, so those "first" forms repeat a random cookie instead.  DESK_UNKNOWN means that the
+ * reader's state could not be read.  See SPEC.md, "Sign-in". */
 #include "desk.h"
 
 #include "wf_restored.h"

@@ -1,5 +1,7 @@
-/* Converts a reader's sheet between posted forms and messages.  See SPEC.md, "A seat" and
- * "Pages". */
+/* Converts a reader's sheet of scores and notes between three shapes: the posted fields, a `struct desk_sheet`, and the
+ * SeatSheet message.  A desk_sheet borrows its texts from its source.  `form` is the exam form with its criteria, not
+ * the HTML form.  A "mark" is the highlighted ranges and the note of one paragraph.  Mistakes are collected as
+ * "findings", so that the page can show them all at once.  See SPEC.md, "A seat" and "Pages". */
 #include "desk_view.h"
 
 #include "page_merge.h"
@@ -154,6 +156,7 @@ void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1_
     desk_sheet_keep(from, sheet);
 }
 
+/* Fills in from the stored draft what a post may lack: the marks, and the answer that the writer is unknown. */
 void desk_sheet_keep(const Endorse__V1__SeatSheet *stored, struct desk_sheet *sheet)
 {
     sheet->writer_unknown = stored && stored->writer_unknown;

@@ -1,4 +1,7 @@
-/* The models of the pages: desk_view.def is all that they hold.  See SPEC.md, "Pages". */
+/* Builds the JSON models from which the desk's templates are rendered.  desk_view_model serves every page of a seat:
+ * the writer's answers, the rubric with the reader's sheet in it, deadlines, and errors.  desk_list_model serves the
+ * reader's list, sorted by a hash of each code so that the order reveals nothing.  A reader must not learn who wrote a
+ * text, so the models hold only what desk_view.def lists.  See SPEC.md, "Pages". */
 #include "desk_view.h"
 
 #include "adjudicate_core.h"

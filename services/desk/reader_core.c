@@ -1,4 +1,7 @@
-/* The machine `reader`.  See SPEC.md, "A reader". */
+/* Decides what the desk stores about one exam reader, without any I/O: the list of their seats, their sessions, and
+ * which sign-in links are used.  Links are numbered and work once; bit n of `links_used` stands for link number
+ * `link_highest` - n, and any older link counts as used.  reader_step runs the rule_ function that reader_cells.def
+ * names for the event and the state.  See SPEC.md, "A reader". */
 #include "reader_core.h"
 
 #include "wf_grid.h"

@@ -1,4 +1,10 @@
-/* The machine `seat`.  See SPEC.md, "A seat". */
+/* Decides the desk's side of a seat, which is one reader's work on one exam text, without any I/O.  Exam offers the
+ * seat, and the reader accepts it, opens the text, saves drafts, and locks their sheet of scores.  Exam can pause,
+ * extend, unlock, or close it.  The state has only the length and hash of the sealed text and sheet.
+ *
+ * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
+ * `turn->after`, and notes in `turn->effects` what seat_plan.c must do: `report` tells exam, and `list` updates the
+ * reader's list.  See SPEC.md, "A seat". */
 #include "seat_core.h"
 
 #include "wf_grid.h"

@@ -1,5 +1,6 @@
-/* Decisions of a seat -> messages to exam and to its reader, and index changes.
- * See SPEC.md, "A seat". */
+/* Turns a decision of the desk's seat (seat_core.c) into what is committed with it: a report of the reader's act to
+ * exam, the seat's line in the reader's list, and the sealed text and sheet, which are stored in an index beside the
+ * state.  Keys of texts that are no longer needed are deleted by a job after the commit.  See SPEC.md, "A seat". */
 #include "desk_service.h"
 
 #include <stdio.h>

@@ -1,4 +1,7 @@
-/* What is sealed, and with which key.  See SPEC.md, "Storage". */
+/* Keeps exam texts and readers' sheets unreadable in the desk's journal.  Each version of a seat's text has its own
+ * key, and so has the seat's sheet.  These keys are wrapped with desk-key and stored outside the journal, so deleting
+ * one makes its text unreadable.  seat_seal, at the end, rewrites a message before it is journaled: it moves a text's
+ * key to the store, or replaces a sheet with its sealed form.  See SPEC.md, "Storage". */
 #include "desk_service.h"
 
 #include "wf_log.h"

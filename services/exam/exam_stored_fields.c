@@ -1,3 +1,7 @@
+/* How a seat, a paper, and an operator's card are stored; pool_records.c does the same for the pool.  A state is a few
+ * named fields, such as "head" and "pack".  Each field is written and read from a table, whose RECORD rows give a
+ * member's stored number, its type, and its place in the struct.  Stored data depends on these numbers and names, so
+ * never change one. */
 #include "exam_stored_fields.h"
 
 #include <string.h>

@@ -1,3 +1,8 @@
+/* The plan that assigns reviewers (exam readers) to exams, and its basic operations.  An exam has `demand` slots in a
+ * row, starting at first[exam], and reader[slot] is the slot's reviewer or NONE.  Each reviewer's slots form a linked
+ * list from head[reviewer]. A reading that is opened cannot move.  A shared token is a conflict of interest, and a
+ * "signature" is a 32-bit filter that rules most conflicts out quickly.  An exam is filled greedily first
+ * (assignment_place.c), and then by moving other readings (assignment_flow.c).  See SPEC-files.md, "Assignment". */
 #include "assignment.h"
 
 #include "assignment_inner.h"

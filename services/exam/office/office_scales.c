@@ -1,5 +1,7 @@
-/* Only a form in a file can differ from its papers: a published one never changes, and its papers all came with its
- * numbers. */
+/* Warns operators of papers whose rule pack does not match the rubric or pass mark of their exam form.  The forms'
+ * scales are read from their files, and compared with all papers every few seconds.  Only a form in a file can differ
+ * from its papers: a published one never changes, and its papers all came with its numbers.  See exam/SPEC.md, "Rule
+ * packs". */
 #include "office_scales.h"
 
 #include "wf_config.h"

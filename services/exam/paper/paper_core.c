@@ -1,4 +1,11 @@
-/* The machine `paper`.  See SPEC.md, "The paper". */
+/* Decides the life of one exam paper, without any I/O.  Intake sends the sealed text, and the pool chooses readers for
+ * places 1 and 2.  Each reader gets a seat, which reports back with a sheet of scores.  If the two sheets disagree, a
+ * third reader or a committee decides.  After a hold, the release gate recomputes the result, and the paper is
+ * released.  An appeal can start a new round, and a released paper can be "lent" to other readers to calibrate them.
+ *
+ * paper_step runs the rule_ function that paper_cells.def names for the event and the state.  A rule changes
+ * `turn->after` and notes in `turn->effects` what paper_plan.c must send: "orders" go to seats, and `needs` sends the
+ * pool the paper's current places.  See SPEC.md, "The paper". */
 #include "paper_core.h"
 
 #include "wf_grid.h"
@@ -339,6 +346,7 @@ static bool take_slot(const struct paper_turn *turn, const struct paper_slot *sl
     return true;
 }
 
+/* Applies the pool's choice of readers.  Choices are numbered, and `seen` is the latest that the paper has taken. */
 static struct wf_verdict rule_choose(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;

@@ -1,4 +1,6 @@
-/* Decisions of a paper -> messages to the pool, its seats and intake; the sealed text. */
+/* Turns a decision of a paper (paper_core.c) into what is committed with it.  It creates seats and sends them orders,
+ * tells the pool which readers the paper has and needs, and tells intake its status, result, and feedback.  It also
+ * stores or drops the sealed text, and starts the job of the release gate.  paper_plan, at the end, gives the order. */
 #include "office_board.h"
 
 #include "wf_seal.h"
@@ -239,6 +241,7 @@ static void tell_pool(const struct outgoing *out)
 
 /* ---- intake ---- */
 
+/* Computes the hash that ties the result to the counted sheets and the rule pack. */
 static void prove(const struct outgoing *out, uint8_t digest[static 32])
 {
     const struct paper *paper = out->after;

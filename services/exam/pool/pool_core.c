@@ -1,4 +1,11 @@
-/* The machine `pool`.  See SPEC.md, "The pool" and "Calibration". */
+/* Decides who reads which exam paper, without any I/O.  The one pool holds each reader's "card" (qualifications,
+ * capacity, and conflicts) and each paper that needs readers.  When a place is empty, the pool asks for a plan, which a
+ * job computes (pool_choose_readers.c).  The plan comes back as an event, and is used only if the pool has not changed
+ * meanwhile.  Released papers stay on a "shelf", and are "lent" to readers as calibrations that look like real work.
+ *
+ * pool_step runs the rule_ function that pool_cells.def names for the event.  By convention, `at` is an index in
+ * pool->papers and `who` one in pool->readers; `lent.paper` is such an index plus 1, or 0 for none.  See SPEC.md, "The
+ * pool" and "Calibration". */
 #include "pool_core.h"
 
 #include "wf_grid.h"
@@ -502,6 +509,8 @@ static int32_t count_bits(int32_t bits)
     return count;
 }
 
+/* Records a calibration's result; `outside` has a bit for each recent one that missed the tolerance.  Too many misses
+ * make the reader recalibrate, which keeps them from real work until enough good ones follow in a row. */
 static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool within)
 {
     reader->calibrations++;

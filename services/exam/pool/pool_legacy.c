@@ -1,3 +1,6 @@
+/* Reads a pool that an earlier release stored in format 1 or 2; pool_records.c writes the current format.  The fields
+ * are "head", one for each reader ("r000"), and one for each paper ("p000").  Each starts with the number of its
+ * format, and its values follow without tags, so the order of the calls below is the format. */
 #include "pool_legacy.h"
 
 #include <stdio.h>

@@ -1,3 +1,8 @@
+/* Lets an auditor check that readers were assigned by the rules and not by hand.  The caller feeds in journal lines.
+ * Each line of the pool is checked against its hash chain, decoded, and run through pool_step.  Each recorded plan is
+ * computed again from the state before it, and compared.  The places that plans gave are kept as "gifts", and every
+ * seat except a calibration must match one.  Differences are collected as faults, and counts are kept for each
+ * "period", which is the life of one random seed.  See SPEC.md, "The auditor's replay". */
 #include "pool_replay.h"
 
 #include "exam_service.h"

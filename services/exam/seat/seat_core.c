@@ -1,4 +1,10 @@
-/* The machine `seat`.  See SPEC.md, "The seat". */
+/* Decides the life of one seat, which is one reader's assignment to one paper, without any I/O.  A seat is offered,
+ * accepted, opened, submitted, and counted; or it ends early, as when the reader declines or runs out of time.  The
+ * reader's acts come from the desk, and orders come from the paper.  The seat keeps the deadlines and reminders.  A
+ * calibration is a seat on a released paper: it looks the same to the reader, but its result goes to the pool.
+ *
+ * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
+ * `turn->after`, and notes in `turn->effects` what seat_plan.c must send.  See SPEC.md, "The seat". */
 #include "seat_core.h"
 
 #include "wf_grid.h"

@@ -1,5 +1,6 @@
-/* Decisions of a seat -> messages.  Only seats write to the desk, so no address that it sees names a
- * paper. */
+/* Turns a decision of a seat (seat_core.c) into messages: to the desk, where the reader works; to the seat's paper; and
+ * to the pool, which also passes on emails to the reader.  Only seats write to the desk, under their random codes, so
+ * no address that it sees names a paper. */
 #include "office_board.h"
 
 struct outgoing {
