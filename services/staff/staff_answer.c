@@ -1,4 +1,6 @@
-/* The answers: the layout, a download, and the pages of failure. */
+/* What the workspace puts around a page, or in its place.  staff_frame() fills the layout's model with the menu, the
+ * alarms, and the name of the scope.  staff_download() sends a file, with an entry in the Record, the log of what staff
+ * did.  The pages of failure give back what was typed into a form, so that it is not lost. */
 #include "staff_visit.h"
 
 #include "page_kit_texts.def"
@@ -125,7 +127,7 @@ static void show_own_case(struct page *page, bool is_own, unsigned role)
                      model);
 }
 
-/* Without a place or a menu, so the page of nothing is the same wherever it is. */
+/* The page names no scope and has no menu, so that "not found" looks the same at every address. */
 void staff_show_failure(struct page *page, enum page_failure failure)
 {
     const char *reason = page->web.run.failure_reason;

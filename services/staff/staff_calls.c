@@ -1,4 +1,8 @@
-/* Questions that many pages ask: the staff, one's own records, the branding, letters, and names. */
+/* Questions that many pages ask: the staff, one's own records, the branding, the preview of a letter, and people's
+ * names.
+ *
+ * Names are fetched in batches.  staff_name() only notes an ID that it does not know, and returns "".  After the page
+ * function has returned, staff_ask_names() asks intake for all of them, and the page is run again with the answers. */
 #include "staff_visit.h"
 
 #include "wf_arena.h"

@@ -1,3 +1,11 @@
+/* Draws, reads, and sends the forms that areas declare as tables of struct staff_row.  A form is a FORM row followed by
+ * ACT rows, and each ACT row is followed by the rows of its fields.  A page calls staff_form_open() to find the form,
+ * staff_form_read() to fill one JSON object for each act, and staff_form_send() to send them in order.  If the form was
+ * not sent or has a problem, staff_form_show() draws it.  `form->facts` is both what the fields start from and the
+ * template's model.
+ *
+ * The last section sends a form's one act to many records.  More than one go as a bulk act, which intake stores whole
+ * and then finishes by itself. */
 #include "staff_form.h"
 
 #include "page_merge.h"

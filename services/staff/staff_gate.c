@@ -1,4 +1,7 @@
-/* What is checked before a page runs: session, role, association, and the form's token.
+/* What is checked before a page of the workspace runs: session, role, association, and the form's token.  Every request
+ * for a page starts in staff_gate(), at the end, which calls the route's function only if all checks pass.  Intake owns
+ * the sessions, so the cookie's account is asked for each time.  Its "grants" are its roles, each at one scope, and
+ * choose_role() picks the one in which the page is used.
  * See SPEC.md, "Checks before a page runs". */
 #include "staff_visit.h"
 

@@ -1,4 +1,10 @@
-/* A visit's entry in the Record, and what the Record says has changed under a form.  See SPEC.md, "The Record". */
+/* Writes a request's entry in the Record, the log of what staff did.  A page only describes the entry, with
+ * staff_record().  staff_record_begin() stores it before the first act leaves, and staff_record_end() completes it with
+ * the result.  A download, or an auditor's look at a page, gets an entry of its own.  In messages, an entry is called a
+ * "deed".
+ *
+ * staff_record() also asks whether staff have changed the same subject since the form was drawn.  If so, the form comes
+ * back and says who did what.  See SPEC.md, "The Record". */
 #include "staff_visit.h"
 
 #include "staff_texts.def"

@@ -1,4 +1,7 @@
-/* The areas' routes and links. */
+/* Finds the route of a request, and the links of the menus, among those that the areas declare.  An area is a folder of
+ * pages, and the build lists them all.  A path is /staff/<scope>/..., and in a route's pattern "/A" stands for any
+ * association or the network, and "/ops" for operations.  A link is shown only to those whose role may open its
+ * route. */
 #include "staff_visit.h"
 
 #define STAFF_AREA(name) extern const struct staff_area name##_area;

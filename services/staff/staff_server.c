@@ -1,4 +1,7 @@
-/* The HTTP door: static files, health checks, and a visit for every other request. */
+/* The HTTP server of the staff's workspace.  It answers for static files and health checks itself.  Every other request
+ * becomes a "visit", which runs staff_gate() and then its route's page.  Before a body is read, admit() sets how large
+ * and how slow it may be, by the route's method.  Uploads have their own shares of the slots, so that they cannot crowd
+ * out pages. */
 #include "staff_visit.h"
 
 #include "http_asset.h"

@@ -1,4 +1,6 @@
-/* What the page kit asks of the workspace (page_site.h). */
+/* A visit is one request to the workspace, from its arrival to its answer.  The page kit runs its page function again
+ * whenever answers have come, and calls the hooks of staff_style (page_site.h) around each run.  They reset the run's
+ * state, fetch the names that the page wanted, write the entry in the Record, and tell owners who is asking. */
 #include "staff_visit.h"
 
 #include "staff_assets.h"

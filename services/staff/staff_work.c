@@ -1,3 +1,9 @@
+/* Lets a page's thread ask questions and begin a bulk act, which is many acts that intake stores as one and then
+ * finishes by itself.  Only the page can send messages, so the thread hands each one over with page_work_call() and
+ * waits for the answer.  make_question() and make_act() are the halves that run in the page.
+ *
+ * The thread waits for the results of a small bulk act.  For a large or slow one, staff_work_settle() leads to the
+ * progress page. */
 #include "staff_work.h"
 
 #include "staff_texts.def"

@@ -1,4 +1,8 @@
-/* Signing in and out, and one's own account.  See SPEC.md, "Checks before a page runs". */
+/* Signing in and out, and one's own account page.  Staff have no passwords: they type their address and get a link by
+ * email.  Opening the link only shows a button; pressing it begins a session at intake and sets the cookie.  An
+ * account's ID is derived from its address with a key, so no look-up is needed.  Its "grants" are its roles, each at
+ * one scope: an association, the network, or operations.
+ * See SPEC.md, "Checks before a page runs". */
 #include "staff_visit.h"
 
 #include "page_mail.h"
@@ -130,7 +134,7 @@ static void enter_printed_link(struct page *page, const json_t *account)
     staff_record(page, &(struct staff_record_entry){.what = TEXT_RECORD_PRINTED_LINK});
 }
 
-/* The page that asked for the sign-in, if this person has a role at its place. */
+/* The page that asked for the sign-in, if this person has a role at its scope. */
 static const char *next_url(struct page *page, const json_t *account)
 {
     const json_t *grants = json_object_get(account, "grants");
@@ -289,7 +293,7 @@ static void go_home(struct page *page)
     page_done(page, staff_home(page, page->association, page->role), NULL);
 }
 
-/* A pattern that begins with /staff has no place, and a route without roles is open to all. */
+/* A pattern that begins with /staff has no scope, and a route without roles is open to all. */
 static const struct staff_route routes[] = {
     {STAFF_GET, "/staff", 0, show_start},
     {STAFF_POST, "/staff", 0, ask_for_link},

@@ -1,4 +1,7 @@
-/* The pages "Name, logo, and contact" and "Applicants' pages". */
+/* The coordinator's pages "Name, logo, and contact", which sets how the association appears on pages and in letters,
+ * and "Applicants' pages", which turns those pages on or off.  The branding is read straight from intake's store, and
+ * changed by acts to intake, whose messages call it a "face".  Today, the home page, gets a line if the contact has
+ * left the staff. */
 #include "association_pages.h"
 
 #include "samples/samples.h"

@@ -1,5 +1,9 @@
-/* The pages "Email texts" and "Privacy and accessibility".  Intake keeps the texts; the courier checks and previews
- * those of emails. */
+/* The pages "Email texts" and "Privacy and accessibility", on which a coordinator rewords the standard texts in English
+ * or Spanish.  Intake keeps an association's own text with its earlier versions, and for an email also a draft.  The
+ * courier, which sends the emails, checks and previews their texts; one that fails the check is saved only as a draft.
+ *
+ * An email's text is "Subject: ...", a blank line, and the body.  Each form carries the version that it was drawn from,
+ * so that the page can show a colleague's newer text ("overtaking"). */
 #include "association_pages.h"
 
 #include "wf_branding.h"
@@ -54,7 +58,7 @@ struct email {
     json_t *kept; /* intake's answer */
 };
 
-/* Of the text in use if `text` is "".  NULL: not yet. */
+/* The courier's preview of `text`, or of the text in use if that is "".  NULL: not yet. */
 static const Endorse__V1__LetterShown *preview_of(struct page *page, const char *text)
 {
     Endorse__V1__MailRequested mail = ENDORSE__V1__MAIL_REQUESTED__INIT;

@@ -1,4 +1,9 @@
-/* The page "Fees and how to pay", and its forms. */
+/* The page "Fees and how to pay", on which a coordinator sees the association's fees, and its forms.  The policy sets
+ * the fees, and the coordinator's changes override them from a given day.  Intake keeps those changes as a numbered
+ * list, along with the words and links that tell people how to pay.
+ *
+ * A fee has a kind and a category, where category 0 stands for all.  Amounts are in minor units.  The forms are rows of
+ * association_forms.def, which staff_form.c reads and sends. */
 #include "association_pages.h"
 
 #include "import_list.h"

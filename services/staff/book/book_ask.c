@@ -1,4 +1,6 @@
-/* What the pages of the cash book ask the owners, and the words that they share. */
+/* What the pages of the cash book share: the period that is asked for, its payments, and some words.  The payments come
+ * from two programs: renewal has those for renewals and reinstatements, and intake has the fees of applications.  Check
+ * numbers are stored sealed, so book_open_numbers() has intake open them. */
 #include "book.h"
 
 #include "people/people.h"

@@ -1,4 +1,7 @@
-/* The cash book: each payment, refund, and returned check on its own date. */
+/* The page and the download of the cash book: each payment, refund, and returned check of a period on its own date,
+ * with totals by method of payment.  book_ask.c gets the payments, each with its "lines" of money in or out, and this
+ * file merges those by date.  Amounts are in minor units, and money that goes out is negative.  A POST searches for a
+ * check's number. */
 #include "book.h"
 
 #include "people/people.h"

@@ -1,4 +1,7 @@
-/* A check that the bank returned, with everyone for whom it paid.  The same page undoes that. */
+/* The page on which a coordinator records that the bank returned a check, or undoes that.  One check can have paid for
+ * several people or fees, and each such "part" is a payment of its own.  parts_of() starts from the payment that the
+ * link names, and finds the others by the check's number and a near date.  The coordinator chooses among them, and each
+ * chosen part gets its own act, to its application or to the person's record. */
 #include "book.h"
 
 #include "people/people.h"

@@ -1,4 +1,6 @@
-/* The scholarships of a period, by fund: the report to a funder. */
+/* The scholarships of a period by fund, as a page or a spreadsheet: the coordinator's report to a funder.  A
+ * scholarship ("award") is the waiver of an application's fees, with an amount and perhaps the name of the fund that
+ * pays. */
 #include "book.h"
 
 #include "people/people.h"

@@ -1,4 +1,10 @@
-/* Card payments: each month's list, and what about them waits for the coordinator.  See services/courier/cards/SPEC.md. */
+/* The coordinator's pages for card payments: each month's list, one order, and the lines on Today, the home page.  The
+ * courier keeps the orders, each of which is one payment through Stripe for one or more fees.  A refund, a dispute, or
+ * a payment that could not be recorded leaves a "task" on the order for the coordinator to settle.
+ *
+ * compare() sets what Stripe has kept beside what the application or the person's account holds.  If they differ, the
+ * coordinator can have make_agree() enter payments and refunds until they match.  Amounts are in minor units.
+ * See services/courier/cards/SPEC.md. */
 #include "import_entries_on_record.h"
 #include "people/import_trial.h"
 #include "staff_page.h"

@@ -1,4 +1,10 @@
-/* One line of a stack of checks: whose it is, what it pays, and what saving it will do. */
+/* Judges one line of "Enter checks", the page on which a coordinator types a stack of checks.  Nothing is saved here:
+ * checks_add_line() builds the line's model, and checks_page.c shows it or sends its "payments".
+ *
+ * judge() takes three steps.  It finds whose check it is.  It finds what the check pays, either an application's fees
+ * or the person's account for renewals, and counts the lines above as paid.  Then it asks whether a doubtful check,
+ * such as a likely duplicate, is meant.  A step that cannot go on calls hold() or ask(), which put a problem or a
+ * question on the line.  Amounts are in minor units, and a "return" is the reinstatement of a lapsed endorsement. */
 #include "checks.h"
 
 #include "import_entries_on_record.h"
@@ -29,7 +35,7 @@ static const char *typed(const struct check *at, const char *name)
     return page_field(at->page, checks_field(at->page, name, at->line));
 }
 
-/* Returns false, so that a step can end with it. */
+/* Puts a problem on the line, at the field `name`.  Returns false, so that a step can end with it. */
 static bool hold(const struct check *at, const char *name, const char *sentence)
 {
     wf_put_text(at->line, "field", checks_field(at->page, name, at->line));
@@ -119,7 +125,7 @@ static json_t *paid_above(const struct check *at, const char *application)
     return paid;
 }
 
-/* False also for a line that was saved before. */
+/* Finds the fees that the payer's open applications owe.  False: not yet, or the line was saved before. */
 static bool open_fees(struct check *at)
 {
     struct import_source source = people_source(at->page);

@@ -1,4 +1,7 @@
-/* "Enter checks": a stack is previewed, and then saved as one bulk act. */
+/* "Enter checks", the page on which a coordinator types a stack of checks, one on each line.  Every POST judges all
+ * lines again (checks_line.c), and shows what each would pay.  Save goes ahead only if that still matches the preview,
+ * whose digest the form carries as "seen".  The lines that are ready go as one bulk act, and those with a problem stay
+ * on the page. */
 #include "checks.h"
 
 #include "people/people.h"

@@ -1,4 +1,10 @@
-/* What "Enter a renewal" takes beside the form and its signatures: hours, the membership, and the check. */
+/* The parts of "Enter a renewal" that come with the form and its signatures when someone renews on paper: lines of
+ * hours, the membership, and the check.  The form's rows are in people_forms.def.  This file reads these fields, sends
+ * their acts, and adds them to the page's model.
+ *
+ * The parts are separate acts, so a refusal can leave some of them saved, and the page then says which.  The IDs of the
+ * hours and the check come from one key that the form carries from try to try, so sending it again enters nothing
+ * twice.  Doubts, such as a likely duplicate, are collected and asked as one question. */
 #include "checks.h"
 
 #include "import_person_and_events.h"

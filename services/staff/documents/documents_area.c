@@ -1,3 +1,9 @@
+/* The staff's pages for uploaded documents, such as transcripts: list, upload, download, remove, restore, and mark as
+ * official.  Documents belong to an application or, as proof for an audit, to a person.  The same functions serve both
+ * "owners", and tell them apart by the path.  The wf_document_*() functions do the transfers with intake.
+ *
+ * documents_add_part() puts the documents on an application's own pages, each beside the entry that it supports.  The
+ * last section adds lines to Today, the home page, for new proof and for documents whose files are lost. */
 #include "documents_area.h"
 
 #include "files/files.h"

@@ -1,4 +1,9 @@
-/* Choose files, try them, import.  Nothing is stored before the import: each form brings the files' text along. */
+/* The page on which a registrar imports the scores and essays of one exam sitting: choose files, see the trial run and
+ * answer its questions, import.  Nothing is stored before the import, so each form carries the files' text along.
+ *
+ * A thread reads the files and runs the trial (work_on), while struct import holds its input and result between the
+ * runs of the page function.  The "plan" is a hash of what is ready to come in.  The Import button sends back the plan
+ * that was shown, and the bulk act begins only if the trial gives the same plan again. */
 #include "sitting_import.h"
 
 #define FILES "files[]"

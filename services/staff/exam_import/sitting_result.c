@@ -1,4 +1,10 @@
-/* What an import brought, and the way back.  Only what is still on record as it was imported is taken back. */
+/* The registrar's page after an import of a sitting's scores and essays: what came in, what was refused, and the form
+ * that takes it back.  Only what is still on record as it was imported is taken back; obstacle_to() decides that.
+ *
+ * The import was a bulk act, and the route's `second_id` is its ID.  An `entry` stands for one of its items, that is,
+ * one examinee's score or essays.  entries_of() says how each went, and describe() adds what it brought and its
+ * examinee, on a GET only for the entries that are shown.  The Undo is another bulk act, sent from a thread, whose
+ * items have the same row numbers.  A "mark" of essays is a fingerprint by which a change is noticed. */
 #include "sitting_import.h"
 
 struct undoing {
@@ -65,7 +71,7 @@ static void free_entries(void *entries)
     json_decref(entries);
 }
 
-/* One for each item, with its row and how it went; NULL: not yet. */
+/* An entry for each item of the import, with its row and how it went; NULL: not yet. */
 static json_t *entries_of(struct page *page, const json_t *bulk, const json_t *undos)
 {
     const json_t *items = rows_of(page, page->second_id, "items",
@@ -111,7 +117,8 @@ static bool describe(struct page *page, const json_t *entries, struct sitting_ro
     return true;
 }
 
-/* NULL: it can be taken back.  Essays count as unchanged until their mark is read. */
+/* Why the entry cannot be taken back, or NULL if it can.
+ * Essays count as unchanged until their mark is read. */
 static const char *obstacle_to(const json_t *entry)
 {
     const json_t *examinee = json_object_get(entry, "examinee"),

@@ -1,4 +1,5 @@
-/* Who sat, and what is on record for them. */
+/* The roster of an exam sitting, for the pages that import its results: who sat, and what is on record for them.  A
+ * "mark" is a fingerprint of an examinee's essays, by which an import tells whether they are the ones on record. */
 #include "sitting_import.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,6 @@
-/* The acts that bring in a score or essays, and take them back.  A step that is refused ends its item. */
+/* Builds the bulk acts that bring in a sitting's scores and essays, and the steps that take them back.  An item is one
+ * part of one examinee's exam, and its steps are sent in order; a step that is refused ends its item.  Each imported
+ * item also stores what it brought and the score that it replaced, for the Undo in sitting_result.c. */
 #include "sitting_import.h"
 
 #include "wf_exam_form.h"

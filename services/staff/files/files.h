@@ -143,9 +143,9 @@ void files_ask_beside_evidence(struct page *page, json_t *file);
 void files_add_lapses(struct page *page, json_t *model, const char *person);
 /* Adds "other_way" if the person's own page has a request for reinstatement, or money for one. */
 void files_add_request(struct page *page, json_t *model, const char *person);
-/* Reading them is recorded. */
 /* Whether the text repeats several words in a row of what a rater wrote. */
 bool files_quotes_rating(struct page *page, const json_t *file, const char *text);
+/* Reading the ratings is recorded. */
 void files_add_ratings(struct page *page, json_t *file);
 /* Adds a line to a story, and returns it.  The newest is first; of two at the same time, the one that was added first. */
 json_t *files_add_line(struct page *page, json_t *lines, wf_time at, const char *text);

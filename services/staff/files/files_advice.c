@@ -1,4 +1,6 @@
-/* An advisor's pages: their applicants, and one draft with their comments.
+/* An advisor helps an applicant with a draft, and decides nothing.  These are their pages: the list of their
+ * applicants, and one draft with a comment for each section and a form that answers the applicant.  files_add_advice()
+ * shows the comments and messages on the coordinator's page of the application (the "file").
  * See services/intake/application/SPEC-applicant.md, "An advisor's comments". */
 #include "files.h"
 

@@ -1,4 +1,9 @@
-/* Assigning reviewers, sending reminders, and giving scholarships, for one file or many: choose, check, do, count. */
+/* The coordinator's pages that assign reviewers to one application (a "file"), and that act on many files from the
+ * list: assign a reviewer, send reminders, give scholarships, or take those back.  A reviewer who is involved in a file
+ * is refused.  One who only has the name of someone in it (a "namesake") is asked about on that file's own page.
+ *
+ * files_chosen() serves every step for many files.  It asks for the reviewer or the scholarship if the act needs one,
+ * shows a check page made from dry runs, and sends the acts once the form comes back "confirmed". */
 #include "files.h"
 
 #include "people/person_payment.h"

@@ -1,5 +1,8 @@
-/* An application's competencies: each item beside its entries, and the reviewers' marks.  A review's marks are a text
- * with a "1" or a "0" for each item of the list. */
+/* An application's competencies: each item of the association's list beside the entries that name it, and the
+ * reviewers' marks.  A review's marks are a text with a "1" (met) or a "0" for each item, in the list's order.
+ *
+ * The middle section turns the unmarked items into a bulleted list in a request for more information.  That list is
+ * plain text that people may edit, so it is found again by its heading, TEXT_UNMET. */
 #include "files.h"
 
 #include "files_texts.def"

@@ -1,5 +1,9 @@
-/* All that waits for the coordinator on one file, on one page.  Each part offers some of the small forms, and the
- * chosen ones are sent in turn. */
+/* One page with all that the coordinator must confirm on an application (a "file"): what the applicant reports, such as
+ * a payment or a transcript, and whether raters and providers are endorsed.  Each matter is a "part" of the page, and
+ * offers some of the small forms of files_forms.def as choices.
+ *
+ * offer() copies such a form's rows and gives its fields names of their own, so that many forms fit on one page.
+ * save() reads all chosen forms first, and then sends them in turn until one is refused. */
 #include "files.h"
 
 #include "documents/documents_area.h"

@@ -1,4 +1,10 @@
-/* A coordinator's decision: the form, the check with the whole email, Undo, and the correction. */
+/* A coordinator's decision on an application (a "file"): approve, ask for more information, or defer.  files_decision()
+ * shows the form, files_check() has intake try the decision and shows the whole email, and files_record() sends it.
+ * Intake holds a decision for a while, during which files_undo() takes it back.  After that it takes
+ * files_correction().
+ *
+ * The reviewers' form (files_review.c) shares files_fill_verdict() and files_read_verdict().  In an act, "words" are
+ * for the applicant, and "why" is the reason that stays with staff. */
 #include "files.h"
 
 #include "endorse/v1/internal.pb-c.h"

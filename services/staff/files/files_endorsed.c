@@ -1,4 +1,7 @@
-/* The facts for the forms that say whether a rater or a provider is an endorsed professional.
+/* The facts for the forms on which a coordinator says whether a rater or a provider of supervision is an endorsed
+ * professional.  That person is the "named" one.  files_add_named() asks intake for the periods in which they count as
+ * endorsed, and for people on a registry who may be the same person ("suggested").  The form's fields start with what
+ * the application claims about them.
  * See services/intake/person/SPEC.md, "Endorsements of raters and providers". */
 #include "files.h"
 
@@ -56,7 +59,8 @@ static void add_words(struct page *page, json_t *person)
     }
 }
 
-/* Under another address, anyone is a new person to us. */
+/* The names of the applicant and other raters that are like this one.  Anyone can get a second record by
+ * using another address. */
 static json_t *namesakes_of(const json_t *file, const json_t *named)
 {
     const json_t *raters = json_object_get(file, "raters");

@@ -1,4 +1,6 @@
-/* A file's entries in a table for each kind, newest first, and what has changed since the last round. */
+/* Arranges the entries of an application (a "file") for its pages: a table each for education, work, supervision
+ * ("rsc"), and training, newest first.  In a long table, the older entries that need no attention are folded away.  It
+ * also sums up what has changed since the last round of review.  In the model, "papers" are uploaded documents. */
 #include "files.h"
 
 #include "files_texts.def"
@@ -122,7 +124,7 @@ static json_t *group_of(struct page *page, const struct kind *kind, const json_t
     return group;
 }
 
-/* Adds the lines about what is no entry.  A new document is found with its entry, if it has one. */
+/* Adds the changes to documents, competencies, and ratings.  A new document is found with its entry, if it has one. */
 static void add_other_changes(struct page *page, json_t *file)
 {
     size_t papers = 0, ratings = 0;

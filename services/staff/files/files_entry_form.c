@@ -1,4 +1,7 @@
-/* The fields that only the forms of entries have, and how such a form starts when it edits one. */
+/* The types of fields that the forms for an application's entries use (files_forms.def): hours, competencies, a day or
+ * a month, and so on.  A field's reader puts what was typed into `form->data`, the act that is being filled.  In an
+ * edit, the fact "as_sent" is the entry as it is on record, and files_start_edit() makes the fields' first values from
+ * it. */
 #include "files.h"
 
 #include "import_typed.h"

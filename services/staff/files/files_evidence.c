@@ -1,4 +1,10 @@
-/* A file's requirements, each with what is asked for and what is there. */
+/* The part of an application's ("file's") pages that sets each requirement beside what the applicant has of it.
+ * Coordinators, reviewers, and advisors all see it.  Intake does the judging; this file words the result, and sorts it
+ * into an open table, with what is missing first, and a folded one.
+ *
+ * files_add_evidence(), at the end, asks for the evidence and the entries, and adds them and their HTML to the file's
+ * model.  The forms also take their choices of what can be waived from there.  files_add_lapses() and
+ * files_add_request() add hints from renewal about the applicant's other endorsements. */
 #include "files.h"
 
 #include "documents/documents_area.h"
@@ -45,7 +51,7 @@ static bool is_yes_or_no(const json_t *requirement)
            staff_is(requirement, "code", "education-or-work");
 }
 
-/* What the file has of it. */
+/* In words, what the file has of the requirement. */
 static const char *state_of(struct page *page, const json_t *file, const json_t *requirement)
 {
     int64_t have = wf_number_in(requirement, "have");
@@ -104,7 +110,8 @@ static void explain_fees(struct page *page, const json_t *file, const json_t *re
     }
 }
 
-/* Such as transcripts without a degree, a fee of nothing, or a limit on providers without any. */
+/* True for a requirement that is met only because it does not apply, such as transcripts without a
+ * degree, a fee of nothing, or a limit on providers without any. */
 static bool asks_nothing(const json_t *requirement)
 {
     return wf_flag_in(requirement, "met") && wf_number_in(requirement, "have") == 0 &&
@@ -159,7 +166,7 @@ static void name_exception(json_t *file, json_t *exception)
         wf_put(entry, "waiver", json_incref(exception));
 }
 
-/* It is only a hint, so the page does not wait long for it. */
+/* The person's endorsements and account at renewal.  They are only a hint, so the page does not wait long. */
 static const json_t *standing_of(struct page *page, const char *person)
 {
     const char *id = page_format(page, "%s~%s", page->association, person);

@@ -1,4 +1,6 @@
-/* One file, and its pages for raters, exceptions, and what arrives on paper. */
+/* The coordinator's page of one application (a "file"), and its smaller pages for raters, exceptions, and what arrives
+ * on paper.  files_file() collects the parts that other files make, such as the ratings, the story, and the evidence.
+ * It adds the steps that show how far the application is, and the "points" that need the coordinator's judgment. */
 #include "files.h"
 
 #include "wf_names.h"
@@ -68,7 +70,7 @@ static void add_namesakes(struct page *page, const json_t *file, json_t *points)
     }
 }
 
-/* What needs judgment. */
+/* What the coordinator should weigh, each with the anchor of its section on the page. */
 static json_t *points_of(struct page *page, const json_t *file)
 {
     const json_t *raters = json_object_get(file, "raters");

@@ -1,4 +1,11 @@
-/* The small forms of files_forms.def: their own types of fields, and the people whom they add. */
+/* The coordinator's small forms about one application (a "file"): entering what came on paper, naming a rater or an
+ * advisor, making an exception, and the like.  Each form is a run of rows in files_forms.def, which staff_form.c draws,
+ * reads, and sends.  This file has the readers of their fields, the acts that need more than sending, and the pages.
+ *
+ * `form->facts` is what the form starts from, and also its template's model; `form->data` is the act being filled.
+ * carry_out() gives the order: read the fields, ask about doubts such as a namesake or a second application, add the
+ * "newcomer" if a typed person has no record, and send the acts.  A doubt is a problem of the form until the
+ * coordinator answers it.  A page function runs again from the top whenever answers arrive (page.h). */
 #include "files.h"
 
 #include "people/people.h"
@@ -51,7 +58,7 @@ static void read_choice(struct staff_form *form, const struct staff_row *row)
         wf_put_optional(form->data, row->name, value);
 }
 
-/* "FS-IMH" */
+/* Splits a code such as "FS-IMH" into its category and its age line. */
 static void read_endorsement(struct staff_form *form, const struct staff_row *row)
 {
     const char *code = staff_typed(form, row, TEXT_MAX), *line = strchr(code, '-');
@@ -64,7 +71,7 @@ static void read_endorsement(struct staff_form *form, const struct staff_row *ro
         wf_put_flag(form->data, "endorsed", true);
 }
 
-/* "MI" or "US-MI" */
+/* Reads a state or province, such as "US-MI".  "MI" alone is in the country of the page's locale. */
 static void read_region(struct staff_form *form, const struct staff_row *row)
 {
     char *region = g_ascii_strup(staff_typed(form, row, TEXT_MAX), -1);
@@ -228,7 +235,7 @@ static bool is_alive(struct page *page, const char *id)
     return !page_has_problems(page) && !page_is_waiting(page);
 }
 
-/* Under another address, the applicant is a new person to us. */
+/* Asks about a rater with the applicant's name, who may be the applicant under another address. */
 static void ask_about_applicants_name(struct staff_form *form, const char *id)
 {
     struct page *page = form->page;
@@ -276,7 +283,7 @@ static bool send_rating(struct staff_form *form, struct page_call call)
     return staff_form_act(form, call)->is_ok;
 }
 
-/* [{kind, paymentId, amountMinor}] */
+/* The fees that the file still owes, as [{kind, paymentId, amountMinor}]. */
 static json_t *fees_owed(struct page *page, const json_t *file)
 {
     static const struct wf_value kinds[] = {{"reinstatement-fee", "FEE_REINSTATEMENT"},
@@ -338,7 +345,7 @@ static bool send_membership(struct staff_form *form, struct page_call call)
     return false;
 }
 
-/* "FS-IMH" */
+/* The endorsement that the file is for, as a code such as "FS-IMH". */
 static const char *entered_code(const struct staff_form *form)
 {
     return page_format(form->page, "%s-%s", wf_text_in(form->facts, "entered_category"),

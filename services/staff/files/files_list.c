@@ -1,4 +1,6 @@
-/* Applications: who is stuck, at what, for how long. */
+/* The list of applications ("files"), as a page or a spreadsheet.  It shows the coordinator each one's stage, whom it
+ * waits for, and for how long.  Intake filters and counts the rows; this file passes the filters on and adds the words.
+ * The same list serves a search by name and, with ?event=, the applications behind a figure or a deadline. */
 #include "files.h"
 
 #include "wf_sheet.h"

@@ -1,4 +1,9 @@
-/* What all pages of applications share: asking intake, and turning its answers into models. */
+/* What all pages of applications ("files") share: asking intake, and turning its answers into models for templates.  A
+ * page begins with files_open(), which gives the file's head, and asks for more with files_part().  Both return NULL
+ * until the answer has come, and the page is then run again (page.h).
+ *
+ * Answers are "dressed": files_dress() walks a copy and adds words beside each member that holds a date or a person's
+ * ID. */
 #include "files.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,8 @@
-/* A file's ratings side by side, question by question. */
+/* The reference ratings of an application (a "file"), side by side for its coordinator or reviewers: a column for each
+ * rater, and a row for each question, grouped by the form's sections ("domains").  Only the reference program has the
+ * answers.  Reading them takes an act that announces the reader, and then questions that fetch the text in parts.
+ *
+ * files_quotes_rating() reads them too, to keep a reviewer from quoting a rater's remarks to the applicant. */
 #include "files.h"
 
 #include "wf_names.h"

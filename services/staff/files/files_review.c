@@ -1,4 +1,7 @@
-/* A reviewer's pages: my files, and one review. */
+/* A reviewer's pages: the list of their applications ("files"), and one file with the form for its review.  The form
+ * saves a draft or sends the review, and the reviewer can undo that or hand the file back.  A review has a decision,
+ * marks for the competencies, "why" for staff, and "words" for the applicant.  read_words() checks that the words quote
+ * no rater and do not name the reviewer.  Once a file has left the reviewer, they see only what they wrote. */
 #include "files.h"
 
 #include "page_merge.h"

@@ -1,4 +1,7 @@
-/* A file's emails and what happened, from its dates and its log (services/intake/application/staff/application_log.c). */
+/* The two histories on the page of an application (a "file"): the `story` of what happened, and the `emails` that it
+ * caused.  Both are made from the file's dates, its raters, and its log
+ * (services/intake/application/staff/application_log.c), and both are newest first.  The courier is then asked which of
+ * the emails have not left (files_unsent.c). */
 #include "files_unsent.h"
 
 #include "files_texts.def"

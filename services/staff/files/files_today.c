@@ -1,4 +1,6 @@
-/* The applications' lines of Today. */
+/* The lines about applications ("files") on Today, the coordinator's home page.  One question to intake gives the files
+ * that wait for the coordinator, each with a "wait" code that the table `lines` turns into a title and a button.  The
+ * same answer has the counts for deadlines, for money owed or overpaid, and for the figures beside the lines. */
 #include "files.h"
 
 #include "confirm_texts.def"

@@ -1,3 +1,6 @@
+/* Marks the lines in a list of emails whose letters have not left.  The lines are made from a log, which mostly knows
+ * only that a letter was asked for.  So the courier is asked for its unsent letters about the same record, and each is
+ * matched to a line by its template and its time. */
 #include "files_unsent.h"
 
 #include "endorse/v1/ops.pb-c.h"

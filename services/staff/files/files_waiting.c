@@ -1,5 +1,9 @@
-/* The hours of renewers that wait for the answer about one provider, and what an answer would make of them.
- * The first answer ends the question for all of them, so one that leaves hours out is asked about. */
+/* Supervision hours count toward a renewal only if their provider qualifies.  Until the coordinator has answered that
+ * question about a provider, renewers' hours with them wait.  This file adds those hours to the forms that give the
+ * answer: confirm an endorsement held elsewhere, vet the provider, or link them to someone on a registry.
+ *
+ * try_provider() works out which hours an answer would count.  The first answer ends the question for all renewers, so
+ * the form's last field, waiting_field, asks for a confirmation if any hours would be left out. */
 #include "files.h"
 
 #include "people/people.h"
@@ -190,7 +194,7 @@ void files_add_link_outlook(struct page *page, json_t *facts, const json_t *peri
                                  {"all", wf_text_in(result, "all")}));
 }
 
-/* A yes stands for one answer, as `said`, and its result. */
+/* Asks for a confirmation if hours would be left out.  A yes holds only for this answer (`said`) and result. */
 static void ask_about(struct staff_form *form, const struct staff_row *row, const char *said,
                       json_t *result)
 {

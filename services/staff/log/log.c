@@ -1,4 +1,7 @@
-/* The Record: who did what, and why.  See SPEC.md, "The Record". */
+/* The page and the downloads of the Record, the log of who on the staff did what, and why.  Each association has its
+ * own Record, and so has operations.  Intake keeps the entries (its messages call them "deeds"), filters them, and
+ * flags what the reader may not see.  This file puts them in words and groups them by day.  staff_record.c writes them.
+ * See SPEC.md, "The Record". */
 #include "staff_subject.h"
 
 #include "wf_sheet.h"

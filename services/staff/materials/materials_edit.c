@@ -1,5 +1,9 @@
-/* Making a draft: the upload and the editor.  They are separate pages, because the server cannot read anything of a form
- * whose file is too large. */
+/* The two pages that make a draft of a material, which is one of an association's own texts, such as its Code of Ethics
+ * or an exam: the upload and the editor.  They are separate, because the server cannot read anything of a form whose
+ * file is too large.
+ *
+ * Both fill `typed`, a JSON object of the editor's fields.  save() stores it as the draft's outline, together with the
+ * text that wf_outline_convert() makes of it.  A draft with mistakes is saved too, and the editor then lists them. */
 #include "materials.h"
 
 #include "wf_json.h"
@@ -25,7 +29,8 @@ static const struct wf_value fields[] = {{"title", TEXT_FIELD_TITLE},
                                          {"spanishScale", TEXT_FIELD_SPANISH_SCALE},
                                          {0}};
 
-/* Anything else is saved as a new draft, so typing is not lost if a colleague has published or discarded this one. */
+/* A version that is not editable is saved as a new draft, so typing is not lost if a colleague has
+ * published or discarded this one. */
 static bool is_editable(const struct materials_version *version)
 {
     return version->is_draft && !version->refusal[0];

@@ -1,4 +1,6 @@
-/* The parts of models that several of the pages have. */
+/* The parts of template models that several pages about materials share.  A material is one of an association's own
+ * texts, such as its Code of Ethics or an exam.  Here are the model of a kind and of a version, a version's row in a
+ * list, the findings of the outline's conversion in words, and the warnings about an exam. */
 #include "materials.h"
 
 #include "wf_branding.h"

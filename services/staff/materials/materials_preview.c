@@ -1,4 +1,6 @@
-/* One version, drawn with the templates that its users get. */
+/* The page of one version of a material, an association's own text such as its Code of Ethics or rating form.  It is
+ * drawn with the templates that its users get, in the language and for the category that the viewer chooses.  For a
+ * draft, the page also lists what keeps it from being published. */
 #include "materials.h"
 
 #include "wf_competencies.h"

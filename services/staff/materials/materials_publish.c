@@ -1,4 +1,7 @@
-/* Publishing, adopting a sample, retiring, and discarding.  Each first shows what will change, by trying it on the catalog. */
+/* The pages that publish a draft of a material (one of an association's own texts), adopt a sample, retire a version,
+ * or discard a draft.  Each first shows what will change.  It makes the change in the page's copy of the catalog, and
+ * compares who gets which version before and after.  `audiences` is a set of bits, one for each category and age
+ * line. */
 #include "materials.h"
 
 #include "materials_texts.def"

@@ -1,4 +1,7 @@
-/* Which version each category gets, as wf_material_choose() decides it for the programs. */
+/* Works out which version of a material each category gets, as wf_material_choose() decides it for the programs.  An
+ * "audience" is a category with an age line, numbered category * WF_AGE_LINES + age_line, and a set of audiences is a
+ * mask of those bits.  Exams go by category alone (age line 0), and the Code of Ethics and the agreement have the one
+ * audience 0. */
 #include "materials.h"
 
 #include "wf_labels.h"

@@ -1,4 +1,8 @@
-/* Asking intake for versions, and saving a draft. */
+/* Loads and saves the versions of materials, an association's own texts such as its Code of Ethics or an exam, for the
+ * other pages of this folder.  The catalog has a "head" for each version that is no draft: all about it but its text.
+ * A version is a sample, a file of the installation, or one that was published here.  materials_open() adds the text of
+ * the one that the route names.  A route with only the name of a kind opens an empty version, from which a new draft
+ * begins. */
 #include "materials.h"
 
 #include "wf_outline.h"

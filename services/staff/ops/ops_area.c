@@ -1,4 +1,6 @@
-/* Addresses, menu, the lines of Today, and those above every page. */
+/* The routes and the menu of operations' pages, and of the coordinator's page of undelivered emails.  This area also
+ * warns others.  It adds lines to Today, the coordinator's home page, about email, and about any condition that needs a
+ * person if the installation has no operations staff.  While queues are halted, it puts an alarm above every page. */
 #include "ops.h"
 
 enum { WATCHERS = STAFF_OPERATIONS | STAFF_AUDITOR };

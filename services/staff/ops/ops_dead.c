@@ -1,4 +1,6 @@
-/* Dead letters, one card for each cause. */
+/* Operations' page of dead letters, the messages that a program could not apply.  ops_dead_letters() asks each running
+ * instance for its own, and the page groups them into one card for each cause.  The exam's letters are confidential,
+ * and come only as counts by week.  ops_repair.c has the acts on them. */
 #include "ops.h"
 
 static const struct cause {

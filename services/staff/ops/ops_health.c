@@ -1,4 +1,8 @@
-/* Health: the table of conditions as eight questions, and four that are asked only when something is wrong. */
+/* Health, the home page of operations.  It groups the conditions that `endorsectl status` shows under plain questions
+ * about programs, email, backups, and so on.  Eight questions are always shown, and four only when something is wrong.
+ *
+ * A question is answered by those of its conditions that hold.  If none does, its `fact` function says what is known
+ * instead, such as the age of the last backup.  Each question gets a verdict, and the worst come first. */
 #include "ops.h"
 
 enum { PORTALS_SHOWN = 4, FEW_EMAILS = 3 };

@@ -1,7 +1,9 @@
-/* History: what happened, when, and for how long.  See proto/SPEC-operations.md, "History". */
+/* Operations' page History: the incidents of the last hour, day, or month, such as a crash or a paused queue, with when
+ * each began and how long it lasted.  ops_snapshot.c records them, and ops_plot.c adds the plots of the queues.  An
+ * incident without "until" is still going on.  See proto/SPEC-operations.md, "History". */
 #include "ops.h"
 
-/* Any other condition is quoted. */
+/* The sentence for each kind of incident.  Any other kind gets the sentence of its condition. */
 static const struct wf_value sentences[] = {{WF_INCIDENT_CRASH, TEXT_WAS_CRASH},
                                             {WF_INCIDENT_RESTART, TEXT_WAS_RESTART},
                                             {WF_INCIDENT_WEBHOOK, TEXT_WAS_WEBHOOK},

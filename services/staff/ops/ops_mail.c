@@ -1,4 +1,10 @@
-/* Emails that did not leave: by cause for operations, by file for a coordinator. */
+/* The pages about emails that did not leave.  Operations sees them counted by cause, and a coordinator sees the
+ * association's own one by one, and gets lines on Today, the home page.  `page->policy` is NULL for operations.
+ *
+ * Each instance of the courier, the program that sends mail, is asked, and the answers are merged.  The table `causes`
+ * turns a state and a reason into words.  Sending again starts a "run" that has the form's ID; the page looks a few
+ * times how far it is, and then leads back to the list.  The exam's emails are confidential, so they are only counted
+ * by week. */
 #include "ops_mail.h"
 
 #include "ops.h"
@@ -324,7 +330,7 @@ static bool tell_couriers(struct page *page, enum wf_message message,
     return is_ok;
 }
 
-/* Without an ID, the form says which. */
+/* Sends the email with this ID again, or with "" those that the form's fields select. */
 static bool send_chosen(struct page *page, const char *id)
 {
     Endorse__V1__MailResend resend = ENDORSE__V1__MAIL_RESEND__INIT;

@@ -1,4 +1,10 @@
-/* Portals: when each was last heard, whether it gets its updates, and what repairs that. */
+/* Operations' pages about portals, the outside systems that send events and get updates by webhook.  They show when
+ * each portal was last heard and whether its webhook works.  Operations can correct or end a webhook, revoke a portal's
+ * access, and send missed updates again.
+ *
+ * The rows come from all instances of intake.  A portal's updates are numbered: `outcomes` is the last that exists, and
+ * `delivered` the last that arrived.  Sending again sets the next number to deliver, and then looks a few times how
+ * many have arrived. */
 #include "ops_portals.h"
 
 #include "ops.h"

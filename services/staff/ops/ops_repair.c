@@ -1,4 +1,9 @@
-/* Acts on dead letters: trial, retry with repair, discard, and bringing back. */
+/* What operations can do about dead letters, the messages that a program could not apply: try a repair without
+ * committing it, retry with the repair, discard a letter, and bring a discarded one back.  Each is one step of the same
+ * message, sent to the instance that holds the letter.
+ *
+ * A trial covers the letters of one cause, and its form carries their keys to the retry.  The exam's letters are
+ * confidential: they are tried all at once, and the page says only whether all, some, or none went through. */
 #include "ops.h"
 
 #define STEP(name) ENDORSE__V1__MEND_STEP__MEND_##name

@@ -1,4 +1,6 @@
-/* The installation as its heartbeats show it, and the recorder of its history. */
+/* Reads the programs' heartbeats from the store, and works out the installation's health from them.  Pages call
+ * ops_look() for that.  The server also calls ops_sample() in each turn, which looks every ten seconds.  Every look
+ * feeds the alerts and the history of incidents and queues, which this file keeps in memory and saves to the store. */
 #include "ops.h"
 #include "ops_alerts.h"
 #include "wf_json.h"
@@ -6,7 +8,7 @@
 static const wf_time sample_every = 10 * WF_SECOND;
 static const wf_time save_figures_every = WF_MINUTE;
 
-/* Since this program started. */
+/* The recorder's state, which lasts as long as this program. */
 static wf_time next_sample, next_save;
 static bool had_store;
 static json_t *history;

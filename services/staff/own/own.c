@@ -1,4 +1,10 @@
-/* Which records are a staff member's own: their answer, a colleague's correction, and the cases that wait. */
+/* No one on the staff may work on their own case, so each staff account is "tied" to the person records that are its
+ * holder's.  These pages keep the ties right.  At /my-records, staff say which records are theirs, and whether a record
+ * with their name (a "namesake") is someone else's.  A coordinator confirms such a denial at /namesakes, and corrects a
+ * colleague's ties at /records-of.  Intake stores the ties and enforces them.
+ *
+ * The last section asks the question above a page, and adds lines to Today, the home page, such as for a coordinator's
+ * own case that has no one to handle it. */
 #include "staff_page.h"
 
 #include "people/people.h"

@@ -1,4 +1,6 @@
-/* The routes, and what Today and the tabs say of waiting papers. */
+/* The routes of the pages on which the chief reader and the committee see exam papers.  The table `kinds` has the
+ * things that a paper can wait for.  The exam program counts the papers of each kind, and each count becomes a tab of
+ * the list and a line on Today, the home page. */
 #include "papers.h"
 
 static const struct kind {

@@ -1,4 +1,7 @@
-/* The committee's list, and the page on which a member reads a paper and decides it. */
+/* The pages of the committee, which decides an exam paper whose readers are far apart: its list, and one paper with the
+ * readers' score sheets.  A member either proposes scores with a reason, or confirms the open proposal.  The exam
+ * program has the sheets and takes the votes.  Only intake can open the paper's text, and does so for the ticket that
+ * comes with the paper. */
 #include "papers.h"
 
 enum {
@@ -56,7 +59,7 @@ static bool vote(struct page *page, const json_t *criteria)
     return is_ok;
 }
 
-/* The sheets go by their totals, so that their order names no reader. */
+/* The sheets are sorted by their totals, so that their order names no reader. */
 static void add_scores(struct page *page, json_t *paper)
 {
     json_t *sheets = staff_sorted(page, json_object_get(paper, "sheets"), "total"), *sheet;

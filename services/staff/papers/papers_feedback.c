@@ -26,7 +26,7 @@ static bool has_names(const json_t *pieces)
     return ANY_IN(piece, pieces, wf_flag_in(piece, "isName"));
 }
 
-/* The texts go by their words, so that their order names no reader. */
+/* The texts are sorted alphabetically, so that their order names no reader. */
 static void add_words(struct page *page, json_t *paper, const json_t *opened)
 {
     json_t *texts = page_keep(page, json_array()), *edited = json_object_get(opened, "edited");

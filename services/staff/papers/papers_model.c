@@ -1,4 +1,6 @@
-/* Exam's papers, with the names of their readers and with words for their codes. */
+/* Asks for exam papers, for the pages of the chief reader and the committee, and makes their models.  The exam program
+ * knows a paper by its random handle, and its readers only by ID, so the readers' names and all texts come from intake.
+ * A "seat" is one reader's assignment to a paper. */
 #include "papers.h"
 
 #include "wf_labels.h"

@@ -1,4 +1,9 @@
-/* Import: choose a file, match the columns, try it, import. */
+/* The page on which a coordinator imports a spreadsheet of endorsed people, memberships, payments, or hours.  Its steps
+ * are: choose a file, match the columns, see the trial run and answer its questions, import.  Nothing is stored before
+ * the last step, so each form carries the file and all answers along.
+ *
+ * import_trial.c does the work and returns a struct trial.  import_page(), at the end, picks the step to show, and the
+ * rest of this file builds the models.  A row is ready, unclear (it has an open question), or left out. */
 #include "import_trial.h"
 
 #include "import_page_texts.def"

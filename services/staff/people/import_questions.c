@@ -1,4 +1,6 @@
-/* The questions of a trial run, as fields of a form.  Rows that one answer settles share a question. */
+/* Turns the questions of an import's trial run into fields of a form, as choices or as a text to type.  Each question
+ * gets a key that says what its answer is about, such as "dates" or "cell 57 email".  Rows that one answer settles get
+ * the same key, and so share a question.  take_answer() in import_trial.c reads the answers back by these keys. */
 #include "import_trial.h"
 
 #include "wf_category_names.h"
@@ -41,7 +43,7 @@ static void offer_endorsements(const struct asking *asking)
     }
 }
 
-/* Those of questions about the records (struct import_whose). */
+/* Offers the choices of a question about the records, which struct import_whose has as values and labels. */
 static void offer_choices(const struct asking *asking)
 {
     g_auto(GStrv) words = g_strsplit_set(asking->row->whose.choices, "\t\n", 0);

@@ -1,4 +1,11 @@
-/* After an import: the list of imports, and the pages that release or undo one. */
+/* What a coordinator can do after importing a spreadsheet: release the import, which lets letters, lapses, and
+ * renewals begin, or undo it.  The first part lists the imports and their lines on Today, the home page.  It joins an
+ * import's `history`, made from intake's bulk acts, with what renewal has of it.
+ *
+ * The second part is the page for both acts.  A thread (staff_work.h) makes a plan of whom the act touches and what
+ * must stay, such as a payment that has been refunded since.  A GET shows the plan; a POST plans again and sends it as
+ * a bulk act.  struct taking holds this work while the page function is run again for each answer.  Sets of IDs are
+ * JSON objects with the IDs as keys. */
 #include "import_bulk.h"
 #include "mail_titles.h"
 #include "people.h"
@@ -33,7 +40,8 @@ static json_t *histories_of(struct page *page)
     return import_pass_on_waiting(&port, histories) ? histories : NULL;
 }
 
-/* `held` is what renewal has of it.  Either may be NULL. */
+/* The model of what can be done with one import.  `held` is what renewal has of it, and `history` what
+ * intake has.  Either may be NULL. */
 static json_t *offers_of(struct page *page, const char *id, const json_t *held,
                          const json_t *history)
 {

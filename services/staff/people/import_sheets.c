@@ -1,4 +1,6 @@
-/* A trial's rows in words, and as a spreadsheet. */
+/* Puts the rows of an import's trial run in words, and writes its two downloads.  Both repeat the cells of the uploaded
+ * file and add columns.  The report says what becomes of every row.  The "leftovers" have only the rows that did not
+ * come in, with the reason, so that they can be corrected and uploaded again. */
 #include "import_trial.h"
 
 #include "wf_category_names.h"

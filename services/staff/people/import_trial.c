@@ -1,3 +1,10 @@
+/* The trial run behind each step of importing a spreadsheet.  trial_run() collects the coordinator's answers from the
+ * form, and a thread does the rest in work_on(): it reads the file, judges the rows, and then imports them or writes a
+ * download if the form's step asks for that.
+ *
+ * Judging matches each row with the people and entries on record, and tries its acts as dry runs, so that a row that
+ * would be refused is left out beforehand.  The thread has the page ask its questions (page_work_call).  An answer is
+ * keyed by what it is about, such as "dates" or "cell 57 email"; import_questions.c makes those keys. */
 #include "import_trial.h"
 
 #include "wf_validate.h"

@@ -1,4 +1,6 @@
-/* The inactive registry: who is on it, and whether the public sees it. */
+/* The inactive registry is an association's list of people whose endorsements are inactive.  On this page the
+ * coordinator sees the names as the public would, and decides whether the public sees them.  The decision is stored
+ * with the association's branding.  Until it is made, Today, the home page, has a line that asks for it. */
 #include "people.h"
 
 #include "wf_branding.h"

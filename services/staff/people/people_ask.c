@@ -1,3 +1,10 @@
+/* How the pages about people get their data.  It has two owners: intake (WF_MESSAGE_PEOPLE_READ) knows who people are,
+ * and renewal (WF_MESSAGE_RENEWALS_READ) knows their "standing", that is, their endorsements and account.  A list is
+ * fetched as IDs first, chosen by renewal and in intake's order of names.  Then both owners are asked for the rows that
+ * are needed, and the two halves of each person are merged into one JSON object.
+ *
+ * A function returns NULL until its answers have come, and the page is then run again (page.h).  A stand-in handles
+ * only the coordinators' own cases, so their lists are narrowed to those records. */
 #include "import_person_and_events.h"
 #include "import_trial.h"
 
@@ -72,7 +79,8 @@ GPtrArray *people_ids_noting(struct page *page, enum wf_message owner, json_t *a
     return ids;
 }
 
-/* In place, since a download has thousands.  The two have no member in common. */
+/* Merges the person into their standing without a copy, since a download has thousands.
+ * The two have no member in common. */
 static json_t *merged(json_t *person, json_t *standing)
 {
     (void)json_object_update(standing, person);
@@ -217,7 +225,7 @@ int64_t people_count(const json_t *summary, const char *list)
     return wf_number_in(json_object_get(summary, "counts"), list);
 }
 
-/* In the order of `all`. */
+/* The IDs that are in both arrays, in the order of `all`. */
 static GPtrArray *common_ids(const GPtrArray *all, const GPtrArray *some)
 {
     if (!all || !some)

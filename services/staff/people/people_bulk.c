@@ -1,4 +1,7 @@
-/* The forms of people_bulk_forms.def: who is in, and what their check pages show. */
+/* The coordinator's acts on the renewals of one or many people, such as reminding them, giving more time, or waiving a
+ * requirement.  The forms are rows of people_bulk_forms.def, and the last word of the path names one.  A GET is the
+ * check page: it shows who is in, and who is left out by the form's why_*() function, which returns a reason or "".  A
+ * POST sends the act for all who were shown. */
 #include "lines/people_lines.h"
 
 #include "people_form.h"
@@ -32,7 +35,7 @@ static const char *why_no_renewal(const json_t *person)
     return people_is_overdue(person) ? TEXT_BRING_BACK_FIRST : TEXT_NO_RENEWAL;
 }
 
-/* Of a leave that runs or has run out; 0: there is none. */
+/* The last day of a leave that runs or has run out; 0: there is none. */
 static wf_date leave_end(const json_t *person)
 {
     const json_t *endorsements = json_object_get(person, "endorsements");

@@ -1,4 +1,9 @@
-/* The board's figures of a year, and the list behind each.  Renewal counts endorsements, and intake applications. */
+/* The figures of one year that a coordinator reports to the association's board, and the list behind each figure.  Two
+ * programs supply them: renewal counts endorsements and their fees, and intake counts applications ("files").  enum
+ * figure names them all, with renewal's first.  A `kind` is one endorsement, that is, a category with an age line.
+ *
+ * Each count links to its list.  The lists of renewal's figures are served here, as a page or a spreadsheet; intake's
+ * lead to the list of applications. */
 #include "people.h"
 
 #include "wf_branding.h"

@@ -1,4 +1,6 @@
-/* The owners' numbers and codes, in words. */
+/* Turns the numbers and codes that intake and renewal give about people into words for pages: dates, names of
+ * endorsements, statuses, titles of lists, and the model of a person's row in a table.  A "kind" is the code of an
+ * endorsement's category and age line, such as "FS-IMH".  The last functions send a spreadsheet as a download. */
 #include "people.h"
 
 #include "files/files.h"

@@ -1,4 +1,11 @@
-/* The forms of people_forms.def: their own types of fields, and the acts that take more than sending. */
+/* The coordinator's forms about one person: payments, hours, renewals on paper, sanctions, their Undo, and the like.
+ * Each form is a run of rows in people_forms.def, which staff_form.c draws, reads, and sends.  This file has the
+ * readers of their fields, the send_*() functions of acts that need more than sending, and person_act_page(), which
+ * serves them all.  The route's `second_id` names the form, and the field "entry" names the payment, waiver, or hours
+ * that it is about.
+ *
+ * `form->facts` is what the form starts from, and also its template's model.  person_of() finds the person in it, as
+ * intake and renewal gave them before the act. */
 #include "people.h"
 
 #include "book/book.h"

@@ -1,5 +1,7 @@
-/* A form asks what an import would: whether a payment or hours are on record already, whether a payment's year is right,
- * whether a membership began in time, and whether the day of a death is right. */
+/* Fields that make a form ask what an import would: whether a payment or hours are on record already, whether a
+ * payment's year is right, whether a membership began in time, and whether the day of a death is right.  Each is a row
+ * that follows those it checks, and looks at what they put into `form->data`.  A doubt is a problem of the form until
+ * the form comes back with the answer. */
 #include "people.h"
 
 #include "import_entries_on_record.h"

@@ -1,4 +1,7 @@
-/* Endings, corrections, audits, and endorsements held elsewhere: their fields, and their part of a person's page. */
+/* The fields and facts of the forms that end, transfer, or correct a person's endorsement, or record one that is held
+ * elsewhere.  people_ends_facts() gives those forms what they start from; the link to such a form names its endorsement
+ * in the field "held", as a code like "FS-IMH".  people_add_ends() gives the person's page the lists and flags that
+ * decide which of these forms, and which for audits, it offers. */
 #include "people.h"
 
 #include "files/files.h"

@@ -1,4 +1,11 @@
-/* People: the search, one person, and two records of one person. */
+/* The coordinator's pages about people: the search, one person's page, and the page that joins two records of one
+ * person.  A `person` here is the JSON of people_one(), which merges intake's record (who they are) with renewal's
+ * standing (their endorsements and account).  The *_model() and add_*() functions turn it into what a template shows.
+ *
+ * For a join, intake and renewal first try it on copies, so that the coordinator sees the result and says whether
+ * payments and hours that are on both records are duplicates.  One record `stays` and the other `ends`.
+ *
+ * A question returns NULL until its answer has come; the page function then returns, and is run again (page.h). */
 #include "people.h"
 #include "person_payment.h"
 

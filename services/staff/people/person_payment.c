@@ -1,3 +1,10 @@
+/* A person's payments as the coordinator sees them.  In order: the models that show a payment; the facts and fields of
+ * the form that enters one, which proposes what it is for and how much is owed; and the sentence that says afterward
+ * what the payment did.  `person` is the JSON of people_one(), and amounts are in minor units.
+ *
+ * A "return" is the reinstatement of a lapsed endorsement, and the person's "wayBack" says what it costs.  It is
+ * reached either by a request, which is paid here, or by an application (a "file"), which takes its own fees.  Only in
+ * a payment's own members, such as "returnedOn", does the word mean a check that the bank sent back. */
 #include "person_payment.h"
 
 #include "wf_payment.h"

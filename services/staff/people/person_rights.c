@@ -1,4 +1,6 @@
-/* What a person may ask of their association: a copy of their data, and its erasure. */
+/* The coordinator's pages for what a person may ask of their association: a copy of their data, and its erasure.  Both
+ * gather what the programs hold about the person, one for the download and the other to show what would go.  An erasure
+ * is only scheduled, and can be undone until it is due; meanwhile it has a line on Today, the home page. */
 #include "people.h"
 #include "person_payment.h"
 

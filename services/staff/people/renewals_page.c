@@ -1,4 +1,9 @@
-/* Renewals: who still owes one?  Also what stands beside their lines on Today. */
+/* The page Renewals, which shows a coordinator who still owes a renewal: the counts, the coming dates, and one list of
+ * people, chosen by ?list=.  The counts and dates are from the `summary` that the renewal program gives of the
+ * association.
+ *
+ * people_today(), at the end, gathers all that this area puts on Today, the home page.  Most of its lines are made in
+ * other files; those for duplicate records, and the figures and dates beside the lines, are made here. */
 #include "lines/people_lines.h"
 
 #include "files/files.h"

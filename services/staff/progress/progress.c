@@ -1,4 +1,7 @@
-/* How far a bulk act is, and for whom it failed. */
+/* The page that shows how far a bulk act is, and for whom it failed.  A bulk act is many acts, such as an import or its
+ * Undo, that intake stores as one and then finishes by itself.  The page reloads until it is done, and then lists the
+ * "noted" items, such as those that were refused.  Today, the home page, gets a line for each bulk act that is still
+ * running, or whose refusals its sender may have missed. */
 #include "people/people.h"
 #include "staff_work.h"
 

@@ -1,4 +1,6 @@
-/* The list of readers, one reader, and their lines on Today. */
+/* The chief reader's pages about exam readers: the list, one reader, and the lines on Today, the home page.  Intake
+ * knows who the readers are, with their status and qualifications.  The exam program knows each one's "load" of papers,
+ * and the pages do without that if it is silent.  The forms are in readers_forms.c. */
 #include "readers.h"
 
 #include "wf_category_names.h"

@@ -1,4 +1,7 @@
-/* What the chief reader does to a reader. */
+/* The chief reader's forms about an exam reader: invite one, correct their name and address, change their terms, pause
+ * or end their work, and erase them.  The "terms" say which categories a reader is qualified for, in which languages,
+ * and how much they read.  Name and address belong to a person's record at intake, and can be changed here only for
+ * readers who were invited here.  Everything else is an "order" to the reader. */
 #include "readers.h"
 
 #include "page_merge.h"

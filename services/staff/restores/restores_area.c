@@ -1,4 +1,6 @@
-/* After a restore: the line on Today, and the page of lost work.  services/intake/staff/restores/SPEC.md. */
+/* A restore from a backup loses the work that was done after that backup.  Intake keeps a notice of each restore, whose
+ * time is its ID.  Here it becomes a line on Today, the home page, and a page that lists the lost acts, so that staff
+ * can do them again.  Each role marks the notice as settled for itself.  See services/intake/staff/restores/SPEC.md. */
 #include "staff_subject.h"
 
 #include "lost_texts.def"

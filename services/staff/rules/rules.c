@@ -1,4 +1,10 @@
-/* Rules and dates: the main figures of the association's policy, whose they are, and when they change. */
+/* The page "Rules and dates", which shows a coordinator the main figures of the association's policy, whether each is
+ * its own or the network's, and when it changes.  rules_shown.def lists the keys.  A rule is read either by day or by
+ * renewal, and rules_timeline.c gives the periods of both sorts.  A row has the value of the first period, and a note
+ * for each period in which the value changes.
+ *
+ * Values and their sources are read from the policy files.  Fees also take in the changes that were made in the
+ * workspace. */
 #include "staff_page.h"
 
 #include "association/association_pages.h"

@@ -1,3 +1,6 @@
+/* Lists the periods in which an association's rules may differ, for the page "Rules and dates".  Rules change when a
+ * new edition of the policy begins, or a change of fees begins or is withdrawn.  `days` has a period for today and for
+ * each such day.  `renewals` follows the regular due dates, until no change is left that could reach a later one. */
 #include "rules_timeline.h"
 
 enum { NEVER = INT32_MAX, RENEWALS_MAX = 100 };

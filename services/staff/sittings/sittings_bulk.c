@@ -1,4 +1,7 @@
-/* Scheduling, moving, holding, and releasing, for the examinees who are checked. */
+/* The registrar's forms for many examinees at once: scheduling, moving, choosing exam forms, and holding and releasing
+ * results.  They are rows of sittings_bulk_forms.def, where a form's `source` names the flag that an examinee needs to
+ * be offered.  serve() lists those examinees with checkboxes, and sends the act for the checked ones.  A release goes
+ * only to those whose result is still the one that the page showed. */
 #include "sittings.h"
 
 #include "sittings_texts.def"
@@ -23,7 +26,7 @@ static bool starts_checked(const struct staff_form *form, const json_t *row)
     return wf_flag_in(form->facts, "is_hold") || wf_flag_in(form->facts, "is_choose");
 }
 
-/* It stands for what the page shows of one examinee's result. */
+/* A digest of one examinee's result as the page shows it.  The form sends it back. */
 static const char *result_mark(struct page *page, const json_t *row)
 {
     g_autofree char *shown = g_strjoin("|", wf_text_in(row, "id"), wf_text_in(row, "first_part"),
@@ -92,7 +95,7 @@ static void choose(struct staff_bulk *bulk, const json_t *rows)
         page_problem(bulk->form.page, "examinee", TEXT_CHOOSE_EXAMINEES);
 }
 
-/* True: it has answered. */
+/* Sends the act for the chosen examinees.  False: the form has a problem, or waits for an answer. */
 static bool act(struct staff_bulk *bulk)
 {
     struct staff_form *form = &bulk->form;

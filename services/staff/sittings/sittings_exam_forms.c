@@ -1,4 +1,6 @@
-/* The menus in which a registrar chooses an exam form for each association and category. */
+/* The menus in which a registrar chooses an exam form, that is, the version of the exam that examinees get.  A page
+ * that schedules examinees has one menu for each association and category among them.  `form` in this file is the web
+ * form, and the menus are kept in its fact "menus". */
 #include "sittings.h"
 
 #include "sittings_texts.def"

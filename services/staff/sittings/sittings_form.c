@@ -1,4 +1,7 @@
-/* The forms about one examinee. */
+/* The registrar's forms about one examinee, such as scheduling, entering a score, a retake, or an appeal.  Each form is
+ * a run of rows in sittings_forms.def, which staff_form.c draws, reads, and sends.  This file has the readers of their
+ * fields, the acts that need more than sending, and the page.  `form->facts` is intake's row for the attempt, and the
+ * acts go to the examinee's application. */
 #include "sittings.h"
 
 #include "wf_labels.h"
@@ -50,7 +53,7 @@ static void read_sitting(struct staff_form *form, const struct staff_row *row)
 const struct staff_field sitting_field = {read_sitting, "date", .is_short = true};
 const struct staff_field venue_field = {staff_read_text, .input = "text"};
 
-/* The Record keeps it too. */
+/* The reason also goes into the form's entry in the Record. */
 static void read_early_reason(struct staff_form *form, const struct staff_row *row)
 {
     staff_read_text(form, row);

@@ -1,4 +1,7 @@
-/* The lists of sittings and of examinees, and the page of one of each. */
+/* The registrar's lists of exam sittings and of examinees, and the page of one of each.  A sitting is the examinees of
+ * one day, and that date is its ID.  sittings_ask() fetches a view from intake and adds words to its rows, also for the
+ * other files of this folder.  An examinee's row is one attempt at the exam, which has two parts: questions (one) and
+ * essays (two). */
 #include "sittings.h"
 
 #include "wf_labels.h"

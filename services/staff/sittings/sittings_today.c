@@ -1,4 +1,5 @@
-/* The registrar's lines of Today. */
+/* The registrar's lines on Today, the home page.  Intake counts the examinees of each exam sitting by stage, and the
+ * table `lines` has the stages that need the registrar.  One more line counts those who wait to be scheduled. */
 #include "sittings.h"
 
 #include "wf_labels.h"

@@ -1,4 +1,9 @@
-/* Who works here: invite someone, change a role, end it, erase the account.  Operations also names an association's first coordinator. */
+/* The Staff pages: list who works here, invite someone, change or end a role, and erase a former member's account.
+ * Coordinators use them for their association, and a chief reader for the exam committee.  Operations uses them for its
+ * own staff and the network's exam office, and to name an association's first coordinator.
+ *
+ * Roles are bits of enum staff_role, and each is held at a scope: an association, "ops", or "network".  Every change is
+ * an act on the person's account at intake, and is entered in the Record, the log of what staff did. */
 #include "staff_visit.h"
 
 #include "wf_validate.h"

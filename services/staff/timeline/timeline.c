@@ -1,4 +1,7 @@
-/* Operations' Find: one timeline from the rows that the owners give. SPEC.md in this folder. */
+/* Operations' page Find.  It takes the ID of an application or a person, or a portal's name and an event's ID, and
+ * shows one timeline of that record's events, emails, and webhooks.  gather() finds the record at intake, adds the rows
+ * of reference or renewal, and asks the courier last.  A program that is silent leaves the timeline marked as
+ * incomplete.  A failed delivery can be tried again from its row.  See SPEC.md in this folder. */
 #include "ops/ops.h"
 #include "ops/ops_mail.h"
 #include "ops/ops_portals.h"

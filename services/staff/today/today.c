@@ -1,4 +1,7 @@
-/* Today: what only the coordinator, or the exam office, can move.  See SPEC.md, "Today". */
+/* Today, the home page of coordinators and the exam office: it lists what only they can move.  today_lines.c gathers
+ * the lines.  This file shows them, with each person's lines together, notes the visit, and has the forms that set a
+ * line aside and bring it back.  The visits and the lines that are set aside are stored in the staff account.
+ * See SPEC.md, "Today". */
 #include "today.h"
 
 #include "today_texts.def"

@@ -1,4 +1,9 @@
-/* Collects the areas' lines, and puts them in order. */
+/* Builds Today, the home page's list of what waits for someone.  today_gather() calls each area's `today` function,
+ * which adds lines with staff_todo() and side notes with staff_beside().  It then sorts the lines by rank, and parts
+ * the open ones from those that the person has set aside.  The page and the daily email both use it.
+ *
+ * No line is stored.  A line is known by a number made from its key and the start of its wait, and the account keeps
+ * the numbers that are set aside.  So a line whose key changes comes back. */
 #include "today.h"
 
 #include "today_texts.def"

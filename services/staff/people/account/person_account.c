@@ -1,4 +1,7 @@
-/* The account on a person's page: renewal's statement and the fees of their applications, with one running balance. */
+/* The account on a person's page: one statement with a running balance.  Its rows come from the account that renewal
+ * keeps, and from the fees of the person's applications ("files"), which intake keeps.  Each row has an amount charged
+ * and an amount paid, in minor units.  An application's fee is charged and paid on the same day, so it moves the
+ * balance only while it is owed.  person_add_account(), at the end, puts it together. */
 #include "people/people.h"
 
 #include "files/files.h"

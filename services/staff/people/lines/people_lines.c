@@ -1,5 +1,10 @@
-/* Today's lines about endorsed people.  Someone may be on several lists, but only the first one counts them, and its line
- * leads to the others.  See SPEC.md, "Today". */
+/* The lines about endorsed people on Today, the coordinator's home page.  People are on lists: one for each task that
+ * waits for the coordinator, one for each kind of deadline, and last "owing", those who have not renewed.  Someone may
+ * be on several lists, but only the first one counts them, and its line links to the others.
+ *
+ * sort_people() asks for the lists and divides the people in that order.  people_lines_today() then makes the line of
+ * each list that has anyone left.  A line's `key` identifies it: when the key changes, the line is news, and comes back
+ * if it was set aside.  See SPEC.md, "Today". */
 #include "people_lines.h"
 
 #include "today/today.h"

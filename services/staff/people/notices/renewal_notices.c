@@ -1,4 +1,6 @@
-/* Renewers who say that they have paid or are members: the coordinator answers many on one page. */
+/* A renewer can send a "notice" that they have paid or are a member.  On this page the coordinator answers many notices
+ * at once, each on a line of its own.  A yes enters the payment or the membership, and a no refuses the notice.  Each
+ * answer is a separate act, so those that fail stay on the page while the others are saved. */
 #include "people/people.h"
 #include "people/person_payment.h"
 
