@@ -1,5 +1,7 @@
-/* The headings, list numbers, and table rows of a Word document.  table_docx.c reads the words, and reports the
- * elements around them. */
+/* Writes a Word document as an outline: "#" before a heading, a number or a dash before a list item, and "|" between
+ * the cells of a table's row.  table_docx.c parses the XML and reads the words.  It reports the styles and the lists'
+ * definitions first, and then each element of the body.  Word does not store an item's number, so the numbers are
+ * counted here.  A short paragraph that is all bold counts as a heading. */
 #include "table_zip.h"
 
 enum { LEVELS = 9, CHAIN_MAX = 10, BOLD_HEADING_MAX = 120, NUMBER_MAX = 9999, ID_MAX = 64 };
@@ -74,7 +76,7 @@ static void copy_value(char to[static ID_MAX], const char **attributes)
     (void)g_strlcpy(to, strlen(value) < ID_MAX ? value : "", ID_MAX);
 }
 
-/* NULL once there are more than any real document has. */
+/* Finds or adds the definition with this ID.  It returns NULL once there are more than any real document has. */
 static void *define(GHashTable *table, const char *id, size_t size)
 {
     if (!g_hash_table_contains(table, id) && g_hash_table_size(table) < NUMBER_MAX)

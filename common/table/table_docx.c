@@ -1,4 +1,10 @@
-/* Reads a Word document as it looks with all changes accepted. */
+/* Reads the text of a Word document as it looks with all changes accepted.  The caller unzips the file, and passes its
+ * XML parts to table_docx_read() one at a time, with the styles, lists, and notes before the body.  Each kind of part
+ * has its own expat handler.
+ *
+ * Deleted, hidden, and crossed-out text and pictures are left out, and `left_out` says which there were.  Footnotes and
+ * text boxes are "asides", which follow their paragraph between marks.  For an outline, docx_layout.c adds the
+ * structure. */
 #include "table_zip.h"
 
 #include "wf_format_text.h"

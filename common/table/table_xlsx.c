@@ -1,5 +1,8 @@
-/* Reads a spreadsheet: a zip archive (libzip) of XML (expat).  The file is untrusted, so what it unpacks to and
- * its element depth are limited, and a document type is refused. */
+/* Reads an .xlsx spreadsheet, a zip archive (libzip) of XML parts (expat), into a table.  read_book() finds the parts
+ * through the archive's relations, and parses the workbook, the styles, the shared strings, and then each sheet with
+ * its comments.  A cell becomes the text that its number format shows (table_format.c).
+ *
+ * The file is untrusted, so what it unpacks to and its element depth are limited, and a document type is refused. */
 #include "table_inner.h"
 #include "table_zip.h"
 

@@ -1,3 +1,5 @@
+/* Writes spreadsheets for download.  A caller adds cells row by row, with the headings first, and the sheet is then
+ * written as CSV or, through libxlsxwriter, as .xlsx. */
 #include "wf_sheet.h"
 
 #include "wf_time.h"
@@ -88,6 +90,7 @@ void wf_sheet_end_row(struct wf_sheet *sheet)
 
 /* ---- CSV ---- */
 
+/* A text that begins like a formula gets an apostrophe, so that a spreadsheet program does not run it. */
 static void write_quoted(const char *text, struct wf_buffer *file)
 {
     char first = text[strspn(text, " \t\r\n")];

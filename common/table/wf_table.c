@@ -1,3 +1,9 @@
+/* A spreadsheet or a CSV file in memory, as sheets of rows of text.  The first section is what table_xlsx.c and
+ * table_csv.c call to fill it.  The second recognizes a file's format and reads it, and the third answers questions
+ * about the chosen sheet.  Empty rows are dropped, so a row's index differs from its number in the file.
+ *
+ * Files are untrusted, and a small one can unpack to a great deal.  So reading has a budget that grows with the file's
+ * size, and fails once table_spend() has used it up. */
 #include "table_inner.h"
 
 #include <errno.h>

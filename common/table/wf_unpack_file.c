@@ -1,3 +1,7 @@
+/* Finds the texts and tables in an uploaded file: a Word document, a spreadsheet, a text file, or a zip archive of
+ * those.  A file is recognized by its first bytes, and then by its name.  Each one goes to the caller's `take`
+ * function, with its content or with the reason why it cannot be read.  The upload is untrusted, so the number of
+ * files, their unpacked size, and the nesting of archives are limited. */
 #include "wf_unpack_file.h"
 
 #include "table_inner.h"

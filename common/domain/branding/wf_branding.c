@@ -1,3 +1,6 @@
+/* Reads an association's branding from the hashes that intake keeps in its store: its name, color, and contact, its
+ * logo, and its own wording of letters.  The stored details are laid over defaults from the policy.  wf_brandings_of()
+ * caches them for a second, and keeps the last good ones if the store cannot be read. */
 #include "wf_branding.h"
 
 #include <glib.h>

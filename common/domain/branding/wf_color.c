@@ -1,3 +1,5 @@
+/* Makes an association's color readable as text on light and dark pages.  The color is mixed with more and more black
+ * or white until its contrast with the background, by WCAG's formula, reaches 4.5 to 1. */
 #include "wf_color.h"
 
 #include <math.h>

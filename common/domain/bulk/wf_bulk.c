@@ -1,3 +1,9 @@
+/* The sender's side of a bulk act: many acts, such as an import, that intake stores as one and then finishes by itself.
+ * The caller builds it in memory as items, each with steps for one person or application, and each step with the steps
+ * that undo it.  "Shared" rows are only stored with it, for a later Undo to read.
+ *
+ * One message cannot hold it all, so wf_bulk_begin() sends it in numbered parts, followed by BulkBegun, which starts
+ * the work.  wf_bulk_wait() polls for the end.  See services/intake/bulk/SPEC.md. */
 #include "wf_bulk.h"
 
 #include "wf_arena.h"

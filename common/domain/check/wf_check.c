@@ -1,4 +1,9 @@
-/* What a redactor chooses and sees. */
+/* The form on which a redactor removes from an exam paper whatever would identify its writer.  The paper comes with
+ * "hits", passages that may do so.  A settled hit is always removed, any other has a checkbox, and the redactor can
+ * type further words to remove.
+ *
+ * check_choose() turns the posted form into "spans", the byte ranges to replace.  check_model() makes the page or its
+ * preview from them, and check_act() the message that releases the paper. */
 #include "wf_check.h"
 
 #include "wf_format_text.h"
@@ -132,7 +137,7 @@ Endorse__V1__CheckDone check_act(struct check_choice *choice)
 
 struct cut {
     uint32_t begin, end;
-    size_t place; /* of its hit, or in a preview of its span */
+    size_t place; /* the index of its hit, or in a preview of its span */
 };
 
 static int by_place(const void *one, const void *other)

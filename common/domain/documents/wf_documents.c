@@ -1,4 +1,7 @@
-/* A file is a head, and then a secret stream of libsodium.  It is sealed piece by piece, so an upload is in memory only
+/* Writes, reads, and deletes the encrypted files of uploaded documents.  A file's name begins with its "shelf", a
+ * digest of the application or the person that it belongs to.
+ *
+ * A file is a head, and then a secret stream of libsodium.  It is sealed piece by piece, so an upload is in memory only
  * once.  The head lets backups and other machines check the file without its key.  Older files have none. */
 #include "wf_documents.h"
 

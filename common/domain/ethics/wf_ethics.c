@@ -1,3 +1,6 @@
+/* Parses a Code of Ethics or an Endorsement Agreement, and its Spanish translation if it has one.  The source has a
+ * "Version:" line, a "Title:" line, perhaps an "Earlier:" line with earlier versions, an empty line, and then the text.
+ * A version that was published in the workspace takes its ID in place of the version that it states. */
 #include "wf_ethics.h"
 
 #include "wf_address.h"

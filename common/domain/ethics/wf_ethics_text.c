@@ -1,3 +1,6 @@
+/* Writes the text of a Code of Ethics or an Endorsement Agreement as HTML or as plain text.  The source has a small
+ * markup: "#" begins a heading, a bullet or a number begins a list item, indentation nests lists, and an empty line
+ * ends a paragraph. */
 #include "wf_ethics_text.h"
 
 #include <glib.h>

@@ -1,4 +1,7 @@
-/* Which form an examinee had, and which of its prompts they answered. */
+/* Settles, in the import of exam results, which exam form an examinee had and which of its prompts they answered.  A
+ * form may have required prompts and leave a choice among the others.  exam_settle_choice() starts from the prompts for
+ * which texts were found, and drops or adds one at a time, asking the registrar where needed, until the count is right.
+ * Prompts are numbered from 1. */
 #include "exam_reading.h"
 
 enum { ESSAY_WORDS_MIN = 5, PLACEHOLDER_BYTES_MAX = 200 };
@@ -103,7 +106,7 @@ static const char *title_of(const struct choice *choice, int number)
     return exam_text_at(json_object_get(choice->examinee->form, "prompts"), (size_t)number - 1);
 }
 
-/* Below zero: answers are lacking. */
+/* How many more prompts are chosen than the form asks for.  It is negative if answers are lacking. */
 static int surplus_of(const struct choice *choice)
 {
     return __builtin_popcount(choice->chosen) - exam_answer_count(choice->examinee->form);

@@ -1,5 +1,7 @@
-/* What a file holds beside its answers: a cover, and the exam's own vignettes and questions.  A line that is not surely
- * one of these stays, since a reader can overlook a stray line but cannot score a lost one. */
+/* Recognizes what an imported essay holds beside its answers: a cover with the examinee's name or the date, and the
+ * exam's own vignettes and questions, here called passages.  The cover gives clues to whose essay it is, and
+ * exam_essay.c leaves both out of the answers.  A line that is not surely one of these stays, since a reader can
+ * overlook a stray line but cannot score a lost one. */
 #include "exam_reading.h"
 
 #include "wf_names.h"

@@ -1,8 +1,14 @@
-/* Takes a text apart into its cover lines, its headings, and the answer to each prompt. */
+/* Takes an imported essay, from a document or a spreadsheet's cell, apart into the answer to each prompt of the exam.
+ * exam_read_essay() walks through the text with a `struct parting`.  A heading such as "Vignette 2", or a prompt's own
+ * text, begins the next "piece"; cover lines and the exam's own text are left out (exam_cover.c).  Each piece goes to
+ * the examinee's `texts` under its prompt's number, and the registrar is asked if that number is unclear.
+ *
+ * exam_read_document() does this for a whole file, once it has found out whose file it is.  "Letters" are those of a
+ * vignette's questions, such as "a)". */
 #include "exam_reading.h"
 
 enum { LINE_BYTES = 200, LABEL_BYTES = 30, STARTS_OFFERED = 80 };
-#define START "at-%u-%u-%u-%x" /* a place, the prompts before and after it, and the text's hash */
+#define START "at-%u-%u-%u-%x" /* an offset, the prompts around it, and the text's hash */
 
 static const char prompt_words[] = "vignette|question|prompt|essay|answer|response|case|scenario|q|"
                                    "vineta|pregunta|respuesta|ensayo|caso";
@@ -106,7 +112,8 @@ int exam_prompt_of(struct exam_reading *reading, const char *heading)
     return heading_of(reading, NULL, heading).number;
 }
 
-/* "Essay 2" anywhere in it, or a last "2".  That is neither "Part 2", the end of a date, nor a browser's "(2)". */
+/* The prompt that a file's path names, or 0: "Essay 2" anywhere in it, or a last "2".  The 2 of "Part 2", of a date, or
+ * of a browser's "(2)" does not count. */
 static int prompt_of_path(const char *path, const char *words)
 {
     g_auto(GStrv) list = g_strsplit(words, " ", 0);
@@ -142,7 +149,8 @@ struct parting {
     bool is_unsure; /* `number` may count the examinee's answers, and not the form's prompts */
 };
 
-/* With two of three, "Essay 2" may answer the third vignette, unless there is a column "Essay 3" too. */
+/* Whether a heading's number may count the examinee's answers, and not the form's prompts.  If they answer two of three
+ * vignettes, "Essay 2" may answer the third, unless there is a column "Essay 3" too. */
 static bool may_count_answers(const struct parting *parting, const char *heading, int columns)
 {
     const json_t *form = parting->examinee->form;
@@ -425,7 +433,8 @@ static void place_piece(struct exam_reading *reading, struct examinee *examinee,
     }
 }
 
-/* Reads the heading of a column or row again, now that the form is known: another may have the title in another place. */
+/* Reads the heading of a column or row again once the form is known, since another form may have the same title for a
+ * different prompt. */
 static void take_outer_heading(struct parting *parting)
 {
     const struct exam_essay *essay = parting->essay;

@@ -1,4 +1,6 @@
-/* Keeps the text of the uploads, and nothing else of them. */
+/* Reduces the uploads of an exam import to a JSON list with their text, and keeps nothing else of them.  Each document
+ * or sheet becomes one entry, with its `text`, its `rows`, or a `fault`.  exam_files_pack() compresses the list, which
+ * goes to the browser and comes back with the next request, so exam_files_unpack() does not trust it. */
 #include "exam_reading.h"
 
 #include <zlib.h>

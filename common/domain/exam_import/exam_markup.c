@@ -1,5 +1,6 @@
-/* Vendors export what was typed into a web page with its HTML.  Only what merely formats a text is removed, since
- * anything else may hide words or stand for some. */
+/* Removes the HTML from imported essays, since vendors export what was typed into a web page with its markup.  Only
+ * what merely formats a text is removed, because anything else may hide words or stand for some.  exam_has_markup()
+ * finds what is left, so that the import can ask about it. */
 #include "exam_reading.h"
 
 /* Only "hidden" may lack a value, since "a<b and c>d" is no tag. */

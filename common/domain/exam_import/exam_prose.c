@@ -1,4 +1,6 @@
-/* The letters and the language of an essay. */
+/* Works on the characters of an imported essay.  exam_tidy() makes line breaks, spaces, and accents uniform and drops
+ * invisible characters.  The other functions count words, tell English from Spanish by their most common words, and
+ * spot a text that was decoded in the wrong character set. */
 #include "exam_reading.h"
 
 #include "wf_text.h"

@@ -1,4 +1,7 @@
-/* How a trial run asks and tells. */
+/* The questions and notes of an exam import's trial run, and helpers for texts that live as long as the run.  Each run
+ * reads all files again, with the registrar's answers so far.  A question's form field is a hash of its location and
+ * its text, so the same question finds its answer in the next run.  Until it has one, exam_answer() returns the assumed
+ * answer or NULL. */
 #include "exam_reading.h"
 
 #include "wf_names.h"

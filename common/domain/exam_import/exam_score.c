@@ -1,4 +1,6 @@
-/* Part One as vendors write it: "52", "52/60", "52 of 60", "86.7%", or "52/60 (87%)". */
+/* Reads the score of Part One, the exam's multiple-choice part, as vendors write it: "52", "52/60", "52 of 60",
+ * "86.7%", or "52/60 (87%)".  It tries every possible number of correct answers against the row's cells.  If exactly
+ * one fits, that is the score; otherwise the registrar is asked. */
 #include "exam_reading.h"
 
 #include <math.h>

@@ -1,4 +1,9 @@
-/* A vendor's spreadsheet: what its columns mean, and whether a row counts. */
+/* Reads a test vendor's spreadsheet of scores or essays, for the import of exam results.  exam_read_sheet() finds the
+ * header row, and guesses each column's meaning from its heading and its cells.  Each guess is shown to the registrar
+ * as a question with an assumed answer, and no row is read while a column is UNSURE.
+ *
+ * Each row is then matched with an examinee (exam_whose.c) and checked for an absence, a note, or a status that puts it
+ * in doubt.  Its score goes to exam_score.c, and its essays go to exam_essay.c. */
 #include "exam_reading.h"
 
 #include "wf_exam_form.h"

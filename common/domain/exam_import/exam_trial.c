@@ -1,4 +1,10 @@
-/* Reads all files, and then compares what each examinee got with what is on record. */
+/* The trial run of an import of exam results, which stores nothing.  exam_trial() first reads all files, and so
+ * collects for each examinee their Part One scores and their essay texts.  settle() then reduces these to one score and
+ * one answer for each prompt, and compares them with what is on record.  The result has lists of what is ready, known
+ * already, missing, left out, or a question for the registrar.
+ *
+ * An examinee's `row` is what is on record about them.  A "mark" is a digest by which an essay is known without its
+ * text, except in `passMark`.  See SPEC.md. */
 #include "exam_reading.h"
 
 #include "wf_exam_answer_mark.h"

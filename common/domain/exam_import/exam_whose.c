@@ -1,5 +1,7 @@
-/* Finds the examinee of a row or a file. A match is sure only if every clue that fits any examinee
- * fits the same one. */
+/* Finds the examinee whom a row or a file of an exam import belongs to.  exam_index() lists the examinees under their
+ * IDs, email addresses, and names.  Callers then collect "clues" from cells, the file's path, or its cover, each with
+ * the examinees whom it fits.  For exam_whose(), a match is sure only if every clue that fits any examinee fits the
+ * same one.  Otherwise it asks the registrar, and offers the likely ones. */
 #include "exam_reading.h"
 
 #include "wf_names.h"

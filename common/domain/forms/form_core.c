@@ -1,3 +1,6 @@
+/* Pure functions over a rating form, on which a rater scores an applicant: finding the form, narrowing it to the items
+ * for one category and age line, and checking a rater's answers.  wf_form_check() returns the first problem.  A draft
+ * may lack answers and the recommendation, but what it has must be valid. */
 #include "wf_form.h"
 
 #include <stddef.h>

@@ -1,3 +1,9 @@
+/* An association's list of competencies: what an endorsed person should know or be able to do, as items under areas.
+ * The first half picks a list, and gives its items for one category, age line, and language.  The second half parses a
+ * list and its Spanish translation with libconfuse.
+ *
+ * A list's `body` is JSON: {version, areas: [{code, title, es}], items: [{code, area, text, es, categories,
+ * age_lines}]}.  The last two are sets of bits, in which 0 stands for all. */
 #include "wf_competencies.h"
 
 #include "form_file.h"
@@ -15,7 +21,7 @@
 
 #include "competency_texts.def"
 
-/* Those of a list that names none. */
+/* The areas of a list that names none of its own. */
 static const struct {
     const char *code, *title;
 } usual_areas[] = {{"theory", TEXT_AREA_THEORY},
@@ -122,7 +128,8 @@ const struct wf_material *wf_competencies_by_date(const struct wf_materials *boo
     return own ? own : common;
 }
 
-/* The chooser gets copies that fit every category, since a code says nothing of its own. */
+/* Finds a code in the association's other lists.  A code does not say which category it is for, so wf_material_choose()
+ * gets copies of the lists without their limits to categories and age lines. */
 static const json_t *find_elsewhere(const struct wf_materials *book,
                                     const struct wf_material_need *need, const char *code)
 {

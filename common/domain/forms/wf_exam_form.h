@@ -76,7 +76,7 @@ int wf_exam_form_parse(struct wf_material *material, const struct wf_materials *
                        struct wf_error *error) WF_MUST_CHECK;
 /* NULL if there is none. */
 const struct wf_exam_form *wf_exam_form_named(const struct wf_materials *book, const char *name);
-/* Their places in the form, or -1. */
+/* Their indexes in the form, or -1. */
 int32_t wf_exam_prompt_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_criterion_find(const struct wf_exam_form *form, const char *id);
 int32_t wf_exam_comment_find(const struct wf_exam_form *form, const char *id);

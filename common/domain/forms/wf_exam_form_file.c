@@ -1,4 +1,7 @@
-/* The files of deploy/exam/forms, read with libconfuse. */
+/* Parses an exam form with libconfuse, from a file of deploy/exam/forms or from a version that was published in the
+ * workspace.  A form has prompts (a vignette and its questions), the criteria of its rubric, and a bank of comments on
+ * those criteria.  Each value is checked as it is copied into `struct wf_exam_form`, and the first mistake ends the
+ * reading. */
 #include "wf_exam_form.h"
 
 #include "form_file.h"

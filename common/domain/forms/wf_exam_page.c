@@ -1,3 +1,7 @@
+/* Makes the JSON models from which templates show an exam form: its vignettes, its rubric, and a preview of the whole.
+ * The preview also says in sentences how a paper is scored: the pass mark, how two readers' scores are combined, and
+ * when a third reader or the committee is called.  These sentences describe what adjudicate_core.c does with the form's
+ * rule pack. */
 #include "wf_exam_page.h"
 
 #include "wf_exam_scoring.h"

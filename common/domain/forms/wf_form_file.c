@@ -1,4 +1,6 @@
-/* The files of deploy/forms, read with libconfuse. */
+/* Parses a rating form with libconfuse, from a file of deploy/forms or from a version that was published in the
+ * workspace.  A form has its texts, its sections ("domain" in the file), a scale of choices, and the items that a rater
+ * scores.  A Spanish translation is parsed as a second whole form, which may differ only in its words. */
 #include "wf_form.h"
 
 #include "form_file.h"

@@ -1,3 +1,6 @@
+/* Turns a rating form into the JSON model that its templates show: sections with their items, each item with the
+ * choices of the scale, and then the recommendation.  The model is that of an unanswered form, so nothing in it is
+ * checked or filled in. */
 #include "wf_form_page.h"
 
 #include "wf_member.h"

@@ -1,4 +1,8 @@
-/* Turns rows into the steps of a bulk act, each with the steps that undo it. */
+/* Turns the ready rows of a list into a bulk act: many acts that intake stores as one and then carries out by itself.
+ * Each part of a row (name, email address, contact details, listing, membership, and the "fact" that the list is about)
+ * becomes a step.  Where import_undo.c will need them, the steps that take it back are stored with it.
+ *
+ * Afterward, import_take_results() walks the rows in the same order, and gives each the result of its steps. */
 #include "import_bulk.h"
 
 #include <string.h>
@@ -177,7 +181,7 @@ struct wf_bulk *import_bulk_of(const struct import_list *list, const struct impo
     return bulk;
 }
 
-/* Returns the place of the next row's first item. */
+/* Gives the row the result of its items, and returns the index of the next row's first item. */
 static size_t take_result(struct import_list *list, struct import_row *row,
                           const struct import_terms *terms, const json_t *items, size_t index,
                           const char *way_back)

@@ -1,3 +1,10 @@
+/* Reads an association's spreadsheet into rows to import, questions for the coordinator, and remarks on what was
+ * assumed or skipped.  The code in matching/ later compares the rows with what is on record.  import_list_read() finds
+ * the columns, lets each "survey" look over the whole list, reads the rows one by one, and ends with the checks that
+ * span rows.
+ *
+ * After each round of answers, the whole list is read again.  So import_choose() either returns the answer or adds the
+ * question to the row, and a row with an open question is not imported.  See SPEC.md. */
 #include "import_reading.h"
 
 #include "wf_card.h"

@@ -1,6 +1,10 @@
-/* Plans the release or the Undo of an import. Renewal knows the import's endorsements, and the
- * import's bulk acts store the undo steps for everything else. What a later import has too is not
- * removed but handed on to that import, its heir, whose own Undo removes it. */
+/* Plans the Undo or the release of an import, as a bulk act for the caller to send.  An Undo takes back what a list
+ * brought, and a release lets renewal begin to email the people of an imported list.
+ *
+ * import_plan_undo() first gathers what the import brought: renewal knows its endorsements, and the import's own bulk
+ * acts, its "runs", store the undo steps for everything else.  Then add_undo() decides for each person or application.
+ * A step is sent; or it is left out, because something has been built on it since; or it is handed on to a later import
+ * that has the same thing.  That import is its "heir", whose own Undo removes it. */
 #include "import_bulk.h"
 
 #include "import_entries_on_record.h"
@@ -11,6 +15,8 @@
 
 #include "import_bulk_texts.def"
 
+/* Adds one bulk act to the history of its import.  The acts come oldest first, and an Undo clears the runs before
+ * it. */
 static void add_bulk(json_t *history, const json_t *bulk, wf_time since)
 {
     const char *kind = wf_text_in(bulk, "kind");

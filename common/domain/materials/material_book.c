@@ -1,4 +1,9 @@
-/* A book's memory, and reading each kind from its files or from a text. */
+/* The book of materials: a program's versions of the Code of Ethics, the agreement, competencies, rating forms, and
+ * exams.  This file owns the book's memory, and fills it from folders through the parser that `kinds` names for each
+ * kind.  wf_materials_read() reads into a fresh book, so a mistake leaves the old one intact, and it keeps the versions
+ * that were published in the workspace (material_store.c).
+ *
+ * A "sample" is an invented text that Endorse ships.  It is recognized by its digest. */
 #include "wf_materials.h"
 
 #include "wf_competencies.h"

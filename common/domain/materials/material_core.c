@@ -1,3 +1,6 @@
+/* Chooses among the versions of a material, such as a rating form or an exam.  These functions only read the book.
+ * wf_material_choose() takes the versions that fit the need (association, category, age line, and time), and picks the
+ * best by rank().  A version is a shipped sample, a file, or a text that was published in the workspace. */
 #include "wf_material.h"
 
 #include <string.h>

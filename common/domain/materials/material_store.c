@@ -1,4 +1,7 @@
-/* The IDs of stored versions, and loading the published ones from intake's indexes. */
+/* Loads the materials that were published in the workspace, such as rating forms and exams, from intake's indexes into
+ * a program's book, and makes their IDs.  wf_materials_load() returns early if the index of changes shows nothing new.
+ * Otherwise it parses the new versions, and updates the times at which the known ones begin and end.  An exam's text is
+ * sealed, and opens only with the desk's key. */
 #include "wf_materials.h"
 
 #include "wf_seal.h"

@@ -1,6 +1,7 @@
-/* An inverted index.  A name is listed under each run of two to four bytes of its letters, which finds
- * parts of words, and under each whole word, which finds nicknames and corrected typing errors.  Keys are
- * hashes: a collision only adds a candidate, and the matcher judges every candidate. */
+/* An inverted index for searching people by name.  A name is listed under each run of two to four bytes of its letters
+ * (a "gram"), which finds parts of words, and under each whole word, which finds nicknames and corrected typing errors.
+ * A search intersects the lists of its words, the "postings", and has name_words.c judge each candidate.  Keys are
+ * hashes, so a collision only adds a candidate. */
 #include "name_words.h"
 
 #include <glib.h>

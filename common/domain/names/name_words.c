@@ -1,3 +1,9 @@
+/* Compares people's names, for searches and for telling whether two names may be one person's.  A name is folded to
+ * lower case without accents, and its words are stored end to end, so a "run" of neighboring words is one span and "De
+ * La Cruz" equals "Delacruz".
+ *
+ * name_search_match() pairs each word of a search with a word of the name: equal words first, then nicknames and
+ * beginnings, and at most one typing error.  Initials, titles, and particles such as "van" need no partner. */
 #include "name_words.h"
 
 #include <glib.h>

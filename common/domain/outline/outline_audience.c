@@ -1,4 +1,7 @@
-/* The categories and age lines that a column, a sheet, a title, or a field names. */
+/* Reads and writes whom an item of an outline is for, as a column, a sheet, a title, or a field names them: "IFS",
+ * "Mentor", or "Early Childhood".  An "audience" is a set of bits, one for each pair of a category and an age line: the
+ * infant categories first, and the early childhood ones WF_CATEGORIES bits higher.  A text is read by removing each
+ * known name from its words.  audience_named() accepts it only if nothing is left. */
 #include "outline.h"
 
 #include "wf_category_names.h"

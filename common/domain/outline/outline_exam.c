@@ -1,4 +1,7 @@
-/* The text of an exam: its vignettes, and how many of them an examinee answers. */
+/* Converts the outline of an exam, as someone typed or uploaded it, into the text of an exam form.  A heading begins a
+ * vignette, which is a story followed by its questions, and what stands above the first is the introduction.  Other
+ * fields say how many vignettes an examinee answers, which are required, and which names belong to the stories.
+ * Mistakes are reported with their lines, and outline_rubric.c adds the rubric. */
 #include "outline.h"
 
 #include "wf_exam_form.h"
@@ -18,7 +21,7 @@ bool outline_begins_vignette(const struct line *line)
            !outline_matches(INSTRUCTIONS, line->text);
 }
 
-/* Of "2" or "two"; 0 for anything else. */
+/* The number that "2" or "two" names, or 0 for anything else. */
 static int count_named(const char *word)
 {
     static const char *const words[] = {"one", "two", "three", "four", "five", "six"};

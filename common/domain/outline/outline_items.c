@@ -1,4 +1,10 @@
-/* Reads items under headings, from lists or from tables. */
+/* Reads the items of a list of competencies or of a rating form from an outline: the text that someone typed or
+ * uploaded.  outline_items() goes through the lines once.  A heading begins a group, and an item is a list entry, a row
+ * of a table, or a plain line if the text has neither.  A table's header gives each column a role, such as the item's
+ * text or the marks for one category.
+ *
+ * An item's "audience" is the categories and age lines that it is for.  A line that is not used is reported, and so is
+ * a problem, which stops the conversion. */
 #include "outline.h"
 
 #define YES "^(?:x|y|yes|s[ií]|1|true|required|[✓✔√☑☒✅•●]\\x{fe0f}?)$"

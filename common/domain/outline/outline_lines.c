@@ -1,4 +1,9 @@
-/* The lines of an outline, and the tools for their text. */
+/* Splits an outline, the text that someone typed or uploaded for a material, into lines by type: title, sheet, heading,
+ * table row, list item, or plain text.  The array from outline_lines() has a LINE_END before its first line and after
+ * its last, so callers may look at line[-1] and line[1].
+ *
+ * The helpers for text and patterns leave their results with the job, which outline_close() frees.  Patterns ignore
+ * case and are cached by address, so each must be a constant. */
 #include "outline.h"
 
 #include "wf_validate.h"

@@ -1,4 +1,7 @@
-/* The texts of competencies and of rating forms. */
+/* Converts an outline into the text of a list of competencies or of a rating form, in the format of their files.  Both
+ * are items in groups, which outline_items.c reads.  This file checks their lengths, pairs them with the Spanish
+ * outline, gives each a code, and writes `job->text` and `job->spanish`.  A rating form also gets its scale and its
+ * fixed texts.  An item's "audience" is the categories and age lines that it is for. */
 #include "outline.h"
 
 #include "wf_competencies.h"

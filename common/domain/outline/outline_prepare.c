@@ -1,4 +1,9 @@
-/* All guessing about a document's layout.  It only rewrites the box and the fields, where people see and correct it. */
+/* Tidies the text that someone pasted or uploaded for a material, before it is converted.  All guessing about a
+ * document's layout is here, and it only rewrites the text box and the other fields, where people see and correct it.
+ *
+ * prepare_box() turns tabs into table rows, joins lines that a PDF broke, moves a title, a scale, or a rubric to its
+ * own field, and marks likely headings with "#".  A field that is already filled is never overwritten with such a
+ * guess. */
 #include "outline.h"
 
 enum { WRAPPED_LINE_MIN = 50, TITLE_LINES = 3 };
@@ -33,7 +38,7 @@ static const char *with_plain_bullet(struct outline *job, const char *text)
     return outline_replace(job, "^(\\s*)(?:" BULLET "|[*–—]\\s)\\s*+(?!\\|)", text, "\\1- ");
 }
 
-/* Elsewhere, a tab only indents a line or follows its marker. */
+/* Whether a line's tabs separate the cells of a table.  A tab may also just indent a line or follow its marker. */
 static bool begins_table(struct outline *job, const char *text)
 {
     if (outline_matches("^\\s*" MARKER "\\s[^\t]*\t*$", with_plain_bullet(job, text)))
@@ -187,7 +192,7 @@ static void mark_headings(struct outline *job, struct line *lines)
     }
 }
 
-/* If the first vignette is called so, the headings above it belong to the introduction. */
+/* If a heading reads "Vignette 1" or the like, the headings above it belong to the introduction. */
 static void unmark_cover(struct outline *job, struct line *lines)
 {
     struct line *first = lines;
@@ -218,7 +223,7 @@ static void move_to_field(struct outline *job, json_t *typed, const char *field,
         first->is_removed = true;
 }
 
-/* Without Word's own style, it is a line at the top that names the kind, perhaps below a letterhead. */
+/* Finds the title: a line in Word's title style, or else one near the top that names the kind of material. */
 static struct line *find_title(const struct outline *job, struct line *lines)
 {
     static const char kinds[] =

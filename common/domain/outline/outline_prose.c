@@ -1,4 +1,5 @@
-/* The text of a Code of Ethics or an Endorsement Agreement. */
+/* Converts an outline into the text of a Code of Ethics or an Endorsement Agreement, in the format that wf_ethics.c
+ * parses.  A Spanish version must have as many headings, paragraphs, and list items as the English one. */
 #include "outline.h"
 
 #include "wf_ethics.h"

@@ -1,4 +1,6 @@
-/* What someone would have typed to get a material. */
+/* The reverse of wf_outline_convert(): wf_outline_of() gives the fields that someone would have typed to get a
+ * material, so that a new version can start from an existing one.  Each field is built up in `job->text`, and fill()
+ * moves it into the result. */
 #include "outline.h"
 
 #include "wf_ethics.h"

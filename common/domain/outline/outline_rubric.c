@@ -1,4 +1,7 @@
-/* An exam's rubric, with its comment bank and its pass mark. */
+/* Converts the rubric of an exam's outline into the criteria, the comment bank, and the pass mark of an exam form.  The
+ * rubric is a table with a row for each criterion.  Its header names a column for each score, and may name others for
+ * guidance and for comments.  The pass mark is typed as points or as a percentage, is written as a percentage, and must
+ * agree with any that the introduction or the rubric states. */
 #include "outline.h"
 
 #include "wf_exam_form.h"
@@ -48,7 +51,7 @@ const char *outline_stated_pass(struct outline *job, const struct line *line)
                            line->text, 1);
 }
 
-/* Of "3 - Proficient", it is "Proficient". */
+/* The words in the heading of a score's column: "Proficient" for "3 - Proficient". */
 static const char *label_of(struct outline *job, const struct rubric *rubric, int score)
 {
     return g_strstrip(outline_replace(

@@ -1,4 +1,6 @@
-/* An uploaded file as an outline. */
+/* Turns an uploaded document or spreadsheet into the text of an outline, and puts it into a field of the form for a
+ * material.  A spreadsheet's row becomes a line with "|" between its cells.  What is left out, such as hidden rows and
+ * comments, is reported as unused.  If there is a problem, the field keeps what it had. */
 #include "outline.h"
 
 #include "wf_materials.h"

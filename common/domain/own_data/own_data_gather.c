@@ -1,4 +1,7 @@
-/* Asks intake and renewal for their parts of a person's copy. */
+/* Gathers a person's copy: what one association holds about them, as JSON to hand to them.  wf_own_data_gather() asks
+ * intake for the person, and then asks for the renewals, applications, documents, and staff acts of each of their
+ * records.  If any answer is missing, `is_whole` is cleared and there is no copy.  The views named "held" are those
+ * made for this copy. */
 #include "wf_own_data.h"
 
 #include "wf_documents.h"
@@ -150,7 +153,8 @@ static void add_acts(struct gathering *gathering, const char *person)
     }
 }
 
-/* The application is someone else's, so only the rater's own words are told. */
+/* Adds the reasons that the person gave for declining to rate someone.  The application is someone else's, so the copy
+ * has only the rater's own words. */
 static void add_reasons(struct gathering *gathering, const char *person, const json_t *declined)
 {
     const struct wf_own_data_source *source = gathering->source;

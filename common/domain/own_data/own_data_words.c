@@ -1,5 +1,6 @@
-/* A person's copy in words.  Members are written by their names: one that ends in "On" is a date, "Hundredths" are
- * hours, and "Minor" is money. */
+/* Puts a person's copy, the JSON of what an association holds about them, into sections of labeled lines for people to
+ * read.  own_data_labels.def has the labels.  A member's name says how its value is written: one that ends in "On" is a
+ * date, "Hundredths" are hours, and "Minor" is money.  The last part lists what an erasure would remove and keep. */
 #include "wf_own_data.h"
 
 #include "wf_format_text.h"

@@ -1,4 +1,9 @@
-/* Names and addresses, opened from where intake sealed them. */
+/* Seals and opens people's names and email addresses in intake's store.  Each person has a key of their own, which is
+ * stored wrapped under the installation's master key.  Deleting it, as wf_people_forget() does, makes all that it
+ * sealed unreadable.  Each text is bound to a label, "<person>/<what>" (`place` in the code), so it opens nowhere else.
+ *
+ * Names and addresses are read into "cards", many at once: first the records, and then all the keys in one round
+ * trip. */
 #include "wf_people.h"
 
 #include "wf_address.h"
@@ -73,7 +78,8 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
     return result;
 }
 
-/* The nonce is derived from the text under the person's key, so different texts never share one. */
+/* Whether `sealed` opens to this text.  wf_people_seal() then keeps the stored bytes, so an unchanged text stays the
+ * same. */
 static bool says(const uint8_t *key, const char *place, struct wf_bytes sealed,
                  struct wf_bytes text)
 {
@@ -84,6 +90,7 @@ static bool says(const uint8_t *key, const char *place, struct wf_bytes sealed,
     return same;
 }
 
+/* The nonce is derived from the text under the person's key, so different texts never share one. */
 int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
                    const char *person_id, const struct wf_fields *record, const char *what,
                    struct wf_bytes text, const uint8_t fresh[static 32], struct wf_buffer *sealed,

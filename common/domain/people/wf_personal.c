@@ -1,3 +1,10 @@
+/* Seals free text about a person, such as the reason for a decision, so that an erasure destroys it.  derive() starts
+ * from the person's key, or from a key of the installation if there is no person, and mixes in the secrets of the
+ * association and the application that the text is about.  An erasure first stores a "mark" and then deletes one
+ * secret; the mark keeps it from being made again.
+ *
+ * `fresh` is random bytes from which missing secrets are made when sealing, and is NULL when opening.  A text whose key
+ * is gone is no error: the output stays empty.  See proto/SPEC-doors.md, "Personal data". */
 #include "wf_personal.h"
 
 #include "wf_keyring.h"

@@ -78,7 +78,8 @@ int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[sta
                            const struct wf_about *about, const char *what, const char *stored,
                            struct wf_buffer *text, struct wf_error *error) WF_MUST_CHECK;
 
-/* Appends the place beside a name on the registry.  Earlier releases stored it in base64, under the person's own key. */
+/* Appends the location beside a name on the registry.  Earlier releases stored it in base64, under the person's own
+ * key. */
 int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
                               const char *person, const char *stored, struct wf_buffer *scope,
                               struct wf_error *error) WF_MUST_CHECK;

@@ -1,4 +1,7 @@
-/* Stored free text as readers get it. */
+/* Opens stored free text about a person for those who read it, on top of wf_personal.c.  A text may be sealed, or may
+ * be in the clear or in an older encoding from an earlier release; an erasure hides each of them.  wf_personal_show()
+ * puts WF_ERASED_TEXT in place of an erased text.  The "reveal" functions do that for the reasons and the payment
+ * references within a JSON tree or an outcome. */
 #include "wf_personal.h"
 
 #include "wf_arena.h"

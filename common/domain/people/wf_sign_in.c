@@ -1,3 +1,6 @@
+/* Makes and opens the key in an applicant's sign-in link.  The key is the base64url of a 16-byte tag, followed by the
+ * link's number, the email address, and perhaps a line with a "move" for a change of address.  The tag is an HMAC of
+ * that content, which is then encrypted with the tag as the nonce.  Both keys are derived for one association. */
 #include "wf_sign_in.h"
 
 #include "wf_entry.h"

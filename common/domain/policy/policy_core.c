@@ -1,5 +1,7 @@
-/* The look-ups over a policy book.  Pure: plain arithmetic on what was read, so that a core may ask
- * them and a replay gives the same answer. */
+/* Answers questions from the associations' policies: which edition is in force, whose supervision counts, what the
+ * local date is, when a renewal is due, and how many hours it needs.  An edition is an association's rules from a given
+ * date on, and "RSC" is reflective supervision/consultation.  Everything here is plain arithmetic on a policy book that
+ * was read before, so the pure code that decides (a "core") may call it, and a replay gives the same answer. */
 #include "wf_policy.h"
 #include "wf_renewal_rules.h"
 

@@ -1,4 +1,6 @@
-/* Reads the lines of WF_FEES_INDEX. */
+/* Reads the changes of fees that an association made in the workspace, from the lines of WF_FEES_INDEX.  A line is
+ * "NUMBER FROM SET_ON WITHDRAWN_ON CURRENCY", followed by "KIND/CATEGORY=AMOUNT" for each changed fee and perhaps by
+ * WF_FEES_SEASON.  wf_fees_take() keeps the changes sorted by their first day, and then by their number. */
 #include "wf_fees.h"
 
 #include <glib.h>

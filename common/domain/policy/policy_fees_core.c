@@ -1,4 +1,6 @@
-/* What a fee costs.  Pure. */
+/* Works out what a fee costs, without any I/O.  The amount starts as that of the policy files.  The changes that were
+ * made in the workspace are then tried in order, and the last that applies wins.  A "case" is what the fee is for, with
+ * the day on which it began; for a renewal, that is the start of its season. */
 #include "wf_fees.h"
 
 #include <string.h>

@@ -1,4 +1,7 @@
-/* The figures of the files, each with its origin.  A test checks that they match the book that decides. */
+/* Lists an association's rules for people to read, as "figures": each value in words, with the file and line that set
+ * it and the source that the line's comment names.  It reads the parsed files, since the policy book that decides keeps
+ * no origins; a test checks that the two match.  A fee that was changed in the workspace replaces the file's.
+ * wf_policy_unsourced() lists the figures that neither cite a source nor say "assumed". */
 #include "policy_layers.h"
 #include "policy_plain.h"
 #include "wf_fees.h"

@@ -1,4 +1,8 @@
-/* Lays <association>.conf over network.conf, for every date on which one of them changes something. */
+/* Makes an association's rules from two parsed files: its own <association>.conf, laid over the shared network.conf.
+ * Each file has dated "edition" sections, which need to state only what changes.  For every date in either file,
+ * editions_make() builds a complete edition: it applies the network's sections up to that date, and then the
+ * association's, so the association's own value always wins.  Missing and contradictory values are added to the file's
+ * mistakes. */
 #include "policy_layers.h"
 
 #include "policy_words.h"
@@ -240,5 +244,5 @@ void wf_policy_association_make(const struct wf_policy_source *network,
     if (own->mistakes->len == 0)
         book->count++;
     else
-        memset(association, 0, sizeof *association); /* the next file gets its place */
+        memset(association, 0, sizeof *association); /* the next file reuses this slot */
 }

@@ -1,3 +1,5 @@
+/* Puts the keys and values of policy files into words for people.  policy_labels.def has a label for each key.  One
+ * that begins with "... " continues the last label above it that does not. */
 #include "policy_plain.h"
 
 #include <glib.h>

@@ -1,3 +1,9 @@
+/* Parses one policy file with libconfuse into a `struct wf_policy_source`; policy_layers.c makes rules of it.  The
+ * parser's options are built from the tables of keys, and take every value as a string.  Callbacks check each value and
+ * note its line.  They record a mistake and go on, so one reading reports all that it can, with advice for a misspelled
+ * key.
+ *
+ * A file may list keys of a later release under `new_keys`; if this release does not know them, they are skipped. */
 #include "policy_source.h"
 
 #include "policy_words.h"

@@ -1,3 +1,7 @@
+/* The keys that a policy file may have, and how their values are read.  policy_keys.def is expanded into three tables,
+ * for an association, an edition, and a category.  Each row has the key's kind, its limits or allowed words, and the
+ * offset of its member in the struct.  wf_policy_key_put() checks one value, or one item of a list, and stores it at
+ * that offset. */
 #include "policy_words.h"
 
 #include "wf_policy_figures.h"
@@ -230,7 +234,7 @@ static int put_url(const struct wf_policy_key *key, char *field, const char *tex
     return put_text(key, field, text, error);
 }
 
-/* The place for one more item of a list; -1 if it is full.  "none" before others takes no place. */
+/* The index for one more item of a list, or -1 if the list is full. */
 static int32_t list_grow(const struct wf_policy_key *key, int32_t *count, int32_t max,
                          struct wf_error *error)
 {

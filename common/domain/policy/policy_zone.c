@@ -1,3 +1,6 @@
+/* Turns a time zone's name into a table of its offsets from UTC for the years 2000 to 2060, so that policy_core.c can
+ * work out local dates without I/O.  It steps through those years, and bisects wherever GLib shows that the zone has
+ * changed. */
 #include "policy_zone.h"
 
 #include <glib.h>

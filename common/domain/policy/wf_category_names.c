@@ -1,3 +1,6 @@
+/* The codes, names, and abbreviations of endorsements, by category and age line (infant or early childhood).  The table
+ * has the network's names.  An association's policy can give a category a label of its own, which wf_category_title()
+ * then prefers. */
 #include "wf_category_names.h"
 
 #include "wf_bytes.h"

@@ -1,4 +1,8 @@
-/* The folder deploy/policy: policy_source.c parses a file, policy_layers.c makes an association of it. */
+/* Reads a folder of policy files, such as deploy/policy, into the policy book: network.conf first, and then a file for
+ * each association.  policy_source.c parses a file, and policy_layers.c makes an association of it.
+ *
+ * All entry points go through folder_read().  wf_policy_check() reports every mistake, wf_policy_files_open() keeps the
+ * parsed files for those who show them, and wf_policy_read() and wf_policy_open() keep only the book. */
 #include "policy_layers.h"
 #include "wf_conf_folder.h"
 #include "wf_log.h"

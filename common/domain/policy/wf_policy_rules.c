@@ -1,4 +1,6 @@
-/* The one place where a running program reads the associations' policies. */
+/* The `struct wf_rules` through which a running program reads the associations' policies.  Both variants open the book
+ * from the policy folder.  The second then adds the changes of fees that were made in the workspace, from intake's
+ * store. */
 #include "wf_config.h"
 #include "wf_domain.h"
 #include "wf_fees.h"

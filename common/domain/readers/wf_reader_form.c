@@ -1,3 +1,6 @@
+/* The fields in which an exam reader's terms are set: their languages, their capacity, and the "spans" of days on which
+ * they are away.  wf_reader_form_draw() fills a page's model from the stored terms, or from what was posted.
+ * wf_reader_form_read() reads the post, and notes each problem at its field. */
 #include "wf_reader_form.h"
 #include "wf_list.h"
 

@@ -1,3 +1,9 @@
+/* Decides an exam paper from its readers' score sheets, by the rules of a "pack".  adjudicate() compares the first two
+ * sheets.  A third is wanted if they differ by more than the tolerance, or are on the "cusp": they disagree on passing,
+ * or narrowly on a core criterion.  Three sheets that are too far apart go to the committee.  Otherwise the sheets are
+ * combined, and the result is compared with the pass mark and each criterion's floor.
+ *
+ * Sheets have whole points, and results have hundredths.  See services/exam/SPEC.md, "Rule packs". */
 #include "adjudicate_core.h"
 
 #include <string.h>

@@ -1,3 +1,9 @@
+/* Reads rule packs with libconfuse.  A pack says how readers' score sheets become an exam result (adjudicate_core.c):
+ * the criteria, the tolerance between two readers, when a third is called, and the pass mark.
+ *
+ * The check_* callbacks test single values during parsing, and read_pack() then tests how they fit together.  A key
+ * that the other rules need is never assumed: without it, the pack has a "gap".  A key that would have no effect is
+ * refused too.  See services/exam/SPEC.md, "Rule packs". */
 #include "rule_pack_file.h"
 
 #include "wf_conf_file.h"

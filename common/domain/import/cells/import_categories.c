@@ -1,4 +1,7 @@
-/* The endorsements that a cell names: by name, abbreviation, or old level, one or several. */
+/* Reads which endorsements a cell of an imported list names: by name, abbreviation, or old level, one or several, as in
+ * "Level II: Infant Family Specialist (IFS)".  An endorsement is a category and an age line, infant or early childhood.
+ * The cell's words are matched from left to right against `phrases`, and repeats are merged.  Unknown words go to
+ * `rest`, and contradictions set `conflicts`, so that the caller can ask about them. */
 #include "import_reading.h"
 
 #include "endorse/v1/events.pb-c.h"

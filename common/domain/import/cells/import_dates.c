@@ -1,4 +1,9 @@
-/* Days and times as people and programs write them. */
+/* Reads days, ranges of days, and times as people and programs write them.  The first three sections parse a text.
+ * "3/4/2021" has two meanings, so they take the order of month and day as `dates`, and give both readings as
+ * IMPORT_DAY_EITHER if it is unknown.
+ *
+ * The last section serves the import of a list.  import_days_survey() works out the order from all its dates, and
+ * import_day_cell() reads one cell, or asks the coordinator about a date that is missing, ambiguous, or implausible. */
 #include "import_ranges.h"
 #include "import_reading.h"
 #include "import_typed.h"
@@ -372,7 +377,7 @@ static bool is_american(const struct import_reading *reading)
     return is && has_zone;
 }
 
-/* A date that can be read only one way settles the order for all, unless another contradicts it. */
+/* The question about the order of month and day, under whose key the order is remembered for the next list. */
 static const struct import_question order_question = {
     .code = "month-or-day-first", .about = "dates", .text = TEXT_WHICH_FIRST};
 static const struct wf_value orders[] = {
@@ -395,6 +400,7 @@ static int assumed_order(const struct import_reading *reading)
     return order;
 }
 
+/* A date that can be read only one way settles the order for all, unless another contradicts it. */
 void import_days_survey(struct import_reading *reading)
 {
     static const enum import_column columns[] = {

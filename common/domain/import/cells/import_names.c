@@ -1,4 +1,9 @@
-/* Who a row is about: names as people write them, with letters after them or the last name first; addresses; IDs. */
+/* Reads who a row of an imported list is about: the name, the contact details, and the ID.  import_name_read() joins
+ * the name's cells, cuts off an addition such as "(deceased)", and turns "Sample, Blake" around.  The functions named
+ * "judge" then ask the coordinator about what is still in doubt.
+ *
+ * "Letters" are the credentials after a name, such as "MSW, IMH-E".  They stay in the name, but names are compared
+ * "bare", without them. */
 #include "import_reading.h"
 
 #include "wf_validate.h"

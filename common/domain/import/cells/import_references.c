@@ -1,4 +1,6 @@
-/* Tells a code, such as a check's number or a processor's ID, from the words that people write in its place. */
+/* Tells a payment's reference, such as a check's number or a processor's ID, from the words that people write in its
+ * place.  "check 1001" is a reference and "1001 lost" is not, so an import asks about the second.  A text passes if
+ * each of its words is a code, a way of paying, or a label such as "invoice". */
 #include "import_reading.h"
 
 #include <string.h>

@@ -1,3 +1,6 @@
+/* Reads the hours and days that people type into the form of an entry, with the parsers that read imported lists, and
+ * writes stored values back as their fields show them.  Hours are counted in hundredths.  The last two functions divide
+ * an entry of supervision that is longer than the period in which its hours must fall. */
 #include "import_typed.h"
 
 #include "import_ranges.h"

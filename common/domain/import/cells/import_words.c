@@ -1,4 +1,7 @@
-/* Words, amounts, and kinds of hours as people write them. */
+/* The word matching on which the import of lists is built, and parsers for amounts, durations, and kinds of hours as
+ * people write them.  import_words() reduces a text to lower-case words with a space on both sides of each.  Such words
+ * are tested against lists of the form "one|two|three": import_rank() for the whole text, and import_has_any() for a
+ * phrase within it.  Money and hours are counted in hundredths. */
 #include "import_reading.h"
 
 #include "endorse/v1/events.pb-c.h"

@@ -1,4 +1,7 @@
-/* Finds the sheet, its header row, and the meaning of its columns, from common headings or from --column. */
+/* Finds the sheet of an imported list, its header row, and the meaning of its columns.  Each heading is scored against
+ * the rules of import_headings.def, and each meaning gets its best heading; an answer such as --column outranks them
+ * all.  The header is the first row that has all needed columns, or else the one with the most known headings, and the
+ * sheet is chosen likewise.  A needed column that is still missing is then looked for by what its cells hold. */
 #include "import_reading.h"
 
 #include "wf_validate.h"

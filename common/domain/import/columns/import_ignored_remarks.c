@@ -1,4 +1,6 @@
-/* What a list has that the import does not use.  The trial shows all of it, so that nothing is ignored in silence. */
+/* The remarks of an import's trial (its dry run): what the list has that the import does not use, such as other sheets,
+ * columns, comments, and colors.  The trial shows all of it, so that nothing is ignored in silence.  Rows with the same
+ * text share one remark.  An assumption is a remark with a key, under which the coordinator can take it back. */
 #include "import_reading.h"
 
 #include <string.h>

@@ -1,5 +1,10 @@
-/* Notes, and the cells of columns that are not used.  They are skipped, and the trial says so, unless they are weighty
- * (import_sheet_titles.c).  A word such as "deceased" is left to import_row_status.c. */
+/* Decides whether a note, or a cell in a column that the import does not use, holds a row back.  "Prefers mornings" is
+ * skipped, and the trial (the import's dry run) says so.  "Owes $15" is a question for the coordinator, because it is
+ * "weighty": it speaks of standing, money, or being listed (import_sheet_titles.c).
+ *
+ * import_notes_survey() classifies each column by its heading, as an `enum content`.  import_notes_read() then goes
+ * through one row, including used cells that say more than belongs in them.  A word such as "deceased" is left to
+ * import_row_status.c. */
 #include "import_reading.h"
 
 #include "import_person_and_events.h"

@@ -1,5 +1,7 @@
-/* A title, a sheet's name, or a note is skipped, and the trial says so.  It is a question only if it speaks of standing,
- * money, or being listed.  Above payments, any unknown word may say that they are for something else. */
+/* Decides whether the title of an imported list, its sheet's name, or a note may change what the rows mean, as "Lapsed
+ * members" does.  Such a text is a question if it is "weighty": if it speaks of standing, money, or being listed.
+ * Otherwise it is skipped, and the trial (the import's dry run) says so.  In the title of a list of payments, any
+ * unknown word is a question, since it may say that the money is for something else. */
 #include "import_reading.h"
 
 #include <string.h>

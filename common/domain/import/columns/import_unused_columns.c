@@ -1,5 +1,9 @@
-/* A date, an email address, a yes or no, or a percentage in an unused column.  It is a question if it may be meant in
- * place of a column that is used, or if its heading is weighty. */
+/* Judges a date, an email address, a yes or no, or a percentage in a column that the import does not use.  Such a cell
+ * is a question for the coordinator if it may be meant in place of a used column, its "rival", as "New expiration date"
+ * may be.  It is also one if its heading speaks of standing, money, or being listed.
+ *
+ * import_unused_survey() classifies the columns once, and import_unused_read() looks at one cell.  Cells of other forms
+ * are left to import_note_columns.c. */
 #include "import_reading.h"
 
 #include <string.h>
@@ -201,7 +205,8 @@ static void take_answer(struct import_reading *reading, size_t index, const char
                     import_format_text(reading->list, TEXT_USE_COLUMN, {"column", heading}));
 }
 
-/* The workspace's own downloads say how far each renewal is, which follows from the record. */
+/* The workspace's own downloads say how far each renewal is, which follows from the record.  A list is such a download
+ * if it has all four of these headings, whose ranks set bits 1 to 4 of `found`. */
 #define DOWNLOADED "renewal|stillmissing|lastreminder|lastdaytorenew"
 static bool is_download(const struct import_reading *reading)
 {

@@ -1,3 +1,10 @@
+/* Compares the rows of an imported list with what is on record, for the workspace and endorsectl alike.  The "owners"
+ * of the records are asked a few rows at a time, and answer in JSON: intake knows the people, and renewal their
+ * endorsements.  A function that asks returns NULL or false if an owner does not answer.
+ *
+ * import_judge_people() finds each row's person.  import_judge_standings() then checks whether the row's endorsement is
+ * new, is on record, corrects an earlier list, or follows an ending such as a resignation.  The results go into the
+ * row, as flags in `whose`, notes, questions, or a reason to leave it out. */
 #include "import_ask.h"
 
 #include "endorse/v1/internal.pb-c.h"

@@ -1,4 +1,5 @@
-/* An import records no death.  It names those on record whom a row calls dead, so that someone can. */
+/* An import never records a death.  If a row of a list may say that someone has died, this looks the person up in
+ * intake, and adds a remark that names them, so that the coordinator can record it. */
 #include "import_entries_on_record.h"
 
 #include "import_reading.h"

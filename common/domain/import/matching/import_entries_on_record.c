@@ -1,4 +1,11 @@
-/* Memberships, payments, and hours, compared with what their person has on record. */
+/* Compares the memberships, payments, and hours of an imported list with what their people have on record, so that
+ * nothing comes in twice.  import_judge_entries() runs once the rows have their people.  It gives each payment or entry
+ * of hours an ID that is made from its facts.  A row whose ID is on record is left out, and one that only resembles an
+ * entry is a question for the coordinator.  Each payment is then matched with a fee.  For a list of endorsed people, it
+ * compares memberships and contact details, and asks about sanctions and other endings.
+ *
+ * import_judge_fees() runs later, and has renewal try the payments on the people's accounts.  To "share" an entry is to
+ * note that a row relies on it, so that the Undo of an earlier import leaves it in place.  See ../SPEC.md. */
 #include "import_entries_on_record.h"
 #include "import_reading.h"
 
@@ -237,6 +244,7 @@ static void note_replaced_days(const struct comparing *at, const GPtrArray *rows
 
 /* ---- a sanction, or another ending ---- */
 
+/* Whether the row would give an active endorsement to someone whose endorsements here have all ceased to be active. */
 static bool may_bypass_reinstatement(const struct import_row *row)
 {
     return row->category && row->standing == IMPORT_ACTIVE && row->is_endorsed &&

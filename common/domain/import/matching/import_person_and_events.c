@@ -1,3 +1,9 @@
+/* Settles whose a row of an imported list is, and makes the events that bring it in.  Nothing here asks or sends.
+ * import_person_decide() takes intake's matches and the coordinator's answer, and gives the row a person's ID or a
+ * question.  A ready row has up to six parts, such as a name and a membership; its "fact" is the endorsement,
+ * membership, payment, or hours that the list is about.  import_act_fill() makes the event for one part.
+ *
+ * The import_hours_* functions serve the forms for one entry of hours, which are read into the same kind of row. */
 #include "import_person_and_events.h"
 
 #include "import_reading.h"
@@ -203,7 +209,7 @@ static void ask_who(struct import_list *list, struct import_row *row,
                                        {"people", offer_people(list, row, answers, matches)}));
 }
 
-/* The row's ID has found the record, and its address is not the record's. */
+/* Asks who is meant if the row's ID has found a record, but its email address is not that record's. */
 static void ask_about_address(struct import_list *list, struct import_row *row,
                               const struct import_match *match)
 {

@@ -1,4 +1,7 @@
-/* Whose a payment is where its row does not say: whoever has it already, or those whom an answer names. */
+/* Finds whose a payment of an imported list is where its row does not say, as when an employer pays.  The coordinator
+ * can answer with one or more people, such as "Jo Sample 60, Lu Sample", and import_payments_split() then makes a row
+ * of each part.  import_find_payers() settles an unclear row without a question if an earlier import has already given
+ * that payment to one person. */
 #include "import_entries_on_record.h"
 
 #include "import_reading.h"

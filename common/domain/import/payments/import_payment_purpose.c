@@ -1,4 +1,7 @@
-/* What a payment is for, and for whom. */
+/* Reads which fee a payment of an imported list is for, and for whom, from a text such as "Renewal for Ana Sample".
+ * The words that name a fee, the filler words, and the payer's own name count as understood.  What is left may be
+ * another person's name, which raises the question whose payment it is.  A payment that is only for something else,
+ * such as a conference, is left out. */
 #include "import_entries_on_record.h"
 #include "import_reading.h"
 

@@ -1,4 +1,10 @@
-/* Whether a row of payments is money that came in and stayed. */
+/* Reads the amount of a row in an imported list of payments, and decides whether it is money that came in and stayed.
+ * Exports of banks and card processors also have refunds, debits, unpaid invoices, and other currencies; such a row is
+ * left out or becomes a question for the coordinator.
+ *
+ * import_payments_survey() runs before the rows are read, and collects the "paybacks": rows that take money back from a
+ * payment that they name by its ID.  import_payment_read() then reads one row.  Refunds that name no ID are matched in
+ * import_refunds_in_list.c. */
 #include "import_reading.h"
 
 #include "wf_payment.h"
@@ -23,7 +29,8 @@ static bool is_negative(const char *amount)
            strpbrk(sign, "123456789");
 }
 
-/* A bank may give every amount without a sign, and its direction in a column.  "Debit" can also be the payer's card. */
+/* The index of a cell that marks the row as a debit, or -1.  A bank may give every amount without a sign, and its
+ * direction in a column.  "Debit" can also be the payer's card. */
 static int32_t debit_place(const struct import_reading *reading, size_t row)
 {
     for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {

@@ -1,5 +1,10 @@
-/* A treasurer often writes a return as a second row with the same amount and no sign.  The first row then looks as good
- * as any, so it can be judged only when all rows are read. */
+/* Finds the payments of an imported list that another row of the same list takes back.  A treasurer often writes a
+ * return as a second row with the same amount and no sign.  The first row then looks as good as any, so it can be
+ * judged only when all rows are read.
+ *
+ * import_paybacks_judge() indexes the payments by person, reference, and amount, and looks up each row or footnote that
+ * may be a return.  In the code, `paid` is the payment and `back` the return.  The payment is left out if the match is
+ * certain, and is otherwise a question for the coordinator. */
 #include "import_reading.h"
 
 #include <string.h>

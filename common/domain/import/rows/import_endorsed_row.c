@@ -1,4 +1,9 @@
-/* A row of a list of endorsed people. */
+/* Reads one row of an imported list of endorsed people: its endorsements (each a category and an age line), the day on
+ * which they were earned, and the day through which they are renewed, `until`.  The dates are checked against each
+ * other and against the association's renewal policy, and whatever does not fit is a question for the coordinator.
+ *
+ * import_endorsed_read(), at the end, is the entry point.  A row of the file that names several endorsements becomes
+ * several rows of the list, with the same number. */
 #include "import_reading.h"
 
 #include "wf_category_names.h"
@@ -488,7 +493,8 @@ static void read_start(const struct import_reading *reading, struct import_row *
         import_day_cell(reading, row, column, &row->endorsed);
 }
 
-/* Two years are long enough that no rule for a first renewal applies.  January 1 gives next week's export the same day. */
+/* Makes up the day of an endorsement that no one knows: January 1, two years back.  That is long enough that no rule
+ * for a first renewal applies, and January 1 gives next week's export the same day. */
 static void assume_start(const struct import_reading *reading, struct import_row *row)
 {
     wf_date known = reading->answers->today;

@@ -1,4 +1,7 @@
-/* A row of a list of memberships, payments, or hours. */
+/* Reads one row of an imported list of memberships, payments, or hours; import_fact_read() is the entry point.  This
+ * file reads the dates, and for hours their amount and their kind, the "topic", such as training or reflective
+ * supervision.  import_payment_row.c reads the rest of a payment.  What is unclear becomes a question for the
+ * coordinator.  The import_pasted_* functions tell the kind of hours that people paste into their own pages. */
 #include "import_person_and_events.h"
 #include "import_reading.h"
 

@@ -75,7 +75,7 @@ void import_listing_survey(struct import_reading *reading)
     reading->has_consent |= has_any && !has_refusal;
 }
 
-/* Scripts may leave such rows out under the codes that these cells had as notes. */
+/* Whether an answer leaves the row out.  A script may give it under the code of a question about a note or a status. */
 static bool is_left_out(const struct import_reading *reading, const char *about)
 {
     return g_strcmp0(import_answer_for(reading, "note-unclear", about), IMPORT_LEAVE_OUT) == 0 ||

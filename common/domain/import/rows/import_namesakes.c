@@ -1,4 +1,9 @@
-/* Which rows of a list of endorsed people are one person, and what tells people of one name apart. */
+/* Tells people of one name apart when a list of endorsed people is imported.  The file has three sections.
+ *
+ * The first sorts the list's own rows into people, by ID, by email address, or by details such as the phone number, and
+ * asks the coordinator if these do not settle it.  A row with only a name gets a "mark", a digest of its details and
+ * endorsements, which stands in for an ID.  The second weighs the people on record who share only a name with a row.
+ * The third looks on record for someone who has changed both their last name and their email address. */
 #include "import_entries_on_record.h"
 #include "import_reading.h"
 
@@ -58,7 +63,7 @@ struct sorting {
     GHashTable *names; /* -> struct namesakes */
     GHashTable *ties;  /* name plus ID, address, or mark -> the person, or NULL if ambiguous */
     GHashTable *held;  /* a person's endorsement -> the first row with it */
-    int32_t town;      /* the place of that column, or -1 */
+    int32_t town;      /* the index of that column, or -1 */
 };
 
 /* A town without a street is not imported, but it still tells people apart. */
@@ -435,7 +440,7 @@ static bool holds(const struct import_list *list, guint index, const json_t *sta
     return false;
 }
 
-/* A new array of {person, place, match}: those for whom a name is all that there is to go by. */
+/* A new array of {person, place, match} for the matches that have only a name to go by.  `place` is the row's index. */
 static json_t *find_namesakes(const struct import_list *list, const json_t *found)
 {
     json_t *all = json_array(), *person = NULL;

@@ -1,5 +1,9 @@
-/* Whether a row counts.  A status in its own column, in the endorsement's cell, or in a section heading is taken if
- * we know the words.  Any other status is a question, and so is a word like "deceased" anywhere else in the row. */
+/* Decides whether a row of an imported list counts, and in which standing, such as lapsed.  A status in its own column,
+ * in the endorsement's cell, or in a section heading is taken if `kinds` has its words.  Any other status is a question
+ * for the coordinator, and so is an "alarm", a word like "deceased", anywhere else in the row.
+ *
+ * import_status_survey() decides once how each column is watched.  import_status_read() then goes through all that
+ * bears on one row: whether it is hidden or crossed out, its status, the titles above it, and its other cells. */
 #include "import_reading.h"
 
 #include "import_person_and_events.h"

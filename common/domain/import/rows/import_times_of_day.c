@@ -1,4 +1,6 @@
-/* Times of day are not stored.  They only check the hours of a list, since no one attends twice at once. */
+/* Checks an imported list of hours against its times of day, as on a sign-in sheet or in Zoom's report.  The times are
+ * not stored.  A row is a question if it claims more hours than lie between its two times, or if it overlaps another
+ * row of the same person, since no one attends twice at once.  Times are minutes after midnight. */
 #include "import_person_and_events.h"
 #include "import_reading.h"
 #include "wf_hours.h"
