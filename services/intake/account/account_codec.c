@@ -1,4 +1,6 @@
-/* An account's stored fields and events.  Stored numbers must never change. */
+/* Converts a staff account to and from its stored fields, and decodes its events.  Every act arrives as one message,
+ * AccountAct, whose `kind` picks the event.  The name and the email address are already sealed.  Stored numbers must
+ * never change. */
 #include "account.h"
 
 #include "record_collection.h"

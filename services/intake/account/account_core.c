@@ -1,3 +1,9 @@
+/* The pure machine of a staff account.  An account is active while it has a grant, which is one role in one scope: an
+ * association, operations, or the network's exam office.  The sections below give and end roles, record ties (which
+ * people's records are the holder's own), erase an account, sign in by an emailed link that works once, and keep what
+ * Today, the page of waiting work, remembers.  A line is the number of one item of that work.  Links and sessions go by
+ * the event's `wall` time, because a sandbox can move `now`.  account_cells.def names the rule for each event and
+ * state. */
 #include "account_core.h"
 
 #include "intake_policy.h"
@@ -435,6 +441,7 @@ bool account_takes_link(const struct account_state *account, struct account_link
     return account->grant_count && link.until > wall && link.until > account->links_after;
 }
 
+/* When the list of used links is full, the oldest goes, and `links_after` keeps it from being used again. */
 static void use_link(struct account_state *after, struct account_link link)
 {
     if (after->used_count == ACCOUNT_LINKS) {
@@ -490,6 +497,7 @@ static struct wf_verdict rule_sign_out(struct work *work)
 
 /* ---- Today, and emails about work ---- */
 
+/* Of the account's roles here that have a Today page, the one with the lowest bit, or 0. */
 uint32_t account_today_role(const struct account_state *account, const char *association)
 {
     uint32_t roles = account_roles_at(account, association) & STAFF_WITH_TODAY;

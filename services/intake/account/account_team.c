@@ -1,4 +1,6 @@
-/* Who has which role, over all accounts. */
+/* Keeps every staff account in memory, with its name and email address decrypted, to answer who has which role.  A
+ * mirror (wf_mirror.h) reloads the accounts that account_team_touch() has marked.  account_members() gives them by ID,
+ * and account_team() gives a JSON row for each role that matches. */
 #include "account.h"
 
 #include "intake_part.h"

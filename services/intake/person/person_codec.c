@@ -1,4 +1,7 @@
-/* A person's stored fields.  Stored numbers and names must never change. */
+/* Converts a person's record to and from its stored fields.  The tables give each member its stored number: the single
+ * values go in the field "head", and each list is a collection.  Sealed texts are fields of their own.  A few facts are
+ * written a second time as plain fields, for programs that do not decode the record.  Stored numbers and names must
+ * never change. */
 #include "person_codec.h"
 
 #include "person_link_rows.h"

@@ -1,4 +1,8 @@
-/* The machine of a person's record. */
+/* The entry point of the machine for a person's record.  person_step() is pure: it takes a state and an event, and
+ * gives the next state and a list of effects, which person_plan.c turns into messages.  It checks that the sender may
+ * send the event, runs the rule that person_cells.def names for the event and the state, and then does what all rules
+ * share in finish().  The rules are in the subfolders.  A name or an address from a portal that may not change the
+ * record is only compared with the stored one, to learn whether that portal means the same person by the ID. */
 
 #include "person_core.h"
 

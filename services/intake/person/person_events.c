@@ -1,4 +1,8 @@
-/* Messages become a person's events. */
+/* Decodes protobuf messages into the fixed-size struct person_event that the person's core takes.  person_decode() is
+ * the entry point, and the table `decodings` near the end gives each message its decoder and its kind of event.  A
+ * decoder reports a bad field by marking the reader.  Most messages about renewals become PERSON_EVENT_STANDING_FACT
+ * and stay packed, since the record passes them on to the renewal program.  Names, addresses, and profiles are already
+ * sealed when they get here. */
 #include "person_codec.h"
 
 #include "paper_key.h"

@@ -1,4 +1,9 @@
-/* Turns a decision about a person into messages, outcomes, and index rows. */
+/* Turns a decision about a person into messages, outcomes for portals, and index rows, all of which are committed with
+ * the new state.  The runtime calls person_plan(), at the end of this file, with the states before and after the event
+ * and the effects that the core listed.  carry_out() hands each effect to a function above it, and those are grouped by
+ * receiver.  A link is a subscription to this record by an application, a paper, or another person, and links that do
+ * not fit the record are on pages.  A span is a period of endorsement.  A standing holds the person's endorsements at
+ * one association; the renewal program keeps it under the ID "<association>~<person>". */
 #include "person_plan.h"
 
 #include "badge_index.h"

@@ -1,4 +1,6 @@
-/* A person's story and state, for `endorsectl show`. */
+/* Puts a person's record into words, for `endorsectl show`: a sentence for each event of the journal, and one for what
+ * the record waits for.  The sentences are in person_texts.def.  The JSON of a standing, which portals also get, and of
+ * the record's links is made here too. */
 
 #include "outcome_plan.h"
 #include "person_belonging_core.h"

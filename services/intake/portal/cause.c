@@ -1,3 +1,6 @@
+/* Adds `causedBy` to an outcome for a portal, so that the portal learns what led to it.  The runtime carries the origin
+ * of a chain of messages along, which for a portal's event is the words "<portal> <subject> <event ID>".  A portal is
+ * told the ID only of its own event, and otherwise just the kind of cause.  See intake/SPEC.md, "Outcomes". */
 #include "cause.h"
 
 #include <glib.h>

@@ -1,4 +1,9 @@
-/* The portals' ZeroMQ door: turns their frames into events and queries, and sends the replies. */
+/* The ZeroMQ endpoint at which portals, the outside systems, send events and read outcomes.  door_frame() takes one
+ * frame, finds the portal by its public key among the cached cards (each portal's keys and rights), and dispatches the
+ * request in serve().  An event is checked against the card and handed to the intake instance that owns its subject.
+ * published() sends the receipt once that instance has answered, and a portal may have DOOR_CREDIT events waiting for
+ * one.  "Held" events are all that were accepted from a portal, which it can list.  Outcomes and records are read in
+ * door_outcomes.c and door_records.c.  See proto/SPEC-doors.md, "The portals' doors". */
 #include "door_inner.h"
 
 #include "wf_cloudevent.h"
@@ -140,7 +145,7 @@ struct pending {
     struct wf_peer peer;
     uint64_t request;
     bool is_dry;
-    int portal; /* place of its card */
+    int portal; /* index of its card */
     char id[WF_ID_MAX + 1];
 };
 
@@ -439,7 +444,7 @@ static int door_held(struct wf_store *store, const char *portal,
     return 0;
 }
 
-/* ---- readings ---- */
+/* ---- requests that only read ---- */
 
 static void read_held(const struct door_call *call, const Endorse__V1__HeldRequest *request,
                       const char *portal)

@@ -1,3 +1,7 @@
+/* Adds to the plan of a decision what the sender of an event learns from it.  An outcome is a message to the portal's
+ * own aggregate, which logs it for the portal to read.  A result is the stored answer to one event, such as applied,
+ * refused, or pending; staff get only results.  Each event that is accepted from a portal is also listed in the index
+ * "held:<portal>".  Helpers for the outcomes' JSON are at the end.  See intake/SPEC.md, "Outcomes". */
 #include "outcome_plan.h"
 
 #include "cause.h"

@@ -1,4 +1,6 @@
-/* Queries about portals: their list, their failing webhooks, and what they may read. */
+/* Reports on the portals that this instance of intake owns.  portal_list() answers the query for their list, with each
+ * one's settings and the time of its last event.  portal_watch() raises a condition for the webhooks that fail or have
+ * stopped. */
 
 #include "portal_codec.h"
 #include "portal_plan.h"

@@ -1,3 +1,7 @@
+/* A cache of the portals' cards.  A card is the summary of a portal's keys and rights that portal_plan.c writes to the
+ * index "portals", so that a request can be checked without loading the portal.  Each partition counts its changes, and
+ * a refresh rereads only those whose count has moved.  A card keeps its index in the list for as long as the cache
+ * lives. */
 #include "portal_cards.h"
 
 #include "portal_floor.h"

@@ -1,4 +1,7 @@
-/* A portal's stored fields and events.  Stored numbers and names must never change. */
+/* Converts a portal to and from its stored fields, and decodes the messages that it receives into events.  The tables
+ * at the top give each member its stored number, and stored numbers and names must never change.  Adding a portal,
+ * changing one setting, rotating its keys, and a portal's order for its webhook all fill the same member of the event,
+ * `is.put`. */
 #include "portal_codec.h"
 
 #include "record_collection.h"

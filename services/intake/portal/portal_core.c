@@ -1,4 +1,8 @@
-/* Portals: keys, and the numbers of their outcomes. */
+/* The pure machine of a portal, an outside system that sends events and reads outcomes.  Its state has the portal's
+ * ZeroMQ keys and HTTP tokens, what it may send, and its webhook.  Every outcome for the portal passes through here and
+ * gets the next number (`outcomes`), and the courier reports how far the webhook has come (`delivered`).  The effect
+ * PORTAL_CARD rewrites the summary of keys and rights that the doors read.  portal_cells.def names the rule for each
+ * event and state. */
 #include "portal_core.h"
 
 #include "wf_grid.h"

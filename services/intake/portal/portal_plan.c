@@ -1,4 +1,7 @@
-/* What a decision of the portal writes and sends. */
+/* Carries out the effects of a decision about a portal.  It writes the portal's card, the summary of keys, rights, and
+ * webhook that other programs read; appends each outcome to the log from which the portal reads them; and tells the
+ * courier where and what to deliver by webhook.  The sentences for `endorsectl show` and the machine's table for the
+ * runtime are at the end. */
 #include "portal_plan.h"
 
 #include "outcome_plan.h"

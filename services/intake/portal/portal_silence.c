@@ -1,3 +1,6 @@
+/* Warns operators of a portal that has gone silent: one that has sent nothing for 14 days, but sent events in each of
+ * the PORTAL_SILENCE_WEEKS weeks before.  A round runs about once an hour.  It looks at one portal in each turn, in the
+ * index of that portal's accepted events, and sets the condition when it has seen them all. */
 #include "portal_silence.h"
 
 #include <stdio.h>

@@ -1,4 +1,6 @@
-/* A webhook as its portal sees it, and the sealing of a secret that the portal chose. */
+/* Supports a portal that manages its own webhook.  portal_seal_order() seals a secret that the portal chose, before the
+ * order is journaled.  portal_webhook_answer() gives the portal its webhook's settings, or its current secret, as
+ * JSON. */
 #include "intake.h"
 #include "portal_codec.h"
 #include "portal_plan.h"

@@ -1,3 +1,7 @@
+/* Checks a request from the workspace against the roles of the exam office: registrar, chief reader, and committee.
+ * office_rights.def lists the roles that may send each message.  A request needs such a right if the message is the
+ * office's alone, goes to the exam program, is made in the network's scope, or comes from someone whose only roles
+ * there are the office's.  This keeps those who know papers apart from those who know examinees' names. */
 #include "office.h"
 
 #include "reader_office.h"

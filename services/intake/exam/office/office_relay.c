@@ -1,5 +1,8 @@
-/* Relays requests to exam.  Exam knows no association or person, so intake limits each question to
- * the asker's papers, and signs each act. */
+/* Relays the workspace's requests to the exam program.  Exam knows no association or person, so intake limits each
+ * question to the asker's papers, and signs each act.  office_pass_on() checks that a named paper belongs to the
+ * asker's office and is not their own, adds the committee's members and their conflicts ("marks", from office_marks.c),
+ * and writes the request to send into `request->passed`.  STAFF_BLIND stands for the roles that see papers without
+ * names: chief reader and committee. */
 #include "office.h"
 
 #include "paper_gather.h"

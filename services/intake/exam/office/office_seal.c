@@ -1,4 +1,6 @@
-/* A browser holds no key, so intake derives one for each account and signs for it. */
+/* Signs the acts that chief readers and committee members send to the exam program, which accepts them only with an
+ * operator's signature (a "seal").  A browser holds no key, so intake derives one for each account and signs for it.
+ * office_plan_card() sends exam the account's public key and roles. */
 #include "office.h"
 
 #include "wf_arena.h"

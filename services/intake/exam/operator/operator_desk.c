@@ -1,3 +1,8 @@
+/* Lets redactors work at the exam desk in a browser, where they have no signing key.  A redactor gets an emailed link
+ * with a pass: their desk account, an expiration day, and a keyed hash of both.  The desk sends the pass with each
+ * request, and this file finds the operator behind it and checks that they may still work.  A finished check, also one
+ * from a registrar, is journaled as if that person had signed it.  The last section calls the redactors by email when a
+ * paper waits.  See SPEC.md, "Redactors at the desk". */
 #include "operator_desk.h"
 
 #include "operator_seal.h"

@@ -1,3 +1,7 @@
+/* Verifies the signatures ("seals") on exam operators' acts.  A pure core cannot look up the signer, so
+ * operator_seal_act() does that before the act is journaled, and writes the signer's roles into the act's member
+ * `checked`.  It also refuses what takes other records to see: an act on the signer's own paper, and a key that another
+ * operator has had.  Queries are not journaled, and call operator_check() directly.  See SPEC.md, "Operators". */
 #include "operator_seal.h"
 
 #include "operator_codec.h"

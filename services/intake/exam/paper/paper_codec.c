@@ -1,4 +1,8 @@
-/* A paper's stored fields and events.  Stored numbers and names must never change. */
+/* Converts a paper, the essays of one exam attempt, to and from its stored fields, and decodes the messages that it
+ * receives into events.  The tables at the top give each member its stored number, and stored numbers and names must
+ * never change.  The decoders are grouped by sender, and `decodings` at the end maps each message to one.  A hit is a
+ * passage that may identify the writer, and a token is a keyed hash by which the exam program detects a reader's
+ * conflict of interest. */
 #include "paper_codec.h"
 
 #include "intake.h"

@@ -1,4 +1,10 @@
-/* The machine `paper`: the essays of one exam attempt.  See SPEC.md, "Paper". */
+/* The pure machine of a paper: the essays of one exam attempt, on their way to readers who must not learn the writer.
+ * On receipt, the paper subscribes to the records of the writer and of the people around them.  A job (paper_gather.c)
+ * then "gathers": it redacts the answers, and reports the text, the passages that may identify someone (hits), and the
+ * conflict tokens.  If a hit is uncertain or the policy asks for a check, the paper waits for a redactor; otherwise the
+ * text goes to the exam program.  A change in one of the records starts the job again, and each run has a number, so
+ * that a late report is ignored.  Results from exam are passed to the application.  paper_cells.def names the rule for
+ * each event and state.  See SPEC.md, "Paper". */
 #include "paper_core.h"
 
 #include "wf_grid.h"
@@ -96,6 +102,7 @@ static struct wf_verdict rule_refuse_not_checking(struct work *work)
 
 /* ---- receipt and gathering ---- */
 
+/* The index -1 stands for the writer. */
 static void link_people(struct work *work, enum paper_effect_id effect)
 {
     for (int32_t i = -1; i < work->after->person_count; i++)

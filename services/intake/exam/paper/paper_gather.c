@@ -1,3 +1,9 @@
+/* The job that prepares a paper for blind reading.  It needs keys and other records, so the paper's pure core requests
+ * it, and paper_perform() runs it after the commit.  The job opens the answers and the records of the writer and of
+ * those who worked on their applications.  From these it builds a dictionary of names to remove, and the conflict
+ * tokens: keyed hashes by which the exam program keeps the paper from readers who know the writer.  It then redacts the
+ * answers, seals the result, and reports to the paper with PaperGathered.  A failure is only logged, since the paper's
+ * deadline starts the job again.  See redact/SPEC.md, "Redaction". */
 #include "paper_gather.h"
 
 #include "application_briefs.h"
@@ -265,7 +271,7 @@ int paper_learn(struct intake *intake, const struct paper_state *state,
     return result;
 }
 
-/* ---- sealing and telling ---- */
+/* ---- sealing and reporting ---- */
 
 /* The desk's wrapping key is permanent, so the desk gets a derived key that opens only redacted texts.
  * Destroying the paper's key is then enough to destroy the answers. */

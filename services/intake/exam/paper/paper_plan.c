@@ -1,4 +1,8 @@
-/* What a decision about a paper sends, and its story.  See SPEC.md, "Paper". */
+/* Turns the effects of a decision about a paper into messages, jobs, and index rows.  paper_plan() hands each effect to
+ * carry_out(), and the functions above it are grouped by receiver.  The exam program gets the redacted text and the
+ * conflict tokens under the paper's random handle, and never the writer or the application.  The application gets the
+ * result.  The sentences for `endorsectl show` and the machine's table for the runtime are at the end.  See SPEC.md,
+ * "Paper". */
 #include "outcome_plan.h"
 #include "paper_codec.h"
 #include "paper_gather.h"

@@ -1,3 +1,8 @@
+/* The queue of papers that wait for a person to check their redaction, and who is there to do it: a redactor at the
+ * desk, or the association's registrar.  paper_queue_read() lists the waiting papers, oldest first, each with an alias
+ * that stands for its handle in the workspace.  paper_check_now() resolves the policy that asks for a check of every
+ * paper only if there is a checker.  paper_queue_look() warns operators when there is none.  See redact/SPEC.md, "When
+ * a person checks". */
 #include "paper_queue.h"
 
 #include "account.h"

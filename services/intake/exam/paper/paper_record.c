@@ -1,3 +1,6 @@
+/* Decrypts what is known of one person, for redaction and conflict tokens: name, email address, and profile, with the
+ * phone numbers and mailing addresses that staff entered.  paper_record_close() wipes it all.  See redact/SPEC.md,
+ * "Words". */
 #include "paper_record.h"
 
 #include "person_codec.h"

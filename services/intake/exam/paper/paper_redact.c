@@ -1,3 +1,9 @@
+/* Redacts all answers of a paper.  The first section fills the dictionary with the names in people's records.
+ * redact_essay() then searches each answer, and writes it again with a placeholder for each passage that goes.  A hit
+ * is such a passage, as byte offsets in one answer.  It is either a match with the dictionary, or a proposal: something
+ * that only looks as if it identified someone.  Certain hits are removed at once, and the others if a redactor has said
+ * so.  Where no one checks (`unattended`), uncertain hits count as certain, except names that are used as ordinary
+ * words.  See redact/SPEC.md, "Redaction". */
 #include "paper_redact.h"
 
 #include "redact_fold.h"

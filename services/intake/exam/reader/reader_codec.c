@@ -1,4 +1,7 @@
-/* A reader's stored fields, and messages as events.  Never change or reuse a number or a name. */
+/* Converts an exam reader to and from their stored fields, and decodes the messages that they receive into events.  The
+ * tables at the top give each member its stored number; never change or reuse a number or a name.  `decodings` at the
+ * end maps each message to its decoder.  A reader's terms are their qualifications, languages, capacity, and days
+ * away. */
 #include "reader_codec.h"
 
 #include "record_collection.h"

@@ -1,4 +1,9 @@
-/* The machine `reader`: an exam reader's enrollment, tokens, and emails.  See SPEC.md, "Reader". */
+/* The pure machine of an exam reader, who is known to the exam program only by a random name.  It holds their terms of
+ * enrollment, and sends every email with a sign-in link for the desk.  After a change, gather() requests a job that
+ * computes the reader's conflict tokens, the keyed hashes that keep them from the papers of people they know.  The
+ * job's report sends exam the reader's card, and a deadline repeats a job that does not report.  A redactor's desk
+ * account is a reader with `redacts` set, which only sends emails.  reader_cells.def names the rule for each event and
+ * state.  See SPEC.md, "Reader". */
 #include "reader_core.h"
 
 #include "wf_grid.h"

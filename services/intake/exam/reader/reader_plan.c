@@ -1,4 +1,7 @@
-/* Turns a reader's effects into messages, and runs the token job.  See SPEC.md, "Reader". */
+/* Turns the effects of a decision about an exam reader into messages: emails with a sign-in link, and the card from
+ * which the exam program learns the reader's terms and conflict tokens under their random name.  reader_perform() is
+ * the job that computes those tokens after the commit, and reports them to the reader as an event.  See SPEC.md,
+ * "Reader". */
 #include "conflict_tokens.h"
 #include "exam_floor.h"
 #include "operator_desk.h"

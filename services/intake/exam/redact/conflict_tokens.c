@@ -1,3 +1,9 @@
+/* Makes the tokens by which the exam program keeps a paper from a reader who knows its writer, without learning who
+ * either is.  A token is a keyed hash of one normalized fact, such as a person's ID or name, an employer, an address,
+ * or a phone number.  Papers and readers each get a set, and a token in both sets is a conflict.  A relation is a
+ * prefix in the hashed text: a writer gets "supervised-by" with their own name, and a reader gets it with the names of
+ * their supervisors and acquaintances.  A companion is someone who worked on the writer's application.  See SPEC.md,
+ * "Conflict tokens". */
 #include "conflict_tokens.h"
 
 #include "redact_fold.h"

@@ -1,4 +1,10 @@
-/* Finds the dictionary's names in an answer.  See SPEC.md, "Redaction". */
+/* Finds in an exam answer the names of a dictionary, which holds what the records say about the writer and the people
+ * around them.  The answer arrives as tokens without case or accents.  At each token, redact() at the end of this file
+ * tries every entry with the match_* functions (whole, with a typo, as initials, shortened) and keeps the best hit.  A
+ * certain hit is removed without asking, and an uncertain one goes to a redactor.  The judge_* functions weaken or drop
+ * a hit that may be an ordinary word, a term of the field, or one of the `allowed` names from the question's vignette.
+ * REDACT_NAME is the writer's own name, and REDACT_PERSON is anyone else's.  IS() and reading_is() test a token against
+ * words and the lists in redact_words.def.  See SPEC.md, "Redaction". */
 #include "redact_reading.h"
 
 #include <string.h>
@@ -99,7 +105,7 @@ bool redact_is_allowed(const struct redact_allowed *allowed, const struct redact
     return false;
 }
 
-/* ---- one entry at one place ---- */
+/* ---- one entry at one token ---- */
 
 struct hit {
     uint32_t tokens; /* how many tokens match; 0: no match */

@@ -1,3 +1,9 @@
+/* What the rules of redaction ask about an answer's tokens: whether one is a given word, where sentences begin, and
+ * whether a pattern matches.  An index outside the text gives an empty token, so callers need not check bounds.  A
+ * pattern is a list of steps, separated by spaces.  A step lists its choices with "|": a word, a prefix with "*", the
+ * name of a list in capitals, or "#" for a year.  Before a step, "?" makes it optional and "!" forbids it.  "~3" skips
+ * up to three words, "^" needs a break in the sentence, "=" needs a sentence in which the writer speaks of themselves,
+ * and ">" begins the passage that is returned. */
 #include "redact_reading.h"
 
 #include <string.h>

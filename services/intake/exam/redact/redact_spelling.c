@@ -1,4 +1,8 @@
-/* What Debian's spellers and our lists know of each word of an answer.  See SPEC.md, "Words". */
+/* Notes on each token of an exam answer what kind of word it is, so that later rules can tell names from other words.
+ * redact_look_up() guesses whether the answer is English or Spanish, and looks up each distinct word once, in
+ * Hunspell's dictionaries and in the lists of redact_words.def.  In the token's `is`, a word is ordinary, a proper
+ * name, foreign (of the other language), derived from a word by a common prefix or suffix, or a slip (a typo).  A token
+ * is careless if its sentence begins without a capital.  See SPEC.md, "Words". */
 #include "redact_fold.h"
 #include "redact_reading.h"
 

@@ -1,5 +1,10 @@
-/* Names that no record holds: by their capitals, by their spelling, or by the words around them.
- * See SPEC.md, "Proposals". */
+/* Finds names in an exam answer that no record holds, in English or Spanish.  redact_find_name(), at the end, is asked
+ * at a token.  It takes a run of capitalized words as a name if one of them is no ordinary word or stands where a name
+ * would, unless it cites an author or a method.  Without capitals, it goes by the spelling and the words around.  The
+ * rest of the file is those cues, as small tests on token indexes; `at` and `end` bound the candidate.  IS() tests a
+ * token against a list in redact_words.def.  reading_match() takes a pattern of words, in which "|" separates choices,
+ * "?" marks an optional word, "!" a forbidden one, "~2" skips up to two words, and "^" is a break in the sentence.  The
+ * vignette is the exam's case story, whose names are harmless.  See SPEC.md, "Proposals". */
 #include "redact_reading.h"
 
 enum { NAME_WORDS = 12, HEADING_WORDS = 12, SLIP_LETTERS = 7, UNKNOWN_LETTERS = 4 };

@@ -1,4 +1,6 @@
-/* Fingerprints ("marks") that show whether a file has the stored essays. */
+/* Answers the questions of the workspace's pages for exam sittings.  Its own view gives fingerprints ("marks") of the
+ * stored essays, by which an import can tell whether a file has the same ones without being shown their text.  The
+ * other views are in report_forms.c. */
 #include "report.h"
 
 #include "paper_gather.h"

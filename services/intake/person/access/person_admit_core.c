@@ -1,5 +1,8 @@
-/* Decides whether a sender may send an event about a person.  See SPEC.md, "Whose person it is" and
- * "Acts of staff". */
+/* Decides whether a sender may send an event about a person.  All associations share one record of a person, so
+ * person_step() calls person_admit() before any rule runs.  The sender is a portal, staff, an applicant, an operator,
+ * or another part of Endorse, and the table `needs` says what each event requires of portals and staff.  The keeper is
+ * the one portal that may change who the person is.  A case is an application, a membership, or an endorsement at an
+ * association.  See SPEC.md, "Whose person it is" and "Acts of staff". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"
@@ -64,7 +67,7 @@ static const char *association_of(const struct person_event *event)
     }
 }
 
-/* True if an association that means someone else by the ID withdraws its own entry.  It may. */
+/* An association that means someone else by the ID may still withdraw its own entry.  True for such an event. */
 static bool takes_back(const struct person_state *state, const struct person_event *event)
 {
     return (event->kind == PERSON_EVENT_VERIFIED_WITHDRAWN ||

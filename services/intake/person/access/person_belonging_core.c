@@ -1,3 +1,9 @@
+/* Works out how each association stands to a person, from the person's record alone.  The rules use the answers to
+ * admit events, and the views to hide names and addresses.  A person belongs to the associations in their lists of
+ * portals, standings, and memberships.  Two portals may use one ID for different people, so the record also keeps
+ * claims, whose finding says whether a portal or an association means this person.  person_tie_to() combines the two.
+ * The keeper is the portal that may change who the person is, and `keeper_serves` lists its associations.  See SPEC.md,
+ * "Whose person it is". */
 #include "person_belonging_core.h"
 
 #include "person_rules.h"

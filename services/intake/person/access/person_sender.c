@@ -1,3 +1,6 @@
+/* Look-ups for the checks that run before an event reaches a person's core, which is pure and cannot read other
+ * records: the associations that a portal or a staff member serves, and the current state of a record, followed through
+ * its joins.  What a check finds is journaled as an extra field of the event, which person_check_take() reads back. */
 #include "person_sender.h"
 
 #include "person_belonging_core.h"

@@ -1,3 +1,5 @@
+/* Gathers what a person's page shows beside the record itself: the mailing address and phone number that one
+ * association keeps, decrypted, and the records that were joined into this one. */
 #include "person_contact_view.h"
 
 #include "intake.h"

@@ -1,3 +1,6 @@
+/* Turns the effects of a changed email address into messages.  The letter to the former address goes straight to the
+ * courier, or to the person's standing in renewal, which decides whether to send it.  Each of the person's registry
+ * listings is told that its mailed link has ended.  The address stays sealed throughout. */
 #include "person_email_change_plan.h"
 
 #include "person_floor.h"

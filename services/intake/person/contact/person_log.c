@@ -1,3 +1,7 @@
+/* The history on a person's page in the workspace: staff's notes, changes of name and address, joins, and the like.
+ * person_log_plan() adds a step to the log in the same commit as the event.  person_log_answer() merges the logs of a
+ * record and of those that were joined into it, keeps the steps that the asking association may see, and decrypts the
+ * notes of one slice.  A step's `writer` is the association that emailed the person's former address about it. */
 #include "person_log.h"
 
 #include "intake.h"

@@ -1,4 +1,6 @@
-/* A death, as an association recorded it.  See SPEC-erasure.md, "A death". */
+/* The rules for recording a person's death, and for undoing that.  The record keeps one entry for each association that
+ * recorded the death, and notifies that association's standing and applications.  The applications that end while the
+ * death is on record are remembered in `closed`, so that an Undo can reopen them.  See SPEC-erasure.md, "A death". */
 #include "person_rules.h"
 
 #include <string.h>

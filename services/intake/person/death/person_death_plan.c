@@ -1,3 +1,6 @@
+/* The work on either side of the rule for a death.  Before the event is journaled, person_seal_death() looks for a
+ * watcher (someone who follows registry entries by email) with the person's address.  After the rule,
+ * person_death_plan() tells that watcher, or the person's standing in renewal, of the death or its Undo. */
 #include "person_death_plan.h"
 
 #include "intake.h"

@@ -1,3 +1,9 @@
+/* An in-memory directory of all people, for staff's lists and searches.  Names and addresses are stored sealed, so the
+ * store cannot search or sort them.  A mirror (wf_mirror.h) hands each changed record to take_people(), which decrypts
+ * it into a struct person_entry and files that by ID, name, and email address.  person_directory_plan() is the writing
+ * side: it marks a record for the mirror in the commit that changes it.  An entry's sets of associations are strings of
+ * codes, each followed by a space, which has_word() tests.  A record has "ended" if it was joined into another, which
+ * "continues".  See SPEC.md, "Names for the staff". */
 #include "person_directory.h"
 
 #include "intake.h"
@@ -571,7 +577,7 @@ static void copy_lists(struct person_entry *entry, const struct person_state *st
     }
 }
 
-/* The place in the sorted list that the entry has, or would get. */
+/* The index in the sorted list that the entry has, or would get. */
 static guint place_of(const GPtrArray *sorted, const struct person_entry *entry)
 {
     guint low = 0;

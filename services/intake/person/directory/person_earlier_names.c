@@ -1,5 +1,7 @@
-/* The names that records had before they were renamed or joined.  Without them, a staff member
- * could evade the check for their own case by changing their name in the portal. */
+/* The names that records had before they were renamed or joined.  Without them, a staff member could evade the check
+ * for their own case by changing their name in the portal.  person_earlier_names_plan() adds a replaced name, still
+ * sealed, to the record's index in the same commit.  A mirror (wf_mirror.h) then decrypts those names into memory.
+ * Lists and searches also cover the former names in a person's profile, which the directory holds. */
 #include "person_directory.h"
 
 #include "person_core.h"

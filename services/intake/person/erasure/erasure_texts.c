@@ -1,4 +1,7 @@
-/* Finds whom a free text is about, which decides the key that seals it. */
+/* Seals free texts about a person, such as reasons and notes, so that erasing the person destroys them.  The key
+ * depends on whom a text is about (struct wf_about), so sealing first finds the person and the association behind an
+ * event.  The rest of the file opens such texts for showing, and keeps sealed working copies in indexes named
+ * "<index>:<id>".  See erasure/SPEC.md. */
 #include "erasure_texts.h"
 
 #include "intake_part.h"

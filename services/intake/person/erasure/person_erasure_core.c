@@ -1,5 +1,9 @@
-/* Erasing a person: at one association, and everywhere with the last.  See
- * SPEC-erasure.md, "Erasure". */
+/* The rules for erasing a person: at one association, or everywhere once no other association has them.  A portal's
+ * request takes effect at once, and one made by hand first waits out its time for Undo.  An erasure removes data from
+ * the record, notifies those who follow the record, and has the key of the sealed texts destroyed.  Portals hear of it
+ * only after the key is gone.  In a struct person_erasure, `due` is the time at which it will be carried out, or 0 once
+ * it has been; `key_due` is the time to try destroying the key again, or 0; and `is_owed` means that the portals have
+ * yet to be told.  See SPEC-erasure.md, "Erasure". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"
@@ -183,6 +187,7 @@ static struct person_erasure *note(struct person_state *state, const char *assoc
     return &state->erasures[index];
 }
 
+/* True if the association has the person, or means someone else by the ID and still has an open case on this record. */
 static bool holds(const struct person_state *state, const char *association,
                   const struct person_associations *keeper_serves)
 {

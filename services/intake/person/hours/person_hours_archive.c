@@ -1,3 +1,6 @@
+/* The archive of a person's oldest hours.  When a record is full, the core picks the entries that leave it, and
+ * person_archive_plan() writes them to an index in the same commit.  person_archive_read() gathers them, with those of
+ * joined records, for the person's copy of their data.  See SPEC.md, "Hours for renewals". */
 #include "person_hours_archive.h"
 
 #include "person_codec.h"

@@ -1,5 +1,9 @@
-/* Hours for renewals, and what their providers were endorsed as.  See SPEC.md, "Hours for renewals"
- * and "Endorsements of raters and providers". */
+/* The rules for the hours of training and supervision (`rsc`) that a person enters for renewals.  An entry is a struct
+ * person_activity, in hundredths of an hour.  It is stored once, on the person's record, and passed to each of their
+ * standings in renewal.  Whether supervision counts depends on what its provider was endorsed as, so such an entry
+ * waits (`is_asked`) until the provider's record has sent its periods of endorsement, and is passed again when they
+ * change.  The file also archives old entries when the record is full, and merges the hours of two records in a join.
+ * See SPEC.md, "Hours for renewals" and "Endorsements of raters and providers". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_bulk_key.h"

@@ -1,3 +1,6 @@
+/* Stores and reads the details of a person's hours, such as a training's title.  An entry on the record holds only a
+ * digest of its sealed details, and the details are in an index under that digest.  A join does not move them, so
+ * reading also searches the indexes of the records that were joined into this one. */
 #include "person_hours_details.h"
 
 #include "erasure_texts.h"

@@ -1,4 +1,7 @@
-/* Who a person is, and whose record it is.  See SPEC.md, "Whose person it is". */
+/* The rules that change who a person is: name, email address, residence, language, and profile.  Of the portals, only
+ * the record's keeper may change these, and the first portal that qualifies becomes the keeper here.  The keeper's
+ * events may arrive out of order, so the record stores the time of the newest of each kind, and an older one changes
+ * nothing.  See SPEC.md, "Whose person it is". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_applicant.h"

@@ -1,4 +1,7 @@
-/* Seals names, addresses, and profiles under the person's key.  See SPEC.md, "Sealing". */
+/* Seals names, addresses, and profiles under the person's key before an event is journaled.  Each message's function
+ * takes the payload as it arrived and writes the form to be journaled into `kept`, with a sealed name or address in
+ * hexadecimal.  Every record has its own key, so what comes from a joined record is opened with that record's key and
+ * sealed again with this one's.  See SPEC.md, "Sealing". */
 #include "person_seal.h"
 
 #include "intake.h"
@@ -49,7 +52,7 @@ static int person_seal_text(const struct intake *intake, const struct wf_event_m
     return result;
 }
 
-/* Appends the text, sealed for its scope under the person's key, in hexadecimal with a NUL. */
+/* Appends the text, sealed for the label `what` under the person's key, in hexadecimal with a NUL. */
 static int seal_text(const struct intake *intake, const struct wf_event_meta *meta,
                      const char *what, const char *text, struct wf_buffer *hex,
                      struct wf_error *error)
@@ -166,7 +169,7 @@ static bool is_named(const ProtobufCBinaryData *name, const char *what)
 int person_seal_from_joined(void *service, const struct wf_event_meta *meta,
                             struct wf_bytes payload, struct wf_buffer *kept, struct wf_error *error)
 {
-    /* Each stored field, and the scope for which it is sealed. */
+    /* Each stored field, and the label for which it is sealed. */
     static const char *const sealed[][2] = {
         {"name", "name"}, {"email", "email"}, {"profile", "profile"}, {"sign-in", "email"}};
     enum { SEALED = sizeof sealed / sizeof sealed[0] };

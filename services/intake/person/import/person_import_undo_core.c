@@ -1,5 +1,8 @@
-/* What imports have replaced in a person's record, and their Undo.  See
- * SPEC-identity.md, "What imports replaced". */
+/* Remembers what imports replaced in a person's record, and restores it when an import is undone.
+ * person_track_import_changes() runs after each applied rule.  For an import's event, it saves the former value of each
+ * changed part (membership, phone number, mailing address, email address, or name) as a struct person_change.  When
+ * another event changes or confirms a part, the saved value is forgotten, so that an Undo never overwrites newer data.
+ * PERSON_PART_RECORD marks a record that the import itself created.  See SPEC-identity.md, "What imports replaced". */
 #include "person_rules.h"
 #include "wf_bulk_key.h"
 

@@ -1,4 +1,9 @@
-/* Joining two records of one person.  See SPEC-identity.md, "Two records of one person". */
+/* The rules for joining two records of one person.  The records share no commit, so a join takes three steps.  The
+ * record that will continue asks the other to end (person_rule_join).  The other checks that it may, ends, and sends
+ * its data (person_rule_end_in).  The first then merges that data into its own (person_rule_take_over).  From then on,
+ * the ended record forwards events to the continuing one, and mirrors its data for the applications that still follow
+ * the old ID (person_rule_mirror).  `joined` in an event is the state that the other record sent.  See
+ * SPEC-identity.md, "Two records of one person". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
@@ -344,6 +349,7 @@ static struct wf_verdict undo(struct person_work *work)
     return person_rule_take_over(work);
 }
 
+/* An ended record copies the data that the continuing one sends after a change. */
 struct wf_verdict person_rule_mirror(struct person_work *work)
 {
     struct person_state *after = work->after;

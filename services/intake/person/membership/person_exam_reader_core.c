@@ -1,5 +1,8 @@
-/* A person's enrollment as an exam reader, and the address at which they sign in.  See
- * exam/reader/SPEC.md, "Whose reader it is". */
+/* The rules for a person who reads exams.  The reader is a separate aggregate under a random name, which the person's
+ * record keeps in `reader`.  A portal enrolls the reader, or a chief reader invites them.  If someone other than a
+ * portal changes the person's email address, `sign_in` keeps the former one for sign-in links until the change is
+ * confirmed, so that changing an address does not take over the reader's account.  See exam/reader/SPEC.md, "Whose
+ * reader it is". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"

@@ -1,4 +1,7 @@
-/* Memberships, and enrollments as reviewer.  See SPEC.md, "Standing". */
+/* The rules for a person's memberships in associations, and for their enrollments as a reviewer.  The record keeps one
+ * end date of membership for each association.  A change goes to the person's standing and applications there, and to
+ * those at any association whose policy accepts a membership elsewhere.  order() decides between dates that conflict or
+ * arrive late.  See SPEC.md, "Standing". */
 #include "person_rules.h"
 
 #include <string.h>

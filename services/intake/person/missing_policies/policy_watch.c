@@ -1,3 +1,7 @@
+/* Warns operators of policy files that have disappeared.  It compares the files at each reload with those of the last,
+ * and collects the associations that are in use: those with an open application, a standing, or a staff role.  If one
+ * of them has no policy, it raises a condition that names the missing file.  See proto/SPEC-operations.md,
+ * "Reloading". */
 #include "policy_watch.h"
 
 #include "account.h"

@@ -1,5 +1,8 @@
-/* Finds out who means this person by their ID: from names, addresses, transfers, and operators.
- * See SPEC-identity.md, "One ID, two people". */
+/* Finds out whether a portal or an association means this person by the record's ID, since two portals may use one ID
+ * for different people.  A claim holds the finding for one of them: open, same, or different.  The evidence is the name
+ * and address that a portal sends, which intake compares with the stored ones before the core runs (`sender.is_alike`).
+ * A match proves the same person, though a name alone does so only if the record has no address.  If both differ, the
+ * portal means someone else.  An operator can also rule either way.  See SPEC-identity.md, "One ID, two people". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 
@@ -170,6 +173,7 @@ const struct person_sealed *person_compared_with(const struct person_state *stat
     return (is_name ? claim->name_differs : claim->email_differs) ? &state->known.replaced : stored;
 }
 
+/* The portal gets a refusal, but the event counts as applied, so that what the comparison found is stored. */
 static struct wf_verdict refuse_and_keep(struct person_work *work, enum person_reason_id reason)
 {
     person_push(work, PERSON_NOTIFY_REFUSED, 0)->reason = reason;

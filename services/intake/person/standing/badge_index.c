@@ -1,4 +1,6 @@
-/* Which place an entry has in the status lists, and whether its bit is set.  See
+/* Keeps the indexes behind the status lists, from which a verifier learns whether a credential still holds.  When a
+ * standing changes, badge_index() gives an active endorsement its number in the association's lists, and sets or clears
+ * its bits for "suspended" and "revoked".  A standing's `ended` counts how often its credential has been revoked.  See
  * registry/badge/SPEC.md, "What is kept". */
 #include "badge_index.h"
 

@@ -1,5 +1,8 @@
-/* Linking the record of a rater or a provider to an endorsed professional.  See
- * SPEC.md, "Endorsements of raters and providers". */
+/* The rules for linking the record of a rater or a provider to an endorsed professional's, as when someone was named
+ * with another email address.  A recognition is one association's answer to who this person is: `as` is the
+ * professional's ID, or empty if the association cannot confirm an endorsement.  The record then copies that
+ * professional's periods of endorsement (spans), marked with `linked_at`.  See SPEC.md, "Endorsements of raters and
+ * providers". */
 #include "person_rules.h"
 
 #include <string.h>

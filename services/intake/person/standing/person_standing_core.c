@@ -1,5 +1,8 @@
-/* Standings, periods of endorsement, and facts for renewal.  See SPEC.md, "Standing" and
- * "Endorsements of raters and providers". */
+/* The rules between a person's record and the renewal program.  Renewal owns each standing, which is the person's
+ * endorsements at one association.  The record passes payments, renewals, and other such facts on to it, and renewal
+ * reports each change back.  From those reports the record keeps a struct person_standing for each endorsement,
+ * notifies the portals, and maintains the spans: the periods in which the person was endorsed, which decide whether
+ * their ratings and supervision count.  See SPEC.md, "Standing" and "Endorsements of raters and providers". */
 #include "person_belonging_core.h"
 #include "person_rules.h"
 #include "wf_staff.h"

@@ -1,4 +1,7 @@
-/* The gateway's questions about credentials.  See SPEC.md, "Credentials". */
+/* Answers the gateway's questions about credentials, the signed Open Badges that prove an endorsement.  No credential
+ * is stored: badge_answer() builds and signs one from the person's record on each request, or says whether a presented
+ * one is "genuine", "outdated", or "altered".  badge_document_answer() gives what a verifier also needs: the public
+ * keys, the issuer's profile, and the status lists.  See SPEC.md, "Credentials". */
 #include "badge.h"
 
 #include "intake.h"
@@ -194,7 +197,7 @@ int badge_answer(void *service, struct wf_worker *worker, const ProtobufCMessage
     return result;
 }
 
-/* ---- what belongs to no one ---- */
+/* ---- keys, issuers, and status lists ---- */
 
 /* Each list is signed with the same algorithm as the credentials that point to it. */
 static int answer_list(const struct intake *intake, struct wf_worker *worker,

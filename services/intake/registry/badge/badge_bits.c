@@ -1,5 +1,7 @@
-/* The bitstring of a status list.  See SPEC.md, "The status list".  The one place that knows
- * zlib. */
+/* Builds the bitstring of a status list, in which a verifier looks up whether a credential is revoked or suspended.
+ * There is a list for each association and partition.  One index gives each credential its number in the list, and
+ * another names those whose bit is set.  The bits are compressed with gzip and encoded as base64url.  See SPEC.md, "The
+ * status list".  The one place that knows zlib. */
 #include "badge.h"
 
 #include "wf_error.h"
@@ -19,7 +21,7 @@ static void take_number(void *numbers, struct wf_bytes member, struct wf_bytes v
                                    g_memdup2(&number, sizeof number));
 }
 
-/* Each member's place in the list, as a uint32_t.  NULL: see the error. */
+/* Each member's index in the list, as a uint32_t.  NULL: see the error. */
 static GHashTable *read_numbers(struct wf_store *store, unsigned partition, const char *association,
                                 struct wf_error *error)
 {

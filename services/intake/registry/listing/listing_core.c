@@ -1,3 +1,6 @@
+/* The pure machine of a listing: what a person lets the public registry show beside their name.  The person asks for a
+ * link by email, and can choose while that link is valid.  A link is identified by the minute in which it expires,
+ * `link_until`, and only the newest one counts. */
 #include "listing_core.h"
 
 #include "wf_grid.h"

@@ -1,4 +1,6 @@
-/* A listing's letter, and the index that the gateway shows. */
+/* Carries out a decision about a listing, which is what a person lets the public registry show beside their name.  It
+ * emails the link with which they choose, or writes their choice or the end of that link to an index that the gateway
+ * reads.  The counter "wishes-mark" tells the gateway that a choice has changed. */
 #include "listing_codec.h"
 #include "wf_plan_mail.h"
 

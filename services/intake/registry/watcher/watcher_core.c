@@ -1,3 +1,8 @@
+/* The pure machine of a watcher: one email address that follows entries of the public registry.  Anyone can type an
+ * address, so a watch counts only once a mailed link has confirmed it, and unanswered letters are limited.  Watches
+ * expire, and when none is left and `quiet_at` has passed, the address and its key are destroyed.  The same machine
+ * numbers the sign-in links for applicants' pages, which also go to a typed address; a link up to `spent` no longer
+ * works.  watcher_cells.def names the rule for each event and state. */
 #include "watcher_core.h"
 
 #include "wf_grid.h"

@@ -1,4 +1,6 @@
-/* A watcher's letters, and the index by which the gateway notices changes. */
+/* Carries out a decision about a watcher, an email address that follows entries of the registry or signs in to an
+ * applicant's pages.  It sends the letters, and keeps the index "watches", by which the gateway notices that a followed
+ * entry has changed.  watcher_forget() is the job that destroys the key of the address. */
 #include "watcher_codec.h"
 
 #include "intake.h"

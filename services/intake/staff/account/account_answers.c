@@ -1,4 +1,7 @@
-/* What every page of the workspace may ask: who is signed in, who works here, names, and an act's result. */
+/* Answers what every page of the staff's workspace may ask: who is signed in, who works here, people's names, and an
+ * act's result.  Each *_answer function takes its arguments as JSON in a StaffQuestion, and the braces in the comment
+ * above it list them.  Today is the page of waiting work, for which an account remembers its visits and the lines that
+ * were set aside. */
 #include "account_acts.h"
 
 #include "own_witness.h"

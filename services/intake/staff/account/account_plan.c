@@ -1,4 +1,7 @@
-/* The emails and jobs that follow from a decision about an account. */
+/* Sends the emails and starts the jobs that follow from a decision about a staff account.  The account's core picks the
+ * letter to its holder.  The event's `coordinators` lists the other staff who are told, whom account_seal.c chose
+ * before it was journaled.  After the commit, account_perform() destroys an erased account's key, and rechecks the exam
+ * readers, whose conflicts depend on staff roles. */
 #include "account_acts.h"
 
 #include "application_briefs.h"

@@ -1,4 +1,7 @@
-/* What is looked up and sealed before an act on an account is journaled. */
+/* Prepares an act on a staff account before it is journaled.  The account's core is pure and sees only that account, so
+ * account_seal() does all that needs more.  It seals the name and the email address, adds the wall-clock time, lists
+ * the other staff who must be emailed about the act, and refuses what only other records rule out, such as making an
+ * exam reader a registrar.  A tie says that a person's record is the account holder's own. */
 #include "account_acts.h"
 
 #include "own_witness.h"

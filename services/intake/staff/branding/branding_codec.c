@@ -1,4 +1,6 @@
-/* Stored fields, events, and answers of branding and wordings.  Stored numbers must never change. */
+/* The stored fields and events of two machines: an association's branding (name, color, logo, and contact), and a
+ * wording, which is its own text for one letter.  It also answers the workspace's question about a wording.  Messages
+ * call the branding "face".  Stored numbers must never change. */
 #include "branding_codec.h"
 
 #include "record_collection.h"

@@ -1,4 +1,6 @@
-/* An association's branding. */
+/* The pure machine of an association's branding, which only its own staff may change.  The form sends the version that
+ * it showed, and is refused if someone else has saved since.  Two switches are stored with the branding and set by
+ * events of their own: the registry's list of inactive people, and Endorse's own pages for applicants. */
 #include "branding_core.h"
 
 #include "wf_grid.h"

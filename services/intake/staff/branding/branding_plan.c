@@ -1,4 +1,6 @@
-/* Branding, wordings, and fees go into the indexes that other programs read. */
+/* Copies an association's branding, its wordings of letters, and its fees into indexes, in the same commit that changes
+ * them.  Other programs read those indexes and never the records.  The sentences for `endorsectl show` and the three
+ * machines' tables for the runtime follow. */
 #include "branding_codec.h"
 
 #include "intake.h"

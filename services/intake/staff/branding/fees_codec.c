@@ -1,4 +1,6 @@
-/* Stored fields, events, and answers of an association's fees.  Stored numbers must never change. */
+/* The stored fields and events of an association's fees, and the answer to the workspace's question about them.  A
+ * change's amounts are kept as text, " <kind>/<category>=<amount>" for each, and fees_line() makes the line that other
+ * programs read.  Stored numbers must never change. */
 #include "branding_codec.h"
 
 #include "record_collection.h"

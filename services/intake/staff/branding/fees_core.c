@@ -1,4 +1,6 @@
-/* An association's fees, and how to pay. */
+/* The pure machine of an association's fees and its instructions for paying.  Fees are a list of changes, each of which
+ * begins on a day after it was set.  A change is never edited or removed, only marked as withdrawn.  A struct fees_deed
+ * records who acted, on which day, and why. */
 #include "fees_core.h"
 
 #include "intake_policy.h"

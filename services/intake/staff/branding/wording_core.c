@@ -1,4 +1,6 @@
-/* An association's own text of one letter, with its draft and its earlier versions. */
+/* The pure machine of an association's own text for one letter, with its draft and its earlier versions. texts[0] is
+ * the text in use, and an empty one means the standard letter.  An act names the version that it saw, and is refused if
+ * that has changed. */
 #include "wording_core.h"
 
 #include "wf_grid.h"

@@ -1,5 +1,8 @@
-/* Writing the Record.  It refuses nothing and only counts, so it has no grid.  As an association's one address in
- * the workspace, it also passes news of a review on to the reviewer's account. */
+/* Writes the Record, the log of what staff and operators did.  Each association has one, and every entry (a Deed) is
+ * also copied to that of operations.  The machine refuses nothing and only counts entries, so it has no table of rules.
+ * An entry is stored behind a keyed hash of its scope, number, and content, so that tampering shows.  Because this is
+ * the one aggregate at which an application can reach an association's staff, it also passes news of a review on to the
+ * reviewer's account. */
 #include "staff_log.h"
 
 #include "record_collection.h"

@@ -1,4 +1,6 @@
-/* The reason of an entry in the Record, under the key of whomever the entry is about. */
+/* Seals and opens the reason of an entry in the Record, the log of staff's acts.  A reason may speak of a person, so it
+ * is sealed under the key of whomever the entry is about, and their erasure destroys it.  An entry about several people
+ * gets a key for the group, and one about no one gets the installation's key. */
 #include "staff_log.h"
 
 #include "erasure.h"

@@ -1,4 +1,6 @@
-/* What a reader of the Record is not told.  The entries themselves never change. */
+/* Filters the rows of the Record, the log of staff's acts, for one reader.  Someone else's entry about the reader's own
+ * case, or about a namesake's, is blanked, and a search leaves it out.  A stand-in gets no entries about cases outside
+ * their task.  The other rows get their subject's name if the reader may see it.  The stored entries never change. */
 #include "staff_log.h"
 
 #include "own_case.h"

@@ -1,4 +1,7 @@
-/* Stored fields, sealing, and events of a version.  Stored numbers and names must never change. */
+/* The stored fields and events of one version of a material, such as a code of ethics or an exam.  A version has three
+ * parts (outline, text, and Spanish text), which lie one after another in `content.bytes`.  Before a draft is
+ * journaled, material_seal() checks that its text can be parsed, and seals the parts if it is an exam.  Stored numbers
+ * and names must never change. */
 #include "material.h"
 
 #include "record_collection.h"

@@ -1,3 +1,7 @@
+/* The pure machine of one version of a material: a code of ethics, an agreement, a list of competencies, a rating form,
+ * or an exam.  A version goes from draft to published (`since`) to retired (`until`), and its text is final once
+ * published.  Both times lie WF_MATERIAL_DELAY after the act.  The version belongs to the scope of whoever first saved
+ * it. */
 #include "material_core.h"
 
 #include "wf_grid.h"

@@ -1,3 +1,8 @@
+/* Finds two things that staff should know about materials, the texts such as codes of ethics, rating forms, and exams.
+ * The first is where an association's new work would still get one of the invented samples that Endorse ships.  The
+ * second is which files in the operator's folders do not do what their author meant, because they are not read, fit no
+ * association, or lose to another version.  Both ask which material would be chosen for each need: a category and age
+ * line that the association offers. */
 #include "material_notices.h"
 
 #include "account_acts.h"

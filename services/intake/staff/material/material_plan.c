@@ -1,4 +1,6 @@
-/* A draft goes into its scope's list, and a published version into the indexes that programs load. */
+/* Copies a version of a material, such as a code of ethics or an exam, into indexes in the commit that changes it.  A
+ * draft goes into its scope's list of drafts.  A published or retired version goes into the index from which every
+ * program loads materials. */
 #include "material.h"
 
 #include "wf_arena.h"

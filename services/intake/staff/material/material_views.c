@@ -1,4 +1,8 @@
-/* Who may change and read which version, and what the workspace is answered. */
+/* Decides who may change and read a material, such as a code of ethics or an exam, and answers the workspace's
+ * questions about materials.  Chief readers publish exams, and coordinators and operations the other kinds.  No one
+ * publishes or reads an exam that they could need to take, except to read a draft that they saved.  materials_answer()
+ * serves the list and the materials that come from files, and material_answer() one stored version.  A text can be
+ * longer than a reply, so it goes out in pieces, a slice at a time. */
 #include "material.h"
 
 #include "material_notices.h"

@@ -1,4 +1,7 @@
-/* What the workspace and the terminal ask about a staff member's own records. */
+/* Answers what the workspace and the terminal ask about a staff member's own records.  Staff may be applicants or
+ * endorsed themselves, and are kept off their own cases.  A record is theirs (OWN_TIED) by an explicit tie or by its
+ * email address.  A record with their name (OWN_NAMESAKE) is closed to them too, until they have denied that it is
+ * theirs and someone else has confirmed that.  Each view's comment gives its name, its arguments, and its answer. */
 #include "own_witness.h"
 
 #include "person_directory.h"

@@ -1,5 +1,9 @@
-/* Keeps staff off their own cases.  Every request of the workspace is checked by whom it is about,
- * so a new act or question is covered without a change here. */
+/* Keeps staff off their own cases.  Every request of the workspace passes own_admit(), at the end of this file, and is
+ * checked by whom it is about, so a new act or question is covered without a change here.  It is refused if one of
+ * those subjects is the asker's own record (OWN_TIED) or has their name (OWN_NAMESAKE).  A stand-in handles only the
+ * coordinators' own cases, those that they serve, so every other case is OWN_OUTSIDE to them.  own_admit() then runs
+ * the narrower checks: the exam office's roles, materials, the people who help with the asker's application, and acts
+ * on accounts. */
 #include "own_witness.h"
 
 #include "material.h"

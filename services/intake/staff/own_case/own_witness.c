@@ -1,5 +1,7 @@
-/* A second person must confirm that a record with a staff member's name is not theirs, and hears
- * when someone with an own case gives a role. */
+/* Brings in a second person where a staff member could clear the way to their own case.  A record with the member's
+ * name stays closed to them until someone else confirms that it is not theirs.  This file finds who may confirm that,
+ * and whom to email when the member denies a record, or gives a role while they have a case of their own.  If no
+ * colleague can confirm, own_turn() raises a condition for operators.  See account/SPEC.md, "Own cases". */
 #include "own_witness.h"
 
 #include "person_directory.h"
@@ -17,7 +19,7 @@ static GList *members_in_order(GHashTable *members)
     return list;
 }
 
-/* ---- who confirms a "no" ---- */
+/* ---- who confirms that a record is someone else's ---- */
 
 static bool is_question_here(const struct own *own, const struct account_member *member,
                              const char *person)

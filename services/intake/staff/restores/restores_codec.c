@@ -1,4 +1,6 @@
-/* The stored fields, events, and emails of restores/<place>.  Stored numbers must never change. */
+/* Connects the machine in restores_core.c to the runtime.  After a restore from a backup, it tells the staff of one
+ * scope that work may have been lost.  The list of lost acts arrives in parts, which go into a log.  The notice
+ * follows, and is emailed to the staff whom restores_seal() has looked up.  Stored numbers must never change. */
 #include "restores.h"
 
 #include "own_case.h"

@@ -1,3 +1,6 @@
+/* The pure machine that remembers, for one scope, the latest restores from a backup of which its staff were told.  A
+ * restore is known by its time, `at`, and `settled` has a bit for each role that has dealt with it.  Parts of its list
+ * of lost work are accepted only until its notice has come. */
 #include "restores_core.h"
 
 #include "wf_staff.h"

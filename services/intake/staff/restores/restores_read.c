@@ -1,5 +1,6 @@
-/* Without arguments: {rows}, the scope's notices.  With {at, after?}: the work that this restore lost, oldest first and
- * in slices (wf_slice.h). */
+/* Answers the workspace's question about restores from a backup.  Without arguments, the answer is {rows}, the scope's
+ * notices.  With {at, after?}, it is the work that this restore lost, oldest first and in slices (wf_slice.h).  Acts
+ * about an erased person or the asker's own case are left out. */
 #include "restores.h"
 
 #include "own_case.h"
