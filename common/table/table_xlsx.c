@@ -319,7 +319,7 @@ static void end_shared(void *context, const char *name)
 /* ---- cells ---- */
 
 /* Reads the column of a cell reference: "BC12" gives 54. False if the reference is invalid. */
-static bool read_progress(const char *place, size_t *column)
+static bool read_column(const char *place, size_t *column)
 {
     size_t number = 0;
     const char *at = place;
@@ -339,7 +339,7 @@ static void read_merge(struct book *book, const char *range)
     size_t column = 0;
     book->has_merges |= book->row > 0;
     book->row = 0;
-    if (last && read_progress(range, &column) &&
+    if (last && read_column(range, &column) &&
         table_merge(book->table, column, strtoul(first, NULL, 10), strtoul(last, NULL, 10),
                     book->error))
         stop(book);
@@ -363,7 +363,7 @@ static void begin_sheet(void *context, const char *name, const char **attributes
         else if (is_set(attributes, "hidden"))
             table_mark(book->table, WF_TABLE_HIDDEN);
     } else if (is(name, "c")) {
-        if (!read_progress(attribute(attributes, "r"), &book->column))
+        if (!read_column(attribute(attributes, "r"), &book->column))
             book->column++;
         (void)g_strlcpy(book->type, attribute(attributes, "t"), sizeof book->type);
         book->style = strtoul(attribute(attributes, "s"), NULL, 10);

@@ -18,7 +18,7 @@ struct turn {
 /* ---- the list ---- */
 
 /* The index of the code in the reader's sorted list, or the index at which to insert it. */
-static int32_t place_of(const struct reader_state *state, const char *code)
+static int32_t index_of(const struct reader_state *state, const char *code)
 {
     int32_t place = 0;
     while (place < READER_SEATS_MAX && state->seats[place].code[0] &&
@@ -35,7 +35,7 @@ static bool is_at(const struct reader_state *state, int32_t place, const char *c
 
 const struct reader_seat *reader_seat_find(const struct reader_state *state, const char *code)
 {
-    int32_t place = place_of(state, code);
+    int32_t place = index_of(state, code);
     return is_at(state, place, code) ? &state->seats[place] : NULL;
 }
 
@@ -67,13 +67,13 @@ static struct wf_verdict rule_list(const struct turn *turn)
 {
     struct reader_state *state = turn->after;
     const struct reader_seat *seat = &turn->event->seat;
-    int32_t place = place_of(state, seat->code);
+    int32_t place = index_of(state, seat->code);
     bool known = is_at(state, place, seat->code);
     if (!seat->state[0])
         return known ? take_away(state, place) : wf_ignored();
     if (!known && !make_room(state))
         return wf_later(READER_FULL_MS);
-    place = place_of(state, seat->code);
+    place = index_of(state, seat->code);
     if (!known)
         memmove(&state->seats[place + 1], &state->seats[place],
                 (size_t)(READER_SEATS_MAX - 1 - place) * sizeof state->seats[0]);

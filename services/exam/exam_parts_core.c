@@ -2,7 +2,7 @@
 
 static const char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-static int32_t place_of(const struct adjudicate_pack *pack, const char *criterion)
+static int32_t index_of(const struct adjudicate_pack *pack, const char *criterion)
 {
     for (int32_t i = 0; i < pack->criteria_count; i++)
         if (strcmp(pack->criteria[i].name, criterion) == 0)
@@ -16,7 +16,7 @@ enum exam_scores_problem exam_scores_take(const struct adjudicate_pack *pack,
 {
     bool given[ADJUDICATE_CRITERIA_MAX] = {false};
     for (int32_t i = 0; i < scores->count; i++) {
-        int32_t place = place_of(pack, scores->criterion[i]);
+        int32_t place = index_of(pack, scores->criterion[i]);
         if (place < 0 || given[place])
             return EXAM_SCORES_UNKNOWN;
         if (scores->points[i] < pack->criteria[place].min ||

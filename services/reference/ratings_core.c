@@ -22,7 +22,7 @@ struct rater_step {
     int32_t index; /* in requests[] */
 };
 
-static int32_t place_of(const struct ratings_state *state, uint32_t number)
+static int32_t index_of(const struct ratings_state *state, uint32_t number)
 {
     for (int32_t i = 0; i < state->request_count; i++)
         if (state->requests[i].number == number)
@@ -50,7 +50,7 @@ bool ratings_link_is_over(const struct ratings_request *request, wf_time now)
 const struct ratings_request *ratings_by_link(const struct ratings_state *state, uint32_t number,
                                               uint32_t generation, wf_time now)
 {
-    int32_t index = place_of(state, number);
+    int32_t index = index_of(state, number);
     if (index < 0)
         return NULL;
     const struct ratings_request *request = &state->requests[index];
@@ -61,7 +61,7 @@ const struct ratings_request *ratings_by_link(const struct ratings_state *state,
 
 const struct ratings_request *ratings_numbered(const struct ratings_state *state, uint32_t number)
 {
-    int32_t index = place_of(state, number);
+    int32_t index = index_of(state, number);
     return index < 0 ? NULL : &state->requests[index];
 }
 
@@ -93,7 +93,7 @@ enum ratings_reason ratings_renewal_refused(const struct ratings_request *reques
 
 bool ratings_may_read_link(const struct ratings_state *state, uint32_t number, wf_time now)
 {
-    int32_t index = place_of(state, number);
+    int32_t index = index_of(state, number);
     const struct ratings_request *request = index < 0 ? NULL : &state->requests[index];
     return request && waits_for_rater(request) &&
            ratings_by_link(state, number, request->generation, now) && request->copied_at != 0 &&
@@ -690,10 +690,10 @@ static bool comes_by_link(enum ratings_event_kind kind)
 static struct wf_verdict step_one(struct rater_step *step)
 {
     const struct ratings_event *event = step->event;
-    int32_t index = place_of(step->after, event->request);
+    int32_t index = index_of(step->after, event->request);
     enum ratings_state_name state = RATINGS_UNKNOWN;
     if (index >= 0 && event->kind == RATINGS_EVENT_RENEWED)
-        index = place_of(step->after,
+        index = index_of(step->after,
                          ratings_latest(step->after, &step->after->requests[index])->number);
     if (index >= 0)
         state = step->after->requests[index].state;

@@ -116,8 +116,8 @@ int wf_branding_read(struct wf_store *intake, const struct wf_association *assoc
 }
 
 /* The association's cache slot. One that has none yet takes the slot that expired first. */
-static struct wf_kept_branding *place_of(struct wf_brandings *brandings,
-                                         const struct wf_association *association)
+static struct wf_kept_branding *slot_of(struct wf_brandings *brandings,
+                                        const struct wf_association *association)
 {
     struct wf_kept_branding *stalest = brandings->kept;
     for (size_t i = 0; i < G_N_ELEMENTS(brandings->kept); i++) {
@@ -135,7 +135,7 @@ static struct wf_kept_branding *place_of(struct wf_brandings *brandings,
 const struct wf_branding *wf_brandings_of(struct wf_brandings *brandings, struct wf_store *intake,
                                           const struct wf_association *association, wf_time now)
 {
-    struct wf_kept_branding *kept = place_of(brandings, association);
+    struct wf_kept_branding *kept = slot_of(brandings, association);
     struct wf_error error = {0};
     struct wf_branding fresh;
     if (now < kept->until)

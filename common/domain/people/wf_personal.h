@@ -81,7 +81,7 @@ int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[sta
 /* Appends the location beside a name on the registry.  Earlier releases stored it in base64, under the person's own
  * key. */
 int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
-                              const char *person, const char *stored, struct wf_buffer *scope,
+                              const char *person, const char *stored, struct wf_buffer *location,
                               struct wf_error *error) WF_MUST_CHECK;
 
 /* Does wf_personal_show() in place to each "reason" in the tree that a person wrote.  A code of ours has a "text" beside it. */

@@ -60,15 +60,15 @@ int wf_personal_open_words(struct wf_store *intake, const uint8_t master_key[sta
 }
 
 int wf_personal_open_location(struct wf_store *intake, const uint8_t master_key[static 32],
-                              const char *person, const char *stored, struct wf_buffer *scope,
+                              const char *person, const char *stored, struct wf_buffer *location,
                               struct wf_error *error)
 {
     gsize length = 0;
     if (!stored[0] || wf_sealed_head(stored))
-        return wf_personal_open(intake, master_key, stored, scope, error);
+        return wf_personal_open(intake, master_key, stored, location, error);
     uint8_t *sealed = g_base64_decode(stored, &length);
     int result = wf_people_open(intake, master_key, person, "place",
-                                (struct wf_bytes){sealed, length}, scope, error);
+                                (struct wf_bytes){sealed, length}, location, error);
     g_free(sealed);
     return result;
 }

@@ -1,12 +1,12 @@
 /* The "door" of the bus (zmq_bus.c), where portals' events come in: a ROUTER socket that is encrypted with CURVE.  In
  * each handshake, libzmq asks a handler whether the client's public key may enter, by its authentication protocol, ZAP.
- * zmq_door_admit is that handler.  It asks the service, and names an admitted connection by its key. */
-#include <errno.h>
-/* ZAP is answered inside the loop and not by a thread of its own: the list of keys then needs no lock, and a
+ * zmq_door_admit is that handler.  It asks the service, and names an admitted connection by its key.
+ * ZAP is answered inside the loop and not by a thread of its own: the list of keys then needs no lock, and a
  * handshake waits no longer than a turn.  The handler is bound before the door, and the door has a ZAP domain:
  * without either, libzmq lets every key in. */
 #include "zmq_parts.h"
 
+#include <errno.h>
 #include <string.h>
 
 /* libzmq closes the connection on a longer frame, and the receipts that are still due are lost.  So this is far

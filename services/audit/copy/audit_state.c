@@ -71,7 +71,7 @@ struct head {
 };
 
 /* The keys are hashes already. */
-static guint place_of(const void *key)
+static guint index_of(const void *key)
 {
     guint number;
     memcpy(&number, key, sizeof number);
@@ -167,7 +167,7 @@ void audit_state_take_line(struct audit_state *state, unsigned stream, uint64_t 
     memcpy(head.key, judged->key, AUDIT_TAIL);
     memcpy(head.chain, judged->head, AUDIT_HASH);
     if (!row->heads)
-        row->heads = g_hash_table_new_full(place_of, is_same_key, g_free, NULL);
+        row->heads = g_hash_table_new_full(index_of, is_same_key, g_free, NULL);
     size_t before = g_hash_table_size(row->heads);
     if (judged->is_ended)
         (void)g_hash_table_remove(row->heads, &head);

@@ -119,7 +119,7 @@ static uint64_t id_at(const struct audit_survey *survey, guint index)
 }
 
 /* How many files come before this one. */
-static guint place_of(const struct audit_survey *survey, uint64_t id)
+static guint index_of(const struct audit_survey *survey, uint64_t id)
 {
     guint low = 0, high = survey->files->len;
     while (low < high) {
@@ -134,13 +134,13 @@ static guint place_of(const struct audit_survey *survey, uint64_t id)
 
 struct audit_file *audit_survey_file(const struct audit_survey *survey, uint64_t id)
 {
-    guint index = place_of(survey, id);
+    guint index = index_of(survey, id);
     return id && id_at(survey, index) == id ? survey->files->pdata[index] : NULL;
 }
 
 void audit_survey_put(struct audit_survey *survey, struct audit_file *file)
 {
-    guint index = place_of(survey, file->is.id);
+    guint index = index_of(survey, file->is.id);
     if (id_at(survey, index) == file->is.id)
         g_ptr_array_remove_index(survey->files, index);
     g_ptr_array_insert(survey->files, (gint)index, file);
@@ -186,7 +186,7 @@ const struct audit_point *audit_survey_end(const struct audit_survey *survey, ui
 
 static uint64_t last_of(const struct audit_survey *survey, uint64_t generation)
 {
-    uint64_t last = id_at(survey, place_of(survey, audit_file_id(generation + 1, 0)) - 1);
+    uint64_t last = id_at(survey, index_of(survey, audit_file_id(generation + 1, 0)) - 1);
     for (guint i = 0; i < survey->notes->len; i++) {
         uint64_t file = g_array_index(survey->notes, struct audit_mark, i).file;
         if (audit_generation_of(file) == generation)
@@ -257,7 +257,7 @@ static bool is_skipped(const struct audit_survey *survey, uint64_t generation)
             return false;
     }
     return generation > 1 && behind < audit_survey_newest(survey) &&
-           place_of(survey, first) == place_of(survey, behind);
+           index_of(survey, first) == index_of(survey, behind);
 }
 
 /* Reports a gap between the files from before and after a lost folder. Lines leave Redis oldest

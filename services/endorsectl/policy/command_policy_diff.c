@@ -39,8 +39,8 @@ static void add_change(json_t *changes, const char *association, const char *lab
 }
 
 /* Whether the latest change listed for this key is the same one. */
-static bool is_notified(const json_t *changes, const char *association, const json_t *before,
-                        const json_t *after)
+static bool is_listed(const json_t *changes, const char *association, const json_t *before,
+                      const json_t *after)
 {
     for (size_t i = json_array_size(changes); i > 0; i--) {
         const json_t *change = json_array_get(changes, i - 1);
@@ -67,7 +67,7 @@ static int compare(const struct side *old, const struct side *new, const char *a
         const json_t *other = json_array_get(after, i);
         int category = wf_category_find(wf_text_in(other, "category"));
         if (json_equal(json_object_get(one, "value"), json_object_get(other, "value")) ||
-            is_notified(changes, association, one, other))
+            is_listed(changes, association, one, other))
             continue;
         add_change(changes, association,
                    category ? ctl_policy_label(new->files, association, new->on, category) : "",
@@ -239,10 +239,10 @@ static void print_changes(json_t *changes, bool folders)
         (void)puts(TEXT_POLICY_NO_CHANGE);
     add_concerned(changes);
     for (size_t i = 0; i < json_array_size(changes); i++) {
-        bool is_notified = false;
-        for (size_t k = 0; k < i && !is_notified; k++)
-            is_notified = concern_the_same(json_array_get(changes, k), json_array_get(changes, i));
-        if (!is_notified)
+        bool is_printed = false;
+        for (size_t k = 0; k < i && !is_printed; k++)
+            is_printed = concern_the_same(json_array_get(changes, k), json_array_get(changes, i));
+        if (!is_printed)
             print_concerned(changes, i, folders);
     }
 }

@@ -350,8 +350,8 @@ static void take_lacks(const struct problem *problem, struct pool_event *planned
             const struct pool_paper *paper = &problem->pool->papers[problem->papers[exam]];
             /* A plan holds only POOL_LACKS_MAX shortages, so papers that know of theirs are
              * skipped. */
-            bool is_notified = paper->lacking && problem->pool->rules.version >= POOL_RULES_FREEING;
-            if (is_notified || empty_places(problem, exam) == 0)
+            bool is_reported = paper->lacking && problem->pool->rules.version >= POOL_RULES_FREEING;
+            if (is_reported || empty_places(problem, exam) == 0)
                 continue;
             struct pool_lack *lack = &planned->lacks[planned->lack_count++];
             memcpy(lack->handle, paper->handle, sizeof lack->handle);

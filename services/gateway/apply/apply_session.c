@@ -286,11 +286,11 @@ static bool tell_watcher(struct visit *visit, enum wf_message message, const cha
 {
     const char *actor = visit->page->actor;
     visit->page->actor = "";
-    bool is_notified = apply_act(
+    bool is_saved = apply_act(
         visit,
         (struct page_call){.message = message, .to = watcher_of(visit, email), .payload = payload});
     visit->page->actor = actor;
-    return is_notified;
+    return is_saved;
 }
 
 static Endorse__V1__WatchAsked link_for(const struct visit *visit, const char *email)

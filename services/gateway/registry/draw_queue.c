@@ -45,21 +45,21 @@ struct draw_queue *draw_queue_create(void)
     return queue;
 }
 
-static struct kept *place_of(struct draw_queue *queue, const struct job *job)
+static struct kept *slot_of(struct draw_queue *queue, const struct job *job)
 {
     return &queue->kept[g_str_hash(job->digest) % KEPT];
 }
 
 static bool is_kept(struct draw_queue *queue, const struct job *job)
 {
-    return strcmp(place_of(queue, job)->digest, job->digest) == 0;
+    return strcmp(slot_of(queue, job)->digest, job->digest) == 0;
 }
 
 static void finish(struct draw_queue *queue, struct job *job, enum draw_result result)
 {
     struct wf_bytes none = {0};
     job->done(job->context, result,
-              result == DRAW_DONE ? wf_buffer_bytes(&place_of(queue, job)->file) : none);
+              result == DRAW_DONE ? wf_buffer_bytes(&slot_of(queue, job)->file) : none);
     free(job->order);
     g_free(job);
 }
@@ -150,7 +150,7 @@ static enum draw_result collect(struct draw_queue *queue, const struct job *job,
                lacks_font ? "lacks a font" : "failed", status);
         return lacks_font ? DRAW_NO_FONT : DRAW_FAILED;
     }
-    struct kept *kept = place_of(queue, job);
+    struct kept *kept = slot_of(queue, job);
     memcpy(kept->digest, job->digest, sizeof kept->digest);
     wf_buffer_clear(&kept->file);
     wf_buffer_append(&kept->file, g_mapped_file_get_contents(file), g_mapped_file_get_length(file));

@@ -270,8 +270,7 @@ void application_forget_dates(struct application_state *state)
 }
 
 /* When a held event is refused if the registration has still not come. */
-static wf_time endorsed_until(const struct application_work *work,
-                              const struct application_held *held)
+static wf_time held_until(const struct application_work *work, const struct application_held *held)
 {
     return held->at + work->policy->held_days * WF_DAY;
 }
@@ -292,10 +291,10 @@ struct wf_verdict application_rule_hold(struct application_work *work)
     memcpy(&held->is, &work->event->is, sizeof held->is);
     memcpy(held->event, work->event->meta.message_id, sizeof held->event);
     memcpy(held->portal, work->event->meta.actor, sizeof held->portal);
-    after->due = endorsed_until(work, &after->held[0]);
+    after->due = held_until(work, &after->held[0]);
     struct application_effect *effect = application_send_outcome(work, INTAKE_OUTCOME_EVENT_HELD);
     say_about(effect, held->kind, &held->is.entry);
-    effect->outcome.until = endorsed_until(work, held);
+    effect->outcome.until = held_until(work, held);
     memcpy(effect->outcome.portal, held->portal, sizeof effect->outcome.portal);
     return wf_applied();
 }
@@ -317,14 +316,14 @@ struct wf_verdict application_rule_tick_held(struct application_work *work)
     int32_t over = 0;
     if (work->now < after->due)
         return wf_ignored();
-    while (over < after->held_count && endorsed_until(work, &after->held[over]) <= work->now)
+    while (over < after->held_count && held_until(work, &after->held[over]) <= work->now)
         tell_refused(work, &after->held[over++], APPLICATION_REASON_NEVER_REGISTERED);
     memmove(&after->held[0], &after->held[over],
             (size_t)(after->held_count - over) * sizeof after->held[0]);
     memset(&after->held[after->held_count - over], 0, (size_t)over * sizeof after->held[0]);
     after->held_count -= over;
     if (after->held_count > 0)
-        after->due = endorsed_until(work, &after->held[0]);
+        after->due = held_until(work, &after->held[0]);
     else
         application_enter(work, APPLICATION_NONE);
     return wf_applied();

@@ -18,7 +18,7 @@
 
 enum { CARD_ARENA = 64 * 1024 };
 
-static struct portal_card *place_of(struct portal_cards *cards, struct wf_bytes id)
+static struct portal_card *slot_of(struct portal_cards *cards, struct wf_bytes id)
 {
     for (size_t i = 0; i < cards->count; i++) {
         if (strlen(cards->list[i].id) == id.length &&
@@ -76,7 +76,7 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
     const Endorse__V1__PortalCard *card = (const Endorse__V1__PortalCard *)wf_unpack(
         &endorse__v1__portal_card__descriptor, value, &arena);
     if (card)
-        fill_card(place_of(cards, member), card);
+        fill_card(slot_of(cards, member), card);
     else
         wf_log(WF_LOG_FRAME_BAD, "what=portal-card");
     wf_arena_fini(&arena);

@@ -122,11 +122,11 @@ static json_t *roles(const SHOWING *at)
                                                              [LINKED_REVIEWER] = TEXT_AS_REVIEWER,
                                                              [LINKED_PROVIDER] = TEXT_AS_PROVIDER};
     json_t *roles = json_array();
-    bool is_notified[G_N_ELEMENTS(names)] = {false};
+    bool is_listed[G_N_ELEMENTS(names)] = {false};
     FOR_EACH (link, links, at->state) {
-        if (!is_shown(at, link->association) || !names[link->role] || is_notified[link->role])
+        if (!is_shown(at, link->association) || !names[link->role] || is_listed[link->role])
             continue;
-        is_notified[link->role] = true;
+        is_listed[link->role] = true;
         wf_append(roles, json_string(names[link->role]));
     }
     return roles;

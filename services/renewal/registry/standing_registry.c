@@ -63,33 +63,34 @@ bool standing_registry_ending(const struct standing *before, const struct standi
                               int32_t designation, char value[static STANDING_VALUE_TEXT])
 {
     const struct standing_designation *old = &before->designations[designation];
-    const struct standing_designation *new = &after->designations[designation];
+    const struct standing_designation *fresh = &after->designations[designation];
     bool was_active = old->status == STANDING_IS_ACTIVE;
     bool is_inactive = standing_is_inactive(after, designation);
     char since[WF_DATE_TEXT], ended[WF_DATE_TEXT];
     value[0] = '\0';
-    if (new->status == STANDING_IS_NOTHING && after->joined_to[0] != '\0') {
+    if (fresh->status == STANDING_IS_NOTHING && after->joined_to[0] != '\0') {
         (void)snprintf(value, STANDING_VALUE_TEXT, "ended|||joined:%s", after->joined_to);
         return designation < before->designation_count && old->status != STANDING_IS_NOTHING;
     }
-    if (new->status == STANDING_IS_ACTIVE || new->status == STANDING_IS_ERASED ||
-        new->status == STANDING_IS_NOTHING)
-        return designation < before->designation_count && old->status != new->status && !was_active;
-    format_start(new,
-                 was_active               ? old->since
-                 : new->active_since != 0 ? new->active_since
-                                          : new->endorsed_on,
+    if (fresh->status == STANDING_IS_ACTIVE || fresh->status == STANDING_IS_ERASED ||
+        fresh->status == STANDING_IS_NOTHING)
+        return designation < before->designation_count && old->status != fresh->status &&
+               !was_active;
+    format_start(fresh,
+                 was_active                 ? old->since
+                 : fresh->active_since != 0 ? fresh->active_since
+                                            : fresh->endorsed_on,
                  since);
-    wf_date gone = was_active ? new->since : gone_since(new);
+    wf_date gone = was_active ? fresh->since : gone_since(fresh);
     bool is_undated =
-        standing_is_undated(new) ||
-        (!was_active && new->imported_as == STANDING_IS_ON_LEAVE &&gone == new->imported_on);
+        standing_is_undated(fresh) ||
+        (!was_active && fresh->imported_as == STANDING_IS_ON_LEAVE && gone == fresh->imported_on);
     wf_date_format(is_undated ? WF_NO_DATE : gone, ended);
     (void)snprintf(value, STANDING_VALUE_TEXT, "ended|%s|%s%s%s", since, ended,
                    is_inactive ? "|inactive" : "", listing_mark(after));
-    bool is_corrected = is_inactive && new->imported_as &&new->unreleased &&
-                        (old->since != new->since || old->endorsed_on != new->endorsed_on);
-    is_corrected |= old->since != new->since &&new->ended.by != STANDING_ENDED_BY_NOTHING;
+    bool is_corrected = is_inactive && fresh->imported_as && fresh->unreleased &&
+                        (old->since != fresh->since || old->endorsed_on != fresh->endorsed_on);
+    is_corrected |= old->since != fresh->since && fresh->ended.by != STANDING_ENDED_BY_NOTHING;
     return was_active || is_corrected || standing_is_unindexed(before) ||
            before->is_unlisted != after->is_unlisted ||
            is_inactive != standing_is_inactive(before, designation);

@@ -60,7 +60,7 @@ struct tally {
     wf_date reminded_on, waits_since, doubted_since, audit_until, reopened_on, paid_return_on;
     GHashTable *seasons; /* by due date */
     wf_date arrived_on, unsettled_on, left_on, fee_noted_on, noticed_since;
-    wf_time endorsed_until;
+    wf_time first_reminder_at;
     json_t *imports;
     wf_date undo_ended; /* the latest import whose time to undo ran out since the visit */
     bool has_settled;   /* also those that can be neither released nor undone */
@@ -113,7 +113,7 @@ static void tally_entry(void *person, void *item, void *context)
     for (guint i = 0; i < entry->imports->len; i++)
         tally_import(tally, &g_array_index(entry->imports, struct roster_import, i));
     tally->completed += summary->completed_on >= tally->since;
-    tally->endorsed_until = wf_earlier(tally->endorsed_until, summary->reminds_at);
+    tally->first_reminder_at = wf_earlier(tally->first_reminder_at, summary->reminds_at);
     tally_season(tally->seasons, summary);
     tally->audit_until = (wf_date)wf_earlier(tally->audit_until, summary->audit_until);
     tally->doubted_since = (wf_date)wf_earlier(tally->doubted_since, summary->doubted_since);
@@ -198,7 +198,7 @@ static json_t *view_summary(void *context, const json_t *asked, struct wf_error 
                      tally.undo_ended, "imports", tally.imports, "auditUntil", tally.audit_until,
                      "completed", tally.completed, "remindedOn", tally.reminded_on,
                      "toConfirmSince", tally.waits_since, "toDecideSince", tally.doubted_since,
-                     "heldUntil", (json_int_t)tally.endorsed_until, "dates", dates_json(&tally));
+                     "heldUntil", (json_int_t)tally.first_reminder_at, "dates", dates_json(&tally));
 }
 
 /* "imports" {}: the IDs of all that there ever were.  {import}: its counts, when it came, and the IDs of the people for

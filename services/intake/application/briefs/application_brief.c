@@ -398,8 +398,8 @@ static bool needs_rater_follow_up(const struct read_asked *asked, const struct r
            !answered_at(brief);
 }
 
-static struct read_progress place_of_draft(const struct read_asked *asked,
-                                           const struct read_brief *brief)
+static struct read_progress progress_of_draft(const struct read_asked *asked,
+                                              const struct read_brief *brief)
 {
     bool is_first = brief->state == APPLICATION_REGISTERED;
     const char *rater = brief->awaited > 0 && brief->needs.ratings ? brief->rater : NULL;
@@ -471,9 +471,9 @@ bool read_can_go_on(const struct read_asked *asked, const struct read_brief *bri
 
 enum { SLOW_REVIEW_DAYS = 90 }; /* assumed */
 
-static struct read_progress place_with(const struct read_asked *asked,
-                                       const struct read_brief *brief,
-                                       const struct read_reviewer *reviewer)
+static struct read_progress progress_with(const struct read_asked *asked,
+                                          const struct read_brief *brief,
+                                          const struct read_reviewer *reviewer)
 {
     struct read_progress progress = {"review", "", "me", reviewer->id, brief->since, reviewer->due};
     /* A portal's reviewers have no due date here. */
@@ -488,8 +488,8 @@ static struct read_progress place_with(const struct read_asked *asked,
     return progress;
 }
 
-static struct read_progress place_in_review(const struct read_asked *asked,
-                                            const struct read_brief *brief)
+static struct read_progress progress_in_review(const struct read_asked *asked,
+                                               const struct read_brief *brief)
 {
     const struct wf_edition *edition =
         application_review_edition(asked->association, &brief->tally, brief->submitted_on);
@@ -519,13 +519,13 @@ static struct read_progress place_in_review(const struct read_asked *asked,
         return (struct read_progress){"review", "gone", "me", gone->id, brief->since, 0};
     if (lacks_one)
         return (struct read_progress){"review", "assignment", "me", NULL, brief->since, 0};
-    return place_with(asked, brief, first);
+    return progress_with(asked, brief, first);
 }
 
 /* An exam step is the coordinator's if it is overdue, or if no registrar or portal would take
  * it. */
-static struct read_progress place_in_exam(const struct read_asked *asked,
-                                          const struct read_brief *brief)
+static struct read_progress progress_in_exam(const struct read_asked *asked,
+                                             const struct read_brief *brief)
 {
     const struct read_exam *kept = read_exam_of(brief);
     const struct application_exam *exam = &kept->exam;
@@ -572,25 +572,25 @@ static struct read_progress place_in_exam(const struct read_asked *asked,
         brief->since, last_day(asked, brief)};
 }
 
-static struct read_progress place_by_state(const struct read_asked *asked,
-                                           const struct read_brief *brief)
+static struct read_progress progress_by_state(const struct read_asked *asked,
+                                              const struct read_brief *brief)
 {
     if (brief->is_held)
         return (struct read_progress){"decision", "held", "", NULL, brief->since, 0};
     if (application_is_draft(brief->state))
-        return place_of_draft(asked, brief);
+        return progress_of_draft(asked, brief);
     if (application_is_with_reviewers(brief->state))
-        return place_in_review(asked, brief);
+        return progress_in_review(asked, brief);
     if (brief->state != APPLICATION_EXAM_ELIGIBLE)
         return (struct read_progress){
             "closed", application_state_name(brief->state), "", NULL, brief->since, 0};
-    return place_in_exam(asked, brief);
+    return progress_in_exam(asked, brief);
 }
 
-static struct read_progress place_by_bar(const struct read_asked *asked,
-                                         const struct read_brief *brief)
+static struct read_progress progress_by_bar(const struct read_asked *asked,
+                                            const struct read_brief *brief)
 {
-    struct read_progress progress = place_by_state(asked, brief);
+    struct read_progress progress = progress_by_state(asked, brief);
     if (brief->is_mistaken)
         return (struct read_progress){progress.stage, "mistaken", "me", NULL, progress.since, 0};
     /* A message must not hide that a review waits for the coordinator.  The file shows both. */
@@ -614,7 +614,7 @@ static struct read_progress place_by_bar(const struct read_asked *asked,
 struct read_progress read_progress_of(const struct read_asked *asked,
                                       const struct read_brief *brief)
 {
-    struct read_progress progress = place_by_bar(asked, brief);
+    struct read_progress progress = progress_by_bar(asked, brief);
     bool is_statement = strcmp(progress.wait, "statement") == 0;
     bool has_deadline =
         brief->answer_by || brief->is_answer_held || (brief->due && brief->due != WF_NEVER);

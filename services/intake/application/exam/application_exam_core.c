@@ -95,7 +95,7 @@ static struct application_attempt *earlier_attempt(struct application_work *work
 }
 
 /* Counts the earlier attempts from 1.  0: none has the ID. */
-static int32_t place_of(const struct application_attempts *attempts, const char *id)
+static int32_t index_of(const struct application_attempts *attempts, const char *id)
 {
     int32_t earlier = id[0] ? attempts->count : 0;
     while (earlier && strcmp(attempts->list[earlier - 1].id, id) != 0)
@@ -425,7 +425,7 @@ static void release_earlier(struct application_work *work, int32_t earlier)
 {
     const struct application_state *after = work->after;
     struct application_attempt *attempt = &work->after->attempts.list[earlier - 1];
-    int32_t index = place_of(&work->before->attempts, attempt->id), first = work->effects->count;
+    int32_t index = index_of(&work->before->attempts, attempt->id), first = work->effects->count;
     if (attempt_parts_open(attempt))
         attempt->result_on = attempt->first_result_on = 0;
     if (!index || attempt_parts_open(attempt))
@@ -1514,7 +1514,7 @@ struct wf_verdict application_rule_exam_appeal(struct application_work *work)
     struct application_exam *exam = &work->after->exam;
     const struct application_attempts *attempts = &work->after->attempts;
     const char *id = work->event->is.appeal.exam;
-    int32_t earlier = is_current(exam, id) ? 0 : place_of(attempts, id);
+    int32_t earlier = is_current(exam, id) ? 0 : index_of(attempts, id);
     if (!earlier && !is_current(exam, id))
         return application_refuse(APPLICATION_REASON_EXAM_UNKNOWN);
     earlier = application_essays_attempt(exam, attempts, earlier);

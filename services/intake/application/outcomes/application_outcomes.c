@@ -549,7 +549,8 @@ json_t *application_outcome(const struct intake_policy *policy,
         return data;
     case INTAKE_OUTCOME_REVIEWER_CHECKED:
         data = reviewer_named(state, effect->outcome.reviewer);
-        wf_put_flag(data, "enrolled", state->reviewers[effect->outcome.reviewer].enrolled == 2);
+        wf_put_flag(data, "enrolled",
+                    state->reviewers[effect->outcome.reviewer].enrolled == REVIEWER_IS_ENROLLED);
         return data;
     case INTAKE_OUTCOME_REVIEW_SPLIT:
         return review_split(state);

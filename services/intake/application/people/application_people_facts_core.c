@@ -266,7 +266,7 @@ static struct wf_verdict reviewer_facts(struct application_work *work)
     int32_t index = application_find_reviewer(work->after, facts->person);
     bool enrolled = facts->enrolled && (facts->enrolled_until == WF_NO_DATE ||
                                         facts->enrolled_until >= application_today(work));
-    uint8_t known = enrolled ? 2 : 1;
+    uint8_t known = enrolled ? REVIEWER_IS_ENROLLED : 1;
     if (index < 0 || work->after->reviewers[index].by_staff ||
         work->after->reviewers[index].enrolled == known)
         return wf_ignored();

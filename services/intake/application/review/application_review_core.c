@@ -191,7 +191,7 @@ struct wf_verdict application_rule_decision(struct application_work *work)
 
 bool application_decision_counts(const struct application_reviewer *reviewer)
 {
-    return !reviewer->withdrawn && reviewer->enrolled == 2 &&
+    return !reviewer->withdrawn && reviewer->enrolled == REVIEWER_IS_ENROLLED &&
            reviewer->decision != DECIDES_NOTHING && reviewer->decision <= DECIDES_DEFER;
 }
 

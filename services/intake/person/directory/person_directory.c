@@ -578,7 +578,7 @@ static void copy_lists(struct person_entry *entry, const struct person_state *st
 }
 
 /* The index in the sorted list that the entry has, or would get. */
-static guint place_of(const GPtrArray *sorted, const struct person_entry *entry)
+static guint index_of(const GPtrArray *sorted, const struct person_entry *entry)
 {
     guint low = 0;
     for (guint high = sorted->len; low < high;) {
@@ -606,9 +606,9 @@ static void keep_sorted(GHashTable *lists, const struct person_entry *old,
     for (g_hash_table_iter_init(&all, lists);
          g_hash_table_iter_next(&all, &association, &sorted);) {
         if (is_sorted_under(old, association))
-            (void)g_ptr_array_remove_index(sorted, place_of(sorted, old));
+            (void)g_ptr_array_remove_index(sorted, index_of(sorted, old));
         if (is_sorted_under(entry, association))
-            g_ptr_array_insert(sorted, (gint)place_of(sorted, entry), entry);
+            g_ptr_array_insert(sorted, (gint)index_of(sorted, entry), entry);
     }
 }
 

@@ -263,5 +263,3 @@ struct wf_verdict person_rule_enrolled(struct person_work *work)
     person_notify_links(work, PERSON_FACTS, LINKED_REVIEWER, enrolment->association);
     return wf_applied();
 }
-
-enum { HUNDREDTHS_OF_A_DAY = 2400, KEPT_MONTHS = 48 };
