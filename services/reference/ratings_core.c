@@ -701,7 +701,7 @@ static struct wf_verdict step_one(struct rater_step *step)
         !ratings_by_link(step->after, event->request, event->generation, step->now))
         return wf_refused(RATINGS_LINK_NOT_VALID);
     step->index = index >= 0 ? index : 0;
-    if (event->language[0])
+    if (index >= 0 && event->language[0])
         memcpy(request_of(step)->language, event->language, sizeof event->language);
     bool is_given = index >= 0 && extend_by_lost_days(step);
     struct wf_verdict verdict = cells[event->kind][state](step);

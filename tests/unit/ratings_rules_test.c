@@ -70,6 +70,18 @@ static wf_time deadline(void)
     return ratings_next_deadline(ratings_policy_small(), &state);
 }
 
+START_TEST(a_new_raters_language_is_theirs_alone)
+{
+    ck_assert_int_eq(ask(1, "R-1", ratings_day(0)).step, WF_APPLIED);
+    event.request = 2;
+    strcpy(event.rater_id, "R-2");
+    strcpy(event.language, "es");
+    ck_assert_int_eq(step(ratings_day(0)).step, WF_APPLIED);
+    ck_assert_str_eq(state.requests[1].language, "es");
+    ck_assert_str_eq(state.requests[0].language, "");
+}
+END_TEST
+
 START_TEST(domain_9_row_2_six_are_not_countable_five_count)
 {
     ck_assert_int_eq(ask(1, "R-1", ratings_day(0)).step, WF_APPLIED);
