@@ -27,6 +27,8 @@ const struct mail_title *mail_title_of(const char *name)
     return NULL;
 }
 
+/* Returns the text that says why the placeholder `name` cannot stand here, or NULL if it can.  `before` is the
+ * character in front of it. */
 static const char *fault_of(const struct mail_template *standard, const char *name, bool in_subject,
                             char before)
 {
@@ -41,13 +43,13 @@ static const char *fault_of(const struct mail_template *standard, const char *na
 /* Reports a brace outside a placeholder, which is a typing error. */
 static void check_braces(const char *from, size_t length, struct wf_buffer *problem)
 {
-    char place[4 * QUOTED_CHARACTERS + 1];
+    char excerpt[4 * QUOTED_CHARACTERS + 1];
     size_t at = strcspn(from, "{}");
     if (at >= length)
         return;
-    (void)g_utf8_strncpy(place, from + at, QUOTED_CHARACTERS);
-    place[strcspn(place, "\n")] = '\0';
-    wf_format_text(problem, TEXT_WORDING_BRACES, {"place", place});
+    (void)g_utf8_strncpy(excerpt, from + at, QUOTED_CHARACTERS);
+    excerpt[strcspn(excerpt, "\n")] = '\0';
+    wf_format_text(problem, TEXT_WORDING_BRACES, {"place", excerpt});
 }
 
 static void check_placeholders(const struct mail_template *standard, const char *text,
@@ -57,6 +59,8 @@ static void check_placeholders(const struct mail_template *standard, const char 
     char name[WF_PLACEHOLDER_MAX + 1];
     for (; !problem->length && wf_next_placeholder(at, &begin, &end, name); at = end) {
         g_autofree char *written = g_strndup(begin, (size_t)(end - begin));
+        /* The first line is the subject.  begin[-1] exists, because the caller has checked that the text starts with
+         * "Subject: ". */
         const char *fault = fault_of(standard, name, begin < strchr(text, '\n'), begin[-1]);
         if (fault)
             wf_format_text(problem, fault, {"placeholder", written});

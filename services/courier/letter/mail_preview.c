@@ -133,8 +133,10 @@ static void take_request(const Endorse__V1__LetterPreview *preview, struct effec
     wf_arena_fini(&arena);
 }
 
-/* ---- the answer: packed messages of one type read as one, so it is written in parts ---- */
+/* ---- the answer ---- */
 
+/* Appends one placeholder to the reply as a LetterShown of its own.  Protobuf merges concatenated messages of one
+ * type, so the asker reads all the parts as one message. */
 static void pack_placeholder(const struct wf_value *value, struct wf_buffer *reply)
 {
     Endorse__V1__LetterPlaceholder row = ENDORSE__V1__LETTER_PLACEHOLDER__INIT, *rows = &row;
@@ -233,7 +235,8 @@ int mail_answer_preview(void *service, struct wf_worker *worker, const ProtobufC
     effect->requested = wf_worker_now(worker);
     take_request(preview, &effect->mail);
     mail_looks_forget(service);
-    /* The first look also reconnects to the store, if that is needed. */
+    /* The first mail_look_of() is called only because it reconnects to the store if needed.  The second gets the
+     * look for the language that take_language() has found. */
     if (!mail_look_of(service, mail, error) || take_language(service, &effect->mail, error))
         return -1;
     const struct mail_look *look = mail_look_of(service, mail, error);

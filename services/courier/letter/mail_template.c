@@ -254,8 +254,8 @@ const struct mail_template *mail_template_find(const struct mail_templates *temp
 /* Stands for a line break inside a sentence.  Neither templates nor values can contain it. */
 enum { SOFT_BREAK = '\v' };
 
-/* A sentence that ends in a colon belongs to the placeholder alone on the next line, so both go if
- * that is empty. */
+/* Turns the line break after a colon into SOFT_BREAK if the next line starts with a placeholder and ends after it,
+ * as in "Your link:\n{{link}}".  The two lines are then one sentence, so both go if the placeholder is empty. */
 static void join_headings(char *text)
 {
     for (char *at = strstr(text, ":\n{{"); at; at = strstr(at + 1, ":\n{{")) {
@@ -291,22 +291,22 @@ static void add_needed(const struct mail_template *which, const struct wf_value 
 void mail_template_render(const struct mail_template *which, const struct wf_value *values,
                           size_t count, struct wf_buffer *subject, struct wf_buffer *body)
 {
-    struct wf_buffer said = {0};
+    struct wf_buffer rendered = {0};
     char **paragraphs = g_strsplit(which->body, "\n\n", -1);
     wf_format_values(subject, which->subject, values, count);
     replace(subject, '\n', ' ');
     for (char **paragraph = paragraphs; *paragraph; paragraph++) {
-        wf_buffer_clear(&said);
+        wf_buffer_clear(&rendered);
         join_headings(*paragraph);
-        wf_format_values(&said, *paragraph, values, count);
-        while (said.length && said.data[said.length - 1] == '\n')
-            said.length--;
-        if (said.length)
-            wf_buffer_format(body, "%s%.*s\n", body->length ? "\n" : "", (int)said.length,
-                             (const char *)said.data);
+        wf_format_values(&rendered, *paragraph, values, count);
+        while (rendered.length && rendered.data[rendered.length - 1] == '\n')
+            rendered.length--;
+        if (rendered.length)
+            wf_buffer_format(body, "%s%.*s\n", body->length ? "\n" : "", (int)rendered.length,
+                             (const char *)rendered.data);
     }
     replace(body, SOFT_BREAK, '\n');
     add_needed(which, values, count, body);
-    wf_buffer_fini(&said);
+    wf_buffer_fini(&rendered);
     g_strfreev(paragraphs);
 }

@@ -92,7 +92,9 @@ struct news news_of(const struct effect_mail *mail)
     }
     if (strcmp(mail->template_name, "application-rater") == 0)
         memcpy(news.matter, mail->about_person, WF_ID_MAX);
-    if ((news.row.announces & (REVIEW | NO_REVIEW)) && !news.matter[0]) /* of an earlier release */
+    /* A letter to a reviewer from an earlier release does not name its case, so it neither ends another nor is
+     * ended. */
+    if ((news.row.announces & (REVIEW | NO_REVIEW)) && !news.matter[0])
         news.row = (struct news_row){.announces = LASTING};
     return news;
 }
@@ -120,6 +122,7 @@ static bool contains(const char *text, const char *part)
     return *text != '\0';
 }
 
+/* Whether the two letters are about different raters, reviews, or payments. */
 static bool are_apart(const struct news *one, const struct news *other)
 {
     return one->matter[0] && other->matter[0] && strcmp(one->matter, other->matter) != 0;
@@ -158,12 +161,16 @@ static bool is_displaced(const struct news *older, const struct news *correction
     return ends(correction, older);
 }
 
-/* A newer letter can make this one obsolete.  An older one matters if this is a correction: `was_told` says that the
- * mistake may have reached the recipient, and `is_needed` that the correction is useful even if it did not. */
+/* Compares `letter` with each other letter about the same matter.  The three branches are:
+ *   - A newer letter drops this one if it corrects it, or if it ends it and was not itself corrected.
+ *   - An older letter that may have left shows what the recipient may know already.
+ *   - An older letter that never left can be the original that this one corrects, or news that the recipient missed.
+ * A correction whose original never left is dropped, unless it still tells the recipient something
+ * (`is_useful_anyway`). */
 struct news_verdict news_judge(const struct news *letter, const struct news *others, size_t count)
 {
     struct news_verdict verdict = {0};
-    bool was_told = false, is_needed = false, knows_of_renewal = false;
+    bool mistake_may_have_left = false, is_useful_anyway = false, knows_of_renewal = false;
     for (size_t i = 0; i < count; i++) {
         const struct news *other = &others[i];
         if (are_apart(letter, other))
@@ -175,16 +182,17 @@ struct news_verdict news_judge(const struct news *letter, const struct news *oth
             verdict.is_overtaken |= other->may_have_left;
         } else if (other->may_have_left) {
             knows_of_renewal |= (other->row.announces & DUE) != 0;
-            was_told |= (letter->row.corrects & other->row.announces) != 0;
+            mistake_may_have_left |= (letter->row.corrects & other->row.announces) != 0;
         } else if ((other->row.announces & IN) || is_displaced(other, letter, others, count)) {
             verdict.lacks_original |= corrects(letter, other);
-            is_needed |=
+            /* Only the correction of a TRACELESS letter, for the same categories or for all, says nothing new. */
+            is_useful_anyway |=
                 !corrects(letter, other) || !(other->row.announces & TRACELESS) ||
                 (letter->categories[0] && strcmp(letter->categories, other->categories) != 0);
         }
     }
-    is_needed |= letter->announces_opening && !knows_of_renewal;
-    verdict.lacks_original &= !was_told;
-    verdict.is_dropped |= verdict.lacks_original && !is_needed;
+    is_useful_anyway |= letter->announces_opening && !knows_of_renewal;
+    verdict.lacks_original &= !mistake_may_have_left;
+    verdict.is_dropped |= verdict.lacks_original && !is_useful_anyway;
     return verdict;
 }

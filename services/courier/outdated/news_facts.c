@@ -21,6 +21,8 @@ static void clear(struct effect_mail *mail, const char *name)
 
 #define BETWEEN "(?:,? and |, )"
 
+/* Replaces the title `old` in a list such as "A, B, and C".  An empty `new` removes the title with one separator.
+ * `list` is the value of an argument, or NULL.  Returns whether the title was found. */
 static bool replace_title(char *list, const char *old, const char *new)
 {
     g_autofree char *title = g_regex_escape_string(old, -1);
@@ -36,8 +38,9 @@ static bool replace_title(char *list, const char *old, const char *new)
     return true;
 }
 
-/* Applies the changes of category titles that were noted after the letter was written.  Such a fact holds its time and
- * the new title, which is empty for a removal.  `removes` selects the removals, or else the renamings. */
+/* Applies the changes of category titles that were noted after the letter was written.  Such a fact has the value
+ * "<time> <new title>", with an empty title for a removal.  One call applies either the removals (`removes`) or the
+ * renamings.  Returns whether `list` changed. */
 static bool replace_titles(const struct news_facts *facts, wf_time written, char *list,
                            bool removes)
 {
@@ -58,7 +61,7 @@ bool news_facts_rename(const struct news_facts *facts, wf_time written, struct e
 {
     static const char *const lists[] = {"categories", "category", "still-held", "not-covered"};
     bool is_changed = false;
-    /* A correction may itself have been corrected. */
+    /* A new title may itself have been renamed, and the facts have no order, so this makes one pass for each fact. */
     for (guint round = 0; round < g_hash_table_size(facts->noted); round++) {
         for (size_t i = 0; i < G_N_ELEMENTS(lists); i++)
             is_changed |= replace_titles(facts, written, effect_value(mail, lists[i]), false);
@@ -66,6 +69,8 @@ bool news_facts_rename(const struct news_facts *facts, wf_time written, struct e
     return is_changed;
 }
 
+/* Removes the categories that are gone from the letter.  If that would leave "categories" empty, the argument stays
+ * as it is, and a letter that needs an endorsement is dropped. */
 static void remove_gone(const struct news_facts *facts, wf_time written, struct effect_mail *mail,
                         struct news_verdict *verdict)
 {
@@ -132,8 +137,10 @@ struct wf_named_days news_facts_named(struct effect_mail *mail)
     return named;
 }
 
-/* The deadline to print in place of `written`.  If the asker has noted its current date, that is
- * used, so that days that two letters lost together count once. */
+/* Returns the deadline to print in place of `written`.  The asker may have noted the deadline, for up to two cycles,
+ * as "<first day> <day now> <day of the last move>".  If `written` lies between the first two, the result is the day
+ * now, plus the days that this attempt has lost since the last move; so days that two letters lost together count
+ * once.  Otherwise, the result is `written` plus all the days that this letter has lost. */
 static wf_date current_deadline(const struct news_facts *facts, const char *deadline,
                                 wf_date written)
 {
@@ -168,10 +175,12 @@ static bool fall_back(const struct news_facts *facts, struct effect_mail *mail, 
     return true;
 }
 
+/* Brings each deadline in the letter up to date, and replaces or removes dates that have passed.  A letter that only
+ * asks for something is dropped if its first deadline has passed. */
 static void move_days(const struct news_facts *facts, struct effect_mail *mail,
                       struct news_verdict *verdict)
 {
-    const char *chief = NULL, *name;
+    const char *first_deadline = NULL, *name;
     if (effect_value(mail, "next_due_on") && !mail->announces)
         return;
     for (unsigned n = 0; (name = effect_deadline(mail->template_name, n)); n++) {
@@ -179,11 +188,12 @@ static void move_days(const struct news_facts *facts, struct effect_mail *mail,
         wf_date day;
         if (!value || !wf_date_parse(value, &day))
             continue;
+        /* The argument already includes days_late, so this gives the date as it was written. */
         day -= facts->days_late;
-        wf_date holds = current_deadline(facts, deadline_of(mail, name), day);
-        verdict->has_moved |= holds != day;
-        wf_date_format(holds, value);
-        chief = chief ? chief : value;
+        wf_date current = current_deadline(facts, deadline_of(mail, name), day);
+        verdict->has_moved |= current != day;
+        wf_date_format(current, value);
+        first_deadline = first_deadline ? first_deadline : value;
     }
     if (fall_back(facts, mail, "due_on", "late-until")) {
         clear(mail, "late-until");
@@ -194,7 +204,7 @@ static void move_days(const struct news_facts *facts, struct effect_mail *mail,
     (void)fall_back(facts, mail, "records-by", "until_on");
     if (has_passed(facts, effect_value(mail, "listed-until")))
         clear(mail, "listed-until");
-    verdict->has_passed = has_passed(facts, chief);
+    verdict->has_passed = has_passed(facts, first_deadline);
     verdict->is_dropped |= verdict->has_passed && news_only_asks(mail);
 }
 
@@ -208,9 +218,12 @@ void news_facts_apply(const struct news_facts *facts, wf_time written, struct ef
                       struct news_verdict *verdict)
 {
     g_autofree char *link = g_strdup_printf(WF_FACT_LINK, mail->link_request);
-    const char *first_good = g_hash_table_lookup(facts->noted, link);
-    if (first_good && mail->link_application[0])
-        verdict->is_dropped |= mail->link_generation < g_ascii_strtoull(first_good, NULL, 10);
+    const char *first_valid_generation = g_hash_table_lookup(facts->noted, link);
+    /* The letter is dropped if its link is of an outdated generation, or if one of the facts below has made it
+     * pointless. */
+    if (first_valid_generation && mail->link_application[0])
+        verdict->is_dropped |=
+            mail->link_generation < g_ascii_strtoull(first_valid_generation, NULL, 10);
     verdict->is_dropped |=
         came_after(facts, WF_FACT_CLOSED, written) && news_needs_application(mail);
     verdict->is_dropped |= came_after(facts, WF_FACT_ADVISOR, written) &&

@@ -18,14 +18,15 @@
 #define DAYS_GIVEN "days-given:%s:%u"
 #define DAYS_KEPT (6 * EFFECT_RETENTION)
 
-/* A digest, so that no key names a person. */
+/* Returns the name of the index of letters from this asker to this recipient.  It is a digest, so that no key names
+ * a person. */
 static char *index_of(const struct effect_mail *mail)
 {
     /* Staff have a list at each association that they work for. */
-    const char *place =
+    const char *association =
         g_str_has_suffix(mail->template_name, "-waiting") ? mail->association : NULL;
     g_autofree char *pair =
-        g_strjoin(" ", mail->asker.kind, mail->asker.id, mail->to_person, place, NULL);
+        g_strjoin(" ", mail->asker.kind, mail->asker.id, mail->to_person, association, NULL);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, pair, -1);
     return g_strdup_printf("news:%.20s", digest);
 }
@@ -80,6 +81,8 @@ static wf_date day_of(const struct courier *courier, const struct effect *effect
                        : wf_time_to_utc_date(time);
 }
 
+/* Fills `facts` with today's date, the days that the letter's attempts have lost, and what the asker has noted.
+ * Only three kinds of asker note facts. */
 static int read_facts(struct courier *courier, const char *id, const struct effect *effect,
                       struct news_facts *facts, struct wf_error *error)
 {
@@ -140,7 +143,8 @@ static bool may_have_left(const struct effect *other, bool is_older, const struc
 {
     bool will_see =
         is_older && has_waited(other) && other->begun > effect->requested + COMMIT_TAKES;
-    /* Letters that waited for an Undo come due in their order, even if one tick finds both. */
+    /* A newer letter does not count if both waited for an Undo, it was due no earlier than this one, and this one
+     * began on time.  Such letters come due in their order, even if one tick finds both. */
     if (!is_older && effect->mail.not_before && other->mail.not_before >= effect->mail.not_before &&
         effect->begun - effect->mail.not_before < WF_MINUTE)
         return false;

@@ -118,6 +118,8 @@ static unsigned limit_of(const struct pace *pace, enum pace_span span)
     return stricter(pace->limits[span], span == PACE_MINUTE ? pace->learned.per_minute : 0);
 }
 
+/* Returns how many more letters fit in `percent` of `limit`.  A share is at least one letter, and a limit of 0 is no
+ * limit. */
 static unsigned left_of(unsigned limit, unsigned percent, unsigned used)
 {
     unsigned share = limit * percent < 100 ? 1 : limit * percent / 100;
@@ -201,6 +203,7 @@ void pace_accepted(struct pace *pace)
         pace->closed--;
 }
 
+/* Returns the length of the pause, which doubles with each refusal in a row, up to PACE_PAUSE_MAX. */
 static wf_time pause_after(enum pace_refusal refusal, unsigned in_a_row)
 {
     static const wf_time first[] = {[PACE_OTHER] = PACE_PAUSE_MAX,
@@ -229,7 +232,7 @@ void pace_refused(struct pace *pace, enum pace_refusal refusal)
     pace->refusal = refusal;
     pace->refused_at = pace->now;
     pace->paused_until = pace->now + pause_after(refusal, ++pace->refusals);
-    pace->closed = pace->connections - 1;
+    pace->closed = pace->connections - 1; /* sending resumes on one connection */
 }
 
 void pace_shorten_pause(struct pace *pace, wf_time max)

@@ -40,10 +40,10 @@ struct pace_queue {
     struct pace pace;
     GHashTable *known; /* owns the entries, each of which is in one queue */
     GQueue paced[PACE_RANKS], refused[PACE_RANKS], released;
-    bool
-        is_open; /* the relay has accepted a letter, or only named a limit, since it last refused us */
-    bool knows_use;
-    guint last_refused;            /* a hash of that letter's ID */
+    /* The relay has accepted a letter since it last refused us, or that refusal only named a limit. */
+    bool relay_takes_mail;
+    bool knows_use;                /* the recent attempts have been read from the store */
+    guint last_refused;            /* a hash of the ID of the letter that was refused last */
     unsigned expected[PACE_RANKS]; /* new letters whose commit is under way */
     wf_time probe_at, read_at;
 };
@@ -87,6 +87,7 @@ static void promote_older_bulk(struct pace_queue *release, const GQueue *bulk, g
     }
 }
 
+/* Puts a letter at the end of its queue, unless it does not wait or is there already. */
 static void add(void *release_at, const char *id, const struct effect *effect)
 {
     struct pace_queue *release = release_at;
@@ -105,6 +106,7 @@ static void add(void *release_at, const char *id, const struct effect *effect)
     /* Back off, or a letter that is always refused would be retried after every other letter. */
     if (is_refused && effect->uncounted >= OFTEN_REFUSED && pace_is_limited(&release->pace))
         entry->not_before = effect->begun + PROBE_EVERY;
+    /* A new sign-in or public link cuts a pause short. */
     if (entry->rank < PACE_CASE && !effect->attempt)
         pace_shorten_pause(&release->pace, LINK_PROBES_AFTER);
     if (entry->rank == PACE_CASE && !is_refused) {
@@ -186,7 +188,7 @@ void pace_queue_answered(struct pace_queue *release, const char *id,
     const struct entry *entry = g_hash_table_lookup(release->known, id);
     struct pace *pace = pace_now(release);
     if (answer->result == WF_MAIL_REFUSED_US) {
-        release->is_open = answer->limit != WF_MAIL_LIMIT_NONE;
+        release->relay_takes_mail = answer->limit != WF_MAIL_LIMIT_NONE;
         release->probe_at = pace->now + PROBE_EVERY;
         /* One letter that is refused again and again is no reason to make the others wait. */
         if (!answer->may_be_narrow || release->last_refused != g_str_hash(id))
@@ -197,9 +199,10 @@ void pace_queue_answered(struct pace_queue *release, const char *id,
     pace_count(pace, entry ? entry->rank : PACE_CASE);
     if (answer->result != WF_MAIL_ACCEPTED)
         return;
+    /* An accepted test email, whose ID is empty, ends a pause. */
     if (!id[0])
         pace_shorten_pause(pace, 0);
-    release->is_open = true;
+    release->relay_takes_mail = true;
     pace_accepted(pace);
 }
 
@@ -235,7 +238,10 @@ static struct entry *first_of(const struct pace_queue *release, const GQueue *qu
     return pace_allows(pace, entry->rank) ? entry : NULL;
 }
 
-/* The probe is the letter that was tried longest ago, whatever its rank, so one bad letter cannot hold up the rest. */
+/* Returns the next letter to release, or NULL.  The most urgent rank goes first, and within a rank, refused letters
+ * go before paced ones if the relay takes mail.  If it does not, a refused letter leaves only as a probe, when
+ * nothing else is under way and `probe_at` has come.  The probe is the letter that was tried longest ago, whatever
+ * its rank, so one bad letter cannot hold up the rest. */
 static struct entry *choose(struct pace_queue *release)
 {
     const struct pace *pace = pace_now(release);
@@ -246,7 +252,7 @@ static struct entry *choose(struct pace_queue *release)
     for (enum pace_rank rank = 0; rank < PACE_RANKS; rank++) {
         struct entry *refused = first_of(release, &release->refused[rank]);
         struct entry *paced = first_of(release, &release->paced[rank]);
-        if (refused && release->is_open)
+        if (refused && release->relay_takes_mail)
             return refused;
         if (paced)
             return paced;
@@ -268,7 +274,7 @@ static void forget_missing(struct pace_queue *release, wf_time now)
 
 wf_time pace_queue_turn(struct pace_queue *release, wf_time now)
 {
-    static const Endorse__V1__MailReleased word = ENDORSE__V1__MAIL_RELEASED__INIT;
+    static const Endorse__V1__MailReleased message = ENDORSE__V1__MAIL_RELEASED__INIT;
     forget_missing(release, now);
     if (now >= release->read_at)
         read_store(release, now);
@@ -280,7 +286,7 @@ wf_time pace_queue_turn(struct pace_queue *release, wf_time now)
         entry->arrives_by = now + ARRIVES_WITHIN;
         pace->under_way[entry->rank]++;
         courier_submit(release->worker, WF_MESSAGE_MAIL_RELEASED, "effect", entry->id, "released",
-                       &word.base);
+                       &message.base);
     }
     return now + MIN(pace_next_change(pace) - pace->now, WF_SECOND);
 }

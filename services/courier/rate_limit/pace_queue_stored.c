@@ -15,7 +15,8 @@
 #define ATTEMPT_TAKES (5 * WF_SECOND)
 enum { LOADS_AT_ONCE = 256 };
 
-/* An attempt counts before it is made, so a crash loses none. */
+/* Adds an attempt to USED when its letter is released, so that a crash loses none.  Removes it again if the letter
+ * was paced, the relay refused us, or there was no address. */
 static void plan_use(const struct effect_event *event, const struct effect *after,
                      struct wf_plan *plan)
 {
@@ -85,6 +86,7 @@ int pace_queue_stored_use(struct wf_worker *worker, struct pace *pace, struct wf
     for (guint i = 0; rows && i < rows->len; i++) {
         const struct row *row = &g_array_index(rows, struct row, i);
         pace_advance(pace, MIN(row->at + ATTEMPT_TAKES, wf_worker_now(worker)));
+        /* The first character of the member is the rank. */
         pace_count(pace, (enum pace_rank)CLAMP(row->member[0] - '0', 0, PACE_BULK));
     }
     return rows ? 0 : -1;

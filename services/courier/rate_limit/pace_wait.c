@@ -30,6 +30,7 @@ int mail_pace_mark(void *service, const struct wf_event_meta *meta, struct wf_by
 {
     struct courier *courier = service;
     (void)meta;
+    /* The request is kept unchanged if there is no queue yet, or if no limit applies and the sender has room. */
     if (!courier->release || (!pace_is_limited(pace_queue_pace(courier->release)) &&
                               mail_sender_in_hand(courier->mail_sender) < courier->in_hand_max)) {
         wf_buffer_append(kept, payload.data, payload.length);
@@ -56,6 +57,8 @@ void mail_pace_correct_row(struct courier *courier, Endorse__V1__MailRow *row)
         row->detail[0] = '\0';
 }
 
+/* Returns how long it takes until the last letter of `rank` has left, with `more` letters added to that rank.  If
+ * `more` is 0, it returns how long all waiting letters of every rank take. */
 static wf_time estimate(struct pace_queue *release, enum pace_rank rank, unsigned more)
 {
     struct pace copy = *pace_queue_pace(release);
@@ -76,17 +79,17 @@ int mail_pace_answer(void *service, struct wf_worker *worker, const ProtobufCMes
                      struct wf_error *error)
 {
     const Endorse__V1__MailPace *asked = (const Endorse__V1__MailPace *)payload;
-    Endorse__V1__MailPaceTold told = ENDORSE__V1__MAIL_PACE_TOLD__INIT;
+    Endorse__V1__MailPaceTold answer = ENDORSE__V1__MAIL_PACE_TOLD__INIT;
     struct courier *courier = service;
     struct mail_provider provider = mail_provider_of(courier->config);
     enum pace_rank rank = asked->template_name[0] ? pace_rank_of(asked->template_name) : PACE_BULK;
     (void)worker, (void)id, (void)state, (void)error;
-    told.wait_ms =
+    answer.wait_ms =
         estimate(courier->release, rank, mail_provider_part(courier->config, asked->count));
-    told.per_minute = provider.per_minute;
-    told.per_day = provider.per_day;
-    told.is_refused =
+    answer.per_minute = provider.per_minute;
+    answer.per_day = provider.per_day;
+    answer.is_refused =
         mail_sender_is_refused(courier->mail_sender) || wf_mailer_is_stuck(courier->mailer);
-    wf_pack(&told.base, reply);
+    wf_pack(&answer.base, reply);
     return 0;
 }

@@ -70,7 +70,9 @@ static struct mail_doubt *doubt_of(struct relay_refusals *history, const char *i
     return doubt;
 }
 
-/* A relay that denies relaying still takes mail for its own domain, so that mail cannot outweigh several refusals. */
+/* Returns whether the refusal concerns only this recipient: the relay has accepted another letter since it first
+ * refused this one.  That is no proof once RELAY_REFUSALS_DOMAINS domains are `closed`, because a relay that denies
+ * relaying still takes mail for its own domain. */
 static bool proves_narrow(struct relay_refusals *history, const char *id, const char *to)
 {
     struct mail_doubt *doubt = doubt_of(history, id, to);
@@ -96,6 +98,7 @@ enum wf_mail_result relay_refusals_judge(struct relay_refusals *history, const c
     bool same_for_all = history->alike.count == RELAY_REFUSALS_DOMAINS;
     if (answer->result == WF_MAIL_FAILED)
         return same_for_all ? WF_MAIL_REFUSED_US : WF_MAIL_FAILED;
+    /* A rejection is about us only if, in addition, nothing was accepted since this letter was first refused. */
     if (answer->result == WF_MAIL_REJECTED && same_for_all &&
         doubt_of(history, id, to)->accepted == history->accepted)
         return WF_MAIL_REFUSED_US;

@@ -89,10 +89,12 @@ void mail_relay_write_url(const char *url, const char *machine, const char *doma
 {
     g_autoptr(GUri) uri = parse(url);
     const char *path = uri ? g_uri_get_path(uri) : "";
-    bool is_full = strchr(machine, '.') && !g_str_has_suffix(machine, ".localdomain");
+    bool is_qualified = strchr(machine, '.') && !g_str_has_suffix(machine, ".localdomain");
     wf_buffer_format(out, "%s", url);
+    /* libcurl greets the relay with the URL's path.  If the URL has none, this adds the machine's name if it is
+     * fully qualified, and otherwise the domain. */
     if (uri && !strpbrk(url, "?#") && (!path[0] || strcmp(path, "/") == 0))
-        wf_buffer_format(out, "%s%s", path[0] ? "" : "/", is_full ? machine : domain);
+        wf_buffer_format(out, "%s%s", path[0] ? "" : "/", is_qualified ? machine : domain);
 }
 
 unsigned mail_relay_connections(const struct wf_config *config)

@@ -162,8 +162,8 @@ void mail_probe_returned(const struct courier *courier, const char *id, const ch
 
 /* ---- the two askers ---- */
 
-static int tell(const struct courier *courier, const struct mail_probe *probe,
-                struct wf_buffer *reply, struct wf_error *error)
+static int write_report(const struct courier *courier, const struct mail_probe *probe,
+                        struct wf_buffer *reply, struct wf_error *error)
 {
     if (!probe)
         return wf_fail(error, WF_NOT_FOUND, "%s", TEXT_TEST_UNKNOWN);
@@ -181,6 +181,11 @@ static int tell(const struct courier *courier, const struct mail_probe *probe,
     return 0;
 }
 
+/* Answers the terminal.  The members of the question's JSON select the operation:
+ *   "returned"  notes that the test with this ID bounced (from endorsectl's command_mails_bounce.c)
+ *   "last"      reports on the newest test
+ *   "to"        begins a test to this address, unless "key" has one already, and reports on it
+ *   otherwise   reports on the test of "key" */
 int mail_probe_answer(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                       const char *id, const void *state, struct wf_buffer *reply,
                       struct wf_error *error)
@@ -197,12 +202,12 @@ int mail_probe_answer(void *service, struct wf_worker *worker, const ProtobufCMe
         return 0;
     }
     if (wf_flag_in(asked, "last"))
-        return tell(courier, courier->probes, reply, error);
+        return write_report(courier, courier->probes, reply, error);
     write_id("", wf_text_in(asked, "key"), test);
     if (json_object_get(asked, "to") && !find(courier, test) &&
         begin(courier, test, "", wf_text_in(asked, "to"), error))
         return -1;
-    return tell(courier, find(courier, test), reply, error);
+    return write_report(courier, find(courier, test), reply, error);
 }
 
 static int begin_own(struct courier *courier, const char *id, const char *account,
@@ -242,5 +247,5 @@ int mail_probe_answer_own(void *service, struct wf_worker *worker, const Protobu
     if (wf_flag_in(asked, "send") && !find(service, test) &&
         begin_own(service, test, question->account, error))
         return -1;
-    return tell(service, find(service, test), reply, error);
+    return write_report(service, find(service, test), reply, error);
 }

@@ -40,6 +40,7 @@ static const struct {
 
 /* ---- steps ---- */
 
+/* Whether the step is optional and the attempt went past it without passing it. */
 static bool is_skipped(const struct wf_mail_answer *answer, enum wf_mail_step step)
 {
     return steps[step].without && !(answer->passed & 1u << step) &&
@@ -75,13 +76,14 @@ static void advise(json_t *report, const char *sentence)
 
 static void advise_with(json_t *report, const char *text, struct wf_value value)
 {
-    struct wf_buffer said = {0};
-    wf_format_values(&said, text, &value, 1);
-    advise(report, wf_buffer_string(&said));
-    wf_buffer_fini(&said);
+    struct wf_buffer sentence = {0};
+    wf_format_values(&sentence, text, &value, 1);
+    advise(report, wf_buffer_string(&sentence));
+    wf_buffer_fini(&sentence);
 }
 
-/* A bounce may have only the second code, and a detail such as "timeout" has neither. */
+/* Adds the code and its meaning to the report.  `detail` is usually an SMTP reply such as "550 5.1.1".  A bounce may
+ * have only "5.1.1", which is read as "500 5.1.1".  A detail such as "timeout" has no code. */
 static void explain_code(json_t *report, const char *detail)
 {
     struct wf_mail_reply reply = {0};
@@ -122,7 +124,7 @@ static const char *fix_of_returned(const char *code)
 
 /* ---- results: each of these fills the report, and returns its "result" ---- */
 
-static const char *tell_failure(json_t *report, const struct wf_mail_answer *answer)
+static const char *report_failure(json_t *report, const struct wf_mail_answer *answer)
 {
     bool is_uncertain = answer->result == WF_MAIL_UNCERTAIN;
     wf_put_text(report, "failedStep", steps[answer->step].name);
@@ -141,7 +143,7 @@ static const char *tell_failure(json_t *report, const struct wf_mail_answer *ans
     return is_uncertain ? "uncertain" : "failed";
 }
 
-static const char *tell_no_relay(json_t *report, const struct mail_probe_facts *facts)
+static const char *report_no_relay(json_t *report, const struct mail_probe_facts *facts)
 {
     wf_put_text(report, "summary", TEXT_TEST_NO_RELAY);
     if (facts->answer.result == WF_MAIL_ACCEPTED) {
@@ -154,7 +156,7 @@ static const char *tell_no_relay(json_t *report, const struct mail_probe_facts *
     return "no-relay";
 }
 
-static const char *tell_answer(json_t *report, const struct mail_probe_facts *facts)
+static const char *report_answer(json_t *report, const struct mail_probe_facts *facts)
 {
     const struct wf_mail_answer *answer = &facts->answer;
     for (enum wf_mail_step step = WF_MAIL_STEP_TOKEN; step <= WF_MAIL_STEP_MESSAGE; step++)
@@ -169,17 +171,17 @@ static const char *tell_answer(json_t *report, const struct mail_probe_facts *fa
         return "returned";
     }
     if (answer->result != WF_MAIL_ACCEPTED)
-        return tell_failure(report, answer);
+        return report_failure(report, answer);
     wf_put_text(report, "summary", TEXT_TEST_ACCEPTED);
     advise(report, facts->is_relay_here ? TEXT_TEST_QUEUED_HERE : "");
     advise(report, TEXT_TEST_IF_MISSING);
     return "accepted";
 }
 
-static const char *tell_end(json_t *report, const struct mail_probe_facts *facts)
+static const char *report_end(json_t *report, const struct mail_probe_facts *facts)
 {
     if (facts->stage == MAIL_PROBE_ANSWERED)
-        return facts->file ? tell_no_relay(report, facts) : tell_answer(report, facts);
+        return facts->file ? report_no_relay(report, facts) : report_answer(report, facts);
     wf_put_text(report, "summary", TEXT_TEST_CROWDED_OUT);
     advise(report, TEXT_FIX_CROWDED);
     return "busy";
@@ -193,7 +195,7 @@ json_t *mail_probe_report(const struct mail_probe_facts *facts)
                   "steps", "failedStep", "", "code", "", "meaning", "", "advice");
     if (facts->stage <= MAIL_PROBE_SENDING)
         return report;
-    wf_put_text(report, "result", tell_end(report, facts));
+    wf_put_text(report, "result", report_end(report, facts));
     advise(report, facts->is_paused ? TEXT_TEST_PAUSED : "");
     advise(report, TEXT_TEST_RESTART);
     return report;

@@ -50,6 +50,8 @@ static void take_id(void *letters, struct wf_bytes id, int64_t written)
     g_ptr_array_add(letters, letter);
 }
 
+/* Loads the letters of an application or a person from their index.  A record "effect/<id>" names one letter
+ * instead. */
 static int load_letters(struct wf_store *store, const char *record, GPtrArray *letters,
                         struct wf_error *error)
 {

@@ -18,7 +18,8 @@ struct updates {
     struct endpoint endpoint;
     GHashTable *times; /* of deliveries, by the outcome's ID */
     bool is_paused;
-    uint64_t first, reached;
+    uint64_t first,
+        reached; /* the sequence numbers of the first and the last outcome that were read */
     json_t *rows;
 };
 
@@ -58,10 +59,12 @@ static json_t *row_of(const struct updates *updates, const Endorse__V1__Outcome 
     return row;
 }
 
-/* Outcomes within a minute of each other share the row of the last, because their number can reveal a decision. */
+/* Appends a row for the outcome.  It replaces the previous row if that is less than a minute older and neither is
+ * about an exam, because the number of outcomes can reveal a decision. */
 static void add_outcome(const struct updates *updates, const Endorse__V1__Outcome *outcome)
 {
     json_auto_t *data = json_loads(outcome->data_json, 0, NULL);
+    /* Without rows, `last` wraps around, and `before` is NULL. */
     size_t last = json_array_size(updates->rows) - 1;
     json_t *row = row_of(updates, outcome), *before = json_array_get(updates->rows, last);
     if (g_str_has_prefix(outcome->type, "org.endorse.exam.") ||

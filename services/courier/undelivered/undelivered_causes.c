@@ -56,7 +56,8 @@ static void take_row(void *context, struct wf_bytes id, struct wf_bytes value)
     wf_arena_clear(&reading->arena);
 }
 
-/* Today asks for these each time, and an outage leaves thousands, so no row is kept. */
+/* Calls `each` for every row of "mails" in the partitions of this instance.  No row is kept, because the Today page
+ * asks each time that it is shown, and an outage leaves thousands. */
 static int each_row(struct wf_worker *worker, row_f *each, void *context, struct wf_error *error)
 {
     struct reading reading = {.each = each, .context = context};
@@ -127,7 +128,7 @@ static const char *fate_of_letter(const struct wf_fields *fields)
     return letter->state == EFFECT_WITHDRAWN ? "withdrawn" : "underway";
 }
 
-struct counting {
+struct tally {
     struct courier *courier;
     const char *association; /* "": all */
     const struct mail_run *run;
@@ -136,29 +137,30 @@ struct counting {
     json_int_t paced;
 };
 
-/* A letter that was written instead of another tells the fate of that one. */
-static void note_fate(const struct counting *counting, const Endorse__V1__MailRow *row)
+/* Notes the fate of a listed letter under its ID.  If it was written instead of another letter, its fate also
+ * overrides that letter's. */
+static void note_fate(const struct tally *tally, const Endorse__V1__MailRow *row)
 {
-    char *fate = (char *)fate_of_row(counting->run, row);
-    if (!g_hash_table_contains(counting->fates, row->id))
-        (void)g_hash_table_insert(counting->fates, g_strdup(row->id), fate);
-    (void)g_hash_table_insert(counting->fates, g_strdup(row->instead_of), fate);
+    char *fate = (char *)fate_of_row(tally->run, row);
+    if (!g_hash_table_contains(tally->fates, row->id))
+        (void)g_hash_table_insert(tally->fates, g_strdup(row->id), fate);
+    (void)g_hash_table_insert(tally->fates, g_strdup(row->instead_of), fate);
 }
 
 static void count_row(void *context, Endorse__V1__MailRow *row)
 {
-    struct counting *counting = context;
-    if (counting->run)
-        note_fate(counting, row);
-    mail_pace_correct_row(counting->courier, row);
-    if (counting->association[0] && strcmp(counting->association, row->association) != 0)
+    struct tally *tally = context;
+    if (tally->run)
+        note_fate(tally, row);
+    mail_pace_correct_row(tally->courier, row);
+    if (tally->association[0] && strcmp(tally->association, row->association) != 0)
         return;
-    counting->paced += is_in(row, EFFECT_PACED);
+    tally->paced += is_in(row, EFFECT_PACED);
     if (!is_stuck(row))
         return;
-    count_cause(counting->causes, row);
-    if (counting->association[0] && json_array_size(counting->letters) < NAMED_MAX)
-        wf_append(counting->letters,
+    count_cause(tally->causes, row);
+    if (tally->association[0] && json_array_size(tally->letters) < NAMED_MAX)
+        wf_append(tally->letters,
                   json_pack("{s:s,s:s,s:s,s:I}", "asker", row->asker, "code", row->detail, "state",
                             row->state, "since", (json_int_t)row->at_ms));
 }
@@ -190,21 +192,27 @@ int mail_causes_answer(void *service, struct wf_worker *worker, const ProtobufCM
     const struct mail_run *run = find_run(service, asked->run);
     json_auto_t *causes = json_object(), *fates = json_object(), *letters = json_array();
     g_autoptr(GHashTable) listed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    struct counting counting = {service, asked->association, run, listed, causes, letters, 0};
+    struct tally tally = {service, asked->association, run, listed, causes, letters, 0};
     (void)id;
     (void)state;
-    if (each_row(worker, count_row, &counting, error) ||
+    if (each_row(worker, count_row, &tally, error) ||
         (run && count_fates(worker, run, listed, fates, error)))
         return -1;
     json_auto_t *answer = json_pack("{s:O,s:O,s:O,s:I}", "causes", causes, "letters", letters,
                                     "run", fates, "now", (json_int_t)wf_worker_now(worker));
-    wf_put_number(answer, "paced", counting.paced);
+    wf_put_number(answer, "paced", tally.paced);
     wf_json_dump(answer, reply);
     return 0;
 }
 
 /* ---- sending again ---- */
 
+/* Whether the request selects this letter.  The first member of the request that is set decides:
+ *   association  its stuck letters
+ *   id           that letter, if it is stuck
+ *   state        the letters with this state and `code`
+ *   none         the letters that wait for a retry or were given up
+ * A letter that was listed after `until_ms` is selected only if it waits for a retry. */
 static bool is_chosen(const Endorse__V1__MailResend *asked, const Endorse__V1__MailRow *row)
 {
     bool is_waiting = is_in(row, EFFECT_WAITING) || is_in(row, EFFECT_REFUSED);
@@ -219,16 +227,16 @@ static bool is_chosen(const Endorse__V1__MailResend *asked, const Endorse__V1__M
     return strcmp(asked->state, row->state) == 0 && strcmp(asked->code, row->detail) == 0;
 }
 
-struct choosing {
+struct selection {
     const Endorse__V1__MailResend *asked;
     GPtrArray *ids;
 };
 
 static void choose_row(void *context, Endorse__V1__MailRow *row)
 {
-    const struct choosing *choosing = context;
-    if (is_chosen(choosing->asked, row))
-        g_ptr_array_add(choosing->ids, g_strdup(row->id));
+    const struct selection *selection = context;
+    if (is_chosen(selection->asked, row))
+        g_ptr_array_add(selection->ids, g_strdup(row->id));
 }
 
 static struct mail_run *begin_run(struct courier *courier, const char *name, wf_time now)
@@ -272,7 +280,7 @@ int mail_resend_answer(void *service, struct wf_worker *worker, const ProtobufCM
     if (wf_worker_is_busy(worker))
         return wf_fail(error, WF_AGAIN, "the courier is busy");
     g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
-    if (each_row(worker, choose_row, &(struct choosing){asked, ids}, error))
+    if (each_row(worker, choose_row, &(struct selection){asked, ids}, error))
         return -1;
     struct mail_run *run = begin_run(service, asked->run, wf_worker_now(worker));
     for (guint i = 0; i < ids->len && !(asked->only_one && run->count); i++)

@@ -71,6 +71,8 @@ struct desk {
     unsigned counts[DESK_WEEKS], weeks;
 };
 
+/* Counts one failed letter in its week, and retries it if that was asked.  Once DESK_WEEKS different weeks are
+ * known, letters of other weeks are skipped. */
 static void take_desk(void *context, struct wf_bytes member, int64_t score)
 {
     static const Endorse__V1__MailRetried retried = ENDORSE__V1__MAIL_RETRIED__INIT;

@@ -26,7 +26,8 @@ static wf_time delay_after(uint32_t failures)
     return delays[failures < DELAY_COUNT ? failures : DELAY_COUNT - 1];
 }
 
-/* If a crash loses the result, the attempt is repeated, but no sooner than after a failure. */
+/* Starts an attempt, and sets the time at which it is repeated if no result comes, as after a crash.  That is no
+ * sooner than the wait after the latest failure. */
 static struct wf_verdict attempt(const struct work *work)
 {
     struct endpoint *after = work->after;
@@ -47,7 +48,7 @@ static struct wf_verdict go_on(const struct work *work)
     return wf_applied();
 }
 
-static void forgive(struct endpoint *after)
+static void clear_failures(struct endpoint *after)
 {
     after->failures = 0;
     after->failing_since = 0;
@@ -69,7 +70,7 @@ static struct wf_verdict switch_off(const struct work *work)
 {
     work->after->state = ENDPOINT_OFF;
     work->after->due = 0;
-    forgive(work->after);
+    clear_failures(work->after);
     if (work->after->unreported)
         report(work);
     return wf_applied();
@@ -118,16 +119,16 @@ static struct wf_verdict rule_set_on(const struct work *work)
 {
     struct endpoint *after = work->after;
     const struct endpoint_event *event = work->event;
-    bool same = !event->next && strcmp(after->url, event->url) == 0;
+    bool is_unchanged = !event->next && strcmp(after->url, event->url) == 0;
     memcpy(after->url, event->url, sizeof after->url);
-    forgive(after);
+    clear_failures(after);
     if (after->latest < event->latest)
         after->latest = event->latest;
     if (event->next) {
         after->delivered = event->next - 1;
         report(work);
     }
-    return same && after->state == ENDPOINT_SENDING ? wf_applied() : go_on(work);
+    return is_unchanged && after->state == ENDPOINT_SENDING ? wf_applied() : go_on(work);
 }
 
 static struct wf_verdict rule_switch_off(const struct work *work)
@@ -149,7 +150,8 @@ static struct wf_verdict rule_hear(const struct work *work)
     return after->state == ENDPOINT_IDLE ? go_on(work) : wf_applied();
 }
 
-/* An earlier attempt of the same outcome counts too, because it has arrived. */
+/* Moves the cursor to the delivered outcome.  The result of an earlier attempt counts too if it is for the next
+ * outcome, because that outcome has arrived. */
 static struct wf_verdict rule_delivered(const struct work *work)
 {
     struct endpoint *after = work->after;
@@ -157,14 +159,15 @@ static struct wf_verdict rule_delivered(const struct work *work)
     if (event->sequence <= after->delivered ||
         (event->attempt != after->attempt && !is_next_outcome(work)))
         return wf_ignored();
-    bool was_told = after->failures >= ENDPOINT_NOTIFY_AFTER;
+    bool was_reported_failing = after->failures >= ENDPOINT_NOTIFY_AFTER;
     take_detail(work);
     after->delivered = event->sequence;
     if (after->latest < event->sequence)
         after->latest = event->sequence;
     after->unreported++;
-    forgive(after);
-    if (after->delivered == after->latest || after->unreported >= ENDPOINT_REPORT_EVERY || was_told)
+    clear_failures(after);
+    if (after->delivered == after->latest || after->unreported >= ENDPOINT_REPORT_EVERY ||
+        was_reported_failing)
         report(work);
     return go_on(work);
 }

@@ -115,6 +115,8 @@ int webhook_deliveries_answer(void *service, struct wf_worker *worker,
 {
     const Endorse__V1__DeliveriesWanted *wanted = (const Endorse__V1__DeliveriesWanted *)payload;
     const struct endpoint *endpoint = state;
+    /* Requests are numbered from 1, and only those above `dropped` can be listed.  The page holds those above
+     * `after`, up to and including `newest`. */
     uint64_t dropped = endpoint->requests - MIN(endpoint->requests, LISTED), last = 0;
     uint64_t newest =
         wanted->before ? MIN(wanted->before - 1, endpoint->requests) : endpoint->requests;

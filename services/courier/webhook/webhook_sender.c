@@ -124,7 +124,8 @@ static void answered(void *context, const struct wf_http_answer *answer)
     free(call);
 }
 
-/* A derived secret signs once for each key that is not retired. */
+/* Appends signatures by the portal's current secret, or by its former one if `is_former`.  A sealed secret gives one
+ * signature.  Without one, the secret is derived, and gives a signature for each key that is not retired. */
 static void sign_with_secret(const struct courier *courier, const char *portal,
                              const struct webhook_push *push, bool is_former, int64_t seconds,
                              struct wf_buffer *line)
@@ -196,7 +197,9 @@ static void fail(struct call *call, const char *word)
     answered(call, &answer);
 }
 
-/* A test has no second attempt, so a connection that was lost while idle is replaced at once. */
+/* Reads the portal's webhook and the outcome into `push`.  For a test (`outcome` is NULL), a failed read is repeated
+ * once on a new connection, because a test has no second attempt and the old connection may have been lost while
+ * idle. */
 static int read_source(const struct call *call, const struct wf_outcome_row *outcome,
                        struct webhook_push *push, struct wf_error *error)
 {
@@ -231,10 +234,10 @@ static void outcome_read(void *context, const struct wf_outcome_rows *rows,
         send_outcome(call, &rows->rows[0]);
         return;
     }
-    struct wf_error still = {0};
+    struct wf_error reconnect_error = {0};
     if (error && !rows->is_copy_away && /* reconnect for the next attempt */
-        wf_store_reconnect(call->sender->courier->people, &still))
-        wf_log(WF_LOG_STORE_LOST, "cause=%s", still.text);
+        wf_store_reconnect(call->sender->courier->people, &reconnect_error))
+        wf_log(WF_LOG_STORE_LOST, "cause=%s", reconnect_error.text);
     char lost[64];
     (void)snprintf(lost, sizeof lost, WF_OUTCOMES_LOST "%" PRIu64, rows->after_lost);
     fail(call, rows->is_lost ? lost : "outcome not readable");
