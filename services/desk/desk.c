@@ -7,7 +7,7 @@
 
 #include <sodium.h>
 
-enum { DESK_PLACES = 512 }; /* the HTTP server's share of connections */
+enum { DESK_SLOTS = 512 }; /* the HTTP server's share of connections */
 
 const struct wf_setting desk_settings[] = {
     WF_SHARED_HTTP_ADDRESS,
@@ -126,6 +126,7 @@ static void on_request(void *context, const struct wf_http_request *request)
                                                      request->path, &params, &status);
     page_f *refuse = status == 405 ? refuse_method : serve_nowhere;
     page_f *serve = route ? pages[route - routes] : refuse;
+    /* A route without a page function is a static file or a plain answer such as /livez. */
     if (!serve) {
         if (!page_site_serve_plain(&desk->site, request))
             serve_file(desk, request);
@@ -152,6 +153,6 @@ int desk_start(void *service, struct wf_worker *worker, struct wf_error *error)
     desk->service.store = wf_worker_store(worker);
     return page_site_listen(
         &desk->site, "desk_port",
-        (struct wf_http_front){.handler = on_request, .context = desk, .slots = {DESK_PLACES}},
+        (struct wf_http_front){.handler = on_request, .context = desk, .slots = {DESK_SLOTS}},
         error);
 }

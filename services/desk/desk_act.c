@@ -54,14 +54,16 @@ static bool is_of_sheet(enum deed deed)
 
 /* ---- answers ---- */
 
+/* Returns 0 unless the text is a number of at most six digits. */
 static uint32_t number_of(const char *text)
 {
     size_t digits = strspn(text, "0123456789");
     return digits && digits <= 6 && !text[digits] ? (uint32_t)strtoul(text, NULL, 10) : 0;
 }
 
-/* The review page carries the current versions.  Without this check, a reader of an older text
- * could lock without seeing the new one. */
+/* Returns why the review page cannot be shown: the seat is paused, or the post is for another version of the text or
+ * sheet.  The review page carries the current versions, so without this check, a reader of an older text could lock
+ * without seeing the new one. */
 static enum seat_reason why_no_review(struct page *page, const struct seat_state *seat)
 {
     if (seat->paused)
@@ -169,8 +171,9 @@ static char *seal_words(struct page *page, const struct desk_seat *seat, const c
     return (char *)page_own_buffer(page, &sealed);
 }
 
-/* These forms lack the page kit's idempotency token, so each press of a button gets a new key: the
- * core handles repeats, and an act that was refused may be valid later. */
+/* Sends the act of the pressed button to the seat.  `seat` and `sheet` are NULL for an act without a sheet.  These
+ * forms lack the page kit's idempotency token, so each press of a button gets a new key: the core handles repeats,
+ * and an act that was refused may be valid later. */
 static void act(struct page *page, const struct desk_seat *seat, const struct desk_sheet *sheet)
 {
     struct desk_sheet_message message;
@@ -224,6 +227,7 @@ static void merge(struct page *page, const struct desk_seat *seat, struct desk_f
     prepare_reply(page, seat);
     desk_sheet_from_message(seat->form, seat->sheet, &stored);
     json_t *fields = desk_sheet_fields(seat->form, &stored);
+    /* Notes and marks of paragraphs that the post does not mention stay out of the merge. */
     json_object_foreach_safe(fields, next, name, value)
     {
         if ((g_str_has_prefix(name, "passage:") || g_str_has_prefix(name, "mark:")) &&
@@ -234,6 +238,8 @@ static void merge(struct page *page, const struct desk_seat *seat, struct desk_f
     (void)page_merge(page, fields);
     if (deed_of(page) == DEED_SUBMIT && !json_equal(sent, page->web.fields))
         page_problem(page, NULL, TEXT_DRAFT_CHANGED);
+    /* Each problem of the merge becomes a finding, under the name that findings use: "score:trait1" becomes
+     * "trait1", "passage:3" and "mark:3" become "passage-3", and "comment" has no field. */
     const json_t *problems = page->web.run.problems;
     for (size_t i = 0; i < MIN(json_array_size(problems), DESK_FINDINGS_MAX); i++) {
         name = wf_text_in(json_array_get(problems, i), "field");

@@ -46,8 +46,8 @@ static bool is_shown_back(const char *name)
            strcmp(name, "people") == 0 || strcmp(name, "workplaces") == 0;
 }
 
-/* Labels a field.  The form is not known here, so a criterion goes by the number in its ID, trait1
- * to trait6. */
+/* Labels a field that is_shown_back() accepts.  The first letter tells "passage:", "score:", and "note:" apart.  The
+ * exam form is not known here, so a criterion goes by the number in its ID: "score:trait3" is score 3. */
 static const char *label_of(struct page *page, const char *name)
 {
     static const char trait[] = "trait";

@@ -73,7 +73,8 @@ static void make_csrf(const uint8_t secret[static DESK_SECRET], char csrf[static
     secret_text(digest, csrf);
 }
 
-/* Splits "<reader>.<secret>" at the last dot: an id may hold dots. */
+/* Splits the cookie "<reader>.<secret>" at the last dot, since an ID may hold dots.  A name with a tilde is a
+ * redactor's pass, and the part before the tilde is their account. */
 static bool read_session(struct page *page, uint8_t secret[static DESK_SECRET])
 {
     const char *cookie = page_cookie(page, SESSION_COOKIE), *dot = strrchr(cookie, '.');

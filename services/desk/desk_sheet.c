@@ -20,13 +20,13 @@ static void clear(struct desk_sheet *sheet)
     }
 }
 
-static void find(struct desk_findings *findings, const char *field, const char *text)
+static void add_finding(struct desk_findings *findings, const char *field, const char *text)
 {
     if (findings->count < DESK_FINDINGS_MAX)
         findings->rows[findings->count++] = (struct desk_finding){.field = field, .text = text};
 }
 
-static const char *behind(const char *name, const char *prefix)
+static const char *after_prefix(const char *name, const char *prefix)
 {
     size_t length = strlen(prefix);
     return strncmp(name, prefix, length) == 0 ? name + length : NULL;
@@ -44,22 +44,22 @@ static bool read_points(const char *text, int32_t *points)
 static void take_score(const struct wf_exam_form *form, const char *id, const char *value,
                        struct desk_sheet *sheet, struct desk_findings *findings)
 {
-    int32_t place = wf_exam_criterion_find(form, id), points = SEAT_NO_POINTS;
-    if (place < 0 || sheet->points[place] != SEAT_NO_POINTS) {
-        find(findings, "", TEXT_SCORE_UNKNOWN);
+    int32_t index = wf_exam_criterion_find(form, id), points = SEAT_NO_POINTS;
+    if (index < 0 || sheet->points[index] != SEAT_NO_POINTS) {
+        add_finding(findings, "", TEXT_SCORE_UNKNOWN);
         return;
     }
-    const struct wf_exam_criterion *criterion = &form->criteria[place];
+    const struct wf_exam_criterion *criterion = &form->criteria[index];
     if (!read_points(value, &points) || points < criterion->min || points > criterion->max)
-        find(findings, criterion->id, TEXT_SCORE_OUTSIDE);
+        add_finding(findings, criterion->id, TEXT_SCORE_OUTSIDE);
     else
-        sheet->points[place] = points;
+        sheet->points[index] = points;
 }
 
 /* The mark of a field such as "passage:3", or NULL. */
 static struct desk_mark *mark_of(struct desk_sheet *sheet, const char *name, const char *prefix)
 {
-    const char *digits = behind(name, prefix);
+    const char *digits = after_prefix(name, prefix);
     int32_t number = 0;
     return digits && read_points(digits, &number) && number >= 1 && number <= DESK_MARKS_MAX
                ? &sheet->marks[number - 1]
@@ -109,14 +109,15 @@ static void take(const struct wf_exam_form *form, const char *name, const char *
         sheet->feedback = unless_blank(value);
     } else if (strcmp(name, "committee_note") == 0) {
         sheet->committee_note = unless_blank(value);
-    } else if ((id = behind(name, "score:")) != NULL) {
+    } else if ((id = after_prefix(name, "score:")) != NULL) {
         take_score(form, id, value, sheet, findings);
-    } else if ((id = behind(name, "note:")) != NULL && wf_exam_criterion_find(form, id) >= 0) {
+    } else if ((id = after_prefix(name, "note:")) != NULL &&
+               wf_exam_criterion_find(form, id) >= 0) {
         sheet->notes[wf_exam_criterion_find(form, id)] = value;
     } else if (strcmp(name, "comment") == 0 && wf_exam_comment_find(form, value) >= 0) {
         sheet->comments |= UINT64_C(1) << wf_exam_comment_find(form, value);
     } else { /* never echo an unknown name */
-        find(findings, "", TEXT_FIELD_UNKNOWN);
+        add_finding(findings, "", TEXT_FIELD_UNKNOWN);
     }
 }
 
@@ -137,16 +138,16 @@ void desk_sheet_from_message(const struct wf_exam_form *form, const Endorse__V1_
 {
     clear(sheet);
     for (size_t i = 0; from && i < from->n_scores; i++) {
-        int32_t place = wf_exam_criterion_find(form, from->scores[i]->criterion);
-        if (place < 0)
+        int32_t index = wf_exam_criterion_find(form, from->scores[i]->criterion);
+        if (index < 0)
             continue;
-        sheet->points[place] = from->scores[i]->points;
-        sheet->notes[place] = from->scores[i]->remark;
+        sheet->points[index] = from->scores[i]->points;
+        sheet->notes[index] = from->scores[i]->remark;
     }
     for (size_t i = 0; from && i < from->n_comments; i++) {
-        int32_t place = wf_exam_comment_find(form, from->comments[i]);
-        if (place >= 0)
-            sheet->comments |= UINT64_C(1) << place;
+        int32_t index = wf_exam_comment_find(form, from->comments[i]);
+        if (index >= 0)
+            sheet->comments |= UINT64_C(1) << index;
     }
     if (from) {
         sheet->remarks = from->remarks;
@@ -214,7 +215,7 @@ static bool marks_fit(const struct desk_sheet *sheet)
     return bytes <= MARKS_BYTES_MAX;
 }
 
-static bool is_found(const struct desk_findings *findings, const char *field)
+static bool has_finding(const struct desk_findings *findings, const char *field)
 {
     for (size_t i = 0; i < findings->count; i++)
         if (strcmp(findings->rows[i].field, field) == 0)
@@ -227,19 +228,19 @@ void desk_sheet_check(const struct wf_exam_form *form, const struct desk_sheet *
 {
     for (int32_t i = 0; i < form->criterion_count; i++) {
         if (!draft && sheet->points[i] == SEAT_NO_POINTS &&
-            !is_found(findings, form->criteria[i].id))
-            find(findings, form->criteria[i].id, TEXT_SCORE_MISSING);
+            !has_finding(findings, form->criteria[i].id))
+            add_finding(findings, form->criteria[i].id, TEXT_SCORE_MISSING);
         if (strlen(sheet->notes[i]) > WF_EXAM_REMARK_MAX)
-            find(findings, form->criteria[i].id, TEXT_NOTE_LONG);
+            add_finding(findings, form->criteria[i].id, TEXT_NOTE_LONG);
     }
     if (strlen(sheet->remarks) > WF_EXAM_REMARKS_MAX)
-        find(findings, "remarks", TEXT_NOTES_LONG);
+        add_finding(findings, "remarks", TEXT_NOTES_LONG);
     if (strlen(sheet->feedback) > WF_READER_FEEDBACK_MAX)
-        find(findings, "feedback", TEXT_FEEDBACK_LONG);
+        add_finding(findings, "feedback", TEXT_FEEDBACK_LONG);
     if (strlen(sheet->committee_note) > WF_COMMITTEE_NOTE_MAX)
-        find(findings, "committee_note", TEXT_COMMITTEE_NOTE_LONG);
+        add_finding(findings, "committee_note", TEXT_COMMITTEE_NOTE_LONG);
     if (!marks_fit(sheet))
-        find(findings, "", TEXT_PASSAGE_LONG);
+        add_finding(findings, "", TEXT_PASSAGE_LONG);
 }
 
 static void add_marks(const struct desk_sheet *sheet, struct desk_sheet_message *message)

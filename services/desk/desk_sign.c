@@ -5,8 +5,8 @@
 #include "wf_restored.h"
 #include "wf_validate.h"
 
-static const struct page_answer *tell_reader(struct page *page, const char *name,
-                                             struct page_call call)
+static const struct page_answer *send_to_reader(struct page *page, const char *name,
+                                                struct page_call call)
 {
     char account[WF_ID_MAX + 1];
     desk_account_of(name, account);
@@ -64,7 +64,7 @@ static void sign_in(struct page *page)
         message.until_day = link.request;
         message.link = link.generation;
         message.session_sha256 = (ProtobufCBinaryData){.data = sha256, .len = sizeof sha256};
-        page->sent = tell_reader(
+        page->sent = send_to_reader(
             page, link.id,
             (struct page_call){.message = WF_MESSAGE_READER_SIGNED_IN, .payload = &message.base});
     }
@@ -91,10 +91,10 @@ void serve_sign_in_post(struct page *page)
 static void ask_for_link(struct page *page, const char *reader)
 {
     Endorse__V1__ReaderLinkAsked message = ENDORSE__V1__READER_LINK_ASKED__INIT;
-    (void)tell_reader(page, reader,
-                      (struct page_call){.message = WF_MESSAGE_READER_LINK_ASKED,
-                                         .payload = &message.base,
-                                         .is_unwatched = true});
+    (void)send_to_reader(page, reader,
+                         (struct page_call){.message = WF_MESSAGE_READER_LINK_ASKED,
+                                            .payload = &message.base,
+                                            .is_unwatched = true});
 }
 
 static void show_link_sent(struct page *page, const char *text)
@@ -189,7 +189,7 @@ static void sign_out(struct page *page)
     Endorse__V1__ReaderSignedOut message = ENDORSE__V1__READER_SIGNED_OUT__INIT;
     message.session_sha256 =
         (ProtobufCBinaryData){.data = page->session_sha256, .len = sizeof page->session_sha256};
-    const struct page_answer *answer = tell_reader(
+    const struct page_answer *answer = send_to_reader(
         page, page->reader,
         (struct page_call){.message = WF_MESSAGE_READER_SIGNED_OUT, .payload = &message.base});
     if (answer->reply == WF_REPLY_BUSY) {

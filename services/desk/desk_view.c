@@ -75,6 +75,7 @@ static void add_length(json_t *model, const struct desk_view *view)
     int64_t minutes = 2 * (written + given) / WORDS_A_MINUTE +
                       (int64_t)view->form->criterion_count * CRITERION_MINUTES;
     wf_put_text(model, "words", wf_counted(written, TEXT_WORD, TEXT_WORDS));
+    /* Each half hour that is begun counts as 50 hundredths of an hour. */
     wf_put_text(model, "effort", wf_hundredths((minutes + 29) / 30 * 50, TEXT_HOUR, TEXT_HOURS));
 }
 
@@ -138,28 +139,28 @@ static const char *finding_of(const struct desk_view *view, const char *field)
     return NULL;
 }
 
-static json_t *criterion_model(const struct desk_view *view, int32_t place)
+static json_t *criterion_model(const struct desk_view *view, int32_t index)
 {
-    const struct wf_exam_criterion *criterion = &view->form->criteria[place];
+    const struct wf_exam_criterion *criterion = &view->form->criteria[index];
     const char *finding = finding_of(view, criterion->id);
     const struct seat_pass_rule *rule = &view->seat->pass_rule;
-    json_t *row = wf_exam_criterion_model(view->form, place, view->sheet.points[place]);
+    json_t *row = wf_exam_criterion_model(view->form, index, view->sheet.points[index]);
     json_t *comments = comments_model(view->form, criterion->id, view->sheet.comments);
     wf_put_flag(row, "has_comments", json_array_size(comments) > 0);
     wf_put(row, "comments", comments);
-    wf_put_text(row, "note", view->sheet.notes[place]);
-    wf_put_flag(row, "noted", *view->sheet.notes[place] != '\0');
-    if (view->sheet.points[place] != SEAT_NO_POINTS) {
+    wf_put_text(row, "note", view->sheet.notes[index]);
+    wf_put_flag(row, "noted", *view->sheet.notes[index] != '\0');
+    if (view->sheet.points[index] != SEAT_NO_POINTS) {
         json_t *given = json_object();
-        wf_put_number(given, "points", view->sheet.points[place]);
-        wf_put_text(given, "text", criterion->levels[view->sheet.points[place] - criterion->min]);
+        wf_put_number(given, "points", view->sheet.points[index]);
+        wf_put_text(given, "text", criterion->levels[view->sheet.points[index] - criterion->min]);
         wf_put(row, "given", given);
     }
     wf_put_optional(row, "error", finding);
-    wf_put_number(row, "weight", rule->weights[place]);
-    wf_put_flag(row, "is_weighted", rule->weights[place] > 1);
-    wf_put_number(row, "floor", rule->floors[place]);
-    wf_put_flag(row, "has_floor", rule->floors[place] > criterion->min);
+    wf_put_number(row, "weight", rule->weights[index]);
+    wf_put_flag(row, "is_weighted", rule->weights[index] > 1);
+    wf_put_number(row, "floor", rule->floors[index]);
+    wf_put_flag(row, "has_floor", rule->floors[index] > criterion->min);
     return row;
 }
 
@@ -220,11 +221,11 @@ static json_t *errors_model(const struct desk_view *view)
     json_t *errors = json_object(), *rows = json_array();
     for (size_t i = 0; i < view->findings->count; i++) {
         const struct desk_finding *finding = &view->findings->rows[i];
-        int32_t place = wf_exam_criterion_find(view->form, finding->field);
+        int32_t index = wf_exam_criterion_find(view->form, finding->field);
         char text[2 * WF_EXAM_TITLE_MAX];
         json_t *row = json_object();
         (void)snprintf(text, sizeof text, "%s%s%s",
-                       place < 0 ? "" : view->form->criteria[place].title, place < 0 ? "" : ": ",
+                       index < 0 ? "" : view->form->criteria[index].title, index < 0 ? "" : ": ",
                        finding->text);
         wf_put_optional(row, "field", finding->field);
         wf_put_text(row, "text", text);
@@ -252,10 +253,10 @@ static const char *status_words(const char *state)
 
 static void add_locked(json_t *model, const struct seat_state *seat)
 {
-    static const char *const said[] = {"", TEXT_SAID_NO, TEXT_SAID_SUSPECT, TEXT_SAID_YES};
+    static const char *const known_texts[] = {"", TEXT_SAID_NO, TEXT_SAID_SUSPECT, TEXT_SAID_YES};
     model_time(model, "locked", seat->locked_at);
     wf_put_flag(model, "ask_known", seat->state == SEAT_LOCKED && !seat->known);
-    wf_put_optional(model, "said_known", said[seat->known]);
+    wf_put_optional(model, "said_known", known_texts[seat->known]);
     wf_put_flag(model, "may_know", seat->known && seat->known != SEAT_KNOWN_YES);
     wf_put_flag(model, "may_ask", seat->state == SEAT_LOCKED && !seat->correction_asked);
     wf_put_flag(model, "asked", seat->correction_asked && !seat->answer[0]);
@@ -319,13 +320,13 @@ json_t *desk_view_model(const struct desk_view *view)
 
 struct line {
     const struct reader_seat *seat;
-    uint8_t place[32]; /* SHA-256 of the code */
+    uint8_t digest[32]; /* SHA-256 of the code */
 };
 
-static int by_place(const void *one, const void *other)
+static int by_digest(const void *one, const void *other)
 {
     const struct line *first = one, *second = other;
-    return memcmp(first->place, second->place, sizeof first->place);
+    return memcmp(first->digest, second->digest, sizeof first->digest);
 }
 
 static json_t *line_model(const struct reader_seat *seat)
@@ -348,9 +349,9 @@ json_t *desk_list_model(const struct reader_state *reader, const char *csrf)
     for (; count < READER_SEATS_MAX && reader->seats[count].code[0]; count++) {
         const char *code = reader->seats[count].code;
         lines[count].seat = &reader->seats[count];
-        wf_sha256(wf_bytes_of(code), lines[count].place);
+        wf_sha256(wf_bytes_of(code), lines[count].digest);
     }
-    qsort(lines, count, sizeof lines[0], by_place);
+    qsort(lines, count, sizeof lines[0], by_digest);
     json_t *model = json_object(), *rows = json_array();
     for (size_t i = 0; i < count; i++)
         wf_append(rows, line_model(lines[i].seat));

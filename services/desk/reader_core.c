@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-struct turn {
+struct work {
     const struct reader_event *event;
     wf_time now;
     struct reader_state *after;
@@ -20,29 +20,29 @@ struct turn {
 /* The index of the code in the reader's sorted list, or the index at which to insert it. */
 static int32_t index_of(const struct reader_state *state, const char *code)
 {
-    int32_t place = 0;
-    while (place < READER_SEATS_MAX && state->seats[place].code[0] &&
-           strcmp(state->seats[place].code, code) < 0)
-        place++;
-    return place;
+    int32_t index = 0;
+    while (index < READER_SEATS_MAX && state->seats[index].code[0] &&
+           strcmp(state->seats[index].code, code) < 0)
+        index++;
+    return index;
 }
 
-static bool is_at(const struct reader_state *state, int32_t place, const char *code)
+static bool is_at(const struct reader_state *state, int32_t index, const char *code)
 {
-    return place < READER_SEATS_MAX && state->seats[place].code[0] &&
-           strcmp(state->seats[place].code, code) == 0;
+    return index < READER_SEATS_MAX && state->seats[index].code[0] &&
+           strcmp(state->seats[index].code, code) == 0;
 }
 
 const struct reader_seat *reader_seat_find(const struct reader_state *state, const char *code)
 {
-    int32_t place = index_of(state, code);
-    return is_at(state, place, code) ? &state->seats[place] : NULL;
+    int32_t index = index_of(state, code);
+    return is_at(state, index, code) ? &state->seats[index] : NULL;
 }
 
-static struct wf_verdict take_away(struct reader_state *state, int32_t place)
+static struct wf_verdict remove_seat(struct reader_state *state, int32_t index)
 {
-    size_t behind = (size_t)(READER_SEATS_MAX - 1 - place);
-    memmove(&state->seats[place], &state->seats[place + 1], behind * sizeof state->seats[0]);
+    size_t behind = (size_t)(READER_SEATS_MAX - 1 - index);
+    memmove(&state->seats[index], &state->seats[index + 1], behind * sizeof state->seats[0]);
     memset(&state->seats[READER_SEATS_MAX - 1], 0, sizeof state->seats[0]);
     return wf_applied();
 }
@@ -59,25 +59,26 @@ static bool make_room(struct reader_state *state)
             (oldest < 0 || state->seats[i].due < state->seats[oldest].due))
             oldest = i;
     if (oldest >= 0)
-        (void)take_away(state, oldest);
+        (void)remove_seat(state, oldest);
     return oldest >= 0;
 }
 
-static struct wf_verdict rule_list(const struct turn *turn)
+/* Adds or updates a seat's line in the list.  A line with an empty state removes the seat. */
+static struct wf_verdict rule_list(const struct work *work)
 {
-    struct reader_state *state = turn->after;
-    const struct reader_seat *seat = &turn->event->seat;
-    int32_t place = index_of(state, seat->code);
-    bool known = is_at(state, place, seat->code);
+    struct reader_state *state = work->after;
+    const struct reader_seat *seat = &work->event->seat;
+    int32_t index = index_of(state, seat->code);
+    bool known = is_at(state, index, seat->code);
     if (!seat->state[0])
-        return known ? take_away(state, place) : wf_ignored();
+        return known ? remove_seat(state, index) : wf_ignored();
     if (!known && !make_room(state))
         return wf_later(READER_FULL_MS);
-    place = index_of(state, seat->code);
+    index = index_of(state, seat->code);
     if (!known)
-        memmove(&state->seats[place + 1], &state->seats[place],
-                (size_t)(READER_SEATS_MAX - 1 - place) * sizeof state->seats[0]);
-    state->seats[place] = *seat;
+        memmove(&state->seats[index + 1], &state->seats[index],
+                (size_t)(READER_SEATS_MAX - 1 - index) * sizeof state->seats[0]);
+    state->seats[index] = *seat;
     return wf_applied();
 }
 
@@ -122,36 +123,36 @@ const struct reader_session *reader_session_find(const struct reader_state *stat
     return found;
 }
 
-static void end_session(struct reader_state *state, int32_t place)
+static void end_session(struct reader_state *state, int32_t index)
 {
-    size_t behind = (size_t)(READER_SESSIONS_MAX - 1 - place);
-    memmove(&state->sessions[place], &state->sessions[place + 1],
+    size_t behind = (size_t)(READER_SESSIONS_MAX - 1 - index);
+    memmove(&state->sessions[index], &state->sessions[index + 1],
             behind * sizeof state->sessions[0]);
     memset(&state->sessions[READER_SESSIONS_MAX - 1], 0, sizeof state->sessions[0]);
 }
 
-static struct wf_verdict rule_sign_in(const struct turn *turn)
+static struct wf_verdict rule_sign_in(const struct work *work)
 {
-    struct reader_state *state = turn->after;
-    if (!reader_link_is_good(state, turn->event->link, turn->event->until_day, turn->now))
+    struct reader_state *state = work->after;
+    if (!reader_link_is_good(state, work->event->link, work->event->until_day, work->now))
         return wf_refused(READER_LINK_NOT_VALID);
-    mark_used(state, turn->event->link);
+    mark_used(state, work->event->link);
     if (state->sessions[READER_SESSIONS_MAX - 1].until)
         end_session(state, 0);
-    int32_t place = 0;
-    while (state->sessions[place].until)
-        place++;
-    memcpy(state->sessions[place].sha256, turn->event->session_sha256, 32);
-    state->sessions[place].until = turn->now + READER_SESSION;
+    int32_t index = 0;
+    while (state->sessions[index].until)
+        index++;
+    memcpy(state->sessions[index].sha256, work->event->session_sha256, 32);
+    state->sessions[index].until = work->now + READER_SESSION;
     return wf_applied();
 }
 
-static struct wf_verdict rule_sign_out(const struct turn *turn)
+static struct wf_verdict rule_sign_out(const struct work *work)
 {
-    struct reader_state *state = turn->after;
+    struct reader_state *state = work->after;
     for (int32_t i = 0; i < READER_SESSIONS_MAX; i++)
         if (state->sessions[i].until &&
-            memcmp(state->sessions[i].sha256, turn->event->session_sha256, 32) == 0) {
+            memcmp(state->sessions[i].sha256, work->event->session_sha256, 32) == 0) {
             end_session(state, i);
             return wf_applied();
         }
@@ -160,12 +161,12 @@ static struct wf_verdict rule_sign_out(const struct turn *turn)
 
 /* After a change of the reader's address, ends all sessions, and marks every link up to the event's
  * number as used.  See SPEC.md, "Sign-in". */
-static struct wf_verdict rule_end_links(const struct turn *turn)
+static struct wf_verdict rule_end_links(const struct work *work)
 {
-    struct reader_state *state = turn->after;
+    struct reader_state *state = work->after;
     mark_used(state,
-              turn->event->link > state->link_highest ? turn->event->link : state->link_highest);
-    uint32_t newer = state->link_highest - turn->event->link;
+              work->event->link > state->link_highest ? work->event->link : state->link_highest);
+    uint32_t newer = state->link_highest - work->event->link;
     if (newer < READER_LINKS_REMEMBERED)
         state->links_used |= UINT64_MAX << newer;
     memset(state->sessions, 0, sizeof state->sessions);
@@ -173,36 +174,36 @@ static struct wf_verdict rule_end_links(const struct turn *turn)
     return wf_applied();
 }
 
-static struct wf_verdict rule_expire(const struct turn *turn)
+static struct wf_verdict rule_expire(const struct work *work)
 {
-    struct reader_state *state = turn->after;
+    struct reader_state *state = work->after;
     bool any = false;
-    while (state->sessions[0].until && state->sessions[0].until <= turn->now) {
+    while (state->sessions[0].until && state->sessions[0].until <= work->now) {
         end_session(state, 0);
         any = true;
     }
     return any ? wf_applied() : wf_ignored();
 }
 
-static struct wf_verdict rule_ask_link(const struct turn *turn)
+static struct wf_verdict rule_ask_link(const struct work *work)
 {
-    struct reader_state *state = turn->after;
-    if (state->link_asked_at && turn->now < state->link_asked_at + READER_LINK_PAUSE)
+    struct reader_state *state = work->after;
+    if (state->link_asked_at && work->now < state->link_asked_at + READER_LINK_PAUSE)
         return wf_ignored();
-    state->link_asked_at = turn->now;
-    turn->effects->want_link = true;
+    state->link_asked_at = work->now;
+    work->effects->want_link = true;
     return wf_applied();
 }
 
 /* ---- the grid ---- */
 
-static struct wf_verdict rule_nothing(const struct turn *turn)
+static struct wf_verdict rule_nothing(const struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_ignored();
 }
 
-typedef struct wf_verdict rule_f(const struct turn *turn);
+typedef struct wf_verdict rule_f(const struct work *work);
 static rule_f *const cells[READER_EVENT_COUNT][READER_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(READER_STATE_COUNT, rule_, __VA_ARGS__),
 #include "reader_cells.def"
@@ -214,9 +215,9 @@ struct wf_verdict reader_step(const void *policy, const void *before, const void
 {
     struct reader_state next = *(const struct reader_state *)before;
     struct reader_effects done = {0};
-    const struct turn turn = {.event = event, .now = now, .after = &next, .effects = &done};
+    const struct work work = {.event = event, .now = now, .after = &next, .effects = &done};
     (void)policy;
-    struct wf_verdict verdict = cells[turn.event->kind][next.state](&turn);
+    struct wf_verdict verdict = cells[work.event->kind][next.state](&work);
     if (verdict.step == WF_APPLIED) {
         next.state = READER_KNOWN;
         *(struct reader_state *)after = next;

@@ -3,7 +3,7 @@
 
 #include "record_words.h"
 
-/* A reader's lists end at the first free place; record tables need counts. */
+/* A reader's lists end at the first free slot; record tables need counts. */
 struct counted {
     struct reader_state reader;
     int32_t line_count, session_count;

@@ -174,6 +174,7 @@ static int open_sheet(struct desk_service *service, ProtobufCBinaryData sealed,
     return result;
 }
 
+/* Returns SEAT_EVENT_TICK, which is no act, for an unknown kind. */
 static enum seat_event_kind kind_of(Endorse__V1__SeatActKind kind)
 {
     switch (kind) {
@@ -253,7 +254,7 @@ int seat_decode(void *service, const ProtobufCMessage *payload, void *event, str
                      answer);
         return reader.bad ? -1 : 0;
     }
-    default:
+    default: /* WF_MESSAGE_SEAT_CORRECTION_ALLOWED */
         seat->kind = SEAT_EVENT_ALLOWED;
         seat->sheet_version = ((const Endorse__V1__SeatCorrectionAllowed *)payload)->sheet_version;
         return 0;

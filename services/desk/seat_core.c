@@ -3,7 +3,7 @@
  * extend, unlock, or close it.  The state has only the length and hash of the sealed text and sheet.
  *
  * seat_step runs the rule_ function that seat_cells.def names for the event and the state.  A rule changes
- * `turn->after`, and notes in `turn->effects` what seat_plan.c must do: `report` tells exam, and `list` updates the
+ * `work->after`, and notes in `work->effects` what seat_plan.c must do: `report` tells exam, and `list` updates the
  * reader's list.  See SPEC.md, "A seat". */
 #include "seat_core.h"
 
@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-struct turn {
+struct work {
     const struct wf_exam_form *form; /* of the seat; NULL: unknown */
     const struct seat_event *event;
     wf_time now;
@@ -40,23 +40,23 @@ const char *seat_listed_state(const struct seat_state *state)
 
 /* ---- from exam ---- */
 
-static void take_text(struct turn *turn)
+static void take_text(struct work *work)
 {
-    const struct seat_event *event = turn->event;
-    struct seat_state *seat = turn->after;
+    const struct seat_event *event = work->event;
+    struct seat_state *seat = work->after;
     seat->text_version = event->text_version;
     seat->text = event->text;
     memcpy(seat->text_sha256, event->text_sha256, sizeof seat->text_sha256);
     seat->paused = false;
-    turn->effects->text = SEAT_PUT;
-    turn->effects->list = true;
+    work->effects->text = SEAT_PUT;
+    work->effects->list = true;
 }
 
-static struct wf_verdict rule_offer(struct turn *turn)
+static struct wf_verdict rule_offer(struct work *work)
 {
-    const struct seat_event *event = turn->event;
-    struct seat_state *seat = turn->after;
-    if (!turn->form)
+    const struct seat_event *event = work->event;
+    struct seat_state *seat = work->after;
+    if (!work->form)
         return wf_refused(SEAT_FORM_UNKNOWN);
     seat->state = SEAT_OFFERED;
     memcpy(seat->reader, event->reader, sizeof seat->reader);
@@ -66,75 +66,75 @@ static struct wf_verdict rule_offer(struct turn *turn)
     seat->due = event->due;
     seat->pass_rule = event->pass_rule;
     seat->sheet_version = 1;
-    seat->offered_at = turn->now;
-    take_text(turn);
+    seat->offered_at = work->now;
+    take_text(work);
     return wf_applied();
 }
 
-static struct wf_verdict rule_replace_text(struct turn *turn)
+static struct wf_verdict rule_replace_text(struct work *work)
 {
-    if (turn->event->text_version <= turn->after->text_version)
+    if (work->event->text_version <= work->after->text_version)
         return wf_ignored();
-    turn->effects->forget_below = turn->event->text_version;
-    take_text(turn);
+    work->effects->forget_below = work->event->text_version;
+    take_text(work);
     return wf_applied();
 }
 
-static struct wf_verdict rule_pause(struct turn *turn)
+static struct wf_verdict rule_pause(struct work *work)
 {
-    if (turn->after->paused)
+    if (work->after->paused)
         return wf_ignored();
-    turn->after->paused = true;
-    turn->effects->list = true;
+    work->after->paused = true;
+    work->effects->list = true;
     return wf_applied();
 }
 
-static struct wf_verdict rule_extend(struct turn *turn)
+static struct wf_verdict rule_extend(struct work *work)
 {
-    turn->after->respond_by = turn->event->respond_by;
-    turn->after->due = turn->event->due;
-    turn->after->moved = true;
-    turn->effects->list = true;
+    work->after->respond_by = work->event->respond_by;
+    work->after->due = work->event->due;
+    work->after->moved = true;
+    work->effects->list = true;
     return wf_applied();
 }
 
 /* Ends the seat for its reader: drops the text and its key, and takes the seat off their list. */
-static struct wf_verdict leave(struct turn *turn, enum seat_state_name state)
+static struct wf_verdict leave(struct work *work, enum seat_state_name state)
 {
-    struct seat_state *seat = turn->after;
-    turn->effects->list = seat_is_there(seat);
-    turn->effects->text = seat->text.length ? SEAT_DROP : SEAT_KEEP;
-    turn->effects->forget_below = seat->text_version + 1;
+    struct seat_state *seat = work->after;
+    work->effects->list = seat_is_there(seat);
+    work->effects->text = seat->text.length ? SEAT_DROP : SEAT_KEEP;
+    work->effects->forget_below = seat->text_version + 1;
     seat->text = (struct seat_paper){0};
     seat->state = state;
-    seat->wipe_at = turn->now + SEAT_WIPE_AGAIN;
+    seat->wipe_at = work->now + SEAT_WIPE_AGAIN;
     return wf_applied();
 }
 
 /* A text arrived after the seat ended.  Its key was stored before this step, so delete it. */
-static struct wf_verdict rule_late_text(struct turn *turn)
+static struct wf_verdict rule_late_text(struct work *work)
 {
-    struct seat_state *seat = turn->after;
-    if (turn->event->text_version > seat->text_version)
-        seat->text_version = turn->event->text_version;
-    seat->wipe_at = turn->now + SEAT_WIPE_AGAIN;
-    turn->effects->forget_below = seat->text_version + 1;
+    struct seat_state *seat = work->after;
+    if (work->event->text_version > seat->text_version)
+        seat->text_version = work->event->text_version;
+    seat->wipe_at = work->now + SEAT_WIPE_AGAIN;
+    work->effects->forget_below = seat->text_version + 1;
     return wf_applied();
 }
 
-static struct wf_verdict rule_wipe(struct turn *turn)
+static struct wf_verdict rule_wipe(struct work *work)
 {
-    if (!turn->after->wipe_at || turn->now < turn->after->wipe_at)
+    if (!work->after->wipe_at || work->now < work->after->wipe_at)
         return wf_ignored();
-    turn->after->wipe_at = 0;
-    turn->effects->forget_below = turn->after->text_version + 1;
+    work->after->wipe_at = 0;
+    work->effects->forget_below = work->after->text_version + 1;
     return wf_applied();
 }
 
-static struct wf_verdict rule_allow(struct turn *turn)
+static struct wf_verdict rule_allow(struct work *work)
 {
-    struct seat_state *seat = turn->after;
-    if (turn->event->sheet_version != seat->sheet_version + 1)
+    struct seat_state *seat = work->after;
+    if (work->event->sheet_version != seat->sheet_version + 1)
         return wf_ignored();
     seat->state = SEAT_OPENED;
     seat->sheet_version++;
@@ -142,29 +142,30 @@ static struct wf_verdict rule_allow(struct turn *turn)
     seat->known = SEAT_KNOWN_NONE;
     seat->correction_asked = false;
     memset(seat->sheet_sha256, 0, sizeof seat->sheet_sha256);
-    turn->effects->list = true;
+    work->effects->list = true;
     return wf_applied();
 }
 
 /* Records the answer to a request for a correction.  Unless the paper is being rescored, the reader
  * can ask again, since a request may be declined by mistake. */
-static struct wf_verdict rule_answer(struct turn *turn)
+static struct wf_verdict rule_answer(struct work *work)
 {
-    memcpy(turn->after->answer, turn->event->reason, sizeof turn->after->answer);
-    turn->after->correction_asked = strcmp(turn->after->answer, "rescored") == 0;
+    memcpy(work->after->answer, work->event->reason, sizeof work->after->answer);
+    work->after->correction_asked = strcmp(work->after->answer, "rescored") == 0;
     return wf_applied();
 }
 
 /* ---- the reader's acts ---- */
 
-static struct wf_verdict go(struct turn *turn, enum seat_state_name state)
+static struct wf_verdict move_and_report(struct work *work, enum seat_state_name state)
 {
-    turn->after->state = state;
-    turn->effects->list = turn->effects->report = true;
+    work->after->state = state;
+    work->effects->list = work->effects->report = true;
     return wf_applied();
 }
 
-static struct wf_verdict give_back(struct turn *turn, enum seat_state_name state)
+/* Ends the seat for a reader who declines or steps back, if seat_choices.def lists their reason for that act. */
+static struct wf_verdict give_back(struct work *work, enum seat_state_name state)
 {
     static const struct {
         enum seat_event_kind kind;
@@ -175,43 +176,43 @@ static struct wf_verdict give_back(struct turn *turn, enum seat_state_name state
 #undef SEAT_CHOICE
     };
     for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++)
-        if (choices[i].kind == turn->event->kind &&
-            strcmp(choices[i].code, turn->event->reason) == 0) {
-            turn->effects->report = true;
-            return leave(turn, state);
+        if (choices[i].kind == work->event->kind &&
+            strcmp(choices[i].code, work->event->reason) == 0) {
+            work->effects->report = true;
+            return leave(work, state);
         }
     return wf_refused(SEAT_REASON_WANTED);
 }
 
-static struct wf_verdict rule_decline(struct turn *turn)
+static struct wf_verdict rule_decline(struct work *work)
 {
-    return give_back(turn, SEAT_DECLINED);
+    return give_back(work, SEAT_DECLINED);
 }
 
-static struct wf_verdict rule_recuse(struct turn *turn)
+static struct wf_verdict rule_recuse(struct work *work)
 {
-    return give_back(turn, SEAT_RECUSED);
+    return give_back(work, SEAT_RECUSED);
 }
 
-static struct wf_verdict rule_open(struct turn *turn)
+static struct wf_verdict rule_open(struct work *work)
 {
-    return turn->after->paused ? wf_refused(SEAT_PAUSED) : go(turn, SEAT_OPENED);
+    return work->after->paused ? wf_refused(SEAT_PAUSED) : move_and_report(work, SEAT_OPENED);
 }
 
 static enum seat_reason check_score(const struct wf_exam_form *form, const struct seat_score *score,
                                     unsigned *seen)
 {
-    int32_t place = wf_exam_criterion_find(form, score->criterion);
-    if (place < 0)
+    int32_t index = wf_exam_criterion_find(form, score->criterion);
+    if (index < 0)
         return SEAT_CRITERION_UNKNOWN;
-    const struct wf_exam_criterion *criterion = &form->criteria[place];
+    const struct wf_exam_criterion *criterion = &form->criteria[index];
     bool scored = score->points != SEAT_NO_POINTS;
-    if (*seen & 1u << place)
+    if (*seen & 1u << index)
         return SEAT_CRITERION_TWICE;
     if (scored && (score->points < criterion->min || score->points > criterion->max))
         return SEAT_OUT_OF_RUBRIC;
     if (scored)
-        *seen |= 1u << place;
+        *seen |= 1u << index;
     return SEAT_NO_REASON;
 }
 
@@ -226,164 +227,164 @@ enum seat_reason seat_check_sheet(const struct wf_exam_form *form, const struct 
             return reason;
     }
     for (int32_t i = 0; i < sheet->comment_count; i++) {
-        int32_t place = wf_exam_comment_find(form, sheet->comments[i]);
-        if (place < 0)
+        int32_t index = wf_exam_comment_find(form, sheet->comments[i]);
+        if (index < 0)
             return SEAT_COMMENT_UNKNOWN;
-        if (chosen & UINT64_C(1) << place)
+        if (chosen & UINT64_C(1) << index)
             return SEAT_COMMENT_TWICE;
-        chosen |= UINT64_C(1) << place;
+        chosen |= UINT64_C(1) << index;
     }
     bool whole = scored == (1u << form->criterion_count) - 1;
     return draft || whole ? SEAT_NO_REASON : SEAT_SCORE_MISSING;
 }
 
-static enum seat_reason why_not_taken(const struct turn *turn, bool draft)
+static enum seat_reason why_not_taken(const struct work *work, bool draft)
 {
-    if (!turn->form)
+    if (!work->form)
         return SEAT_FORM_UNKNOWN;
-    if (turn->event->sheet_version != turn->after->sheet_version)
+    if (work->event->sheet_version != work->after->sheet_version)
         return SEAT_SHEET_CHANGED;
-    if (!draft && turn->after->paused)
+    if (!draft && work->after->paused)
         return SEAT_PAUSED;
-    if (!draft && turn->event->text_version != turn->after->text_version)
+    if (!draft && work->event->text_version != work->after->text_version)
         return SEAT_TEXT_CHANGED;
-    return seat_check_sheet(turn->form, &turn->event->entered, draft);
+    return seat_check_sheet(work->form, &work->event->entered, draft);
 }
 
-static struct wf_verdict rule_save(struct turn *turn)
+static struct wf_verdict rule_save(struct work *work)
 {
-    enum seat_reason reason = why_not_taken(turn, true);
+    enum seat_reason reason = why_not_taken(work, true);
     if (reason)
         return wf_refused((uint16_t)reason);
-    turn->after->sheet = turn->event->sheet;
-    turn->after->saved_at = turn->now;
-    turn->effects->sheet = SEAT_PUT;
+    work->after->sheet = work->event->sheet;
+    work->after->saved_at = work->now;
+    work->effects->sheet = SEAT_PUT;
     return wf_applied();
 }
 
-static struct wf_verdict rule_lock(struct turn *turn)
+static struct wf_verdict rule_lock(struct work *work)
 {
-    enum seat_reason reason = why_not_taken(turn, false);
+    enum seat_reason reason = why_not_taken(work, false);
     if (reason)
         return wf_refused((uint16_t)reason);
-    turn->after->sheet = turn->event->sheet;
-    turn->after->saved_at = turn->after->locked_at = turn->now;
-    memcpy(turn->after->sheet_sha256, turn->event->sheet_sha256, sizeof turn->after->sheet_sha256);
-    turn->effects->sheet = SEAT_PUT;
-    return go(turn, SEAT_LOCKED);
+    work->after->sheet = work->event->sheet;
+    work->after->saved_at = work->after->locked_at = work->now;
+    memcpy(work->after->sheet_sha256, work->event->sheet_sha256, sizeof work->after->sheet_sha256);
+    work->effects->sheet = SEAT_PUT;
+    return move_and_report(work, SEAT_LOCKED);
 }
 
 /* The same sheet again is a double click, not an attempt to change it. */
-static struct wf_verdict rule_repeat(struct turn *turn)
+static struct wf_verdict rule_repeat(struct work *work)
 {
-    bool same = turn->event->sheet_version == turn->after->sheet_version &&
-                memcmp(turn->event->sheet_sha256, turn->after->sheet_sha256,
-                       sizeof turn->after->sheet_sha256) == 0;
+    bool same = work->event->sheet_version == work->after->sheet_version &&
+                memcmp(work->event->sheet_sha256, work->after->sheet_sha256,
+                       sizeof work->after->sheet_sha256) == 0;
     return same ? wf_ignored() : wf_refused(SEAT_IS_LOCKED);
 }
 
-static struct wf_verdict rule_question(struct turn *turn)
+static struct wf_verdict rule_question(struct work *work)
 {
-    if (turn->after->paused)
+    if (work->after->paused)
         return wf_ignored();
-    if (!turn->form || wf_exam_prompt_find(turn->form, turn->event->prompt) < 0)
+    if (!work->form || wf_exam_prompt_find(work->form, work->event->prompt) < 0)
         return wf_refused(SEAT_PROMPT_UNKNOWN);
-    turn->after->paused = true;
-    turn->effects->list = turn->effects->report = true;
+    work->after->paused = true;
+    work->effects->list = work->effects->report = true;
     return wf_applied();
 }
 
-static struct wf_verdict rule_known(struct turn *turn)
+static struct wf_verdict rule_known(struct work *work)
 {
     /* A reader can change their answer only to "yes, I know the writer". */
-    bool knows_now = turn->event->known == SEAT_KNOWN_YES && turn->after->known != SEAT_KNOWN_YES;
-    if (turn->after->known && !knows_now)
-        return turn->after->known == turn->event->known ? wf_ignored()
+    bool knows_now = work->event->known == SEAT_KNOWN_YES && work->after->known != SEAT_KNOWN_YES;
+    if (work->after->known && !knows_now)
+        return work->after->known == work->event->known ? wf_ignored()
                                                         : wf_refused(SEAT_ANSWERED_ALREADY);
-    if (turn->event->known < SEAT_KNOWN_NO || turn->event->known > SEAT_KNOWN_YES)
+    if (work->event->known < SEAT_KNOWN_NO || work->event->known > SEAT_KNOWN_YES)
         return wf_refused(SEAT_KNOWN_WANTED);
-    turn->after->known = turn->event->known;
-    turn->effects->report = true;
+    work->after->known = work->event->known;
+    work->effects->report = true;
     return wf_applied();
 }
 
-static struct wf_verdict rule_ask(struct turn *turn)
+static struct wf_verdict rule_ask(struct work *work)
 {
-    if (turn->after->correction_asked)
+    if (work->after->correction_asked)
         return wf_refused(SEAT_ASKED_ALREADY);
-    turn->after->correction_asked = true;
-    memset(turn->after->answer, 0, sizeof turn->after->answer);
-    turn->effects->report = true;
+    work->after->correction_asked = true;
+    memset(work->after->answer, 0, sizeof work->after->answer);
+    work->effects->report = true;
     return wf_applied();
 }
 
 /* For a reader who is late already, the week counts from today. */
-static struct wf_verdict rule_take_time(struct turn *turn)
+static struct wf_verdict rule_take_time(struct work *work)
 {
-    struct seat_state *seat = turn->after;
-    wf_date today = wf_time_to_utc_date(turn->now);
+    struct seat_state *seat = work->after;
+    wf_date today = wf_time_to_utc_date(work->now);
     if (seat->took_time)
         return wf_ignored();
     seat->took_time = true;
     seat->due = (seat->due > today ? seat->due : today) + SEAT_EXTRA_DAYS;
-    return go(turn, seat->state);
+    return move_and_report(work, seat->state);
 }
 
-static struct wf_verdict rule_close(struct turn *turn)
+static struct wf_verdict rule_close(struct work *work)
 {
-    return leave(turn, SEAT_CLOSED);
+    return leave(work, SEAT_CLOSED);
 }
 
-static struct wf_verdict rule_accept(struct turn *turn)
+static struct wf_verdict rule_accept(struct work *work)
 {
-    return go(turn, SEAT_ACCEPTED);
+    return move_and_report(work, SEAT_ACCEPTED);
 }
 
 /* ---- the grid ---- */
 
-static struct wf_verdict rule_nothing(struct turn *turn)
+static struct wf_verdict rule_nothing(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_ignored();
 }
 
-static struct wf_verdict rule_refuse_gone(struct turn *turn)
+static struct wf_verdict rule_refuse_gone(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_refused(SEAT_GONE);
 }
 
-static struct wf_verdict rule_refuse_unaccepted(struct turn *turn)
+static struct wf_verdict rule_refuse_unaccepted(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_refused(SEAT_ACCEPT_FIRST);
 }
 
-static struct wf_verdict rule_refuse_unopened(struct turn *turn)
+static struct wf_verdict rule_refuse_unopened(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_refused(SEAT_OPEN_FIRST);
 }
 
-static struct wf_verdict rule_refuse_accepted(struct turn *turn)
+static struct wf_verdict rule_refuse_accepted(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_refused(SEAT_RECUSE_INSTEAD);
 }
 
-static struct wf_verdict rule_refuse_locked(struct turn *turn)
+static struct wf_verdict rule_refuse_locked(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_refused(SEAT_IS_LOCKED);
 }
 
-static struct wf_verdict rule_refuse_unlocked(struct turn *turn)
+static struct wf_verdict rule_refuse_unlocked(struct work *work)
 {
-    (void)turn;
+    (void)work;
     return wf_refused(SEAT_NOT_LOCKED);
 }
 
-typedef struct wf_verdict rule_f(struct turn *turn);
+typedef struct wf_verdict rule_f(struct work *work);
 static rule_f *const cells[SEAT_EVENT_COUNT][SEAT_STATE_COUNT] = {
 #define WF_CELLS(event, ...) WF_ROW(SEAT_STATE_COUNT, rule_, __VA_ARGS__),
 #include "seat_cells.def"
@@ -397,13 +398,13 @@ struct wf_verdict seat_step(const void *policy, const void *before, const void *
     const struct seat_event *what = event;
     struct seat_state next = *(const struct seat_state *)before;
     struct seat_effects done = {0};
-    struct turn turn = {.event = what, .now = now, .after = &next, .effects = &done};
+    struct work work = {.event = what, .now = now, .after = &next, .effects = &done};
     bool is_act = what->kind >= SEAT_EVENT_ACCEPT;
-    turn.form =
+    work.form =
         wf_exam_form_named(rules->book, what->kind == SEAT_EVENT_OFFERED ? what->form : next.form);
     if (is_act && (strcmp(what->reader, next.reader) != 0 || !next.reader[0]))
         return wf_refused(SEAT_GONE);
-    struct wf_verdict verdict = cells[what->kind][next.state](&turn);
+    struct wf_verdict verdict = cells[what->kind][next.state](&work);
     if (verdict.step == WF_APPLIED) {
         *(struct seat_state *)after = next;
         *(struct seat_effects *)effects = done;

@@ -11,7 +11,7 @@ void seat_index_name(const char *code, char name[static SEAT_INDEX_MAX])
     (void)snprintf(name, SEAT_INDEX_MAX, "seat:%s", code);
 }
 
-static void list(const struct seat_state *seat, const char *code, struct wf_plan *plan)
+static void send_list_line(const struct seat_state *seat, const char *code, struct wf_plan *plan)
 {
     char due[WF_DATE_TEXT], respond_by[WF_DATE_TEXT];
     Endorse__V1__SeatListed message = ENDORSE__V1__SEAT_LISTED__INIT;
@@ -24,8 +24,8 @@ static void list(const struct seat_state *seat, const char *code, struct wf_plan
     wf_plan_send(plan, WF_MESSAGE_SEAT_LISTED, seat->reader, &message.base);
 }
 
-static void change(const char *code, const char *member, enum seat_change what,
-                   struct wf_bytes bytes, struct wf_plan *plan)
+static void plan_index_change(const char *code, const char *member, enum seat_change what,
+                              struct wf_bytes bytes, struct wf_plan *plan)
 {
     char name[SEAT_INDEX_MAX];
     if (what == SEAT_KEEP)
@@ -131,11 +131,11 @@ int seat_plan(void *service, const void *before, const void *event, struct wf_ve
     if (done->report)
         report(what, seat, plan);
     if (done->list)
-        list(seat, code, plan);
-    change(code, SEAT_INDEX_TEXT, done->text, (struct wf_bytes){what->bytes, what->text.length},
-           plan);
-    change(code, SEAT_INDEX_SHEET, done->sheet, (struct wf_bytes){what->bytes, what->sheet.length},
-           plan);
+        send_list_line(seat, code, plan);
+    plan_index_change(code, SEAT_INDEX_TEXT, done->text,
+                      (struct wf_bytes){what->bytes, what->text.length}, plan);
+    plan_index_change(code, SEAT_INDEX_SHEET, done->sheet,
+                      (struct wf_bytes){what->bytes, what->sheet.length}, plan);
     if (done->forget_below)
         wf_plan_perform(plan, &done->forget_below, sizeof done->forget_below);
     return 0;

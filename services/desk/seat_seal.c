@@ -103,14 +103,14 @@ static void sheet_names(const char *code, char name[static SECRET_NAME],
 static int make_sheet_key(struct desk_service *service, const char *code,
                           uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
-    char name[SECRET_NAME], place[SECRET_NAME];
+    char name[SECRET_NAME], scope[SECRET_NAME];
     struct wf_buffer sealed = {0};
     uint8_t fresh[KEY_SIZE];
     service->clock->entropy(service->clock, fresh, sizeof fresh);
-    sheet_names(code, name, place);
-    wf_seal(service->desk_key, place, (struct wf_bytes){fresh, sizeof fresh}, &sealed);
+    sheet_names(code, name, scope);
+    wf_seal(service->desk_key, scope, (struct wf_bytes){fresh, sizeof fresh}, &sealed);
     explicit_bzero(fresh, sizeof fresh);
-    int result = open_key(service, code, name, place, wf_buffer_bytes(&sealed), key, error);
+    int result = open_key(service, code, name, scope, wf_buffer_bytes(&sealed), key, error);
     wf_buffer_fini(&sealed);
     return result;
 }
@@ -118,14 +118,14 @@ static int make_sheet_key(struct desk_service *service, const char *code,
 static int seal_sheet(struct desk_service *service, const char *code, struct wf_bytes sheet,
                       struct wf_buffer *sealed, struct wf_error *error)
 {
-    char name[SECRET_NAME], place[SECRET_NAME];
+    char name[SECRET_NAME], scope[SECRET_NAME];
     uint8_t key[KEY_SIZE];
     if (sheet.length > SEAT_SHEET_MAX - WF_SEAL_EXTRA)
         return wf_fail(error, WF_INVALID, "%s", TEXT_SHEET_LONG);
     if (make_sheet_key(service, code, key, error))
         return -1;
-    sheet_names(code, name, place);
-    wf_seal(key, place, sheet, sealed);
+    sheet_names(code, name, scope);
+    wf_seal(key, scope, sheet, sealed);
     explicit_bzero(key, sizeof key);
     return 0;
 }
@@ -133,12 +133,12 @@ static int seal_sheet(struct desk_service *service, const char *code, struct wf_
 int seat_open_sheet(struct desk_service *service, const char *code, struct wf_bytes sealed,
                     struct wf_buffer *sheet, struct wf_error *error)
 {
-    char name[SECRET_NAME], place[SECRET_NAME];
+    char name[SECRET_NAME], scope[SECRET_NAME];
     uint8_t key[KEY_SIZE];
-    sheet_names(code, name, place);
-    if (open_key(service, code, name, place, (struct wf_bytes){0}, key, error))
+    sheet_names(code, name, scope);
+    if (open_key(service, code, name, scope, (struct wf_bytes){0}, key, error))
         return -1;
-    bool opened = wf_unseal(key, place, sealed, sheet);
+    bool opened = wf_unseal(key, scope, sealed, sheet);
     explicit_bzero(key, sizeof key);
     return opened ? 0 : wf_fail(error, WF_BROKEN, "the sheet of this seat does not open");
 }

@@ -28,7 +28,7 @@
 enum {
     TIMEOUT_MS = 5000,
     LOADING_PAUSE_MS = 100,
-    LOADING_TOLD_MS = 2000,
+    LOADING_PRINT_EVERY_MS = 2000,
     ARENA_BYTES = 16 * 1024 * 1024
 };
 
@@ -37,8 +37,8 @@ struct ctl_client {
     struct wf_arena arena;
     struct wf_buffer frame;
     uint64_t request;
-    wf_time loading_told_at; /* monotonic */
-    json_t *views;           /* the answers that ctl_view lent */
+    wf_time loading_printed_at; /* monotonic */
+    json_t *views;              /* the answers that ctl_view lent */
 };
 
 static int open_client(struct ctl *ctl, struct wf_error *error)
@@ -128,8 +128,8 @@ static bool waits_for_loading(struct ctl_client *client, const char *text)
 {
     if (wf_loading_percent(text) < 0)
         return false;
-    if (ctl_monotonic_ms() - client->loading_told_at >= LOADING_TOLD_MS) {
-        client->loading_told_at = ctl_monotonic_ms();
+    if (ctl_monotonic_ms() - client->loading_printed_at >= LOADING_PRINT_EVERY_MS) {
+        client->loading_printed_at = ctl_monotonic_ms();
         (void)fprintf(stderr, "%s\n", text);
     }
     g_usleep(LOADING_PAUSE_MS * G_TIME_SPAN_MILLISECOND);
@@ -164,7 +164,8 @@ static int await_reply(struct ctl *ctl, enum wf_service service, unsigned instan
         }
         if (wf_bus_wait(client->bus, MIN(left, WF_SECOND), error) < 0)
             return -1;
-        /* The programs start only when Redis has loaded its data, and the request waits for them in its queue. */
+        /* After a second of silence, this checks whether Redis is loading its data, and keeps moving the timeout
+         * while it is.  The programs start only afterward, and the request waits for them in its queue. */
         while (ctl_monotonic_ms() >= until - TIMEOUT_MS + WF_SECOND &&
                waits_for_loading(client, ctl_store_loading(ctl)))
             until = ctl_monotonic_ms() + TIMEOUT_MS - WF_SECOND;
@@ -391,7 +392,7 @@ enum { WINDOW = 256, TRIES_MAX = 12, BUSY_MS = 100 };
 struct flight {
     uint64_t request; /* 0: free */
     size_t index;
-    wf_time again;
+    wf_time resend_at;
     unsigned tries;
     struct ctl_act act;
 };
@@ -416,15 +417,15 @@ static int send_flight(struct flights *flights, struct flight *flight, struct wf
                        wf_service_name(address.service));
     frame_request(flights->ctl, flight->request, flight->act.message, flight->act.to, home,
                   flight->act.key, wf_buffer_bytes(&flight->act.payload));
-    flight->again = ctl_monotonic_ms() + TIMEOUT_MS;
+    flight->resend_at = ctl_monotonic_ms() + TIMEOUT_MS;
     if (wf_bus_send(flights->ctl->client->bus, address.service, instances ? home % instances : 0,
                     wf_buffer_bytes(&flights->ctl->client->frame), error) == 0)
         return 0;
-    flight->again = ctl_monotonic_ms() + BUSY_MS;
+    flight->resend_at = ctl_monotonic_ms() + BUSY_MS;
     return error->code == WF_LIMIT ? 0 : -1;
 }
 
-static void land(struct flights *flights, const Endorse__V1__Reply *reply)
+static void take_reply(struct flights *flights, const Endorse__V1__Reply *reply)
 {
     struct ctl_answer answer;
     for (size_t i = 0; i < WINDOW; i++) {
@@ -432,7 +433,7 @@ static void land(struct flights *flights, const Endorse__V1__Reply *reply)
         if (!reply->request || flight->request != reply->request)
             continue;
         if (reply->status == ENDORSE__V1__REPLY_STATUS__REPLY_STATUS_BUSY) {
-            flight->again = ctl_monotonic_ms() + BUSY_MS;
+            flight->resend_at = ctl_monotonic_ms() + BUSY_MS;
             return;
         }
         fill_answer(reply, &answer);
@@ -458,7 +459,7 @@ static int fill(struct flights *flights, size_t count, size_t *next, ctl_act_mak
             flights->flying++;
             make(flights->context, flight->index, &flight->act);
         }
-        if (flight->request && (is_new || flight->again <= ctl_monotonic_ms()) &&
+        if (flight->request && (is_new || flight->resend_at <= ctl_monotonic_ms()) &&
             send_flight(flights, flight, error) < 0)
             return -1;
     }
@@ -485,7 +486,7 @@ int ctl_act_all(struct ctl *ctl, size_t count, ctl_act_make_f *make, ctl_act_don
         while (!result && wf_bus_receive(ctl->client->bus, &frame)) {
             const Endorse__V1__Reply *reply = read_reply(ctl->client, frame.bytes);
             if (reply)
-                land(flights, reply);
+                take_reply(flights, reply);
         }
     }
     for (size_t i = 0; i < WINDOW; i++)

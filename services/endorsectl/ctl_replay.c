@@ -72,9 +72,11 @@ static void add_row(json_t *rows, enum wf_service service, const Endorse__V1__Re
     wf_append(rows, row);
 }
 
-/* `total` gets "incomplete": the first missing version of each aggregate that lacks lines.  A comparison of rules
- * says nothing else about such an aggregate. */
-static void take_row(json_t *rows, json_t *total, enum wf_service service, bool is_one,
+/* Sorts one reported line into `rows` or `total`.  The first missing version of each aggregate that lacks lines goes
+ * into "incomplete" of `total`.  What happens to that aggregate's rows depends on the replay:
+ *   - Of a single case, rows before the gap stay, and those that are reported after it are marked "behindGap".
+ *   - Of all cases, as in a comparison of rules, the aggregate gets no rows. */
+static void take_row(json_t *rows, json_t *total, enum wf_service service, bool is_single_case,
                      const Endorse__V1__ReplayedLine *line)
 {
     bool lacks_lines = json_object_get(json_object_get(total, "incomplete"), line->aggregate);
@@ -91,18 +93,18 @@ static void take_row(json_t *rows, json_t *total, enum wf_service service, bool 
         for (size_t i = json_array_size(rows); i-- > 0;) {
             const json_t *row = json_array_get(rows, i);
             if (strcmp(wf_text_in(row, "aggregate"), line->aggregate) == 0 &&
-                (!is_one || (uint64_t)wf_number_in(row, "version") >= line->version))
+                (!is_single_case || (uint64_t)wf_number_in(row, "version") >= line->version))
                 (void)json_array_remove(rows, i);
         }
-    } else if (is_one || !lacks_lines) {
+    } else if (is_single_case || !lacks_lines) {
         add_row(rows, service, line);
         if (lacks_lines)
             wf_put_flag(json_array_get(rows, json_array_size(rows) - 1), "behindGap", true);
     }
 }
 
-static void say_progress(const struct ctl *ctl, enum wf_service service,
-                         const Endorse__V1__ReplayPage *page)
+static void print_progress(const struct ctl *ctl, enum wf_service service,
+                           const Endorse__V1__ReplayPage *page)
 {
     if (ctl->json || !isatty(STDERR_FILENO))
         return;
@@ -132,7 +134,7 @@ static int ask_slice(struct ctl *ctl, enum wf_service service, unsigned instance
     (void)snprintf(session, 33, "%s", page->session);
     wf_put_text(total, "rules", page->rules);
     wf_put_text(total, "release", page->release);
-    say_progress(ctl, service, page);
+    print_progress(ctl, service, page);
     if (!page->session[0]) {
         wf_put_more(total, "lines", (int64_t)page->lines);
         wf_put_more(total, "aggregates", (int64_t)page->aggregates);

@@ -18,7 +18,7 @@ wf_time ctl_wall_clock(void)
     return g_get_real_time() / 1000;
 }
 
-enum { PLACES_MAX = 16 * WF_SERVICE_COUNT };
+enum { INSTANCES_MAX = 16 * WF_SERVICE_COUNT };
 
 json_t *ctl_row_in(const struct ctl_answer *answer)
 {
@@ -44,14 +44,14 @@ static void take_row(void *rows, size_t index, const struct ctl_answer *answer)
 int ctl_rows_collect(struct ctl *ctl, json_t *rows, struct wf_error *error)
 {
     Endorse__V1__Empty question = ENDORSE__V1__EMPTY__INIT;
-    struct ctl_instance instances[PLACES_MAX];
+    struct ctl_instance instances[INSTANCES_MAX];
     size_t count = 0;
     if (ctl_installation_reach(ctl, error) < 0)
         return -1;
     for (size_t i = 0; i < sizeof services / sizeof *services; i++) {
         const char *program = wf_service_name(services[i]);
         for (unsigned instance = 0;
-             instance < ctl_instances(ctl, services[i]) && count < PLACES_MAX; instance++) {
+             instance < ctl_instances(ctl, services[i]) && count < INSTANCES_MAX; instance++) {
             instances[count++] = (struct ctl_instance){services[i], instance};
             wf_append(rows, json_pack("{s:s,s:o,s:s,s:I}", "state", "silent", "name",
                                       json_sprintf("%s.%u", program, instance), "program", program,

@@ -19,7 +19,7 @@
 
 #include "staff_texts.def"
 
-static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *error)
+static int notify_portals(struct ctl *ctl, const json_t *order, struct wf_error *error)
 {
     const char *portal = NULL;
     const json_t *last_kept = NULL;
@@ -39,8 +39,9 @@ static int tell_portals(struct ctl *ctl, const json_t *order, struct wf_error *e
     return 0;
 }
 
-/* Repeats an erasure after a restore. Returns 1 if it erased someone, and 0 if the backup already
- * had them erased. */
+/* Repeats an erasure after a restore.  `detail` is the association for a person, and the time of the erasure for a
+ * staff account.  Returns 1 if it erased someone, 0 if they are already erased, unknown, or damaged, and -1 on
+ * failure. */
 static int erase_again(struct ctl *ctl, const char *id, char *detail, struct wf_error *error)
 {
     Endorse__V1__ErasureScheduled erasure = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
@@ -131,27 +132,27 @@ static int end_again(struct ctl *ctl, const json_t *endings, json_t *answers,
 
 /* Tells an association of the restore and of its lost work. If intake refuses part of the list, the
  * restore goes on, and the page says that the list is incomplete. */
-static int tell_place(struct ctl *ctl, const json_t *order, const char *place, const json_t *notice,
-                      struct wf_error *error)
+static int notify_association(struct ctl *ctl, const json_t *order, const char *association,
+                              const json_t *notice, struct wf_error *error)
 {
     Endorse__V1__RestoreNoted noted = ENDORSE__V1__RESTORE_NOTED__INIT;
     const json_t *parts = json_object_get(notice, "parts");
     struct ctl_answer answer = {.ok = true};
     for (size_t i = 0; answer.ok && i < json_array_size(parts); i++) {
-        if (send_json(ctl, WF_MESSAGE_LOST_WORK_LISTED, place, json_array_get(parts, i), &answer,
-                      error))
+        if (send_json(ctl, WF_MESSAGE_LOST_WORK_LISTED, association, json_array_get(parts, i),
+                      &answer, error))
             return -1;
     }
-    ctl_locale_use(ctl, place);
+    ctl_locale_use(ctl, association);
     noted.restored_ms = wf_number_in(order, "restored_ms");
     noted.since_ms = wf_number_in(order, "since_ms");
     noted.since_words = (char *)ctl_locale_moment(ctl, noted.since_ms);
     noted.is_listed = answer.ok && wf_flag_in(notice, "is_listed");
     noted.replaces = wf_flag_in(order, "replaces");
-    if (ctl_send(ctl, WF_MESSAGE_RESTORE_NOTED, ctl_address(WF_INTAKE, "restores", place),
+    if (ctl_send(ctl, WF_MESSAGE_RESTORE_NOTED, ctl_address(WF_INTAKE, "restores", association),
                  &noted.base, error))
         return -1;
-    return ctl_record_first(ctl, place,
+    return ctl_record_first(ctl, association,
                             ctl_fill(TEXT_RECORD_RESTORED, {"since", noted.since_words}),
                             ctl_format("restore/%lld", (long long)noted.restored_ms), NULL, error);
 }
@@ -172,13 +173,13 @@ static void list_dropped(json_t *order, const json_t *dropped)
     }
 }
 
-static int tell_staff(struct ctl *ctl, const json_t *order, struct wf_error *error)
+static int notify_staff(struct ctl *ctl, const json_t *order, struct wf_error *error)
 {
-    const char *place = NULL;
+    const char *association = NULL;
     const json_t *notice = NULL;
-    json_object_foreach(json_object_get(order, "notices"), place, notice)
+    json_object_foreach(json_object_get(order, "notices"), association, notice)
     {
-        if (tell_place(ctl, order, place, notice, error))
+        if (notify_association(ctl, order, association, notice, error))
             return -1;
     }
     return 0;
@@ -189,7 +190,7 @@ int ctl_backup_announce(struct ctl *ctl, struct wf_error *error)
     json_auto_t *order = isatty(STDIN_FILENO) ? NULL : json_loadf(stdin, 0, NULL);
     if (!order)
         return ctl_usage(ctl);
-    if (tell_portals(ctl, order, error))
+    if (notify_portals(ctl, order, error))
         return -1;
     json_auto_t *erased = json_array();
     if (repeat_erasures(ctl, json_object_get(order, "erasures"), erased, error))
@@ -201,7 +202,7 @@ int ctl_backup_announce(struct ctl *ctl, struct wf_error *error)
     list_dropped(order, dropped);
     json_auto_t *answers = json_array();
     if (end_again(ctl, json_object_get(order, "endings"), answers, error) ||
-        tell_staff(ctl, order, error))
+        notify_staff(ctl, order, error))
         return -1;
     ctl_json_new(json_pack("{s:i s:O s:O s:O}", "erased", (int)json_array_size(erased),
                            "erased_ids", erased, "dropped", dropped, "endings", answers));

@@ -108,6 +108,8 @@ static void print_line(const struct ctl *ctl, const json_t *row, const char *rul
         print_differences(ctl, judgement, json_object_get(row, "judgementNow"));
 }
 
+/* With a `version`, only that row is shown.  Otherwise, a row is shown if it has a recorded judgement, or if it is
+ * not recorded-only and the replay judges it or disagrees. */
 static bool is_shown(const json_t *row, int64_t version)
 {
     if (version > 0)
@@ -125,7 +127,9 @@ struct explanation {
     json_t *missing; /* the first missing version, or NULL; borrowed */
 };
 
-/* A tampered entry is always reported, whichever release wrote it. */
+/* Sets "recordedOnly" on a row whose difference is excused: an earlier release decided it or what it builds on, its
+ * data is erased, or it follows a gap.  A tampered entry (one with a "problem") is never excused, whichever release
+ * wrote it. */
 static void mark_recorded_only(json_t *row)
 {
     bool is_earlier = wf_flag_in(row, "earlier") || wf_flag_in(row, "buildsOnEarlier");
@@ -139,9 +143,9 @@ static void choose(struct explanation *all, int64_t version)
     FOR_EACH_IN (row, all->rows) {
         mark_recorded_only(row);
         bool agrees = wf_flag_in(row, "agrees") || is_recorded_only(row);
-        bool is_meant = version == 0 || wf_number_in(row, "version") == version;
-        all->disagreeing += is_meant && !agrees;
-        all->recorded_only += is_meant && is_recorded_only(row);
+        bool is_selected = version == 0 || wf_number_in(row, "version") == version;
+        all->disagreeing += is_selected && !agrees;
+        all->recorded_only += is_selected && is_recorded_only(row);
         if (is_shown(row, version))
             (void)json_array_append(all->shown, row);
     }
@@ -218,6 +222,7 @@ static int explain(struct ctl *ctl, const char *text, int64_t version, const cha
     if (ctl_replay(ctl, service, instance, &wanted, all->rows, all->total, error))
         return -1;
     choose(all, version);
+    /* "incomplete" has at most this one case.  A gap after the version that was asked for does not matter. */
     all->missing =
         json_object_iter_value(json_object_iter(json_object_get(all->total, "incomplete")));
     if (version && version < json_integer_value(all->missing))

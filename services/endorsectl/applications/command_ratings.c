@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { REQUEST_NUMBER_MAX = 12 };
+
 /* ---- asking ---- */
 
 static int ask_page(struct ctl *ctl, const char *to, Endorse__V1__RatingsWanted *wanted,
@@ -143,8 +145,10 @@ static int show_link(struct ctl *ctl, const char *to, uint32_t number, struct wf
 /* With a `reason`, it fetches a rater's link. Without one, it shows the ratings. */
 static int read_ratings(struct ctl *ctl, const char *reason, struct wf_error *error)
 {
+    /* The number of a request starts at 1.  If none is given, it is 0. */
     long number = ctl->words[1] ? strtol(ctl->words[1], NULL, 10) : 0;
-    if (!wf_id_is_valid(ctl->words[0]) || number < (ctl->words[1] != NULL) || number > 12)
+    if (!wf_id_is_valid(ctl->words[0]) || number < (ctl->words[1] != NULL) ||
+        number > REQUEST_NUMBER_MAX)
         return ctl_usage(ctl);
     const char *to = ctl_address(WF_REFERENCE, "ratings", ctl->words[0]);
     if (ctl_installation_read(ctl, error) < 0)

@@ -121,7 +121,7 @@ int ctl_exam_correct(struct ctl *ctl, struct wf_error *error)
 
 /* ---- hold and resume; see services/intake/exam/paper/SPEC.md, "States" ---- */
 
-static int order(struct ctl *ctl, bool held, struct wf_error *error)
+static int set_hold(struct ctl *ctl, bool is_on_hold, struct wf_error *error)
 {
     Endorse__V1__PaperHoldOrdered act = ENDORSE__V1__PAPER_HOLD_ORDERED__INIT;
     struct ctl_operator who;
@@ -132,22 +132,22 @@ static int order(struct ctl *ctl, bool held, struct wf_error *error)
     if (!wf_id_is_valid(handle) || !reason)
         return ctl_usage(ctl);
     const char *to = ctl_address(WF_INTAKE, "paper", handle);
-    act.held = held;
+    act.held = is_on_hold;
     act.reason = (char *)(uintptr_t)reason;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_PAPER_HOLD_ORDERED, to, &act.base, error) < 0)
         return -1;
-    return ctl_done(ctl, held ? "The result is on hold. Readers can keep scoring."
-                              : "The hold is lifted.");
+    return ctl_done(ctl, is_on_hold ? "The result is on hold. Readers can keep scoring."
+                                    : "The hold is lifted.");
 }
 
 int ctl_exam_hold(struct ctl *ctl, struct wf_error *error)
 {
-    return order(ctl, true, error);
+    return set_hold(ctl, true, error);
 }
 
 int ctl_exam_resume(struct ctl *ctl, struct wf_error *error)
 {
-    return order(ctl, false, error);
+    return set_hold(ctl, false, error);
 }
 
 /* ---- unblind: two operators, one paper, one hour ----

@@ -100,6 +100,8 @@ static json_t *certificates_json(struct assignment_plan *plan,
             WF_ASSERT(found);
         }
     }
+    /* From the newest back, this frees each certificate whose exams are all named by later ones.  The next loop
+     * skips those, since their exam_count is then 0. */
     for (size_t i = count; i > 0; i--)
         if (take_marks(&found[i - 1], marked))
             assignment_certificate_free(&found[i - 1]);

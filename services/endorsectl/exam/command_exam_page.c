@@ -31,11 +31,11 @@ enum figure { WHOLE, PERCENT, SIGNED_2, SIGNED_3, PLAIN_2, PLAIN_3 };
 static void model_figure(json_t *model, const char *name, double value, enum figure figure)
 {
     char text[48];
-    int places = figure <= PERCENT ? 0 : figure == SIGNED_3 || figure == PLAIN_3 ? 3 : 2;
+    int decimals = figure <= PERCENT ? 0 : figure == SIGNED_3 || figure == PLAIN_3 ? 3 : 2;
     if ((figure == SIGNED_2 || figure == SIGNED_3) && value != 0)
-        (void)snprintf(text, sizeof text, "%+.*f", places, value);
+        (void)snprintf(text, sizeof text, "%+.*f", decimals, value);
     else
-        (void)snprintf(text, sizeof text, "%.*f%s", places, value, figure == PERCENT ? " %" : "");
+        (void)snprintf(text, sizeof text, "%.*f%s", decimals, value, figure == PERCENT ? " %" : "");
     wf_put_text(model, name, isnan(value) ? undefined : text);
 }
 
@@ -45,8 +45,9 @@ static void model_span(json_t *model, const char *name, double min, double max)
                 isnan(min) || isnan(max) ? undefined : ctl_format("%.2f to %.2f", min, max));
 }
 
-/* Where a value lies between two others on the plot; kept inside it. */
-static int64_t place(double value, double min, double max)
+/* Returns the x coordinate of `value` on an axis from `min` to `max`.  A value outside that range is drawn at the
+ * edge. */
+static int64_t plot_x(double value, double min, double max)
 {
     double share = (value - min) / (max - min);
     return LEFT + (int64_t)lround(WIDTH * fmin(1, fmax(0, share)));
@@ -56,7 +57,7 @@ static void add_mark(json_t *marks, double value, double min, double max, enum f
                      int64_t bottom)
 {
     json_t *mark = json_object();
-    wf_put_number(mark, "x", place(value, min, max));
+    wf_put_number(mark, "x", plot_x(value, min, max));
     wf_put_number(mark, "bottom", bottom);
     wf_put_number(mark, "label_y", bottom + 18);
     wf_put_text(mark, "kind", fabs(value) < 1e-9 ? "zero" : "grid");
@@ -64,7 +65,7 @@ static void add_mark(json_t *marks, double value, double min, double max, enum f
     wf_append(marks, mark);
 }
 
-static void place_row(json_t *model, size_t number)
+static void position_row(json_t *model, size_t number)
 {
     int64_t top = (int64_t)number * ROW + 4;
     wf_put_number(model, "y", top);
@@ -84,15 +85,15 @@ static void add_coefficients(json_t *row, const json_t *line, int64_t top)
     model_span(row, "icc_1_1_interval", min, max);
     model_figure(row, "icc_1_2", number_of(line, "icc_1_2"), PLAIN_3);
     model_figure(row, "smd", number_of(line, "smd"), SIGNED_3);
-    bool sure = !isnan(kappa) && !isnan(icc) && !isnan(min) && !isnan(max);
-    wf_put_flag(row, "sure", sure);
-    if (!sure)
+    bool is_defined = !isnan(kappa) && !isnan(icc) && !isnan(min) && !isnan(max);
+    wf_put_flag(row, "sure", is_defined);
+    if (!is_defined)
         return;
-    wf_put_number(row, "kappa_x", place(kappa, coefficient_min, 1));
+    wf_put_number(row, "kappa_x", plot_x(kappa, coefficient_min, 1));
     wf_put_number(row, "kappa_y", top + 1);
-    wf_put_number(row, "icc_x", place(icc, coefficient_min, 1));
-    wf_put_number(row, "icc_least_x", place(min, coefficient_min, 1));
-    wf_put_number(row, "icc_most_x", place(max, coefficient_min, 1));
+    wf_put_number(row, "icc_x", plot_x(icc, coefficient_min, 1));
+    wf_put_number(row, "icc_least_x", plot_x(min, coefficient_min, 1));
+    wf_put_number(row, "icc_most_x", plot_x(max, coefficient_min, 1));
     wf_put_number(row, "icc_y", top + 13);
 }
 
@@ -110,7 +111,7 @@ static json_t *agreement_row(const json_t *line, size_t number)
     else
         (void)snprintf(label, sizeof label, "Set %d, %.*s %s", (int)wf_number_in(line, "set"),
                        letters, score, score + letters);
-    place_row(row, number);
+    position_row(row, number);
     wf_put_text(row, "label", label);
     /* To save room, a chart names a form only once, next to its total. */
     if (form && score[letters])
@@ -125,8 +126,8 @@ static json_t *agreement_row(const json_t *line, size_t number)
     wf_put_number(row, "exact_count", wf_number_in(line, "exact_count"));
     wf_put_number(row, "adjacent_count", wf_number_in(line, "adjacent_count"));
     if (!few) {
-        wf_put_number(row, "exact_w", place(exact, 0, 1) - LEFT);
-        wf_put_number(row, "adjacent_w", place(adjacent, 0, 1) - LEFT);
+        wf_put_number(row, "exact_w", plot_x(exact, 0, 1) - LEFT);
+        wf_put_number(row, "adjacent_w", plot_x(adjacent, 0, 1) - LEFT);
         model_figure(row, "exact", 100 * exact, WHOLE);
     }
     add_coefficients(row, line, (int64_t)number * ROW + 4);
@@ -196,12 +197,12 @@ static void add_severity(json_t *model, const json_t *lines)
     for (size_t i = 0; i < json_array_size(lines); i++) {
         const json_t *line = json_array_get(lines, i);
         json_t *row = json_object();
-        place_row(row, i);
+        position_row(row, i);
         name_reader(row, line);
         wf_put_number(row, "n", wf_number_in(line, "n"));
-        wf_put_number(row, "x", place(number_of(line, "severity"), -max, max));
-        wf_put_number(row, "least_x", place(number_of(line, "least"), -max, max));
-        wf_put_number(row, "most_x", place(number_of(line, "most"), -max, max));
+        wf_put_number(row, "x", plot_x(number_of(line, "severity"), -max, max));
+        wf_put_number(row, "least_x", plot_x(number_of(line, "least"), -max, max));
+        wf_put_number(row, "most_x", plot_x(number_of(line, "most"), -max, max));
         model_figure(row, "severity_text", number_of(line, "severity"), SIGNED_2);
         model_span(row, "interval", number_of(line, "least"), number_of(line, "most"));
         wf_append(rows, row);
@@ -222,10 +223,10 @@ static void add_draw(json_t *rows, const json_t *value, const char *name, const 
     if (!line)
         return;
     json_t *row = json_object();
-    place_row(row, json_array_size(rows) + 1);
+    position_row(row, json_array_size(rows) + 1);
     wf_put_text(row, "label", label);
-    wf_put_number(row, "least_x", place(min, 0, 1));
-    wf_put_number(row, "most_x", place(max, 0, 1));
+    wf_put_number(row, "least_x", plot_x(min, 0, 1));
+    wf_put_number(row, "most_x", plot_x(max, 0, 1));
     wf_put_text(row, "sentence",
                 ctl_format("%s: %.1f %% to %.1f %% pass, with a standard deviation of %.1f points.",
                            label, 100 * min, 100 * max,

@@ -80,17 +80,17 @@ int ctl_exam_addresses(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-/* Confirms the address if the person is a redactor, and sets `said`. For anyone else, it leaves
- * `said` alone. */
+/* Confirms the address if the person is a redactor, and sets `result_text`. For anyone else, it leaves
+ * `result_text` alone. */
 static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, const char *person,
-                            const char **said, struct wf_error *error)
+                            const char **result_text, struct wf_error *error)
 {
     json_auto_t *rows = ctl_desk_people(ctl, person, error);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         Endorse__V1__RedactorConfirmed act = ENDORSE__V1__REDACTOR_CONFIRMED__INIT;
         const json_t *row = json_array_get(rows, i);
-        if (is_redactor(row) && has_access(row, "ok") && !*said)
-            *said = TEXT_REDACTOR_FINE;
+        if (is_redactor(row) && has_access(row, "ok") && !*result_text)
+            *result_text = TEXT_REDACTOR_FINE;
         if (!is_redactor(row) || !has_access(row, "unconfirmed"))
             continue;
         act.person_id = (char *)wf_text_in(row, "person");
@@ -98,17 +98,17 @@ static int confirm_redactor(struct ctl *ctl, const struct ctl_operator *who, con
                              ctl_address(WF_INTAKE, "operator", wf_text_in(row, "operator")),
                              &act.base, error) < 0)
             return -1;
-        *said = TEXT_REDACTOR_CONFIRMED;
+        *result_text = TEXT_REDACTOR_CONFIRMED;
     }
     return rows ? 0 : -1;
 }
 
 /* Prints the result. It first asks intake for the desk's people, which makes intake recheck them,
  * so that `status` stops asking for the confirmation that was just given. */
-static int recheck_desk_and_finish(struct ctl *ctl, const char *said)
+static int recheck_desk_and_finish(struct ctl *ctl, const char *result_text)
 {
     json_decref(ctl_desk_people(ctl, "", &(struct wf_error){0}));
-    return ctl_done(ctl, said);
+    return ctl_done(ctl, result_text);
 }
 
 static bool read_change(const struct ctl *ctl, Endorse__V1__ReaderChange *change)
@@ -143,11 +143,11 @@ int ctl_exam_amend_reader(struct ctl *ctl, struct wf_error *error)
         return -1;
     bool changes_terms = change.sets_active || change.sets_capacity;
     bool only_confirms = !portal && !changes_terms;
-    const char *said = NULL;
-    if (only_confirms && confirm_redactor(ctl, &who, ctl->words[0], &said, error) < 0)
+    const char *result_text = NULL;
+    if (only_confirms && confirm_redactor(ctl, &who, ctl->words[0], &result_text, error) < 0)
         return -1;
-    if (said)
-        return recheck_desk_and_finish(ctl, said);
+    if (result_text)
+        return recheck_desk_and_finish(ctl, result_text);
     act.portal = (char *)(uintptr_t)(portal ? portal : "");
     act.change = &change;
     if (ctl_operator_act(ctl, &who, WF_MESSAGE_READER_AMENDED,

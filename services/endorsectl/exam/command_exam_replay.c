@@ -21,12 +21,13 @@
 enum { HEX = 2 * POOL_SEED };
 
 /* The report, compared with the announced hashes. */
-struct account {
+struct summary {
     const struct pool_replay_report *report;
     const struct audit_break *breaks;
     GHashTable *announced; /* lowercase hexadecimal; NULL if none were given */
     GPtrArray *never_used; /* announced hashes of which the journal has no seed; borrowed */
-    uint64_t plans, readings, seeds, silent; /* silent: seeds whose hash was not announced */
+    uint64_t plans, readings, seeds,
+        unannounced; /* unannounced: seeds whose hash was not announced */
     bool repeats;
 };
 
@@ -35,11 +36,11 @@ static void hex_of(const uint8_t bytes[static POOL_SEED], char text[static HEX +
     (void)sodium_bin2hex(text, HEX + 1, bytes, POOL_SEED);
 }
 
-static bool was_announced(const struct account *account, const struct pool_replay_period *period)
+static bool was_announced(const struct summary *summary, const struct pool_replay_period *period)
 {
     char hex[HEX + 1];
     hex_of(period->sha256, hex);
-    return account->announced && g_hash_table_contains(account->announced, hex);
+    return summary->announced && g_hash_table_contains(summary->announced, hex);
 }
 
 static bool has_seed(const struct pool_replay_report *report, const char *hash)
@@ -58,34 +59,34 @@ static int by_text(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-static void find_never_used(struct account *account)
+static void find_never_used(struct summary *summary)
 {
     GHashTableIter iterator;
     gpointer hash;
-    if (!account->announced)
+    if (!summary->announced)
         return;
-    g_hash_table_iter_init(&iterator, account->announced);
+    g_hash_table_iter_init(&iterator, summary->announced);
     while (g_hash_table_iter_next(&iterator, &hash, NULL))
-        if (!has_seed(account->report, hash))
-            g_ptr_array_add(account->never_used, hash);
-    g_ptr_array_sort(account->never_used, by_text);
+        if (!has_seed(summary->report, hash))
+            g_ptr_array_add(summary->never_used, hash);
+    g_ptr_array_sort(summary->never_used, by_text);
 }
 
 /* Adds up the periods, and decides whether the whole check passes (`repeats`). */
-static void sum_up(struct account *account)
+static void sum_up(struct summary *summary)
 {
-    const struct pool_replay_report *report = account->report;
+    const struct pool_replay_report *report = summary->report;
     for (size_t i = 0; i < report->period_count; i++) {
         const struct pool_replay_period *period = &report->periods[i];
-        account->plans += period->plans;
-        account->readings += period->readings;
-        account->seeds += period->is_seeded;
-        account->silent +=
-            account->announced && period->is_seeded && !was_announced(account, period);
+        summary->plans += period->plans;
+        summary->readings += period->readings;
+        summary->seeds += period->is_seeded;
+        summary->unannounced +=
+            summary->announced && period->is_seeded && !was_announced(summary, period);
     }
-    find_never_used(account);
-    account->repeats = report->fault_count == 0 && account->silent == 0 &&
-                       account->never_used->len == 0 && !account->breaks->is_found;
+    find_never_used(summary);
+    summary->repeats = report->fault_count == 0 && summary->unannounced == 0 &&
+                       summary->never_used->len == 0 && !summary->breaks->is_found;
 }
 
 /* ---- for programs ---- */
@@ -99,7 +100,7 @@ static json_t *time_json(wf_time time)
     return json_string(text);
 }
 
-static json_t *period_json(const struct account *account, const struct pool_replay_period *period)
+static json_t *period_json(const struct summary *summary, const struct pool_replay_period *period)
 {
     char hex[HEX + 1];
     hex_of(period->sha256, hex);
@@ -107,7 +108,7 @@ static json_t *period_json(const struct account *account, const struct pool_repl
         "{s:o s:o s:o s:o s:I s:I s:I s:I s:I s:I}", "since", time_json(period->since), "until",
         time_json(period->until), "sha256", period->is_seeded ? json_string(hex) : json_null(),
         "announced",
-        account->announced && period->is_seeded ? json_boolean(was_announced(account, period))
+        summary->announced && period->is_seeded ? json_boolean(was_announced(summary, period))
                                                 : json_null(),
         "plans", (json_int_t)period->plans, "nights", (json_int_t)period->nights, "readings",
         (json_int_t)period->readings, "lacking", (json_int_t)period->lacks, "stale",
@@ -140,26 +141,26 @@ static json_t *fault_json(const struct pool_replay_fault *fault)
     return row;
 }
 
-static void tell_programs(const struct account *account)
+static void print_json(const struct summary *summary)
 {
-    const struct pool_replay_report *report = account->report;
+    const struct pool_replay_report *report = summary->report;
     json_t *periods = json_array(), *faults = json_array(), *never_used = json_array();
     for (size_t i = 0; i < report->period_count; i++)
-        wf_append(periods, period_json(account, &report->periods[i]));
+        wf_append(periods, period_json(summary, &report->periods[i]));
     for (size_t i = 0; i < report->fault_count; i++)
         wf_append(faults, fault_json(&report->faults[i]));
-    for (guint i = 0; i < account->never_used->len; i++)
-        wf_append(never_used, json_string(g_ptr_array_index(account->never_used, i)));
+    for (guint i = 0; i < summary->never_used->len; i++)
+        wf_append(never_used, json_string(g_ptr_array_index(summary->never_used, i)));
     json_t *value = json_pack(
-        "{s:b s:I s:I s:I s:o s:o s:o s:o}", "repeats", (int)account->repeats, "lines",
+        "{s:b s:I s:I s:I s:o s:o s:o s:o}", "repeats", (int)summary->repeats, "lines",
         (json_int_t)report->lines, "seatsOpened", (json_int_t)report->seats, "seatsAhead",
         (json_int_t)report->ahead, "last", report->lines ? time_json(report->last) : json_null(),
         "seeds", periods, "faults", faults, "announcedWithoutSeed", never_used);
-    if (account->breaks->is_found)
+    if (summary->breaks->is_found)
         wf_put(value, "copyBreaks",
-               json_pack("{s:b s:s s:I s:s}", "givenUp", account->breaks->is_given_up, "file",
-                         account->breaks->file, "byte", (json_int_t)account->breaks->offset,
-                         "reason", account->breaks->reason));
+               json_pack("{s:b s:s s:I s:s}", "givenUp", summary->breaks->is_given_up, "file",
+                         summary->breaks->file, "byte", (json_int_t)summary->breaks->offset,
+                         "reason", summary->breaks->reason));
     ctl_json_new(value);
 }
 
@@ -181,7 +182,7 @@ static void print_rest(const struct pool_replay_period *period)
                      plural(period->stale), period->stale == 1 ? "was" : "were");
 }
 
-static void print_verdict(const struct account *account, const struct pool_replay_period *period)
+static void print_verdict(const struct summary *summary, const struct pool_replay_period *period)
 {
     char hex[HEX + 1];
     hex_of(period->sha256, hex);
@@ -191,15 +192,15 @@ static void print_verdict(const struct account *account, const struct pool_repla
         (void)printf(": all made again");
     if (!period->is_seeded)
         (void)printf(" without a seed: there was no reader yet\n");
-    else if (!account->announced)
+    else if (!summary->announced)
         (void)printf(" with the seed whose hash is %s\n", hex);
-    else if (was_announced(account, period))
+    else if (was_announced(summary, period))
         (void)printf(" with the seed whose hash was announced, %s\n", hex);
     else
         (void)printf(" with a seed whose hash was NOT announced, %s\n", hex);
 }
 
-static void print_period(const struct account *account, const struct pool_replay_period *period)
+static void print_period(const struct summary *summary, const struct pool_replay_period *period)
 {
     (void)printf("since %s  ", ctl_moment(period->since));
     if (period->plans == 0)
@@ -208,7 +209,7 @@ static void print_period(const struct account *account, const struct pool_replay
         (void)printf("%" PRIu64 " plan%s, %" PRIu64 " reading%s given", period->plans,
                      plural(period->plans), period->readings, plural(period->readings));
     print_rest(period);
-    print_verdict(account, period);
+    print_verdict(summary, period);
 }
 
 static const char *reader_or_nobody(const char *reader)
@@ -239,50 +240,50 @@ static void print_fault(const struct pool_replay_fault *fault)
         (void)printf("%s\n", pool_replay_sentence(fault->kind));
 }
 
-static void print_faults(const struct account *account)
+static void print_faults(const struct summary *summary)
 {
-    const struct pool_replay_report *report = account->report;
+    const struct pool_replay_report *report = summary->report;
     for (size_t i = 0; i < report->fault_count; i++)
         print_fault(&report->faults[i]);
-    if (account->breaks->is_found)
+    if (summary->breaks->is_found)
         (void)printf("The copy %s at byte %" PRIu64 " of %s: %s\n",
-                     account->breaks->is_given_up ? "has a known gap" : "breaks off",
-                     account->breaks->offset, account->breaks->file, account->breaks->reason);
-    for (guint i = 0; i < account->never_used->len; i++)
+                     summary->breaks->is_given_up ? "has a known gap" : "breaks off",
+                     summary->breaks->offset, summary->breaks->file, summary->breaks->reason);
+    for (guint i = 0; i < summary->never_used->len; i++)
         (void)printf("No seed in this journal has the announced hash %s.\n",
-                     (const char *)g_ptr_array_index(account->never_used, i));
+                     (const char *)g_ptr_array_index(summary->never_used, i));
 }
 
-static void print_end(const struct account *account)
+static void print_end(const struct summary *summary)
 {
-    const struct pool_replay_report *report = account->report;
-    if (account->repeats)
+    const struct pool_replay_report *report = summary->report;
+    if (summary->repeats)
         (void)printf(
             "The draws in %s of %s repeat, with %s. All %" PRIu64
             " compared seats went to the planned reader, and the chain of %s is intact up to %s.\n",
-            wf_counted(account->plans, "plan", "plans"),
-            wf_counted(account->seeds, "seed", "seeds"),
-            wf_counted(account->readings, "reading", "readings"), report->seats - report->ahead,
+            wf_counted(summary->plans, "plan", "plans"),
+            wf_counted(summary->seeds, "seed", "seeds"),
+            wf_counted(summary->readings, "reading", "readings"), report->seats - report->ahead,
             wf_counted(report->lines, "line", "lines"), ctl_moment(report->last));
     if (report->ahead)
         (void)printf("%" PRIu64
                      " seat%s too new to compare. Please try again once the copy has caught up.\n",
                      report->ahead, report->ahead == 1 ? " was" : "s were");
-    if (account->repeats && !account->announced)
+    if (summary->repeats && !summary->announced)
         (void)puts(
             "The seeds were not compared with the announced hashes. To compare them, use "
             "--announced FILE\nwith one hash, or one EXAM-SEED line from the log, per line.");
-    if (account->silent || account->never_used->len)
+    if (summary->unannounced || summary->never_used->len)
         (void)puts("An unannounced seed may have been handpicked, or you may have missed its "
                    "announcement. Search the log for EXAM-SEED.\nA hash without a seed belongs to "
                    "a line that was removed or has not been copied yet.");
-    if (account->breaks->is_given_up)
+    if (summary->breaks->is_given_up)
         (void)puts("That gap was given up earlier, and there is no new damage. Draws may be "
                    "missing with it,\nso this copy cannot prove them all.");
-    else if (account->breaks->is_found)
+    else if (summary->breaks->is_found)
         (void)puts(
             "This copy was changed or is incomplete. For details, run `endorsectl audit verify`.");
-    if (report->fault_count && account->breaks->is_given_up)
+    if (report->fault_count && summary->breaks->is_given_up)
         (void)puts("The faults above may come from that gap. Only a whole copy can tell: name one "
                    "with --audit FOLDER.");
     else if (report->fault_count)
@@ -291,37 +292,37 @@ static void print_end(const struct account *account)
                    "replay with the release that was in use then.");
 }
 
-static void tell_people(const struct account *account)
+static void print_text(const struct summary *summary)
 {
-    const struct pool_replay_report *report = account->report;
-    if (account->plans == 0 && account->breaks->is_found) {
+    const struct pool_replay_report *report = summary->report;
+    if (summary->plans == 0 && summary->breaks->is_found) {
         (void)puts("What could be read of the copy has no plan.");
     } else if (report->lines == 0 && report->fault_count == 0) {
         (void)puts("No plan was made yet: no reader is enrolled and no paper was sealed.");
-    } else if (account->plans == 0 && report->fault_count == 0) {
+    } else if (summary->plans == 0 && report->fault_count == 0) {
         (void)printf("No plan was made yet: in %" PRIu64
                      " journal lines, no paper needed a reader.\n",
                      report->lines);
     }
     for (size_t i = 0; i < report->period_count; i++)
-        print_period(account, &report->periods[i]);
-    print_faults(account);
-    if (account->plans || !account->repeats)
-        print_end(account);
+        print_period(summary, &report->periods[i]);
+    print_faults(summary);
+    if (summary->plans || !summary->repeats)
+        print_end(summary);
 }
 
-static int ctl_exam_replay_tell(struct ctl *ctl, const struct pool_replay_report *report,
-                                GHashTable *announced, const struct audit_break *breaks)
+static int print_result(struct ctl *ctl, const struct pool_replay_report *report,
+                        GHashTable *announced, const struct audit_break *breaks)
 {
     g_autoptr(GPtrArray) never_used = g_ptr_array_new();
-    struct account account = {
+    struct summary summary = {
         .report = report, .breaks = breaks, .announced = announced, .never_used = never_used};
-    sum_up(&account);
+    sum_up(&summary);
     if (ctl->json)
-        tell_programs(&account);
+        print_json(&summary);
     else
-        tell_people(&account);
-    return account.repeats ? CTL_OK : CTL_NO;
+        print_text(&summary);
+    return summary.repeats ? CTL_OK : CTL_NO;
 }
 
 enum { PATH_LENGTH_MAX = 4096, PROGRESS_LINES = 10000 };
@@ -376,8 +377,8 @@ static GHashTable *read_announced(const char *path, struct wf_error *error)
 struct reading {
     struct pool_replay *replay;
     char streams[AUDIT_STREAM_NAME]; /* the prefix of endorse-exam's streams */
-    bool tells;                      /* prints its progress */
-    uint64_t lines;                  /* of the whole copy: most are of other programs */
+    bool shows_progress;
+    uint64_t lines; /* of the whole copy: most are of other programs */
 };
 
 static bool take_line(void *context, const struct audit_line *line, bool fits)
@@ -386,7 +387,7 @@ static bool take_line(void *context, const struct audit_line *line, bool fits)
     (void)fits; /* the replay checks the chain itself */
     if (strncmp(line->stream, reading->streams, strlen(reading->streams)) == 0)
         pool_replay_line(reading->replay, line->line);
-    if (reading->tells && ++reading->lines % PROGRESS_LINES == 0)
+    if (reading->shows_progress && ++reading->lines % PROGRESS_LINES == 0)
         (void)fprintf(stderr, "%" PRIu64 " lines read, up to %s\033[K\r", reading->lines,
                       ctl_moment(pool_replay_report(reading->replay).last));
     return true;
@@ -411,7 +412,7 @@ static int read_copy(const struct ctl *ctl, const char *folder, struct reading *
     int result = audit_copy_lines(copy, NULL, NULL, take_line, reading, breaks, error);
     audit_copy_close(&copy);
     pool_replay_finish(reading->replay);
-    if (reading->tells)
+    if (reading->shows_progress)
         (void)fputs("\033[K", stderr);
     return result;
 }
@@ -425,11 +426,11 @@ int ctl_exam_replay(struct ctl *ctl, struct wf_error *error)
     if (announced && !(hashes = read_announced(announced, error)))
         return -1;
     struct reading reading = {.replay = pool_replay_open(),
-                              .tells = !ctl->json && isatty(STDERR_FILENO)};
+                              .shows_progress = !ctl->json && isatty(STDERR_FILENO)};
     int code = read_copy(ctl, folder, &reading, &breaks, error);
     if (code == 0) {
         struct pool_replay_report report = pool_replay_report(reading.replay);
-        code = ctl_exam_replay_tell(ctl, &report, hashes, &breaks);
+        code = print_result(ctl, &report, hashes, &breaks);
     }
     pool_replay_close(&reading.replay);
     return code;

@@ -83,14 +83,14 @@ static json_t *agreements(const struct scores_file *file)
     return lines;
 }
 
-struct place {
+struct reader_total {
     int64_t points; /* the reader's total; whole points make ties exact */
     uint32_t reader;
 };
 
 static int by_severity(const void *left, const void *right)
 {
-    const struct place *a = left, *b = right;
+    const struct reader_total *a = left, *b = right;
     if (a->points != b->points)
         return a->points < b->points ? -1 : 1;
     return (a->reader > b->reader) - (a->reader < b->reader);
@@ -152,7 +152,7 @@ static json_t *crossed(const struct scores_file *file, double cut)
         return value;
     json_t *lines = json_array();
     struct stats_severity *severity = severities(file);
-    struct place *places = calloc(file->readers, sizeof *places);
+    struct reader_total *places = calloc(file->readers, sizeof *places);
     uint32_t *order = calloc(file->readers, sizeof *order);
     WF_ASSERT(places && order);
     for (uint32_t i = 0; i < file->readers; i++) {
