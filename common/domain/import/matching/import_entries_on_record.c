@@ -24,19 +24,20 @@
 enum { MARK_DIGITS = 12, PHONE_MAX = 40, POSTAL_MAX = 200, EARLY_DAYS = 90 };
 enum { PARTS_MAX = 8 }; /* payments of one day; every subset is summed */
 
-struct comparing {
+struct entry_comparison {
     const struct import_source *source;
     const struct import_answers *answers;
     struct import_list *list;
-    GPtrArray *rows;              /* those that are compared */
-    json_t *people;               /* intake's answer for each */
-    json_t *own;                  /* "<person> <ID>" of each entry of this list */
-    json_t *paid;                 /* the fees of applications that an earlier row pays */
-    json_t *shared;               /* "<person> <ID>" of entries that an earlier row may duplicate */
-    json_t *listed;               /* by person: [{row, on, amount}] */
+    GPtrArray *rows;  /* those that are compared */
+    json_t *people;   /* intake's answer for each */
+    json_t *own_keys; /* "<person> <entry ID>": true, or "<person> <contact detail>": its text */
+    json_t
+        *paid_fees; /* by fee_value(): true if an earlier row pays it; by "sum <fee>": how much */
+    json_t *shared; /* "<person> <ID>" of entries that an earlier row may duplicate */
+    json_t *listed; /* by person: [{row, on, amount}] */
     GHashTable *on_record, *fees; /* answers->on_record and answers->fees, by row */
     GHashTable *meanings;         /* answers->readings, by key */
-    bool skips_all;
+    bool skips_all;               /* an answer says to skip every possible duplicate */
 };
 
 /* ---- words ---- */
@@ -46,24 +47,24 @@ const char *import_locale(const struct import_source *source)
     return source->policy ? source->policy->locale : "en-US";
 }
 
-static const char *day(const struct comparing *at, int64_t date)
+static const char *format_day(const struct entry_comparison *comparison, int64_t date)
 {
-    return g_string_chunk_insert_const(at->list->texts,
-                                       wf_day(import_locale(at->source), (wf_date)date));
+    return g_string_chunk_insert_const(comparison->list->texts,
+                                       wf_day(import_locale(comparison->source), (wf_date)date));
 }
 
-static int64_t for_fees(const struct import_row *row)
+static int64_t amount_for_fees(const struct import_row *row)
 {
     return row->hundredths - row->set_aside;
 }
 
-static const char *amount(const struct comparing *at, int64_t hundredths)
+static const char *format_amount(const struct entry_comparison *comparison, int64_t hundredths)
 {
-    return g_string_chunk_insert_const(
-        at->list->texts,
-        at->answers->kind == IMPORT_HOURS
-            ? wf_hundredths(hundredths, "hour", "hours")
-            : wf_money(import_locale(at->source), at->source->currency, hundredths));
+    return g_string_chunk_insert_const(comparison->list->texts,
+                                       comparison->answers->kind == IMPORT_HOURS
+                                           ? wf_hundredths(hundredths, "hour", "hours")
+                                           : wf_money(import_locale(comparison->source),
+                                                      comparison->source->currency, hundredths));
 }
 
 const char *import_fee_name(int64_t kind)
@@ -74,36 +75,39 @@ const char *import_fee_name(int64_t kind)
                     kind == FEE(LATE) ? TEXT_FEE_LATE : TEXT_FEE_RENEWAL);
 }
 
-static bool is_confirmed(const struct comparing *at, struct import_row *row, const char *code,
-                         const char *about, const char *text)
+static bool is_confirmed(const struct entry_comparison *comparison, struct import_row *row,
+                         const char *code, const char *about, const char *text)
 {
-    return import_confirm(&(struct import_reading){.list = at->list, .meanings = at->meanings}, row,
-                          code, about, text);
+    return import_confirm(
+        &(struct import_reading){.list = comparison->list, .meanings = comparison->meanings}, row,
+        code, about, text);
 }
 
 /* ---- a row that may be on record ---- */
 
 /* True if the row is to come in.  Otherwise it is left out, or has the question. */
-static bool confirm_not_duplicate(const struct comparing *at, struct import_row *row,
+static bool confirm_not_duplicate(const struct entry_comparison *comparison, struct import_row *row,
                                   const char *text, bool was_removed)
 {
-    const char *answer = import_indexed_answer(at->on_record, row->number);
-    bool is_membership = at->answers->kind == IMPORT_MEMBERSHIPS;
+    const char *answer = import_indexed_answer(comparison->on_record, row->number);
+    bool is_membership = comparison->answers->kind == IMPORT_MEMBERSHIPS;
     if (g_strcmp0(answer, "take") == 0)
         return true;
-    if (g_strcmp0(answer, "skip") == 0 || at->skips_all) {
+    if (g_strcmp0(answer, "skip") == 0 || comparison->skips_all) {
         import_leave_out(row, was_removed ? TEXT_OUT_REMOVED : TEXT_OUT_HERE);
         return false;
     }
     g_autofree char *option =
         g_strdup_printf("--on-record %u=skip (or %u=take, or rest=skip)", row->number, row->number);
-    import_list_ask(at->list, row, "on-record", option, text);
-    import_offer(at->list, row, "skip", is_membership ? TEXT_RECORD_IS_RIGHT : TEXT_SAME_ONE);
-    import_offer(at->list, row, "take",
+    import_list_ask(comparison->list, row, "on-record", option, text);
+    import_offer(comparison->list, row, "skip",
+                 is_membership ? TEXT_RECORD_IS_RIGHT : TEXT_SAME_ONE);
+    import_offer(comparison->list, row, "take",
                  is_membership ? TEXT_ROW_IS_RIGHT
                  : was_removed ? TEXT_COUNTS_AFTER_ALL
                                : TEXT_ANOTHER_ONE);
-    import_offer(at->list, row, "skip-rest", is_membership ? TEXT_RECORD_ALL : TEXT_SAME_ALL);
+    import_offer(comparison->list, row, "skip-rest",
+                 is_membership ? TEXT_RECORD_ALL : TEXT_SAME_ALL);
     return false;
 }
 
@@ -117,9 +121,10 @@ static bool skips_all(const GPtrArray *answers)
 
 /* ---- memberships ---- */
 
-static wf_date membership_of(const struct comparing *at, const struct import_row *row)
+static wf_date membership_of(const struct entry_comparison *comparison,
+                             const struct import_row *row)
 {
-    return at->answers->kind == IMPORT_MEMBERSHIPS ? row->until : row->member_until;
+    return comparison->answers->kind == IMPORT_MEMBERSHIPS ? row->until : row->member_until;
 }
 
 struct import_missed import_missed_of(const json_t *standing)
@@ -132,7 +137,8 @@ struct import_missed import_missed_of(const json_t *standing)
 
 /* Whether the person was a member by the day `by`: "yes" or "no", from the row's dates or an
  * answer. NULL if the row has that question, or is left out. */
-static const char *was_member(const struct comparing *at, struct import_row *row, wf_date by)
+static const char *was_member(const struct entry_comparison *comparison, struct import_row *row,
+                              wf_date by)
 {
     if (row->joined.first > by)
         return "no";
@@ -142,14 +148,14 @@ static const char *was_member(const struct comparing *at, struct import_row *row
     char iso[WF_DATE_TEXT];
     wf_date_format(by, iso);
     return import_choose(
-        &(struct import_reading){.list = at->list, .meanings = at->meanings}, row,
+        &(struct import_reading){.list = comparison->list, .meanings = comparison->meanings}, row,
         &(struct import_question){
             .code = "member-in-time",
-            .about = import_format_text(at->list, "row {{row}} member by {{date}}",
+            .about = import_format_text(comparison->list, "row {{row}} member by {{date}}",
                                         {"row", wf_number(row->number)}, {"date", iso}),
-            .text = import_format_text(at->list, TEXT_WAS_MEMBER,
-                                       {"person", import_row_person(at->list, row)},
-                                       {"date", day(at, by)}),
+            .text = import_format_text(comparison->list, TEXT_WAS_MEMBER,
+                                       {"person", import_row_person(comparison->list, row)},
+                                       {"date", format_day(comparison, by)}),
             .choices = {{"no", TEXT_MEMBER_LATER},
                         {"yes", row->whose.missed.lacks_no_more ? TEXT_MEMBER_ENDS_LAPSE
                                                                 : TEXT_MEMBER_IN_TIME}}});
@@ -157,88 +163,97 @@ static const char *was_member(const struct comparing *at, struct import_row *row
 
 /* Checks whether the membership began in time for a missed renewal. Renewal assumes so unless it
  * gets a purchase date, so a late one is sent in `whose.bought`. */
-static void judge_missed(const struct comparing *at, struct import_row *row)
+static void judge_missed(const struct entry_comparison *comparison, struct import_row *row)
 {
     const struct import_missed *missed = &row->whose.missed;
-    if (!missed->through || membership_of(at, row) < missed->through)
+    if (!missed->through || membership_of(comparison, row) < missed->through)
         return;
-    wf_date by = missed->member_by, today = at->answers->today;
-    const char *answer = by ? was_member(at, row, by) : "yes";
+    wf_date by = missed->member_by, today = comparison->answers->today;
+    const char *answer = by ? was_member(comparison, row, by) : "yes";
     if (g_strcmp0(answer, "no") == 0) {
         row->whose.bought = row->joined.first > by ? MIN(row->joined.first, today) : today;
-        import_add_note(at->list, row,
-                        import_format_text(at->list, TEXT_LAPSE_STAYS, {"date", day(at, by)}));
+        import_add_note(comparison->list, row,
+                        import_format_text(comparison->list, TEXT_LAPSE_STAYS,
+                                           {"date", format_day(comparison, by)}));
     } else if (answer) {
-        import_add_note(at->list, row,
+        import_add_note(comparison->list, row,
                         missed->lacks_no_more ? TEXT_LAPSE_ENDS : TEXT_COUNTS_FOR_MISSED);
     }
 }
 
 /* Only a list of memberships can shorten a membership. A list of endorsed people only extends
  * it. */
-static void compare_membership(const struct comparing *at, struct import_row *row, wf_date kept)
+static void compare_membership(const struct entry_comparison *comparison, struct import_row *row,
+                               wf_date recorded_until)
 {
-    wf_date until = membership_of(at, row);
-    if (at->answers->kind != IMPORT_MEMBERSHIPS) {
-        row->whose.takes_membership = until > kept;
+    wf_date until = membership_of(comparison, row);
+    if (comparison->answers->kind != IMPORT_MEMBERSHIPS) {
+        row->whose.takes_membership = until > recorded_until;
         const char *note = import_format_text(
-            at->list, until > kept ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
-            {"date", day(at, MAX(until, kept))});
-        if (until != kept)
-            import_add_note(at->list, row, note);
-        if (until < kept)
+            comparison->list,
+            until > recorded_until ? TEXT_MEMBERSHIP_TAKEN : TEXT_MEMBERSHIP_NOT_TAKEN,
+            {"date", format_day(comparison, MAX(until, recorded_until))});
+        if (until != recorded_until)
+            import_add_note(comparison->list, row, note);
+        if (until < recorded_until)
             row->whose.hint = note;
         return;
     }
-    if (until == kept && row->whose.takes_address)
+    if (until == recorded_until && row->whose.takes_address)
         row->is_outdated = true; /* only the address is sent */
-    else if (until == kept)
+    else if (until == recorded_until)
         import_leave_out(row, TEXT_OUT_HERE);
-    else if (until < kept)
+    else if (until < recorded_until)
         row->whose.shortens_membership = confirm_not_duplicate(
-            at, row,
-            import_format_text(at->list, TEXT_LASTS_LONGER,
-                               {"person", import_row_person(at->list, row)},
-                               {"date", day(at, kept)}, {"earlier", day(at, until)}),
+            comparison, row,
+            import_format_text(comparison->list, TEXT_LASTS_LONGER,
+                               {"person", import_row_person(comparison->list, row)},
+                               {"date", format_day(comparison, recorded_until)},
+                               {"earlier", format_day(comparison, until)}),
             false);
 }
 
-static void compare_memberships(const struct comparing *at)
+/* Compares memberships with those on record. Of a person's rows, only the one that lasts longest counts. */
+static void compare_memberships(const struct entry_comparison *comparison)
 {
     g_autoptr(GHashTable) latest = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < at->rows->len; i++) {
-        struct import_row *row = at->rows->pdata[i], *best = g_hash_table_lookup(latest, row->id);
-        if (!best || membership_of(at, row) > membership_of(at, best))
+    for (guint i = 0; i < comparison->rows->len; i++) {
+        struct import_row *row = comparison->rows->pdata[i],
+                          *best = g_hash_table_lookup(latest, row->id);
+        if (!best || membership_of(comparison, row) > membership_of(comparison, best))
             (void)g_hash_table_insert(latest, row->id, row);
     }
-    for (guint i = 0; i < at->rows->len; i++) {
-        struct import_row *row = at->rows->pdata[i], *best = g_hash_table_lookup(latest, row->id);
-        wf_date kept = (wf_date)wf_number_in(json_array_get(at->people, i), "memberUntil");
-        if (row == best && membership_of(at, row)) {
-            compare_membership(at, row, kept);
-            if (membership_of(at, row) > kept)
-                judge_missed(at, row);
+    for (guint i = 0; i < comparison->rows->len; i++) {
+        struct import_row *row = comparison->rows->pdata[i],
+                          *best = g_hash_table_lookup(latest, row->id);
+        wf_date recorded_until =
+            (wf_date)wf_number_in(json_array_get(comparison->people, i), "memberUntil");
+        if (row == best && membership_of(comparison, row)) {
+            compare_membership(comparison, row, recorded_until);
+            if (membership_of(comparison, row) > recorded_until)
+                judge_missed(comparison, row);
             else if (!row->whose.shortens_membership)
-                import_share(at->list, row, IMPORT_SHARES_MEMBERSHIP);
-        } else if (at->answers->kind == IMPORT_MEMBERSHIPS) {
-            import_leave_out(row, import_format_text(at->list, TEXT_OUT_LATER_ROW,
+                import_share(comparison->list, row, IMPORT_SHARES_MEMBERSHIP);
+        } else if (comparison->answers->kind == IMPORT_MEMBERSHIPS) {
+            import_leave_out(row, import_format_text(comparison->list, TEXT_OUT_LATER_ROW,
                                                      {"row", wf_number(best->number)}));
         }
     }
 }
 
-static void note_replaced_days(const struct comparing *at, const GPtrArray *rows)
+static void note_replaced_days(const struct entry_comparison *comparison, const GPtrArray *rows)
 {
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
         wf_date endorsed = row->whose.replaces.endorsed, until = row->whose.replaces.until;
         if (row->whose.replaces.import && (endorsed != row->endorsed || until != row->until))
-            import_add_note(at->list, row,
-                            import_format_text(
-                                at->list, until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
-                                {"date", row->whose.replaces.is_start_assumed ? TEXT_SOME_DAY
-                                                                              : day(at, endorsed)},
-                                {"until", day(at, until)}));
+            import_add_note(comparison->list, row,
+                            import_format_text(comparison->list,
+                                               until ? TEXT_REPLACES_DAYS : TEXT_REPLACES_DAY,
+                                               {"date", row->whose.replaces.is_start_assumed
+                                                            ? TEXT_SOME_DAY
+                                                            : format_day(comparison, endorsed)},
+                                               {"until", format_day(comparison, until)}));
     }
 }
 
@@ -253,25 +268,26 @@ static bool may_bypass_reinstatement(const struct import_row *row)
 
 /* Renewal keeps an endorsement inactive if it arrives during a sanction, but not after the sanction
  * was lifted. In that case, this asks whether the person still needs a reinstatement. */
-static void judge_sanctions(const struct comparing *at)
+static void judge_sanctions(const struct entry_comparison *comparison)
 {
-    for (guint i = 0; i < at->rows->len; i++) {
-        struct import_row *row = at->rows->pdata[i];
-        const json_t *found = json_array_get(at->people, i);
+    for (guint i = 0; i < comparison->rows->len; i++) {
+        struct import_row *row = comparison->rows->pdata[i];
+        const json_t *found = json_array_get(comparison->people, i);
         if (!may_bypass_reinstatement(row))
             continue;
         const struct import_question question = {
             .code = "status-unclear",
-            .about = import_format_text(at->list, "row {{row}} after a sanction",
+            .about = import_format_text(comparison->list, "row {{row}} after a sanction",
                                         {"row", wf_number(row->number)}),
-            .text = import_format_text(at->list, TEXT_WAS_SANCTIONED,
-                                       {"person", import_row_person(at->list, row)}),
+            .text = import_format_text(comparison->list, TEXT_WAS_SANCTIONED,
+                                       {"person", import_row_person(comparison->list, row)}),
             .choices = {{"lapsed", TEXT_AWAITS_RETURN}, {"active", TEXT_SKIPS_RETURN}}};
-        const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
+        const struct import_reading reading = {.list = comparison->list,
+                                               .meanings = comparison->meanings};
         if (wf_flag_in(found, "isSanctioned") && !row->whose.has_died)
             row->whose.ending = NULL; /* it stays off the registry anyway */
         if (wf_flag_in(found, "isSanctioned"))
-            import_add_note(at->list, row, TEXT_UNDER_SANCTION);
+            import_add_note(comparison->list, row, TEXT_UNDER_SANCTION);
         else if (row->endorsed <= wf_number_in(found, "sanctionEnded") &&
                  g_strcmp0(import_choose(&reading, row, &question), "lapsed") == 0)
             row->standing = IMPORT_LAPSED;
@@ -280,13 +296,13 @@ static void judge_sanctions(const struct comparing *at)
 
 /* Asks the questions in `whose.ending`, except for rows that may be corrections, which come
  * first. */
-static void ask_endings(const struct comparing *at, const GPtrArray *ready)
+static void ask_endings(const struct entry_comparison *comparison, const GPtrArray *ready)
 {
     for (guint i = 0; i < ready->len; i++) {
         struct import_row *row = ready->pdata[i];
         if (row->whose.ending && !row->whose.doubt && import_has_part(row, IMPORT_PART_FACT))
-            (void)is_confirmed(at, row, "status-unclear",
-                               import_format_text(at->list, "row {{row}} after an ending",
+            (void)is_confirmed(comparison, row, "status-unclear",
+                               import_format_text(comparison->list, "row {{row}} after an ending",
                                                   {"row", wf_number(row->number)}),
                                row->whose.ending);
     }
@@ -295,45 +311,46 @@ static void ask_endings(const struct comparing *at, const GPtrArray *ready)
 /* ---- phone numbers and mailing addresses ---- */
 
 /* Returns the text if it is to be sent, or else "", which keeps what is on record. */
-static const char *compare_contact(const struct comparing *at, struct import_row *row,
-                                   const char *what, const char *text, size_t max, const char *kept)
+static const char *compare_contact(const struct entry_comparison *comparison,
+                                   struct import_row *row, const char *what, const char *text,
+                                   size_t max, const char *kept)
 {
     g_autofree char *key = g_strconcat(row->id, " ", what, NULL);
-    const char *earlier = wf_text_in(at->own, key);
+    const char *earlier = wf_text_in(comparison->own_keys, key);
     if (!text[0] || strcmp(text, earlier) == 0)
         return "";
     if (earlier[0] || !wf_text_is_clean(text, strlen(text), max)) {
-        import_add_note(at->list, row,
-                        import_format_text(at->list,
+        import_add_note(comparison->list, row,
+                        import_format_text(comparison->list,
                                            earlier[0] ? TEXT_CONTACT_OTHER_ROW : TEXT_CONTACT_UNFIT,
                                            {"what", what}));
         return "";
     }
-    wf_put_text(at->own, key, text);
+    wf_put_text(comparison->own_keys, key, text);
     if (strcmp(text, kept) == 0)
         return "";
     row->whose.takes_contact = true;
-    import_add_note(at->list, row,
-                    import_format_text(at->list,
+    import_add_note(comparison->list, row,
+                    import_format_text(comparison->list,
                                        kept[0] ? TEXT_CONTACT_REPLACED : TEXT_CONTACT_TAKEN,
                                        {"what", what}, {"text", text}, {"old", kept}));
     return text;
 }
 
-static void compare_contacts(const struct comparing *at)
+static void compare_contacts(const struct entry_comparison *comparison)
 {
-    for (guint i = 0; i < at->rows->len; i++) {
-        struct import_row *row = at->rows->pdata[i];
-        const json_t *kept = json_array_get(at->people, i);
+    for (guint i = 0; i < comparison->rows->len; i++) {
+        struct import_row *row = comparison->rows->pdata[i];
+        const json_t *kept = json_array_get(comparison->people, i);
         if (!import_has_part(row, IMPORT_PART_FACT))
             continue;
         if (row->phone[0] && strcmp(row->phone, wf_text_in(kept, "phone")) == 0)
-            import_share(at->list, row, IMPORT_SHARES_PHONE);
+            import_share(comparison->list, row, IMPORT_SHARES_PHONE);
         if (row->postal[0] && strcmp(row->postal, wf_text_in(kept, "postal")) == 0)
-            import_share(at->list, row, IMPORT_SHARES_POSTAL);
-        row->phone =
-            compare_contact(at, row, TEXT_PHONE, row->phone, PHONE_MAX, wf_text_in(kept, "phone"));
-        row->postal = compare_contact(at, row, TEXT_POSTAL, row->postal, POSTAL_MAX,
+            import_share(comparison->list, row, IMPORT_SHARES_POSTAL);
+        row->phone = compare_contact(comparison, row, TEXT_PHONE, row->phone, PHONE_MAX,
+                                     wf_text_in(kept, "phone"));
+        row->postal = compare_contact(comparison, row, TEXT_POSTAL, row->postal, POSTAL_MAX,
                                       wf_text_in(kept, "postal"));
     }
 }
@@ -370,8 +387,9 @@ void import_name_entry(struct import_row *row, const char *file, int index)
                      mark);
 }
 
-/* Returns the first row with this person, day, and title (or kind, if there is no title), or 0. Two
- * rows that both have times of day are left to import_times_judge(). */
+/* Returns the first row with this person, day, and title (or kind, if there is no title), or 0, and adds this row
+ * to `sessions`. A row with times of day matches only a row without them, which has a second key with a leading
+ * space. Two rows that both have times are left to import_times_judge(). */
 static unsigned find_session(json_t *sessions, const struct import_row *row)
 {
     g_autofree char *title = g_utf8_casefold(row->title, -1),
@@ -390,30 +408,30 @@ static unsigned find_session(json_t *sessions, const struct import_row *row)
  * second import is idempotent. Without one, it depends on this file and the row's position, and the
  * same facts in another file are a question. Sets `same_as` if an earlier row has the same
  * facts. */
-static void name_entries(const struct comparing *at)
+static void name_entries(const struct entry_comparison *comparison)
 {
-    g_autofree char *file = digest_of(at->source->table);
+    g_autofree char *file_digest = digest_of(comparison->source->table);
     json_auto_t *seen = json_object(), *first = json_object(), *sessions = json_object();
-    for (guint i = 0; i < at->rows->len; i++) {
-        struct import_row *row = at->rows->pdata[i];
+    for (guint i = 0; i < comparison->rows->len; i++) {
+        struct import_row *row = comparison->rows->pdata[i];
         g_autofree char *facts = facts_of(row), *key = g_strconcat(row->id, " ", facts, NULL);
-        int64_t before = wf_number_in(seen, key);
-        wf_put_number(seen, key, before + 1);
+        int64_t earlier_count = wf_number_in(seen, key);
+        wf_put_number(seen, key, earlier_count + 1);
         row->same_as = (unsigned)wf_number_in(first, key);
         /* Same-day hours with one supervisor are no question: import_judge_overlaps() drops
          * them. */
         bool is_supervised = row->topic >= IMPORT_SUPERVISION && row->provider_id[0];
         unsigned session = row->topic && !is_supervised ? find_session(sessions, row) : 0;
         row->whose.repeats = row->same_as && !row->times.to ? row->same_as : session;
-        if (!before)
+        if (!earlier_count)
             wf_put_number(first, key, row->number);
-        import_name_entry(row, row->title[0] ? "" : file,
-                          row->title[0] ? (int)before : (int)row->index);
+        import_name_entry(row, row->title[0] ? "" : file_digest,
+                          row->title[0] ? (int)earlier_count : (int)row->index);
         g_autofree char *own = g_strconcat(row->id, " ", row->whose.entry, NULL);
-        wf_put_flag(at->own, own, true);
-        if (!json_object_get(at->listed, row->id))
-            wf_put(at->listed, row->id, json_array());
-        wf_append(json_object_get(at->listed, row->id),
+        wf_put_flag(comparison->own_keys, own, true);
+        if (!json_object_get(comparison->listed, row->id))
+            wf_put(comparison->listed, row->id, json_array());
+        wf_append(json_object_get(comparison->listed, row->id),
                   json_pack("{s:i s:i s:i}", "row", (int)row->number, "on", row->on, "amount",
                             row->hundredths));
     }
@@ -421,7 +439,7 @@ static void name_entries(const struct comparing *at)
 
 /* ---- what is alike: one rule for the rows of lists and for forms ---- */
 
-static json_t *entry_asked(enum import_kind kind, const struct import_row *row)
+static json_t *entry_query(enum import_kind kind, const struct import_row *row)
 {
     int32_t days = kind == IMPORT_PAYMENTS ? IMPORT_NEAR_DAYS : 0;
     return json_pack("{s:s s:i s:i s:i s:s s:b s:s*}", "person", row->id, "on", row->on - days,
@@ -452,7 +470,8 @@ json_t *import_both_alike(const json_t *found, const json_t *standing)
     return alike;
 }
 
-/* A new array of some payments of that day that add up to `sum`, or NULL. */
+/* Returns a new array of payments from the day `on`, without `other_than`, that add up to `sum`, or NULL. `set`
+ * has a bit for each payment, and runs through all subsets. */
 static json_t *parts_of(int64_t sum, const json_t *payments, int64_t on, const json_t *other_than)
 {
     json_t *of_day[PARTS_MAX];
@@ -478,7 +497,8 @@ static json_t *parts_of(int64_t sum, const json_t *payments, int64_t on, const j
     return NULL;
 }
 
-/* One list has a card payment before the processor's fee, and another after it. */
+/* Whether two amounts differ by at most 5% plus 50 cents. One list may have a card payment before the processor's
+ * fee, and another after it. */
 static bool differ_by_card_fee(int64_t one, int64_t other)
 {
     enum { FEE_PERCENT = 5, FEE_FIXED = 50 };
@@ -520,7 +540,7 @@ static json_t *near_entries(enum import_kind kind, const struct import_row *row,
 json_t *import_ask_alike(const struct import_source *source, enum import_kind kind,
                          const struct import_row *row)
 {
-    json_auto_t *asked = json_pack("[o]", entry_asked(kind, row)), *people = NULL,
+    json_auto_t *asked = json_pack("[o]", entry_query(kind, row)), *people = NULL,
                 *standings = NULL;
     if (!import_ask_entries(source, kind, asked, &people, &standings))
         return NULL;
@@ -567,7 +587,7 @@ static bool is_later_fee(const struct import_row *row, const json_t *entry)
 
 /* A new array of the entries that the row may duplicate, without those of this list's other
  * rows. */
-static json_t *near_in_list(const struct comparing *at, const struct import_row *row,
+static json_t *near_in_list(const struct entry_comparison *comparison, const struct import_row *row,
                             const json_t *entries)
 {
     json_auto_t *foreign = json_array(), *beside = json_array();
@@ -575,28 +595,29 @@ static json_t *near_in_list(const struct comparing *at, const struct import_row 
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
         if (is_later_fee(row, one))
             continue;
-        if (!json_object_get(at->own, key) ||
+        if (!json_object_get(comparison->own_keys, key) ||
             strcmp(wf_text_in(one, "id"), row->whose.entry) == 0 || may_be_joined(row, one))
             (void)json_array_append(foreign, one);
     }
-    const json_t *listed = json_object_get(at->listed, row->id);
+    const json_t *listed = json_object_get(comparison->listed, row->id);
     for (size_t i = 0; json_array_size(foreign) > 0 && i < json_array_size(listed); i++) {
         if (wf_number_in(json_array_get(listed, i), "row") != row->number)
             (void)json_array_append(beside, json_array_get(listed, i));
     }
-    return near_entries(at->answers->kind, row, foreign, beside);
+    return near_entries(comparison->answers->kind, row, foreign, beside);
 }
 
 /* Picks the entry that the row most likely duplicates: its own, or else the nearest in date,
  * preferring one that no earlier row was matched with. */
-static const json_t *find_other(const struct comparing *at, const struct import_row *row,
-                                const json_t *entries)
+static const json_t *likeliest_duplicate(const struct entry_comparison *comparison,
+                                         const struct import_row *row, const json_t *entries)
 {
     const json_t *other = NULL;
     int64_t min = INT64_MAX;
     FOR_EACH_IN (one, entries) {
         g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
-        int64_t distance = (json_object_get(at->shared, key) ? INT32_MAX : 0) +
+        /* The lowest distance wins. Being shared weighs most, then each day apart, then a different amount. */
+        int64_t distance = (json_object_get(comparison->shared, key) ? INT32_MAX : 0) +
                            2 * ABS(wf_number_in(one, "on") - row->on) +
                            (wf_number_in(one, "amount") != row->hundredths);
         if (strcmp(wf_text_in(one, "id"), row->whose.entry) == 0)
@@ -609,36 +630,39 @@ static const json_t *find_other(const struct comparing *at, const struct import_
     return other;
 }
 
-static void share_entry(const struct comparing *at, struct import_row *row, const json_t *one)
+static void share_entry(const struct entry_comparison *comparison, struct import_row *row,
+                        const json_t *one)
 {
     g_autofree char *key = g_strconcat(row->id, " ", wf_text_in(one, "id"), NULL);
-    wf_put_flag(at->shared, key, true);
-    import_share(at->list, row, wf_text_in(one, "id"));
+    wf_put_flag(comparison->shared, key, true);
+    import_share(comparison->list, row, wf_text_in(one, "id"));
     if (json_object_get(one, "application"))
         row->whose.shared_with =
-            g_string_chunk_insert_const(at->list->texts, wf_text_in(one, "application"));
+            g_string_chunk_insert_const(comparison->list->texts, wf_text_in(one, "application"));
 }
 
-static const char *question_about(const struct comparing *at, const struct import_row *row,
-                                  const json_t *other, bool was_removed)
+static const char *question_about(const struct entry_comparison *comparison,
+                                  const struct import_row *row, const json_t *other,
+                                  bool was_removed)
 {
-    int64_t its = wf_number_in(other, "amount");
-    size_t more = json_array_size(json_object_get(other, "with"));
+    int64_t entry_amount = wf_number_in(other, "amount");
+    size_t other_parts = json_array_size(json_object_get(other, "with"));
     const char *application = wf_text_in(other, "application");
     const char *text = was_removed ? TEXT_HOURS_WERE_REMOVED : TEXT_MAY_BE_ENTERED;
-    if (at->answers->kind == IMPORT_PAYMENTS)
+    if (comparison->answers->kind == IMPORT_PAYMENTS)
         text = was_removed                         ? TEXT_PAYMENT_WAS_REMOVED
                : wf_number_in(other, "returnedOn") ? TEXT_PAYMENT_WAS_RETURNED
-               : more                              ? TEXT_MAY_BE_SUM
+               : other_parts                       ? TEXT_MAY_BE_SUM
                : wf_flag_in(other, "isClose")      ? TEXT_MAY_BE_NET
-               : its > row->hundredths             ? TEXT_MAY_BE_PART
+               : entry_amount > row->hundredths    ? TEXT_MAY_BE_PART
                : application[0]                    ? TEXT_MAY_BE_FEE
                                                    : TEXT_MAY_BE_PAID;
-    return import_format_text(at->list, text, {"person", import_row_person(at->list, row)},
-                              {"amount", amount(at, more ? row->hundredths : its)},
-                              {"date", day(at, wf_number_in(other, "on"))},
-                              {"count", wf_number((int64_t)more + 1)}, {"application", application},
-                              {"fee", import_fee_name(wf_number_in(other, "kind"))});
+    return import_format_text(
+        comparison->list, text, {"person", import_row_person(comparison->list, row)},
+        {"amount", format_amount(comparison, other_parts ? row->hundredths : entry_amount)},
+        {"date", format_day(comparison, wf_number_in(other, "on"))},
+        {"count", wf_number((int64_t)other_parts + 1)}, {"application", application},
+        {"fee", import_fee_name(wf_number_in(other, "kind"))});
 }
 
 /* ---- what the ID of an entry does not say: its supervisor, or its fee ---- */
@@ -665,6 +689,8 @@ static const char *listed_fee(const struct import_row *row)
     return purpose_fee(row) ? import_fee_name(purpose_fee(row)) : TEXT_APPLICATION_FEE;
 }
 
+/* Whether the entry names another supervisor or fee than the row. A row for an application or a reinstatement fits
+ * any fee of an application. */
 static bool has_other_details(const struct import_row *row, const json_t *entry)
 {
     int64_t kind = wf_number_in(entry, "kind");
@@ -691,17 +717,17 @@ static const json_t *separate_from_same_id(struct import_row *row, const json_t 
     return NULL;
 }
 
-static const char *difference_from(const struct comparing *at, const struct import_row *row,
-                                   const json_t *entry)
+static const char *difference_from(const struct entry_comparison *comparison,
+                                   const struct import_row *row, const json_t *entry)
 {
     const char *name = wf_text_in(entry, "providerName");
     if (!name[0])
         name = wf_text_in(entry, "provider")[0] ? TEXT_SOMEONE_ELSE : TEXT_NOT_NAMED;
     return import_format_text(
-        at->list, row->topic ? TEXT_OTHER_SUPERVISOR : TEXT_OTHER_FEE,
-        {"person", import_row_person(at->list, row)},
-        {"amount", amount(at, wf_number_in(entry, "amount"))},
-        {"date", day(at, wf_number_in(entry, "on"))},
+        comparison->list, row->topic ? TEXT_OTHER_SUPERVISOR : TEXT_OTHER_FEE,
+        {"person", import_row_person(comparison->list, row)},
+        {"amount", format_amount(comparison, wf_number_in(entry, "amount"))},
+        {"date", format_day(comparison, wf_number_in(entry, "on"))},
         {"kept", row->topic ? name : import_fee_name(wf_number_in(entry, "kind"))},
         {"listed",
          row->topic ? (row->provider_id[0] ? row->provider : TEXT_NOT_NAMED) : listed_fee(row)});
@@ -709,66 +735,77 @@ static const char *difference_from(const struct comparing *at, const struct impo
 
 /* Adds to the question that the row and the entry name different fees. They may still be one
  * payment, since two people may label one check differently. */
-static const char *with_fees(const struct comparing *at, const struct import_row *row,
-                             const char *question, const json_t *entry)
+static const char *with_fees(const struct entry_comparison *comparison,
+                             const struct import_row *row, const char *question,
+                             const json_t *entry)
 {
-    if (at->answers->kind != IMPORT_PAYMENTS || !has_other_details(row, entry))
+    if (comparison->answers->kind != IMPORT_PAYMENTS || !has_other_details(row, entry))
         return question;
-    return import_format_text(at->list, TEXT_FEES_DIFFER, {"question", question},
+    return import_format_text(comparison->list, TEXT_FEES_DIFFER, {"question", question},
                               {"kept", import_fee_name(wf_number_in(entry, "kind"))},
                               {"listed", listed_fee(row)});
 }
 
 /* A row gets only one answer, so this adds its other possible duplicates to the question: a
  * `removed` entry (may be NULL), and an earlier row. */
-static const char *with_other_doubts(const struct comparing *at, const struct import_row *row,
-                                     const char *question, const json_t *removed)
+static const char *with_other_doubts(const struct entry_comparison *comparison,
+                                     const struct import_row *row, const char *question,
+                                     const json_t *removed)
 {
     if (removed)
-        question = import_format_text(at->list, TEXT_OR_REMOVED, {"question", question},
-                                      {"amount", amount(at, wf_number_in(removed, "amount"))},
-                                      {"date", day(at, wf_number_in(removed, "on"))});
+        question = import_format_text(
+            comparison->list, TEXT_OR_REMOVED, {"question", question},
+            {"amount", format_amount(comparison, wf_number_in(removed, "amount"))},
+            {"date", format_day(comparison, wf_number_in(removed, "on"))});
     if (row->whose.repeats)
-        question = import_format_text(at->list, TEXT_OR_REPEAT, {"question", question},
+        question = import_format_text(comparison->list, TEXT_OR_REPEAT, {"question", question},
                                       {"row", wf_number(row->whose.repeats)});
     return question;
 }
 
 /* Asks about a row that differs from an entry only in its supervisor or fee, and returns true if it
  * is to come in. "Skip the rest" does not answer this, since someone has to see the difference. */
-static bool confirm_separate_entry(const struct comparing *at, struct import_row *row,
-                                   const json_t *entry, const json_t *removed)
+static bool confirm_separate_entry(const struct entry_comparison *comparison,
+                                   struct import_row *row, const json_t *entry,
+                                   const json_t *removed)
 {
-    const char *answer = import_indexed_answer(at->on_record, row->number);
+    const char *answer = import_indexed_answer(comparison->on_record, row->number);
     if (g_strcmp0(answer, "take") == 0) {
-        import_share(at->list, row, row->whose.entry);
+        import_share(comparison->list, row, row->whose.entry);
         return true;
     }
     if (g_strcmp0(answer, "correct") == 0) {
         import_leave_out(row, TEXT_OUT_CORRECTS_ENTRY);
         return false;
     }
-    share_entry(at, row, entry);
+    share_entry(comparison, row, entry);
     if (g_strcmp0(answer, "skip") == 0) {
         import_leave_out(row, TEXT_OUT_HERE);
         return false;
     }
     g_autofree char *option = g_strdup_printf("--on-record %u=take (or %u=correct, or %u=skip)",
                                               row->number, row->number, row->number);
-    import_list_ask(at->list, row, "on-record", option,
-                    with_other_doubts(at, row,
-                                      import_with_refund(at->source, at->list,
-                                                         difference_from(at, row, entry), entry),
-                                      removed));
-    import_offer(at->list, row, "take", TEXT_IS_ANOTHER_ENTRY);
-    import_offer(at->list, row, "correct", TEXT_CORRECTS_ENTRY);
-    import_offer(at->list, row, "skip", TEXT_IS_SAME_ENTRY);
+    import_list_ask(
+        comparison->list, row, "on-record", option,
+        with_other_doubts(comparison, row,
+                          import_with_refund(comparison->source, comparison->list,
+                                             difference_from(comparison, row, entry), entry),
+                          removed));
+    import_offer(comparison->list, row, "take", TEXT_IS_ANOTHER_ENTRY);
+    import_offer(comparison->list, row, "correct", TEXT_CORRECTS_ENTRY);
+    import_offer(comparison->list, row, "skip", TEXT_IS_SAME_ENTRY);
     return false;
 }
 
-/* `found` and `standing` are the owners' answers.  True if the row is to come in. */
-static bool compare_entry(const struct comparing *at, struct import_row *row, const json_t *found,
-                          const json_t *standing)
+/* Compares a payment or hours with the answers of intake (`found`) and renewal (`standing`, NULL for hours), and
+ * returns true if the row is to come in. The first case that applies decides:
+ *   its ID or its supervision is on record                the row is left out
+ *   an entry differs only in its supervisor or fee        confirm_separate_entry() asks
+ *   it resembles a live or removed entry, may correct
+ *   one, or repeats an earlier row                        confirm_not_duplicate() asks
+ *   none of these                                         the row comes in */
+static bool compare_entry(const struct entry_comparison *comparison, struct import_row *row,
+                          const json_t *found, const json_t *standing)
 {
     json_auto_t *alike = import_both_alike(found, standing), *removed = json_array();
     (void)json_array_extend(removed, json_object_get(found, "removed"));
@@ -781,65 +818,73 @@ static bool compare_entry(const struct comparing *at, struct import_row *row, co
             import_leave_out(row, TEXT_OUT_SUPERVISED);
         else
             continue;
-        share_entry(at, row, one);
+        share_entry(comparison, row, one);
     }
-    json_auto_t *near = near_in_list(at, row, alike), *gone = near_in_list(at, row, removed);
-    const json_t *kept = find_other(at, row, near), *lost = find_other(at, row, gone),
-                 *other = kept ? kept : lost;
-    if (!twin && kept && row->topic && has_other_details(row, kept))
-        twin = kept;
+    json_auto_t *near = near_in_list(comparison, row, alike),
+                *near_removed = near_in_list(comparison, row, removed);
+    const json_t *live_match = likeliest_duplicate(comparison, row, near),
+                 *removed_match = likeliest_duplicate(comparison, row, near_removed),
+                 *match = live_match ? live_match : removed_match;
+    if (!twin && live_match && row->topic && has_other_details(row, live_match))
+        twin = live_match;
     if (!row->is_left_out && twin)
-        return confirm_separate_entry(at, row, twin, lost);
-    if (!row->is_left_out && row->whose.corrects && !other)
-        return confirm_not_duplicate(at, row, row->whose.corrects, false);
-    if (row->is_left_out || (!other && !row->whose.repeats))
+        return confirm_separate_entry(comparison, row, twin, removed_match);
+    if (!row->is_left_out && row->whose.corrects && !match)
+        return confirm_not_duplicate(comparison, row, row->whose.corrects, false);
+    if (row->is_left_out || (!match && !row->whose.repeats))
         return !row->is_left_out;
-    if (!other)
+    if (!match)
         return confirm_not_duplicate(
-            at, row,
-            import_format_text(at->list, row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
+            comparison, row,
+            import_format_text(comparison->list,
+                               row->same_as ? TEXT_MAY_BE_ROW : TEXT_MAY_BE_SESSION,
                                {"row", wf_number(row->whose.repeats)}),
             false);
-    const char *question = kept && row->whose.corrects
-                               ? row->whose.corrects
-                               : with_fees(at, row, question_about(at, row, other, !kept), other);
-    bool counts = confirm_not_duplicate(
-        at, row, with_other_doubts(at, row, question, kept ? lost : NULL), !kept);
+    const char *question =
+        live_match && row->whose.corrects
+            ? row->whose.corrects
+            : with_fees(comparison, row, question_about(comparison, row, match, !live_match),
+                        match);
+    bool comes_in = confirm_not_duplicate(
+        comparison, row,
+        with_other_doubts(comparison, row, question, live_match ? removed_match : NULL),
+        !live_match);
     /* Share the entry even while the question is open, so that its Undo can warn about this row. */
-    if (kept && counts)
-        import_share(at->list, row, row->whose.entry);
-    else if (kept)
-        share_entry(at, row, kept);
-    for (size_t i = 0; !counts && i < json_array_size(json_object_get(kept, "with")); i++)
-        share_entry(at, row, json_array_get(json_object_get(kept, "with"), i));
-    return counts;
+    if (live_match && comes_in)
+        import_share(comparison->list, row, row->whose.entry);
+    else if (live_match)
+        share_entry(comparison, row, live_match);
+    for (size_t i = 0; !comes_in && i < json_array_size(json_object_get(live_match, "with")); i++)
+        share_entry(comparison, row, json_array_get(json_object_get(live_match, "with"), i));
+    return comes_in;
 }
 
-static void compare_hours(const struct comparing *at, struct import_row *row, const json_t *found)
+static void compare_hours(const struct entry_comparison *comparison, struct import_row *row,
+                          const json_t *found)
 {
     if (json_object_get(found, "refusal")) { /* so that no row is asked about and then refused */
-        import_leave_out(
-            row, g_string_chunk_insert_const(at->list->texts, wf_text_in(found, "refusal")));
+        import_leave_out(row, g_string_chunk_insert_const(comparison->list->texts,
+                                                          wf_text_in(found, "refusal")));
         return;
     }
-    if (!compare_entry(at, row, found, NULL))
+    if (!compare_entry(comparison, row, found, NULL))
         return;
     if (wf_text_in(found, "providerName")[0])
-        import_add_note(at->list, row,
-                        import_format_text(at->list, TEXT_SUPERVISED_BY,
+        import_add_note(comparison->list, row,
+                        import_format_text(comparison->list, TEXT_SUPERVISED_BY,
                                            {"name", wf_text_in(found, "providerName")}));
     if (row->until < row->whose.hours_from)
-        import_add_note(at->list, row, TEXT_HOURS_TOO_OLD);
+        import_add_note(comparison->list, row, TEXT_HOURS_TOO_OLD);
     if (wf_flag_in(found, "isApplying") &&
-        (row->is_endorsed ||
-         is_confirmed(at, row, "hours-of-applicant", "hours of applicants", TEXT_ONLY_APPLICANT)))
-        import_add_note(at->list, row, TEXT_NOT_FOR_APPLICATION);
+        (row->is_endorsed || is_confirmed(comparison, row, "hours-of-applicant",
+                                          "hours of applicants", TEXT_ONLY_APPLICANT)))
+        import_add_note(comparison->list, row, TEXT_NOT_FOR_APPLICATION);
 }
 
 /* ---- which fee a payment is for ---- */
 
 /* "renewal", or "A-7:processing" */
-static const char *fee_value(const struct comparing *at, const json_t *fee)
+static const char *fee_value(const struct entry_comparison *comparison, const json_t *fee)
 {
     static const char *const words[] = {[FEE(REGISTRATION)] = "registration",
                                         [FEE(PROCESSING)] = "processing",
@@ -849,72 +894,79 @@ static const char *fee_value(const struct comparing *at, const json_t *fee)
     const char *application = wf_text_in(fee, "application");
     g_autofree char *value =
         g_strconcat(application, application[0] ? ":" : "", words[wf_number_in(fee, "kind")], NULL);
-    return g_string_chunk_insert_const(at->list->texts, value);
+    return g_string_chunk_insert_const(comparison->list->texts, value);
 }
 
-static const char *fee_label(const struct comparing *at, const json_t *fee)
+static const char *fee_label(const struct entry_comparison *comparison, const json_t *fee)
 {
     const char *name = import_fee_name(wf_number_in(fee, "kind"));
     if (!json_object_get(fee, "application"))
         return name;
-    return import_format_text(at->list, TEXT_FEE_OF_APPLICATION, {"fee", name},
-                              {"endorsement", import_title(at->source, at->answers, fee)});
+    return import_format_text(
+        comparison->list, TEXT_FEE_OF_APPLICATION, {"fee", name},
+        {"endorsement", import_title(comparison->source, comparison->answers, fee)});
 }
 
 /* A new array of the fees that the row may pay. If a reinstatement requires an application, its fee
  * can be paid only on that application, and *lacks_application is set for such a row. */
-static json_t *fees_of(const struct import_row *row, const json_t *open, const json_t *standing,
-                       bool *lacks_application)
+static json_t *candidate_fees(const struct import_row *row, const json_t *application_fees,
+                              const json_t *standing, bool *lacks_application)
 {
     json_t *fees = json_array();
     const json_t *way_back = json_object_get(standing, "wayBack");
-    bool is_unsaid = row->purpose == IMPORT_FOR_UNSAID;
+    bool has_no_purpose = row->purpose == IMPORT_FOR_UNSAID;
     bool must_apply = wf_flag_in(way_back, "isByApplication");
     bool can_renew =
         row->is_endorsed && (!must_apply || row->on <= wf_number_in(standing, "lastDay"));
-    FOR_EACH_IN (fee, open) {
-        bool is_for_another = is_unsaid ? wf_number_in(fee, "owed") != for_fees(row)
-                                        : row->purpose == IMPORT_FOR_REINSTATEMENT && way_back;
+    FOR_EACH_IN (fee, application_fees) {
+        /* A closed application's fee is skipped if a row without a purpose pays another amount than it owes, or if
+         * the row is for a reinstatement and the standing has a "wayBack". */
+        bool is_for_another = has_no_purpose ? wf_number_in(fee, "owed") != amount_for_fees(row)
+                                             : row->purpose == IMPORT_FOR_REINSTATEMENT && way_back;
         if (wf_flag_in(fee, "isClosed") && is_for_another)
             continue;
         if (row->purpose == IMPORT_FOR_APPLICATION || wf_number_in(fee, "kind") == named_fee(row) ||
             (row->purpose == IMPORT_FOR_REINSTATEMENT && wf_flag_in(fee, "isReturn")) ||
-            (is_unsaid && (wf_number_in(fee, "owed") > 0 || !can_renew)))
+            (has_no_purpose && (wf_number_in(fee, "owed") > 0 || !can_renew)))
             (void)json_array_append(fees, fee);
     }
     *lacks_application = row->purpose == IMPORT_FOR_REINSTATEMENT && must_apply;
+    /* An endorsed person's row may also pay a fee of their standing, unless it must be for an application. */
     bool is_of_application = row->purpose >= IMPORT_FOR_APPLICATION || *lacks_application ||
-                             (is_unsaid && !can_renew && json_array_size(fees) > 0);
+                             (has_no_purpose && !can_renew && json_array_size(fees) > 0);
     if (row->is_endorsed && !is_of_application)
-        wf_append(fees, json_pack("{s:i}", "kind", is_unsaid ? FEE(RENEWAL) : purpose_fee(row)));
+        wf_append(fees,
+                  json_pack("{s:i}", "kind", has_no_purpose ? FEE(RENEWAL) : purpose_fee(row)));
     return fees;
 }
 
 /* The fee that the answer names, or else the only fee that the row can mean, or NULL. An
  * application's fee is recognized by the row's purpose or by the amount owed. */
-static const json_t *fee_meant(const struct comparing *at, const struct import_row *row,
-                               const json_t *fees, const char *answer)
+static const json_t *fee_meant(const struct entry_comparison *comparison,
+                               const struct import_row *row, const json_t *fees, const char *answer)
 {
     const json_t *meant = NULL;
     size_t count = 0;
     FOR_EACH_IN (fee, fees) {
-        bool is_standings = !json_object_get(fee, "application");
-        if (g_strcmp0(answer, fee_value(at, fee)) == 0)
+        bool is_standing_fee = !json_object_get(fee, "application");
+        if (g_strcmp0(answer, fee_value(comparison, fee)) == 0)
             return fee;
-        if (is_standings && json_array_size(fees) > 1)
-            count += 2;
+        if (is_standing_fee && json_array_size(fees) > 1)
+            count += 2; /* beside other fees, it always makes the row ambiguous */
         bool is_named =
             wf_number_in(fee, "kind") == named_fee(row) && wf_number_in(fee, "owed") > 0;
-        if (is_standings || ((is_named || wf_number_in(fee, "owed") == for_fees(row)) &&
-                             !json_object_get(at->paid, fee_value(at, fee)))) {
+        if (is_standing_fee ||
+            ((is_named || wf_number_in(fee, "owed") == amount_for_fees(row)) &&
+             !json_object_get(comparison->paid_fees, fee_value(comparison, fee)))) {
             meant = fee;
             count++;
         }
     }
-    /* Money for a withdrawn or expired application may be meant for a new one. */
-    /* The parts of a split payment share their answer, which may be about another part. */
-    bool is_open = !answer || row->payer;
-    return count == 1 && is_open && !wf_flag_in(meant, "isGivenUp") ? meant : NULL;
+    /* An answer that names none of these fees rules out a guess, except for a part of a split payment
+     * (`row->payer`): the parts share one answer, which may be about another part. A withdrawn or expired
+     * application ("isGivenUp") is never guessed, since the money may be meant for a new one. */
+    bool may_guess = !answer || row->payer;
+    return count == 1 && may_guess && !wf_flag_in(meant, "isGivenUp") ? meant : NULL;
 }
 
 /* Chooses the wording of the question which fee is meant. If the amount is the sum of two fees, it
@@ -925,37 +977,38 @@ static const char *fee_question(const struct import_row *row, const json_t *fees
     FOR_EACH_IN (fee, fees) {
         const char *application = wf_text_in(fee, "application");
         int64_t before = wf_number_in(sums, application), owed = wf_number_in(fee, "owed");
-        if (before > 0 && owed > 0 && before + owed == for_fees(row))
+        if (before > 0 && owed > 0 && before + owed == amount_for_fees(row))
             return wf_flag_in(fee, "isReturn") ? TEXT_WHICH_FEE_OF_RETURN : TEXT_WHICH_FEE_OF_TWO;
         wf_put_number(sums, application, before + owed);
     }
     return TEXT_WHICH_FEE;
 }
 
-static void ask_fee(const struct comparing *at, struct import_row *row, const json_t *fees)
+static void ask_fee(const struct entry_comparison *comparison, struct import_row *row,
+                    const json_t *fees)
 {
     g_autoptr(GString) option = g_string_new(NULL);
     g_string_printf(option, "--fee %u=", row->number);
     for (size_t i = 0; i < json_array_size(fees); i++) {
         const json_t *fee = json_array_get(fees, i);
         int64_t owed = wf_number_in(fee, "owed");
-        g_string_append_printf(option, "%s%s", fee_value(at, fee), i ? ", " : " (or ");
-        import_offer(at->list, row, fee_value(at, fee),
-                     owed > 0
-                         ? import_format_text(at->list, TEXT_FEE_OWED, {"fee", fee_label(at, fee)},
-                                              {"amount", amount(at, owed)})
-                         : fee_label(at, fee));
+        g_string_append_printf(option, "%s%s", fee_value(comparison, fee), i ? ", " : " (or ");
+        import_offer(comparison->list, row, fee_value(comparison, fee),
+                     owed > 0 ? import_format_text(comparison->list, TEXT_FEE_OWED,
+                                                   {"fee", fee_label(comparison, fee)},
+                                                   {"amount", format_amount(comparison, owed)})
+                              : fee_label(comparison, fee));
     }
-    import_offer(at->list, row, "skip", TEXT_NO_FEE);
-    import_list_ask(at->list, row, "which-fee", g_string_append(option, "skip)")->str,
-                    import_format_text(at->list, fee_question(row, fees),
-                                       {"person", import_row_person(at->list, row)},
-                                       {"amount", amount(at, row->hundredths)}));
+    import_offer(comparison->list, row, "skip", TEXT_NO_FEE);
+    import_list_ask(comparison->list, row, "which-fee", g_string_append(option, "skip)")->str,
+                    import_format_text(comparison->list, fee_question(row, fees),
+                                       {"person", import_row_person(comparison->list, row)},
+                                       {"amount", format_amount(comparison, row->hundredths)}));
 }
 
 /* Prepares a question if the payment may be for an earlier renewal that the account never charged,
  * such as one before the import. It would become a credit. Rows of one month share the question. */
-static void judge_earlier(const struct comparing *at, struct import_row *row,
+static void judge_earlier(const struct entry_comparison *comparison, struct import_row *row,
                           const json_t *standing)
 {
     char on[WF_DATE_TEXT], due[WF_DATE_TEXT];
@@ -964,9 +1017,9 @@ static void judge_earlier(const struct comparing *at, struct import_row *row,
     wf_date_format(row->on, on);
     wf_date_format((wf_date)wf_number_in(standing, "due"), due);
     g_autofree char *about = g_strdup_printf("paid in %.7s, due %s", on, due);
-    row->whose.doubt_about = g_string_chunk_insert_const(at->list->texts, about);
-    row->whose.renewal_doubt =
-        import_format_text(at->list, TEXT_MAY_BE_EARLIER, {"date", day(at, row->on)});
+    row->whose.doubt_about = g_string_chunk_insert_const(comparison->list->texts, about);
+    row->whose.renewal_doubt = import_format_text(comparison->list, TEXT_MAY_BE_EARLIER,
+                                                  {"date", format_day(comparison, row->on)});
 }
 
 /* ---- an amount that does not fit ---- */
@@ -982,32 +1035,37 @@ bool import_is_long_before(wf_date paid, wf_date registered)
     return paid + EARLY_DAYS < registered;
 }
 
-static void judge_day(const struct comparing *at, struct import_row *row, const json_t *fee)
+static void judge_day(const struct entry_comparison *comparison, struct import_row *row,
+                      const json_t *fee)
 {
     wf_date registered = (wf_date)wf_number_in(fee, "registeredOn");
     if (import_is_long_before(row->on, registered))
-        (void)is_confirmed(
-            at, row, "paid-early",
-            import_format_text(at->list, "row {{row}} paid early", {"row", wf_number(row->number)}),
-            import_format_text(at->list, TEXT_PAID_EARLY, {"date", day(at, row->on)},
-                               {"registered", day(at, registered)}));
+        (void)is_confirmed(comparison, row, "paid-early",
+                           import_format_text(comparison->list, "row {{row}} paid early",
+                                              {"row", wf_number(row->number)}),
+                           import_format_text(comparison->list, TEXT_PAID_EARLY,
+                                              {"date", format_day(comparison, row->on)},
+                                              {"registered", format_day(comparison, registered)}));
 }
 
 /* Asks about an amount far above the debt. Rows with the same amount and debt share the answer. */
-static void judge_amount(const struct comparing *at, struct import_row *row, int64_t owed)
+static void judge_amount(const struct entry_comparison *comparison, struct import_row *row,
+                         int64_t owed)
 {
-    if (!row->has_more_than_fee && import_is_far_above(for_fees(row), owed))
-        (void)is_confirmed(at, row, "amount-high",
-                           import_format_text(at->list, "{{amount}} for {{owed}}",
-                                              {"amount", wf_hundredths(row->hundredths, "", "")},
-                                              {"owed", wf_hundredths(owed, "", "")}),
-                           import_format_text(at->list,
-                                              owed > 0 ? TEXT_FAR_TOO_MUCH : TEXT_MUCH_FOR_NOTHING,
-                                              {"amount", amount(at, row->hundredths)},
-                                              {"owed", amount(at, owed)}));
+    if (!row->has_more_than_fee && import_is_far_above(amount_for_fees(row), owed))
+        (void)is_confirmed(
+            comparison, row, "amount-high",
+            import_format_text(comparison->list, "{{amount}} for {{owed}}",
+                               {"amount", wf_hundredths(row->hundredths, "", "")},
+                               {"owed", wf_hundredths(owed, "", "")}),
+            import_format_text(comparison->list,
+                               owed > 0 ? TEXT_FAR_TOO_MUCH : TEXT_MUCH_FOR_NOTHING,
+                               {"amount", format_amount(comparison, row->hundredths)},
+                               {"owed", format_amount(comparison, owed)}));
 }
 
-/* The rest of a reinstatement fee counts for the other fees of its application. */
+/* Returns what is owed on `fee`. For a reinstatement fee it adds the other fees of the same application, since the
+ * rest of that payment counts for them. */
 static int64_t owed_in_all(const struct import_row *row, const json_t *fee, const json_t *open)
 {
     int64_t owed = wf_number_in(fee, "owed");
@@ -1037,57 +1095,60 @@ static void note_balance(const struct import_source *source, struct import_list 
 static int64_t set_rest_aside(const struct import_source *source, struct import_list *list,
                               struct import_row *row, int64_t extra)
 {
-    bool does = row->has_more_than_fee && !row->set_aside && extra > 0 && extra < row->hundredths;
-    row->set_aside += does ? (int32_t)extra : 0;
+    bool sets_extra_aside =
+        row->has_more_than_fee && !row->set_aside && extra > 0 && extra < row->hundredths;
+    row->set_aside += sets_extra_aside ? (int32_t)extra : 0;
     if (row->set_aside)
         import_add_note(list, row,
                         import_format_text(list, TEXT_SETS_ASIDE,
                                            {"amount", wf_money(import_locale(source),
                                                                source->currency, row->set_aside)}));
-    return does ? extra : 0;
+    return sets_extra_aside ? extra : 0;
 }
 
 /* Notes what remains owed or overpaid on an application's fee, counting the list's earlier rows. */
-static void note_excess(const struct comparing *at, struct import_row *row, const json_t *fee,
-                        int64_t owed)
+static void note_excess(const struct entry_comparison *comparison, struct import_row *row,
+                        const json_t *fee, int64_t owed)
 {
     if (!import_has_part(row, IMPORT_PART_FACT))
         return;
-    g_autofree char *key = g_strconcat("sum ", fee_value(at, fee), NULL);
-    (void)set_rest_aside(at->source, at->list, row,
-                         wf_number_in(at->paid, key) + row->hundredths - owed);
-    int64_t paid = for_fees(row), sum = wf_number_in(at->paid, key) + paid,
+    g_autofree char *key = g_strconcat("sum ", fee_value(comparison, fee), NULL);
+    (void)set_rest_aside(comparison->source, comparison->list, row,
+                         wf_number_in(comparison->paid_fees, key) + row->hundredths - owed);
+    int64_t paid = amount_for_fees(row), sum = wf_number_in(comparison->paid_fees, key) + paid,
             excess = MIN(sum - owed, paid);
-    wf_put_number(at->paid, key, sum);
-    note_balance(at->source, at->list, row, TEXT_PAYS_TOO_MUCH, excess);
-    note_balance(at->source, at->list, row, TEXT_LEAVES_OWED, owed - sum);
+    wf_put_number(comparison->paid_fees, key, sum);
+    note_balance(comparison->source, comparison->list, row, TEXT_PAYS_TOO_MUCH, excess);
+    note_balance(comparison->source, comparison->list, row, TEXT_LEAVES_OWED, owed - sum);
 }
 
 /* Sets *owes if any of the debts is open.  True if the amount is 100 times one of them, or their sum. */
 static bool is_hundredfold(const struct import_row *row, const json_t *debts, bool *owes)
 {
     int64_t sum = 0;
-    bool is = false;
+    bool matches = false;
     for (size_t i = 0; i < json_array_size(debts); i++) {
         int64_t owed = wf_number_in(json_array_get(debts, i), "owed");
         sum += owed;
-        is |= row->hundredths == 100 * owed || row->hundredths == 100 * sum;
+        matches |= row->hundredths == 100 * owed || row->hundredths == 100 * sum;
     }
     *owes |= sum > 0;
-    return is;
+    return matches;
 }
 
 /* Asks whether the amounts are cents, if each row that has a debt pays 100 times as much.
  * import_payment_row.c applies the answer. */
-static void ask_cents(const struct comparing *at, const json_t *standings)
+static void ask_cents(const struct entry_comparison *comparison, const json_t *standings)
 {
-    const struct import_reading reading = {.list = at->list, .meanings = at->meanings};
+    const struct import_reading reading = {.list = comparison->list,
+                                           .meanings = comparison->meanings};
     const struct import_row *example = NULL;
-    for (guint i = 0; i < at->rows->len; i++) {
-        const struct import_row *row = at->rows->pdata[i];
+    for (guint i = 0; i < comparison->rows->len; i++) {
+        const struct import_row *row = comparison->rows->pdata[i];
         json_auto_t *own = json_pack("[O]", json_array_get(standings, i));
         bool owes = false;
-        if (is_hundredfold(row, json_object_get(json_array_get(at->people, i), "fees"), &owes) ||
+        if (is_hundredfold(row, json_object_get(json_array_get(comparison->people, i), "fees"),
+                           &owes) ||
             is_hundredfold(row, own, &owes))
             example = example ? example : row;
         else if (owes || row->hundredths % 100 != 0)
@@ -1098,21 +1159,21 @@ static void ask_cents(const struct comparing *at, const json_t *standings)
     const struct import_question question = {
         .code = "unit-unclear",
         .about = IMPORT_AMOUNTS_UNIT,
-        .text = import_format_text(at->list, TEXT_MAY_BE_CENTS,
-                                   {"amount", amount(at, example->hundredths)},
-                                   {"owed", amount(at, example->hundredths / 100)}),
+        .text = import_format_text(comparison->list, TEXT_MAY_BE_CENTS,
+                                   {"amount", format_amount(comparison, example->hundredths)},
+                                   {"owed", format_amount(comparison, example->hundredths / 100)}),
         .choices = {{"cents", TEXT_IN_CENTS}, {"dollars", TEXT_IN_DOLLARS}}};
-    for (guint i = 0; i < at->rows->len; i++)
-        (void)import_choose(&reading, at->rows->pdata[i], &question);
+    for (guint i = 0; i < comparison->rows->len; i++)
+        (void)import_choose(&reading, comparison->rows->pdata[i], &question);
 }
 
-static void choose_fee(const struct comparing *at, struct import_row *row, const json_t *open,
-                       const json_t *standing)
+static void choose_fee(const struct entry_comparison *comparison, struct import_row *row,
+                       const json_t *open, const json_t *standing)
 {
-    const char *answer = import_indexed_answer(at->fees, row->number);
+    const char *answer = import_indexed_answer(comparison->fees, row->number);
     bool lacks_application = false;
-    json_auto_t *fees = fees_of(row, open, standing, &lacks_application);
-    const json_t *fee = fee_meant(at, row, fees, answer);
+    json_auto_t *fees = candidate_fees(row, open, standing, &lacks_application);
+    const json_t *fee = fee_meant(comparison, row, fees, answer);
     if (json_array_size(fees) == 0 && lacks_application) {
         import_leave_out(row, TEXT_OUT_RETURN_APPLICATION);
     } else if (json_array_size(fees) == 0) {
@@ -1121,33 +1182,33 @@ static void choose_fee(const struct comparing *at, struct import_row *row, const
     } else if (g_strcmp0(answer, "skip") == 0) {
         import_leave_out(row, TEXT_OUT_ASKED);
     } else if (!fee) {
-        ask_fee(at, row, fees);
+        ask_fee(comparison, row, fees);
     } else {
         row->whose.fee_kind = (int32_t)wf_number_in(fee, "kind");
         if (json_object_get(fee, "application"))
-            row->whose.application =
-                g_string_chunk_insert_const(at->list->texts, wf_text_in(fee, "application"));
-        wf_put_flag(at->paid, fee_value(at, fee), true);
+            row->whose.application = g_string_chunk_insert_const(comparison->list->texts,
+                                                                 wf_text_in(fee, "application"));
+        wf_put_flag(comparison->paid_fees, fee_value(comparison, fee), true);
         if (row->whose.fee_kind != FEE(RENEWAL) && row->whose.fee_kind != FEE(LATE))
-            import_add_note(
-                at->list, row,
-                import_format_text(at->list, TEXT_PAYS_FOR, {"fee", fee_label(at, fee)}));
+            import_add_note(comparison->list, row,
+                            import_format_text(comparison->list, TEXT_PAYS_FOR,
+                                               {"fee", fee_label(comparison, fee)}));
         else
-            judge_earlier(at, row, standing);
-        judge_day(at, row, fee);
+            judge_earlier(comparison, row, standing);
+        judge_day(comparison, row, fee);
         int64_t owed =
             row->whose.application ? owed_in_all(row, fee, open) : wf_number_in(standing, "owed");
-        judge_amount(at, row, owed);
+        judge_amount(comparison, row, owed);
         if (row->whose.application)
-            note_excess(at, row, fee, owed);
+            note_excess(comparison, row, fee, owed);
     }
 }
 
-static void compare_payment(const struct comparing *at, struct import_row *row, const json_t *found,
-                            const json_t *standing)
+static void compare_payment(const struct entry_comparison *comparison, struct import_row *row,
+                            const json_t *found, const json_t *standing)
 {
-    if (import_has_part(row, IMPORT_PART_FACT) && compare_entry(at, row, found, standing))
-        choose_fee(at, row, json_object_get(found, "fees"), standing);
+    if (import_has_part(row, IMPORT_PART_FACT) && compare_entry(comparison, row, found, standing))
+        choose_fee(comparison, row, json_object_get(found, "fees"), standing);
 }
 
 /* ---- the steps ---- */
@@ -1166,7 +1227,7 @@ bool import_judge_entries(const struct import_source *source, const struct impor
             !row->postal[0] && !may_bypass_reinstatement(row))
             continue;
         g_ptr_array_add(rows, row);
-        wf_append(asked, entry_asked(answers->kind, row));
+        wf_append(asked, entry_query(answers->kind, row));
     }
     if (!import_ask_entries(source, answers->kind, asked, &people, &standings) ||
         !import_judge_returns(source, list) || !import_judge_deaths(source, list))
@@ -1176,37 +1237,37 @@ bool import_judge_entries(const struct import_source *source, const struct impor
     g_autoptr(GHashTable) on_record = import_answers_index(answers->on_record),
                           fees = import_answers_index(answers->fees),
                           meanings = import_answers_index(answers->readings);
-    struct comparing at = {source,
-                           answers,
-                           list,
-                           rows,
-                           people,
-                           own,
-                           paid,
-                           shared,
-                           listed,
-                           on_record,
-                           fees,
-                           meanings,
-                           skips_all(answers->on_record)};
+    struct entry_comparison comparison = {source,
+                                          answers,
+                                          list,
+                                          rows,
+                                          people,
+                                          own,
+                                          paid,
+                                          shared,
+                                          listed,
+                                          on_record,
+                                          fees,
+                                          meanings,
+                                          skips_all(answers->on_record)};
     if (!is_payments && !is_hours) {
-        note_replaced_days(&at, ready);
-        judge_sanctions(&at);
-        ask_endings(&at, ready);
-        compare_memberships(&at);
-        compare_contacts(&at);
+        note_replaced_days(&comparison, ready);
+        judge_sanctions(&comparison);
+        ask_endings(&comparison, ready);
+        compare_memberships(&comparison);
+        compare_contacts(&comparison);
         return true;
     }
-    name_entries(&at);
+    name_entries(&comparison);
     if (!import_find_corrected(source, answers->kind, list, rows, own))
         return false;
     if (is_payments)
-        ask_cents(&at, standings);
+        ask_cents(&comparison, standings);
     for (guint i = 0; i < rows->len; i++) {
         if (is_hours)
-            compare_hours(&at, rows->pdata[i], json_array_get(people, i));
+            compare_hours(&comparison, rows->pdata[i], json_array_get(people, i));
         else
-            compare_payment(&at, rows->pdata[i], json_array_get(people, i),
+            compare_payment(&comparison, rows->pdata[i], json_array_get(people, i),
                             json_array_get(standings, i));
     }
     return true;
@@ -1270,31 +1331,32 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
                                   row->whose.entry, "kind", row->whose.fee_kind, "amount",
                                   row->hundredths, "on", row->on));
     }
-    json_auto_t *all =
+    json_auto_t *trials =
         import_ask_rows(source, WF_MESSAGE_RENEWALS_READ, "fees",
                         json_pack("{s:o s:s}", "rows", rows, "currency", source->currency));
     /* By person: the amounts that were tried, and will not reach the account. */
-    json_auto_t *repeated = json_object();
-    for (guint i = 0; all && i < paying->len; i++) {
+    json_auto_t *not_credited = json_object();
+    for (guint i = 0; trials && i < paying->len; i++) {
         struct import_row *row = paying->pdata[i];
-        const json_t *tried = json_array_get(all, i);
-        const char *why = wf_text_in(tried, "text");
-        wf_put_more(repeated, row->id,
-                    set_rest_aside(source, list, row, wf_number_in(tried, "left")));
-        int64_t spared = wf_number_in(repeated, row->id),
-                credit = wf_number_in(tried, "credit") - spared;
-        if (!wf_flag_in(tried, "isTaken"))
+        const json_t *trial = json_array_get(trials, i);
+        const char *why = wf_text_in(trial, "text");
+        wf_put_more(not_credited, row->id,
+                    set_rest_aside(source, list, row, wf_number_in(trial, "left")));
+        int64_t spared = wf_number_in(not_credited, row->id),
+                credit = wf_number_in(trial, "credit") - spared;
+        if (!wf_flag_in(trial, "isTaken"))
             import_leave_out(row, why[0] ? import_format_text(list, TEXT_OUT_REFUSED, {"why", why})
                                          : TEXT_OUT_HERE);
-        else if (!is_no_repeat(&reading, on_record, row, tried))
-            wf_put_number(repeated, row->id, spared + row->hundredths);
+        else if (!is_no_repeat(&reading, on_record, row, trial))
+            wf_put_number(not_credited, row->id, spared + row->hundredths);
         else if (row->is_for_earlier)
             row->whose.pays = TEXT_PAYS_EARLIER;
         else if (credit > 0)
             note_balance(source, list, row, TEXT_LEAVES_CREDIT, credit);
+        /* What is still owed is noted only on a person's last row. */
         else if (i + 1 == paying->len || by_person(paying->pdata + i, paying->pdata + i + 1))
-            note_balance(source, list, row, TEXT_LEAVES_OWED, wf_number_in(tried, "owed"));
-        wf_date due = (wf_date)wf_number_in(tried, "due");
+            note_balance(source, list, row, TEXT_LEAVES_OWED, wf_number_in(trial, "owed"));
+        wf_date due = (wf_date)wf_number_in(trial, "due");
         if (due && !row->whose.balance)
             row->whose.pays = import_format_text(list, TEXT_PAYS_RENEWAL,
                                                  {"due", wf_day(import_locale(source), due)});
@@ -1309,5 +1371,5 @@ bool import_judge_fees(const struct import_source *source, const struct import_a
                                    {"name", row->whose.name ? row->whose.name : row->name},
                                    {"amount", paid}, {"balance", row->whose.balance}));
     }
-    return all != NULL;
+    return trials != NULL;
 }

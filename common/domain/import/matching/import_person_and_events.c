@@ -55,8 +55,8 @@ void import_share(struct import_list *list, struct import_row *row, const char *
     row->whose.shared = joined(list, row->whose.shared, " ", keep(list, what));
 }
 
-static const char *say_person(struct import_list *list, const char *text, const char *name,
-                              const char *email)
+static const char *format_person(struct import_list *list, const char *text, const char *name,
+                                 const char *email)
 {
     return import_format_text(list, text, {"name", name},
                               {"email", email[0] ? email : TEXT_NO_ADDRESS});
@@ -64,7 +64,7 @@ static const char *say_person(struct import_list *list, const char *text, const 
 
 const char *import_row_person(struct import_list *list, const struct import_row *row)
 {
-    return row->whose.name ? say_person(list, TEXT_PERSON_AT, row->whose.name, row->whose.email)
+    return row->whose.name ? format_person(list, TEXT_PERSON_AT, row->whose.name, row->whose.email)
                            : row->id;
 }
 
@@ -79,7 +79,7 @@ const char *import_row_record(struct import_list *list, const struct import_row 
         return import_format_text(list, TEXT_GOES_WITH_ROW,
                                   {"row", wf_number(row->whose.new_with)});
     if (!row->is_there)
-        return say_person(list, TEXT_GOES_TO_NEW, "", row->email);
+        return format_person(list, TEXT_GOES_TO_NEW, "", row->email);
     const char *text =
         import_format_text(list, TEXT_GOES_TO, {"person", import_row_person(list, row)});
     if (row->whose.email && has_other_address(row, row->whose.email))
@@ -155,13 +155,13 @@ static const char *offer_person(struct import_list *list, struct import_row *row
             import_format_text(list, TEXT_AND_DEAD, {"email", shown[0] ? shown : TEXT_NO_ADDRESS});
     import_offer(
         list, row, id,
-        say_person(list,
-                   can_move(row, email) && email[0] ? TEXT_SAME_PERSON_KEEPS : TEXT_SAME_PERSON,
-                   name, shown));
+        format_person(list,
+                      can_move(row, email) && email[0] ? TEXT_SAME_PERSON_KEEPS : TEXT_SAME_PERSON,
+                      name, shown));
     if (can_move(row, email))
         import_offer(list, row, joined(list, id, "", WITH_ADDRESS),
-                     say_person(list, TEXT_SAME_PERSON_MOVES, name, row->email));
-    return say_person(list, TEXT_PERSON_AT, name, shown);
+                     format_person(list, TEXT_SAME_PERSON_MOVES, name, row->email));
+    return format_person(list, TEXT_PERSON_AT, name, shown);
 }
 
 /* Offers each likely match and "new" as answers, and returns the names for the question's text. */
@@ -189,6 +189,7 @@ static void ask_who(struct import_list *list, struct import_row *row,
     if (can_move(row, wf_text_in(json_object_get(matches, match->similar), "email")))
         g_string_append_printf(option, "%u=%s" WITH_ADDRESS ", or ", row->number, match->similar);
     g_string_append_printf(option, "%u=new)", row->number);
+    /* Chooses the wording. Each case below overrides those above it. */
     const char *question = match->has_name ? TEXT_KNOWN_NAME : TEXT_KNOWN_EMAIL;
     if (match->has_name == match->has_email)
         question = match->has_name ? TEXT_KNOWN : TEXT_KNOWN_ALIKE;
@@ -254,11 +255,11 @@ void import_person_decide(struct import_list *list, struct import_row *row,
                           const struct import_answers *answers, const struct import_match *match)
 {
     const char *answer = import_person_answer(answers, row);
-    bool is_new = answer && strcmp(answer, "new") == 0;
+    bool is_answered_new = answer && strcmp(answer, "new") == 0;
     if ((row->name[0] || answers->kind == IMPORT_ENDORSEMENTS) &&
         !wf_text_is_clean(row->name, strlen(row->name), WF_NAME_MAX))
         import_leave_out(row, TEXT_OUT_BAD_NAME);
-    if (answer && !is_new) {
+    if (answer && !is_answered_new) {
         (void)g_strlcpy(row->id, answer, sizeof row->id);
         row->is_known = row->is_there = match->is_answer_there;
         note_record(list, row, match->found);
@@ -277,19 +278,20 @@ void import_person_decide(struct import_list *list, struct import_row *row,
     const json_t *own = json_object_get(json_object_get(match->found, "matches"), row->id);
     /* Doubt a derived ID if it came from a name alone and may be a namesake's, or if someone else
      * has the ID that the row gives. */
-    bool is_in_doubt = match->similar && !is_new && !wf_flag_in(match->found, "isOfNumber") &&
+    bool is_in_doubt = match->similar && !is_answered_new &&
+                       !wf_flag_in(match->found, "isOfNumber") &&
                        ((import_is_name_only(row) && wf_flag_in(own, "isInDoubt")) ||
                         (match->is_id_taken && !wf_flag_in(own, "hasId")));
     row->is_there = match->is_there && !is_in_doubt;
     note_record(list, row, match->found);
-    if (row->is_there && !row->is_left_out && !is_new)
+    if (row->is_there && !row->is_left_out && !is_answered_new)
         ask_about_address(list, row, match);
     /* Ask about namesakes in the list only if the row has no record yet, which would settle it. */
     if (!row->is_there && row->namesakes[0]) {
         import_ask_namesakes(list, row);
         return;
     }
-    if (is_new || row->is_there || !match->similar)
+    if (is_answered_new || row->is_there || !match->similar)
         return;
     if (match->whose)
         ask_about_stranger(list, row, match);
@@ -427,6 +429,8 @@ void import_hours_event(const ProtobufCMessage *figures, const json_t *entry, js
     wf_put(data, "competencies", json_incref(json_object_get(entry, "competencies")));
 }
 
+/* `sum` is the checksum that hours_known() in renewal's standing_shown.c makes of an entry. Only the newest entry
+ * (the first) counts as lagging when renewal does not know it. */
 bool import_hours_lag(const json_t *hours, const json_t *known)
 {
     for (size_t i = 0; i < json_array_size(hours); i++) {
@@ -539,14 +543,14 @@ static void fill_fee(struct import_act *act, const struct import_row *row,
     fee->for_earlier = row->is_for_earlier;
     fee->method = (Endorse__V1__PaymentMethod)row->method;
     fee->set_aside_minor = row->set_aside;
+    /* The title becomes the payment's reference only if it is a check's number. */
     if ((row->has_check_number || (row->method == ENDORSE__V1__PAYMENT_METHOD__METHOD_CHECK &&
                                    strpbrk(row->title, "0123456789"))) &&
         wf_text_is_clean(row->title, strlen(row->title), WF_MAX_fee_paid_reference))
         fee->reference = (char *)row->title;
 }
 
-/* Truncates the title and blanks its control characters, so that it cannot get the hours
- * refused. */
+/* Copies the title, truncated and with spaces for its control characters, so that it cannot get the hours refused. */
 static void fill_title(struct import_act *act, const char *cell)
 {
     size_t length = 0;

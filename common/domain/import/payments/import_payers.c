@@ -42,7 +42,8 @@ static struct import_row part_of(struct import_list *list, struct import_row row
     return row;
 }
 
-/* Those without an amount share the rest evenly.  False: the parts do not add up to the payment. */
+/* Appends a row to `rows` for each person in the answer. Those without an amount share the rest evenly. Returns
+ * false, and appends nothing, if the parts do not add up to the payment. */
 static bool add_parts(struct import_list *list, GArray *rows, const struct import_row *row,
                       const char *answer)
 {
@@ -92,6 +93,7 @@ void import_payments_split(const struct import_reading *reading)
     }
 }
 
+/* Whether the row's payment is among the entries that intake (`file`) or renewal (`standing`) has for one person. */
 static bool has_entry(const struct import_row *row, const json_t *file, const json_t *standing)
 {
     struct import_row named = *row;
@@ -106,8 +108,9 @@ static bool has_entry(const struct import_row *row, const json_t *file, const js
 bool import_find_payers(const struct import_source *source, const struct import_answers *answers,
                         const struct import_list *list, json_t *found)
 {
-    json_auto_t *asked = json_array(), *given = json_array(), *files = NULL, *standings = NULL;
-    g_autoptr(GArray) places = g_array_new(FALSE, FALSE, sizeof(guint));
+    json_auto_t *asked = json_array(), *transactions = json_array(), *files = NULL,
+                *standings = NULL;
+    g_autoptr(GArray) row_indexes = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         json_t *all = json_object_get(json_array_get(found, i), "matches");
@@ -118,24 +121,28 @@ bool import_find_payers(const struct import_source *source, const struct import_
         import_name_entry(&paid, "", 0);
         if (!row->payer && strpbrk(row->title, "0123456789") && source->table &&
             import_has_transactions(source->table, list))
-            wf_append(given, json_pack("{s:s s:i s:i s:i}", "id", paid.whose.entry, "on", row->on,
-                                       "amount", row->hundredths, "i", i));
-        for (void *at = json_object_iter(all); at; at = json_object_iter_next(all, at)) {
-            g_array_append_val(places, i);
-            wf_append(asked, json_pack("{s:s s:i s:i}", "person", json_object_iter_key(at), "on",
+            wf_append(transactions, json_pack("{s:s s:i s:i s:i}", "id", paid.whose.entry, "on",
+                                              row->on, "amount", row->hundredths, "i", i));
+        for (void *next = json_object_iter(all); next; next = json_object_iter_next(all, next)) {
+            g_array_append_val(row_indexes, i);
+            wf_append(asked, json_pack("{s:s s:i s:i}", "person", json_object_iter_key(next), "on",
                                        row->on, "until", row->on));
         }
     }
     if (!import_ask_entries(source, IMPORT_PAYMENTS, asked, &files, &standings))
         return false;
-    for (guint at = 0; at < places->len;) {
-        guint index = g_array_index(places, guint, at), count = 0;
+    /* `asked` has an item for each candidate of each row, and `row_indexes` has that item's row. A row is settled
+     * if exactly one of its candidates has the payment. "isOfNumber" makes import_ask.c treat the person as if the
+     * row gave their ID. */
+    for (guint next = 0; next < row_indexes->len;) {
+        guint index = g_array_index(row_indexes, guint, next), count = 0;
         json_auto_t *settled = json_copy(json_array_get(found, index));
-        for (; at < places->len && g_array_index(places, guint, at) == index; at++) {
-            if (!has_entry(import_row_at(list, index), json_array_get(files, at),
-                           json_array_get(standings, at)))
+        for (; next < row_indexes->len && g_array_index(row_indexes, guint, next) == index;
+             next++) {
+            if (!has_entry(import_row_at(list, index), json_array_get(files, next),
+                           json_array_get(standings, next)))
                 continue;
-            wf_put_text(settled, "id", wf_text_in(json_array_get(asked, at), "person"));
+            wf_put_text(settled, "id", wf_text_in(json_array_get(asked, next), "person"));
             count++;
         }
         wf_put_flag(settled, "isThere", true);
@@ -144,11 +151,12 @@ bool import_find_payers(const struct import_source *source, const struct import_
             (void)json_array_set(found, index, settled);
     }
     /* An earlier import may have given the transaction to someone whom the row does not name. */
-    json_auto_t *holders = import_ask_payers(source, given);
+    json_auto_t *holders = import_ask_payers(source, transactions);
     for (size_t i = 0; i < json_array_size(holders); i++) {
         const json_t *who = json_object_get(json_array_get(holders, i), "payers"),
                      *one = json_array_get(who, 0);
-        json_t *match = json_array_get(found, (size_t)wf_number_in(json_array_get(given, i), "i"));
+        json_t *match =
+            json_array_get(found, (size_t)wf_number_in(json_array_get(transactions, i), "i"));
         if (json_array_size(who) == 1 && !wf_flag_in(match, "isOfNumber"))
             (void)json_object_update_new(
                 match, json_pack("{s:s s:s s:b s:b}", "id", wf_text_in(one, "person"), "name",

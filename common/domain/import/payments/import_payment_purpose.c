@@ -16,8 +16,9 @@ static const char *const fees[] = {[IMPORT_FOR_RENEWAL] = "renewal|renewals|rene
                                    [IMPORT_FOR_APPLICATION] = "application",
                                    [IMPORT_FOR_REGISTRATION] = "registration",
                                    [IMPORT_FOR_PROCESSING] = "processing"};
-static const char others[] = "conference|ticket|tickets|donation|gift|workshop|training|webinar|"
-                             "sponsor|sponsorship|book|shirt|member|membership|dues";
+static const char other_purposes[] =
+    "conference|ticket|tickets|donation|gift|workshop|training|webinar|"
+    "sponsor|sponsorship|book|shirt|member|membership|dues";
 /* These say nothing about whether a fee counts, or for whom. */
 static const char fillers[] =
     "fee|fees|payment|paid|check|cheque|cash|card|credit|online|website|invoice|order|annual|"
@@ -34,10 +35,11 @@ static unsigned fees_in(const char *words, enum import_purpose *purpose)
 {
     unsigned count = 0;
     for (unsigned fee = IMPORT_FOR_RENEWAL; fee < G_N_ELEMENTS(fees); fee++) {
-        bool is_part = fee > IMPORT_FOR_APPLICATION;
-        if (!import_has_any(words, fees[fee]) || (is_part && import_has_any(words, others)))
+        bool is_application_fee = fee > IMPORT_FOR_APPLICATION;
+        if (!import_has_any(words, fees[fee]) ||
+            (is_application_fee && import_has_any(words, other_purposes)))
             continue;
-        count += !(is_part && count && *purpose == IMPORT_FOR_APPLICATION);
+        count += !(is_application_fee && count && *purpose == IMPORT_FOR_APPLICATION);
         *purpose = (enum import_purpose)fee;
     }
     return count;
@@ -51,17 +53,19 @@ bool import_names_fee(const char *words)
 
 bool import_names_other(const char *words)
 {
-    return import_has_any(words, others);
+    return import_has_any(words, other_purposes);
 }
 
 /* ---- the words that are left ---- */
 
 struct rest {
-    bool has_any;
+    bool has_any;     /* some word is not understood */
     const char *name; /* of someone besides the payer, or NULL */
 };
 
-static bool is_known(const char *word, const char *own)
+/* Whether every part of `word` is a filler, names a fee, is a code with digits, or is among the words of `own`.
+ * Four or more letters before the digits, as in "sample2", make a word and not a code. */
+static bool is_understood(const char *word, const char *own)
 {
     g_autofree char *words = import_words(word);
     enum import_purpose purpose = IMPORT_FOR_UNSAID;
@@ -76,14 +80,15 @@ static bool is_known(const char *word, const char *own)
     return true;
 }
 
-/* "Renewal for Ana Sample", "ana sample's renewal", and "Renewal - Ana Sample", but not "thanks for everything". */
+/* Whether a run of words that are not understood looks like a person's name. It does in "Renewal for Ana Sample",
+ * "ana sample's renewal", and "Renewal - Ana Sample", but not in "thanks for everything". */
 static bool is_name(const char *run, bool follows_for, bool names_fee)
 {
     g_autofree char *words = import_words(run);
     const char *last = strrchr(run, ' ');
     bool is_capital = g_unichar_isupper(g_utf8_get_char(run));
     if (import_has_any(words, "next|last|past|previous|both|two|me|myself") ||
-        import_has_any(words, others))
+        import_has_any(words, other_purposes))
         return false;
     return (follows_for && (is_capital || names_fee)) ||
            (names_fee && (g_str_has_suffix(words, " s ") ||
@@ -101,8 +106,8 @@ static const char *without_ending(GString *name)
 
 /* Finds the words of a purpose that are not understood, and a person's name among them. The names
  * of the payer and of the association count as understood. */
-static struct rest rest_of(const struct import_reading *reading, const struct import_row *row,
-                           const char *text, bool names_fee)
+static struct rest find_leftover(const struct import_reading *reading, const struct import_row *row,
+                                 const char *text, bool names_fee)
 {
     const struct wf_association *policy = reading->answers->policy;
     g_autofree char *names = g_strjoin(" ", row->name, row->email, policy ? policy->id : "",
@@ -111,19 +116,20 @@ static struct rest rest_of(const struct import_reading *reading, const struct im
     g_auto(GStrv) each = g_strsplit_set(ended, " ,;:()[]/\r\n\t", 0);
     g_autoptr(GString) run = g_string_new(NULL);
     struct rest rest = {false, NULL};
-    bool follows_for = false, is_strange = false;
+    bool follows_for = false, has_unknown_word = false;
     for (char **word = each; *word && !rest.name; word++) {
-        /* "Ben Mock" is one name, also if Ada Mock paid. */
-        if (!is_known(*word, " ")) {
+        /* A run includes the payer's own words, so that "Ben Mock" stays one name if Ada Mock paid. It counts only
+         * if one of its words is not the payer's. */
+        if (!is_understood(*word, " ")) {
             g_string_append_printf(run, "%s%s", run->len ? " " : "", *word);
-            is_strange |= !is_known(*word, own);
+            has_unknown_word |= !is_understood(*word, own);
             continue;
         }
-        rest.has_any |= is_strange;
-        if (is_strange && is_name(run->str, follows_for, names_fee))
+        rest.has_any |= has_unknown_word;
+        if (has_unknown_word && is_name(run->str, follows_for, names_fee))
             rest.name = import_short(reading->list, without_ending(run), 120);
         follows_for |= !g_ascii_strcasecmp(*word, "for") || !g_ascii_strcasecmp(*word, "behalf");
-        is_strange = false;
+        has_unknown_word = false;
         (void)g_string_truncate(run, 0);
     }
     /* "Renewal x2" and "2 renewals" pay for more than one. */
@@ -175,18 +181,19 @@ bool import_purpose_takes_note(const struct import_reading *reading, struct impo
 {
     g_autofree char *words = import_words(text);
     enum import_purpose purpose = IMPORT_FOR_UNSAID;
-    unsigned named = fees_in(words, &purpose);
+    unsigned fee_count = fees_in(words, &purpose);
     bool had_name = *row->name;
-    struct rest rest = rest_of(reading, row, text, named > 0);
-    if (named == 1 && !row->purpose && (rest.name || !rest.has_any))
+    struct rest rest = find_leftover(reading, row, text, fee_count > 0);
+    if (fee_count == 1 && !row->purpose && (rest.name || !rest.has_any))
         row->purpose = purpose;
     if (rest.name)
         ask_whose(reading, row, heading, text, rest.name);
     if (rest.name && had_name)
         return true;
-    rest = rest.name ? rest_of(reading, row, text, named > 0) : rest;
-    return !rest.has_any && strpbrk(words, "abcdefghijklmnopqrstuvwxyz") && named <= 1 &&
-           (!named || purpose == row->purpose);
+    /* If ask_whose() gave the row that name, its words now count as understood, so look again. */
+    rest = rest.name ? find_leftover(reading, row, text, fee_count > 0) : rest;
+    return !rest.has_any && strpbrk(words, "abcdefghijklmnopqrstuvwxyz") && fee_count <= 1 &&
+           (!fee_count || purpose == row->purpose);
 }
 
 /* A text is taken only if it names one fee and nothing else: "Membership renewal" is a question. */
@@ -207,17 +214,17 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
     }
     const char *about = import_form(reading, heading, text);
     const char *meant = import_answer_for(reading, "purpose-unclear", about);
-    bool is_other = import_has_any(words, others),
+    bool is_other = import_has_any(words, other_purposes),
          /* "import" answers a note's question */
         is_answered = meant && !g_str_has_prefix(meant, "import");
-    unsigned named = fees_in(words, &row->purpose);
-    if (named == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
+    unsigned fee_count = fees_in(words, &row->purpose);
+    if (fee_count == 0 && is_other && !is_answered && !import_has_any(words, "endorsement")) {
         import_leave_out(row, import_format_text(reading->list, TEXT_OTHER_PURPOSE,
                                                  {"text", import_short(reading->list, text, 200)}));
         return false;
     }
-    struct rest rest = rest_of(reading, row, text, named > 0);
-    if (named == 1 && !is_other && !is_answered) {
+    struct rest rest = find_leftover(reading, row, text, fee_count > 0);
+    if (fee_count == 1 && !is_other && !is_answered) {
         if (rest.has_any)
             import_note_judge(reading, row, heading, text);
         return true;
@@ -234,7 +241,7 @@ bool import_purpose_read(const struct import_reading *reading, struct import_row
                 {"late", TEXT_FOR_LATE},
                 {"reinstatement", TEXT_FOR_REINSTATEMENT},
                 {"application", TEXT_FOR_APPLICATION},
-                {is_other && named > 0 ? "part" : NULL, TEXT_FOR_FEE_AND_MORE}}});
+                {is_other && fee_count > 0 ? "part" : NULL, TEXT_FOR_FEE_AND_MORE}}});
     row->has_more_than_fee = g_strcmp0(answer, "part") == 0;
     for (unsigned fee = IMPORT_FOR_RENEWAL; answer && fee < G_N_ELEMENTS(fees); fee++)
         row->purpose = import_rank(answer, fees[fee]) ? (enum import_purpose)fee : row->purpose;

@@ -31,7 +31,7 @@ static bool is_negative(const char *amount)
 
 /* The index of a cell that marks the row as a debit, or -1.  A bank may give every amount without a sign, and its
  * direction in a column.  "Debit" can also be the payer's card. */
-static int32_t debit_place(const struct import_reading *reading, size_t row)
+static int32_t debit_column(const struct import_reading *reading, size_t row)
 {
     for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
         const char *text = wf_table_cell(reading->table, row, index);
@@ -40,6 +40,8 @@ static int32_t debit_place(const struct import_reading *reading, size_t row)
             import_words(wf_table_cell(reading->table, reading->list->header, index));
         bool names_card = import_has_any(heading, "card|funding|method|tender") ||
                           import_has_any(words, "debit card");
+        /* Under a heading such as "Debit", any value but zero or "credit" counts. Elsewhere the cell must say so
+         * itself. */
         if (import_has_any(heading, "debit|debits|withdrawal|withdrawals|paid out|money out")
                 ? !import_rank(words, "credit|c|cr|crdt") && strspn(text, "0.,$- ") < strlen(text)
                 : !names_card && !strchr(text, '@') &&
@@ -77,7 +79,7 @@ static int32_t amount_of(const struct import_reading *reading, const char *text)
 }
 
 /* "-25.00" and "(25.00)" without their signs. */
-static int32_t size_of(const struct import_reading *reading, const char *text)
+static int32_t unsigned_amount(const struct import_reading *reading, const char *text)
 {
     g_autoptr(GString) rest = g_string_new(text);
     for (const char *const *sign = (const char *const[]){"-", "−", "(", ")", NULL}; *sign; sign++)
@@ -96,12 +98,12 @@ static const char *reference_of(const struct import_reading *reading, size_t row
 static bool is_sure_refund(const struct import_reading *reading, size_t row)
 {
     const char *status = import_cell(reading, row, IMPORT_STATUS);
-    bool is = false;
+    bool names_refund = false;
     for (size_t index = 0; index < wf_table_cells(reading->table, row); index++) {
         g_autofree char *words = import_words(wf_table_cell(reading->table, row, index));
-        is |= import_has_any(words, "refund");
+        names_refund |= import_has_any(words, "refund");
     }
-    return is &&
+    return names_refund &&
            (!*status || import_status_agrees(status, &(struct import_row){0}, IMPORT_PAYMENTS));
 }
 
@@ -112,7 +114,7 @@ static struct import_payback *payback_of(const struct import_reading *reading, c
 
 int32_t import_size_of(const struct import_reading *reading, const struct import_row *row)
 {
-    return size_of(reading, import_amount_cell(reading, row));
+    return unsigned_amount(reading, import_amount_cell(reading, row));
 }
 
 bool import_is_matched_refund(const struct import_reading *reading, const struct import_row *row)
@@ -138,10 +140,11 @@ static void add_payback(struct import_reading *reading, size_t row)
     struct import_payback *back = payback_of(reading, id);
     back->row = wf_table_row_number(reading->table, row);
     if (is_sure_refund(reading, row))
-        back->refunded += size_of(reading, import_cell(reading, row, IMPORT_AMOUNT));
+        back->refunded += unsigned_amount(reading, import_cell(reading, row, IMPORT_AMOUNT));
 }
 
-/* PayPal lists a refund as a row of its own, and may still call the payment completed. */
+/* Reads the answer about cents, finds the column in which a refund names its payment, and collects the paybacks.
+ * PayPal lists a refund as a row of its own, and may still call the payment completed. */
 void import_payments_survey(struct import_reading *reading)
 {
     const struct import_question unit = {
@@ -161,7 +164,7 @@ void import_payments_survey(struct import_reading *reading)
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
         if (*reference_of(reading, row) && (is_negative(import_cell(reading, row, IMPORT_AMOUNT)) ||
-                                            debit_place(reading, row) >= 0))
+                                            debit_column(reading, row) >= 0))
             add_payback(reading, row);
     }
     for (size_t row = header + 1; row < wf_table_rows(table); row++) {
@@ -192,7 +195,7 @@ static bool judge_returns(const struct import_reading *reading, struct import_ro
 
 bool import_is_outgoing(const struct import_reading *reading, const struct import_row *row)
 {
-    return is_negative(import_amount_cell(reading, row)) || debit_place(reading, row->index) >= 0;
+    return is_negative(import_amount_cell(reading, row)) || debit_column(reading, row->index) >= 0;
 }
 
 /* True if the row says that some of it went back. */
@@ -215,7 +218,8 @@ static bool read_refund(const struct import_reading *reading, struct import_row 
     return true;
 }
 
-/* A column of dues may be part of the amount or stand beside it, and nothing in a list shows which. */
+/* Reads a column of dues, and asks whether they are part of the amount, are to be added to it, or are separate.
+ * Nothing in a list shows which. */
 static void read_set_aside(const struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_cell(reading, row->index, IMPORT_SET_ASIDE),
@@ -328,7 +332,8 @@ static void read_receiver(const struct import_reading *reading, struct import_ro
     }
 }
 
-/* An invoice has its date and amount before anyone pays it. */
+/* Asks about a row if the headings speak of invoices and nothing says that it was paid. An invoice has its date
+ * and amount before anyone pays it. */
 static void judge_invoice(const struct import_reading *reading, struct import_row *row)
 {
     g_autofree char *date = import_words(import_heading(reading, IMPORT_DATE)),
@@ -341,7 +346,7 @@ static void judge_invoice(const struct import_reading *reading, struct import_ro
 
 static void judge_debit(const struct import_reading *reading, struct import_row *row)
 {
-    int32_t index = row->is_left_out || row->questions ? -1 : debit_place(reading, row->index);
+    int32_t index = row->is_left_out || row->questions ? -1 : debit_column(reading, row->index);
     if (index < 0)
         return;
     const char *heading = import_column_title(reading->table, reading->list, (size_t)index),
@@ -360,8 +365,8 @@ static void judge_debit(const struct import_reading *reading, struct import_row 
 void import_payment_read(struct import_reading *reading, struct import_row *row)
 {
     const char *text = import_amount_cell(reading, row);
-    row->hundredths = is_negative(text) ? size_of(reading, text) : amount_of(reading, text);
-    if (is_negative(text) || is_zero(text) || (!*text && debit_place(reading, row->index) >= 0))
+    row->hundredths = is_negative(text) ? unsigned_amount(reading, text) : amount_of(reading, text);
+    if (is_negative(text) || is_zero(text) || (!*text && debit_column(reading, row->index) >= 0))
         import_leave_out(row, is_zero(text) ? TEXT_OUT_NOTHING_PAID : TEXT_OUT_NEGATIVE);
     else if (!row->hundredths)
         import_ask_cell(reading, row, IMPORT_AMOUNT, "number-invalid", TEXT_CORRECT_CELL,

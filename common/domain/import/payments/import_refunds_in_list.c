@@ -28,6 +28,7 @@ static bool names_return(const char *text)
            (import_has_any(words, back_words) || import_rank(words, "return"));
 }
 
+/* Counts the row's cells that speak of a return, or that hold anything but zero or "no" under a heading that does. */
 static unsigned count_refund_cells(const struct import_reading *reading, size_t row)
 {
     unsigned count = 0;
@@ -44,7 +45,7 @@ static unsigned count_refund_cells(const struct import_reading *reading, size_t 
 }
 
 /* A status that we do not know, such as "Rtn", may be a bank's word for it. */
-static bool is_strange(const char *status)
+static bool is_unknown_status(const char *status)
 {
     g_autofree char *words = import_words(status);
     return strpbrk(words, "abcdefghijklmnopqrstuvwxyz") &&
@@ -56,7 +57,7 @@ static bool is_called_return(const struct import_reading *reading, const struct 
 {
     return count_refund_cells(reading, row->index) > 0 ||
            names_return(wf_table_comment(reading->table, row->index)) ||
-           is_strange(import_cell(reading, row->index, IMPORT_STATUS));
+           is_unknown_status(import_cell(reading, row->index, IMPORT_STATUS));
 }
 
 bool import_mentions_refund(const struct import_reading *reading, const struct import_row *row)
@@ -150,8 +151,8 @@ static GPtrArray *find_payments(GHashTable *index, GPtrArray *keys)
 
 /* ---- what becomes of them ---- */
 
-static void ask(const struct import_reading *reading, struct import_row *paid,
-                const struct import_row *back)
+static void ask_if_returned(const struct import_reading *reading, struct import_row *paid,
+                            const struct import_row *back)
 {
     if (paid->paid_back_in || paid == back)
         return;
@@ -201,7 +202,7 @@ static void ask_namesakes(const struct import_reading *reading, GHashTable *inde
         struct import_row *paid = rows->pdata[i];
         if (paid->hundredths == back->hundredths && paid->on <= back->on &&
             g_ascii_tolower(*paid->name) == g_ascii_tolower(*back->name))
-            ask(reading, paid, back);
+            ask_if_returned(reading, paid, back);
     }
 }
 
@@ -213,36 +214,43 @@ static void judge_footnote(const struct import_reading *reading, GHashTable *ind
         add_words(keys, wf_table_cell(reading->table, position, i));
     g_autoptr(GPtrArray) rows = find_payments(index, keys);
     for (guint i = 0; i < rows->len; i++)
-        ask(reading, rows->pdata[i],
+        ask_if_returned(
+            reading, rows->pdata[i],
             &(struct import_row){.number = wf_table_row_number(reading->table, position)});
 }
 
+/* Finds the payments that `back` may take back, and asks about them or leaves them out.
+ * If `is_return` is false, the row does not speak of a return but is left out or in question, as a failed payment
+ * is. It then affects only the same person's payment with the same reference.
+ * A return is matched by reference. Unless that finds a payment of the same person, it is also matched by person,
+ * or else by last name or by amount alone. */
 static void judge_row(const struct import_reading *reading, GHashTable *index,
                       const struct import_row *back, bool is_return)
 {
     g_autoptr(GPtrArray) theirs = find_payments(index, keys_of_person(back)),
-                         named = find_payments(index, keys_of_references(reading, back->index));
-    bool is_placed = false;
-    for (guint i = 0; i < named->len; i++) {
-        struct import_row *paid = named->pdata[i];
+                         by_reference =
+                             find_payments(index, keys_of_references(reading, back->index));
+    bool has_own_reference = false;
+    for (guint i = 0; i < by_reference->len; i++) {
+        struct import_row *paid = by_reference->pdata[i];
         bool is_theirs = g_ptr_array_find(theirs, paid, NULL);
         if (!is_return && !(is_theirs && may_undo(reading, paid, back)))
             continue;
-        is_placed |= is_theirs;
+        has_own_reference |= is_theirs;
         if (is_theirs && !paid->paid_back_in && is_certain(reading, paid, back)) {
             paid->paid_back_in = back->number;
             import_leave_out(paid, import_format_text(reading->list, TEXT_PAID_BACK_IN,
                                                       {"row", wf_number(back->number)}));
         }
-        ask(reading, paid, back);
+        ask_if_returned(reading, paid, back);
     }
-    if (!is_return || is_placed)
+    if (!is_return || has_own_reference)
         return;
     if (theirs->len == 0)
         ask_namesakes(reading, index, back);
     /* A bank's "Returned item" names no one, so only its amount is left to go by. */
-    bool is_said = is_called_return(reading, back) || !import_is_outgoing(reading, back);
-    if (is_said && named->len == 0 && theirs->len == 0 &&
+    bool is_more_than_debit = is_called_return(reading, back) || !import_is_outgoing(reading, back);
+    if (is_more_than_debit && by_reference->len == 0 && theirs->len == 0 &&
         ((!*back->name && !*back->email) || names_return(back->name))) {
         g_autofree char *key = g_strdup_printf("amount %d", (int)import_size_of(reading, back));
         GPtrArray *alike = g_hash_table_lookup(index, key);
@@ -254,13 +262,15 @@ static void judge_row(const struct import_reading *reading, GHashTable *index,
     bool has_payer = g_hash_table_contains(index, address);
     for (guint i = 0; i < theirs->len; i++) {
         struct import_row *paid = theirs->pdata[i];
+        /* Two kinds of payment are spared: a namesake's, if another payment has the return's email address, and a
+         * later one that replaces what was returned. */
         bool is_namesake = has_payer && *paid->email &&
                            g_ascii_strcasecmp(paid->email, email) != 0 && !paid->meant_for &&
                            !back->meant_for &&
                            (!*paid->given_id || strcmp(paid->given_id, back->given_id) != 0);
-        bool replaces = *paid->title && *back->title && back->on && paid->on > back->on;
-        if (!replaces && !is_namesake)
-            ask(reading, paid, back);
+        bool is_replacement = *paid->title && *back->title && back->on && paid->on > back->on;
+        if (!is_replacement && !is_namesake)
+            ask_if_returned(reading, paid, back);
     }
 }
 
@@ -288,6 +298,7 @@ void import_paybacks_judge(const struct import_reading *reading)
     }
     for (guint i = 0; i < others->len; i++)
         judge_row(reading, index, others->pdata[i], false);
+    /* A line of the table that did not become a row of the list may be a footnote about a return. */
     for (size_t position = reading->list->header + 1, next = 0;
          position < wf_table_rows(reading->table); position++) {
         if (next < reading->list->rows->len &&

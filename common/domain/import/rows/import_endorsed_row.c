@@ -39,13 +39,14 @@ static void judge_address(struct import_reading *reading, struct import_row *row
     if (!*row->email || row->is_left_out)
         return;
     import_plain(row->email, email, sizeof email);
-    size_t before = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->emails, email));
-    if (!before) {
+    /* `emails` has the index + 1 of the first row with each address, so 0 means none. */
+    size_t first_position = GPOINTER_TO_SIZE(g_hash_table_lookup(reading->emails, email));
+    if (!first_position) {
         (void)g_hash_table_insert(reading->emails, g_strdup(email),
                                   GSIZE_TO_POINTER(reading->list->rows->len + 1));
         return;
     }
-    const struct import_row *first = import_row_at(reading->list, before - 1);
+    const struct import_row *first = import_row_at(reading->list, first_position - 1);
     const char *name = first->name;
     g_autofree char *one = import_name_key(name), *other = import_name_key(row->name);
     if (strcmp(one, other) == 0 || (*row->given_id && *first->given_id))
@@ -132,6 +133,7 @@ static void read_ages(const struct import_reading *reading, struct import_row *r
 {
     const char *cell = import_cell(reading, row->index, IMPORT_AGE_LINE);
     int32_t listed = import_ages_read(cell);
+    /* A range of ages that begins with 0 means infant, and one that begins with 3 means early childhood. */
     if (!listed && (*cell == '0' || *cell == '3'))
         listed = *cell == '0' ? ENDORSE__V1__AGE_LINE__IMH : ENDORSE__V1__AGE_LINE__ECMH;
     if (*cell && (!listed || (row->age_line && row->age_line != listed))) {
@@ -160,13 +162,13 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
                        enum import_column column, bool is_alone)
 {
     const char *text = import_short(reading->list, import_cell(reading, row->index, column), 200);
-    const char *said = import_format_text(reading->list, TEXT_WHICH_MENTOR, {"text", text});
+    const char *question = import_format_text(reading->list, TEXT_WHICH_MENTOR, {"text", text});
     if (is_alone) {
         import_ask_cell(
             reading, row, column, "which-mentor",
             import_format_text(reading->list, "--read \"{{column}}/{{text}}=IMHM-C\" (or -P, -RF)",
                                {"column", import_column_meaning(column)}, {"text", text}),
-            said);
+            question);
         return;
     }
     const char *answer = import_choose(
@@ -178,7 +180,7 @@ static void ask_mentor(const struct import_reading *reading, struct import_row *
                                         {"ages", wf_age_line_code(row->age_line)}),
             .about = import_format_text(reading->list, "row {{row}} mentor",
                                         {"row", wf_number(row->number)}),
-            .text = said,
+            .text = question,
             .choices = {
                 {"MHM_C", TEXT_CLINICAL}, {"MHM_P", TEXT_POLICY}, {"MHM_RF", TEXT_RESEARCH}}});
     row->category = answer ? wf_category_find(answer) : row->category;
@@ -298,28 +300,29 @@ static bool is_undated(const struct import_reading *reading, struct import_row *
     return row->standing != IMPORT_ACTIVE || row->questions != before;
 }
 
-/* Reads or derives the renewal date. Returns false if the row has no date to go by. A last renewal
- * on or before the day of the endorsement is ignored. */
+/* Reads the renewal date from `column` (`has_until`), or derives it from the last renewal. A last renewal on or
+ * before the day of the endorsement is ignored. Returns false if the row has no date of its own to go by. A change
+ * in `row->questions` means that a step has asked something. */
 static bool read_until(const struct import_reading *reading, struct import_row *row,
                        enum import_column column)
 {
     wf_date day = 0, other = 0;
     bool has_until = import_day_read(import_cell(reading, row->index, column), reading->dates, &day,
                                      &other) != IMPORT_DAY_NONE;
-    unsigned before = row->questions;
+    unsigned questions_before = row->questions;
     wf_date renewed = column == IMPORT_UNTIL && reading->answers->policy
                           ? read_renewed(reading, row, has_until)
                           : 0;
-    bool is_known =
-        row->questions == before && !row->is_left_out && renewed != 0 && renewed > row->endorsed;
-    if (!has_until &&
-        (row->questions != before || (is_known && work_out_until(reading, row, renewed))))
+    bool has_last_renewal = row->questions == questions_before && !row->is_left_out &&
+                            renewed != 0 && renewed > row->endorsed;
+    if (!has_until && (row->questions != questions_before ||
+                       (has_last_renewal && work_out_until(reading, row, renewed))))
         return true;
     row->until = 0;
     if (is_undated(reading, row, column))
         return false;
     import_day_cell(reading, row, column, &row->until);
-    if (has_until && is_known && row->questions == before && !row->is_left_out)
+    if (has_until && has_last_renewal && row->questions == questions_before && !row->is_left_out)
         check_until(reading, row, renewed);
     return has_until;
 }
@@ -342,7 +345,8 @@ static bool ask_if_over(const struct import_reading *reading, struct import_row 
         return false;
     const struct wf_edition *edition = wf_policy_edition(answers->policy, row->until);
     bool is_recent = wf_policy_renewing_until(edition, row->until) >= answers->today;
-    /* Scripts answer "too late to renew" for every such row, so that answer still reaches a recent one. */
+    /* A recent row gets the question RECENT, which also offers "renewing". It keeps the general question if only
+     * that one has an answer, since scripts answer "too late to renew" for every such row. */
     if (is_recent && (import_answer_for(reading, question.code, RECENT) ||
                       !import_answer_for(reading, question.code, question.about)))
         question = (struct import_question){
@@ -539,7 +543,7 @@ static void add_endorsements(struct import_reading *reading, struct import_row r
             if (!one.age_line || (i == 0 && source.category == IMPORT_CATEGORY))
                 read_ages(reading, &one, source.category);
         }
-        if (one.category < 0)
+        if (one.category < 0) /* a Mentor of an unknown kind */
             ask_mentor(reading, &one, source.category, named.count == 1 && !*named.rest);
         if (!one.is_left_out && one.category > 0)
             judge_offered(reading, &one);

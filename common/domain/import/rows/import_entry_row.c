@@ -120,7 +120,9 @@ static void read_topic(const struct import_reading *reading, struct import_row *
         import_add_note(reading->list, row, TEXT_NO_PROVIDER);
 }
 
-/* "1.30" may be an hour and a half, while "1.25" and "1.50" raise no doubt.  The answer is for all of them. */
+/* Asks whether the two digits after the point are minutes: "1.30" may be an hour and a half. Only multiples of 5
+ * below 60 raise the question, except for "1.25" and "1.50". Once there is an answer, it applies to all from .01
+ * to .59. */
 static void read_point(const struct import_reading *reading, struct import_row *row,
                        const char *text)
 {
@@ -143,7 +145,8 @@ static void read_point(const struct import_reading *reading, struct import_row *
         row->hundredths += (part * 100 + 30) / 60 - part;
 }
 
-/* A cell that names its own unit is clear. */
+/* Asks what a bare number means: how many hours make a unit if the heading's `words` name units, and otherwise
+ * what its point means. A cell that names its own unit is clear. */
 static void read_unit(const struct import_reading *reading, struct import_row *row,
                       const char *words, const char *text)
 {
@@ -187,7 +190,8 @@ static void read_membership(const struct import_reading *reading, struct import_
         import_day_cell(reading, row, IMPORT_UNTIL, &row->until);
 }
 
-/* Two rows with the same facts both count if any cell differs, such as the title of a training. */
+/* Leaves out a row whose cells all equal those of an earlier row. Two rows with the same facts both count if any
+ * cell differs, such as the title of a training. `reading->persons` serves as the set of rows seen. */
 static void judge_repeat(struct import_reading *reading, struct import_row *row)
 {
     GString *cells = g_string_new(NULL);

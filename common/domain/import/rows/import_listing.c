@@ -1,5 +1,6 @@
-/* Whether a row's person may be listed on the registry.  A list can only take someone off it, and whatever is not a
- * plain yes or no is a question. */
+/* Reads whether a row's person may be listed on the registry.  A list can only take someone off it, and whatever is not
+ * a plain yes or no is a question.  A column asks either way: IMPORT_LISTED ("OK to list?") or IMPORT_UNLISTED ("Do not
+ * list"). */
 #include "import_reading.h"
 
 #include <string.h>
@@ -42,7 +43,8 @@ bool import_speaks_of_listing(const char *text)
 
 enum choice { UNCLEAR, EMPTY, LISTED, UNLISTED };
 
-/* Under "OK to list?", an x may be a check mark or a cross. */
+/* Reads a cell of either column. An x means yes only under IMPORT_UNLISTED, since under "OK to list?" it may be a
+ * check mark or a cross. */
 static enum choice choice_of(const char *text, enum import_column column)
 {
     g_autofree char *words = import_words(text);

@@ -42,13 +42,14 @@ bool import_is_name_only(const struct import_row *row)
 
 /* ---- between the rows of one list ---- */
 
+/* The code relies on this order: index 0 is the phone number, and only the first two can tie a row to a person. */
 static const enum import_column details[] = {IMPORT_PHONE, IMPORT_STREET, IMPORT_STREET_2,
                                              IMPORT_CITY,  IMPORT_STATE,  IMPORT_ZIP};
 
 struct person {
     const struct import_row *first;
     const char *id, *email, *details[G_N_ELEMENTS(details)]; /* the first that any row gives */
-    bool is_apart;
+    bool is_apart; /* has only a name, as does an earlier person of that name */
 };
 
 /* A row is compared with only the first few people of its name, so the work grows with the rows. */
@@ -57,13 +58,13 @@ struct namesakes {
     bool has_name_only;
 };
 
-struct sorting {
+struct row_sorter {
     const struct import_reading *reading;
     GPtrArray *people;
     GHashTable *names; /* -> struct namesakes */
     GHashTable *ties;  /* name plus ID, address, or mark -> the person, or NULL if ambiguous */
-    GHashTable *held;  /* a person's endorsement -> the first row with it */
-    int32_t town;      /* the index of that column, or -1 */
+    GHashTable *endorsements; /* a person's endorsement -> the first row with it */
+    int32_t town;             /* the index of that column, or -1 */
 };
 
 /* A town without a street is not imported, but it still tells people apart. */
@@ -78,14 +79,15 @@ static int32_t find_town(const struct import_reading *reading)
     return -1;
 }
 
-static const char *detail_of(const struct sorting *at, const struct import_row *row, size_t which)
+static const char *detail_of(const struct row_sorter *sorter, const struct import_row *row,
+                             size_t which)
 {
     if (details[which] == IMPORT_PHONE)
         return row->phone;
-    if (details[which] == IMPORT_CITY && at->reading->list->columns[IMPORT_CITY] < 0 &&
-        at->town >= 0)
-        return wf_table_cell(at->reading->table, row->index, (size_t)at->town);
-    return import_cell(at->reading, row->index, details[which]);
+    if (details[which] == IMPORT_CITY && sorter->reading->list->columns[IMPORT_CITY] < 0 &&
+        sorter->town >= 0)
+        return wf_table_cell(sorter->reading->table, row->index, (size_t)sorter->town);
+    return import_cell(sorter->reading, row->index, details[which]);
 }
 
 /* The endorsements of one row of the file. */
@@ -95,22 +97,22 @@ struct line {
     char *name, *by_id, *by_email, *by_mark;
 };
 
-static const char *mark_of(const struct sorting *at, const struct line *line)
+static const char *mark_of(const struct row_sorter *sorter, const struct line *line)
 {
     g_autoptr(GString) all = g_string_new(line->name);
     char plain[DETAIL_MAX];
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++) {
-        plain_detail(detail_of(at, line->rows, i), i == 0, plain);
+        plain_detail(detail_of(sorter, line->rows, i), i == 0, plain);
         g_string_append_printf(all, "\n%s", plain);
     }
     for (const struct import_row *row = line->rows; row < line->rows + line->count; row++)
         g_string_append_printf(all, "\n%d %d %d %d", (int)row->category, (int)row->age_line,
                                (int)row->endorsed, (int)row->until);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, all->str, -1);
-    return g_string_chunk_insert_len(at->reading->list->texts, digest, MARK_DIGITS);
+    return g_string_chunk_insert_len(sorter->reading->list->texts, digest, MARK_DIGITS);
 }
 
-static char *held_key(const struct person *person, const struct import_row *row)
+static char *endorsement_key(const struct person *person, const struct import_row *row)
 {
     return g_strdup_printf("%u %d %d", person->first->number, (int)row->category,
                            (int)row->age_line);
@@ -124,35 +126,38 @@ static bool is_repeat(const struct import_row *one, const struct import_row *oth
 
 /* Whether a line with only a name can be this person: nothing may differ, and if the name has
  * several people (not `is_alone`), the phone number or street must agree too. */
-static bool fits(const struct sorting *at, const struct line *line, const struct person *person,
-                 bool is_alone)
+static bool fits(const struct row_sorter *sorter, const struct line *line,
+                 const struct person *person, bool is_alone)
 {
     bool agrees = false, differs = person->id[0] || person->email[0], tells_little = false;
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
-        compare_detail(detail_of(at, line->rows, i), person->details[i], i == 0,
+        compare_detail(detail_of(sorter, line->rows, i), person->details[i], i == 0,
                        i < 2 ? &agrees : &tells_little, &differs);
     for (size_t i = 0; i < line->count; i++) {
-        g_autofree char *key = held_key(person, line->rows + i);
-        const struct import_row *other = g_hash_table_lookup(at->held, key);
+        g_autofree char *key = endorsement_key(person, line->rows + i);
+        const struct import_row *other = g_hash_table_lookup(sorter->endorsements, key);
         differs |= other && !is_repeat(other, line->rows + i);
     }
     return !differs && (is_alone || agrees);
 }
 
-static struct person *find_tied(const struct sorting *at, const struct line *line,
+/* Returns the person of an earlier row whom this line is surely about, or NULL. It goes by ID, then by email
+ * address unless both have an ID, and for a line with only a name by its mark or its details. */
+static struct person *find_tied(const struct row_sorter *sorter, const struct line *line,
                                 const struct namesakes *same)
 {
     const struct import_row *row = line->rows;
-    struct person *person = row->given_id[0] ? g_hash_table_lookup(at->ties, line->by_id) : NULL;
+    struct person *person =
+        row->given_id[0] ? g_hash_table_lookup(sorter->ties, line->by_id) : NULL;
     if (person)
         return person;
     if (row->given_id[0] || row->email[0]) {
-        person = row->email[0] ? g_hash_table_lookup(at->ties, line->by_email) : NULL;
+        person = row->email[0] ? g_hash_table_lookup(sorter->ties, line->by_email) : NULL;
         return person && !(person->id[0] && row->given_id[0]) ? person : NULL;
     }
-    person = g_hash_table_lookup(at->ties, line->by_mark);
+    person = g_hash_table_lookup(sorter->ties, line->by_mark);
     for (size_t i = 0; !person && i < IMPORT_NAMESAKES_MAX && same->first[i]; i++)
-        person = fits(at, line, same->first[i], !same->first[1]) ? same->first[i] : NULL;
+        person = fits(sorter, line, same->first[i], !same->first[1]) ? same->first[i] : NULL;
     return person;
 }
 
@@ -162,13 +167,13 @@ static const char *about_row(struct import_list *list, const struct import_row *
 }
 
 /* The person whom an answer names, or NULL. Without an answer, the candidates go to `namesakes`. */
-static struct person *find_said(const struct sorting *at, const struct line *line,
-                                const struct namesakes *same)
+static struct person *find_by_answer(const struct row_sorter *sorter, const struct line *line,
+                                     const struct namesakes *same)
 {
     bool has_id = line->rows->given_id[0];
     struct person *const *others = has_id ? same->without_id : same->first;
-    const char *answer = others[0] ? import_answer_for(at->reading, "name-shared",
-                                                       about_row(at->reading->list, line->rows))
+    const char *answer = others[0] ? import_answer_for(sorter->reading, "name-shared",
+                                                       about_row(sorter->reading->list, line->rows))
                                    : NULL;
     unsigned numbers[IMPORT_NAMESAKES_MAX] = {0};
     for (size_t i = 0, count = 0; i < IMPORT_NAMESAKES_MAX && others[i]; i++) {
@@ -196,7 +201,7 @@ static void add_if_room(struct person **people, struct person *person)
         people[count] = person;
 }
 
-static struct person *add_person(const struct sorting *at, const struct import_row *row,
+static struct person *add_person(const struct row_sorter *sorter, const struct import_row *row,
                                  struct namesakes *same)
 {
     struct person *person = g_new(struct person, 1);
@@ -205,7 +210,7 @@ static struct person *add_person(const struct sorting *at, const struct import_r
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++)
         person->details[i] = "";
     same->has_name_only |= is_name_only;
-    g_ptr_array_add(at->people, person);
+    g_ptr_array_add(sorter->people, person);
     add_if_room(same->first, person);
     if (!row->given_id[0])
         add_if_room(same->without_id, person);
@@ -213,27 +218,27 @@ static struct person *add_person(const struct sorting *at, const struct import_r
 }
 
 /* Maps the key to the person. A key that two people share maps to NULL, and so matches neither. */
-static void tie(const struct sorting *at, const char *key, struct person *person)
+static void tie(const struct row_sorter *sorter, const char *key, struct person *person)
 {
-    bool is_shared =
-        g_hash_table_contains(at->ties, key) && g_hash_table_lookup(at->ties, key) != person;
-    (void)g_hash_table_insert(at->ties, g_strdup(key), is_shared ? NULL : person);
+    bool is_shared = g_hash_table_contains(sorter->ties, key) &&
+                     g_hash_table_lookup(sorter->ties, key) != person;
+    (void)g_hash_table_insert(sorter->ties, g_strdup(key), is_shared ? NULL : person);
 }
 
-static void learn(const struct sorting *at, const struct line *line, struct person *person)
+static void learn(const struct row_sorter *sorter, const struct line *line, struct person *person)
 {
     const struct import_row *row = line->rows;
     if (row->given_id[0])
-        tie(at, line->by_id, person);
+        tie(sorter, line->by_id, person);
     if (row->email[0])
-        tie(at, line->by_email, person);
+        tie(sorter, line->by_email, person);
     if (!row->given_id[0] && !row->email[0])
-        tie(at, line->by_mark, person);
+        tie(sorter, line->by_mark, person);
     person->id = person->id[0] ? person->id : row->given_id;
     person->email = person->email[0] ? person->email : row->email;
     for (size_t i = 0; i < G_N_ELEMENTS(details); i++) {
         if (!person->details[i][0])
-            person->details[i] = detail_of(at, row, i);
+            person->details[i] = detail_of(sorter, row, i);
     }
 }
 
@@ -248,62 +253,65 @@ static void ask_twice(struct import_list *list, struct import_row *row, unsigned
 
 /* Handles one endorsement listed twice. An exact repeat is left out. If the rows differ, either may
  * be wrong, so both get a question. */
-static void judge_twice(const struct sorting *at, const struct person *person,
+static void judge_twice(const struct row_sorter *sorter, const struct person *person,
                         struct import_row *row)
 {
-    g_autofree char *key = held_key(person, row);
-    struct import_row *first = g_hash_table_lookup(at->held, key);
+    g_autofree char *key = endorsement_key(person, row);
+    struct import_row *first = g_hash_table_lookup(sorter->endorsements, key);
     if (!first) {
-        (void)g_hash_table_insert(at->held, g_steal_pointer(&key), row);
+        (void)g_hash_table_insert(sorter->endorsements, g_steal_pointer(&key), row);
     } else if (is_repeat(first, row)) {
         row->same_as = first->number;
         import_leave_out(row, TEXT_OUT_REPEATED);
     } else {
         if (!first->same_as && first->number != row->number)
-            ask_twice(at->reading->list, first, row->number);
-        ask_twice(at->reading->list, row, first->number);
+            ask_twice(sorter->reading->list, first, row->number);
+        ask_twice(sorter->reading->list, row, first->number);
     }
 }
 
 static bool is_left_out(const struct line *line)
 {
-    bool is = true;
+    bool are_all_out = true;
     for (size_t i = 0; i < line->count; i++)
-        is &= line->rows[i].is_left_out;
-    return is;
+        are_all_out &= line->rows[i].is_left_out;
+    return are_all_out;
 }
 
 /* Finds or adds the person whom a row of the file is about. NULL if the row is left out. */
-static struct person *sort_line(const struct sorting *at, struct import_row *rows, size_t count)
+static struct person *sort_line(const struct row_sorter *sorter, struct import_row *rows,
+                                size_t count)
 {
     struct line line = {rows, count, NULL, NULL, NULL, NULL};
     if (is_left_out(&line))
         return NULL;
     g_autofree char *name = line.name = import_name_key(rows->name),
                     *email = g_ascii_strdown(rows->email, -1);
-    const char *mark = rows->given_id[0] || email[0] ? "" : mark_of(at, &line);
+    const char *mark = rows->given_id[0] || email[0] ? "" : mark_of(sorter, &line);
     g_autofree char *by_id = g_strconcat(name, "\nid ", rows->given_id, NULL),
                     *by_email = g_strconcat(name, "\nemail ", email, NULL),
                     *by_mark = g_strconcat(name, "\nmark ", mark, NULL);
     line = (struct line){rows, count, name, by_id, by_email, by_mark};
-    struct namesakes *same = g_hash_table_lookup(at->names, name);
+    struct namesakes *same = g_hash_table_lookup(sorter->names, name);
     if (!same)
-        (void)g_hash_table_insert(at->names, g_strdup(name), same = g_new0(struct namesakes, 1));
-    struct person *person = find_tied(at, &line, same);
-    person = person ? person : find_said(at, &line, same);
+        (void)g_hash_table_insert(sorter->names, g_strdup(name),
+                                  same = g_new0(struct namesakes, 1));
+    struct person *person = find_tied(sorter, &line, same);
+    person = person ? person : find_by_answer(sorter, &line, same);
     if (is_left_out(&line))
         return NULL;
-    person = person ? person : add_person(at, rows, same);
-    learn(at, &line, person);
+    person = person ? person : add_person(sorter, rows, same);
+    learn(sorter, &line, person);
     for (size_t i = 0; i < count; i++) {
         rows[i].mark = mark;
         if (!rows[i].is_left_out && rows[i].category > 0)
-            judge_twice(at, person, rows + i);
+            judge_twice(sorter, person, rows + i);
     }
     return person;
 }
 
-/* The owners find a record by ID, or else by name and address, so all rows of a person must say the same. */
+/* Gives the row its person's ID, address, name, and mark. Intake finds a record by ID, or else by name and
+ * address, so all rows of a person must say the same. */
 static void unite(struct import_list *list, struct import_row *row, const struct person *person)
 {
     if (!person->id[0] && row->email[0] && g_ascii_strcasecmp(row->email, person->email) != 0) {
@@ -329,7 +337,8 @@ static int by_row(const void *left, const void *right)
     return (one->row > other->row) - (one->row < other->row); /* GLib's sort is stable */
 }
 
-/* Being listed is a choice about the person, so one row's choice or doubt holds for all of theirs. */
+/* Applies one row's wish not to be listed, or its question about that, to all rows of the same person. `whose` has
+ * each row's person, or NULL. */
 static void share_listings(struct import_list *list, const GPtrArray *whose)
 {
     g_autoptr(GHashTable) choices = g_hash_table_new(NULL, NULL);
@@ -352,13 +361,15 @@ void import_namesakes_judge(const struct import_reading *reading)
     g_autoptr(GPtrArray) people = g_ptr_array_new_with_free_func(g_free), whose = g_ptr_array_new();
     g_autoptr(GHashTable) names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                           ties = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-                          held = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
-                          said = import_answers_index(reading->answers->people);
-    const struct sorting at = {reading, people, names, ties, held, find_town(reading)};
+                          endorsements =
+                              g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                          person_answers = import_answers_index(reading->answers->people);
+    const struct row_sorter sorter = {reading, people,       names,
+                                      ties,    endorsements, find_town(reading)};
     for (guint from = 0, to = 0; from < list->rows->len; from = to) {
         while (++to < list->rows->len && import_row_at(list, to)->sibling)
             continue;
-        struct person *person = sort_line(&at, import_row_at(list, from), to - from);
+        struct person *person = sort_line(&sorter, import_row_at(list, from), to - from);
         while (whose->len < to)
             g_ptr_array_add(whose, person);
     }
@@ -366,7 +377,8 @@ void import_namesakes_judge(const struct import_reading *reading)
         struct import_row *row = import_row_at(list, i);
         if (whose->pdata[i])
             unite(list, row, whose->pdata[i]);
-        row->is_answered_new = g_strcmp0(import_indexed_answer(said, row->number), "new") == 0;
+        row->is_answered_new =
+            g_strcmp0(import_indexed_answer(person_answers, row->number), "new") == 0;
     }
     share_listings(list, whose);
     g_array_sort(list->questions, by_row);
@@ -425,12 +437,12 @@ static size_t count_namesakes(json_t *matches)
 /* Whether the person has an endorsement of this row of the file, from the same day. */
 static bool holds(const struct import_list *list, guint index, const json_t *standing)
 {
-    const json_t *held = json_object_get(standing, "endorsements");
+    const json_t *endorsements = json_object_get(standing, "endorsements");
     const struct import_row *line = import_row_at(list, index);
     for (guint i = index - line->sibling;
          i < list->rows->len && import_row_at(list, i)->number == line->number; i++) {
         const struct import_row *row = import_row_at(list, i);
-        FOR_EACH_IN (one, held) {
+        FOR_EACH_IN (one, endorsements) {
             if (wf_number_in(one, "category") == row->category &&
                 wf_number_in(one, "ageLine") == row->age_line &&
                 wf_number_in(one, "endorsedOn") == row->endorsed)
@@ -512,13 +524,13 @@ static void add_trait(GPtrArray *traits, const char *first, const char *text, bo
 
 /* A new array of keys: the first name with the phone number, with the mailing address, and with each endorsement. */
 static GPtrArray *traits_of(const char *name, const char *phone, const char *postal,
-                            const json_t *held)
+                            const json_t *endorsements)
 {
     GPtrArray *traits = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *first = first_name(name);
     add_trait(traits, first, phone, true);
     add_trait(traits, first, postal, false);
-    FOR_EACH_IN (one, held) {
+    FOR_EACH_IN (one, endorsements) {
         g_ptr_array_add(traits,
                         g_strdup_printf("%s\n%d %d %d", first, (int)wf_number_in(one, "category"),
                                         (int)wf_number_in(one, "ageLine"),
@@ -599,7 +611,7 @@ static json_t *ask_traits(const struct import_source *source, const json_t *ids)
 bool import_find_renamed(const struct import_source *source, const struct import_list *list,
                          json_t *found)
 {
-    json_auto_t *named = json_object(), *firsts = json_object(), *places = json_array();
+    json_auto_t *named = json_object(), *firsts = json_object(), *row_indexes = json_array();
     for (guint i = 0; i < list->rows->len; i++) {
         const struct import_row *row = import_row_at(list, i);
         if (!row->category || names_someone(json_array_get(found, i), named))
@@ -607,21 +619,21 @@ bool import_find_renamed(const struct import_source *source, const struct import
         g_autofree char *first = first_name(row->name);
         if (first[0])
             wf_put_flag(firsts, first, true);
-        wf_append(places, json_integer(i));
+        wf_append(row_indexes, json_integer(i));
     }
     json_auto_t *ids = ask_by_first_name(source, firsts, named),
                 *all = ids ? ask_traits(source, ids) : NULL;
-    for (size_t i = 0; json_object_size(all) > 0 && i < json_array_size(places); i++) {
-        guint index = (guint)json_integer_value(json_array_get(places, i));
+    for (size_t i = 0; json_object_size(all) > 0 && i < json_array_size(row_indexes); i++) {
+        guint index = (guint)json_integer_value(json_array_get(row_indexes, i));
         const struct import_row *row = import_row_at(list, index);
-        json_auto_t *held = json_array();
+        json_auto_t *endorsements = json_array();
         for (guint k = index - row->sibling;
              k < list->rows->len && import_row_at(list, k)->number == row->number; k++) {
             const struct import_row *one = import_row_at(list, k);
-            wf_append(held, json_pack("{s:i s:i s:i}", "category", one->category, "ageLine",
-                                      one->age_line, "endorsedOn", one->endorsed));
+            wf_append(endorsements, json_pack("{s:i s:i s:i}", "category", one->category, "ageLine",
+                                              one->age_line, "endorsedOn", one->endorsed));
         }
-        g_autoptr(GPtrArray) traits = traits_of(row->name, row->phone, row->postal, held);
+        g_autoptr(GPtrArray) traits = traits_of(row->name, row->phone, row->postal, endorsements);
         for (guint k = 0; k < traits->len; k++)
             (void)json_object_update_missing(
                 json_object_get(json_array_get(found, index), "matches"),

@@ -13,6 +13,7 @@
 #include "import_reading_texts.def"
 #include "import_row_texts.def"
 
+/* The values before OUT are cast to enum import_standing, so they must keep its order. */
 enum verdict { FINE = IMPORT_ACTIVE, LAPSED, INACTIVE, EMERITUS, ON_LEAVE, OUT, UNSURE };
 
 #define YES "yes|y|x|true|1|ok"
@@ -117,6 +118,11 @@ bool import_status_agrees(const char *text, const struct import_row *row, enum i
 
 /* ---- the list as a whole ---- */
 
+/* What makes a cell alarming, by its column:
+ *   UNWATCHED   nothing, since other code reads the column
+ *   WORDS       an alarm word
+ *   STATUS      an alarm word, or a text without a number that is not a good status
+ *   FLAG        anything but an empty cell, a dash, or a "no" */
 enum watch { UNWATCHED, WORDS, STATUS, FLAG };
 static const enum import_column status_columns[] = {IMPORT_STATUS, IMPORT_PAID};
 
@@ -147,17 +153,17 @@ static void choose_watches(struct import_reading *reading)
         IMPORT_STATUS, IMPORT_PAID,   IMPORT_REFUND,   IMPORT_DATE,       IMPORT_ENDORSED,
         IMPORT_UNTIL,  IMPORT_LISTED, IMPORT_UNLISTED, IMPORT_LEAVE_UNTIL};
     const struct import_list *list = reading->list;
-    for (size_t place = 0; place < WF_TABLE_COLUMNS_MAX; place++)
-        reading->watches[place] = (uint8_t)watch_of(
-            wf_table_cell(reading->table, list->header, place), reading->answers->kind);
+    for (size_t index = 0; index < WF_TABLE_COLUMNS_MAX; index++)
+        reading->watches[index] = (uint8_t)watch_of(
+            wf_table_cell(reading->table, list->header, index), reading->answers->kind);
     for (int column = 0; column < IMPORT_COLUMN_COUNT; column++) {
         if (list->columns[column] >= 0 && list->columns[column] < WF_TABLE_COLUMNS_MAX)
             reading->watches[list->columns[column]] = WORDS;
     }
     for (size_t i = 0; i < G_N_ELEMENTS(read_elsewhere); i++) {
-        int32_t place = list->columns[read_elsewhere[i]];
-        if (place >= 0 && place < WF_TABLE_COLUMNS_MAX)
-            reading->watches[place] = UNWATCHED;
+        int32_t index = list->columns[read_elsewhere[i]];
+        if (index >= 0 && index < WF_TABLE_COLUMNS_MAX)
+            reading->watches[index] = UNWATCHED;
     }
 }
 
@@ -274,8 +280,9 @@ static void offer_death_or_sanction(const struct import_reading *reading,
 }
 
 /* `unchanged` is the label of the answer that leaves the row's standing as it is. */
-static void ask_with(const struct import_reading *reading, struct import_row *row,
-                     const char *scope, const char *about, const char *text, const char *unchanged)
+static void ask_standing(const struct import_reading *reading, struct import_row *row,
+                         const char *scope, const char *about, const char *text,
+                         const char *unchanged)
 {
     struct import_question question = {.code = "status-unclear",
                                        .scope = scope,
@@ -302,10 +309,10 @@ static void ask_with(const struct import_reading *reading, struct import_row *ro
         import_take_standing(reading, row, about, answer);
 }
 
-static void ask(const struct import_reading *reading, struct import_row *row, const char *about,
-                const char *text)
+static void ask_status(const struct import_reading *reading, struct import_row *row,
+                       const char *about, const char *text)
 {
-    ask_with(reading, row, NULL, about, text, TEXT_AS_ACTIVE);
+    ask_standing(reading, row, NULL, about, text, TEXT_AS_ACTIVE);
 }
 
 /* Even a title such as "Lapsed, 2025" is only a question, since it may be about some rows only. */
@@ -315,15 +322,16 @@ static void ask_title(const struct import_reading *reading, struct import_row *r
     if (!title)
         return;
     title = import_short(reading->list, title, 200);
-    ask_with(reading, row, scope,
-             import_format_text(reading->list, "under {{heading}}", {"heading", title}),
-             import_format_text(reading->list, text, {"text", title}), TEXT_AS_LISTED);
+    ask_standing(reading, row, scope,
+                 import_format_text(reading->list, "under {{heading}}", {"heading", title}),
+                 import_format_text(reading->list, text, {"text", title}), TEXT_AS_LISTED);
 }
 
-/* Applies a status: takes it, leaves the row out, or asks. A "lapsed" membership needs no question
- * if its last day has passed. */
-static void judge(const struct import_reading *reading, struct import_row *row, const char *text,
-                  const char *about, const char *seen)
+/* Applies a status: takes it, leaves the row out, or asks. If the coordinator has answered a question about this
+ * text, the answer overrides its usual meaning, unless it has digits. A "lapsed" membership needs no question if
+ * its last day has passed. */
+static void apply_status(const struct import_reading *reading, struct import_row *row,
+                         const char *text, const char *about, const char *seen)
 {
     enum import_kind kind = reading->answers->kind;
     enum verdict verdict =
@@ -345,7 +353,7 @@ static void judge(const struct import_reading *reading, struct import_row *row, 
     else if (verdict != UNSURE && kind == IMPORT_ENDORSEMENTS && !contradicts)
         row->standing = (enum import_standing)verdict;
     else
-        ask(reading, row, about, seen);
+        ask_status(reading, row, about, seen);
 }
 
 const char *import_format_column_quote(const struct import_reading *reading, const char *heading,
@@ -359,8 +367,8 @@ const char *import_format_column_quote(const struct import_reading *reading, con
 void import_status_judge(const struct import_reading *reading, struct import_row *row,
                          const char *heading, const char *text)
 {
-    judge(reading, row, text, import_form(reading, heading, text),
-          import_format_column_quote(reading, heading, text));
+    apply_status(reading, row, text, import_form(reading, heading, text),
+                 import_format_column_quote(reading, heading, text));
 }
 
 /* "Paid" may hold a day, or the amount again. */
@@ -446,7 +454,7 @@ static void watch_cells(const struct import_reading *reading, struct import_row 
         if ((int32_t)index ==
             reading->list->columns[IMPORT_PURPOSE]) /* its fee is another question */
             about = import_format_text(reading->list, "status {{form}}", {"form", about});
-        ask(reading, row, about, import_format_column_quote(reading, heading, text));
+        ask_status(reading, row, about, import_format_column_quote(reading, heading, text));
     }
 }
 
@@ -457,8 +465,8 @@ static void read_comment(const struct import_reading *reading, struct import_row
         import_note_read(reading, row, IMPORT_COMMENT, text);
     if (!row->is_left_out &&
         (is_alarming(row, reading->answers->kind, WORDS, text) || strstr(text, "†")))
-        ask(reading, row, import_form(reading, IMPORT_COMMENT, text),
-            import_format_column_quote(reading, IMPORT_COMMENT, text));
+        ask_status(reading, row, import_form(reading, IMPORT_COMMENT, text),
+                   import_format_column_quote(reading, IMPORT_COMMENT, text));
 }
 
 /* A star or a dagger after a name is a mark, and may well be a status. */
@@ -520,9 +528,9 @@ void import_status_read(struct import_reading *reading, struct import_row *row)
         import_status_judge(reading, row, TEXT_AFTER_NAME, reading->addition);
     if (reading->section) {
         const char *heading = import_short(reading->list, reading->section, 200);
-        judge(reading, row, heading,
-              import_format_text(reading->list, "under {{heading}}", {"heading", heading}),
-              import_format_text(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
+        apply_status(reading, row, heading,
+                     import_format_text(reading->list, "under {{heading}}", {"heading", heading}),
+                     import_format_text(reading->list, TEXT_UNDER_HEADING, {"text", heading}));
     }
     if (reading->sheet != reading->section)
         ask_title(reading, row, "whole-list", reading->sheet, TEXT_ON_SHEET);
@@ -538,23 +546,24 @@ void import_line_judge(const struct import_reading *reading, unsigned number, co
 {
     struct import_list *list = reading->list;
     g_autofree char *words = import_words(text);
-    bool is_placed = false, is_weighty = import_line_needs_question(reading, text);
-    for (guint i = 0; is_weighty && i < list->rows->len; i++) {
+    bool is_accounted_for = false, needs_question = import_line_needs_question(reading, text);
+    for (guint i = 0; needs_question && i < list->rows->len; i++) {
         struct import_row *row = import_row_at(list, i);
         g_autofree char *bare = g_strndup(row->name, strcspn(row->name, ",")),
                         *name = import_words(bare);
         bool is_named = name[1] && strstr(words, name);
         const char *title = import_cell(reading, row->index, IMPORT_TITLE);
-        is_placed |= row->is_left_out && *title && g_str_match_string(title, text, FALSE);
-        is_placed |= is_named || row->paid_back_in == number || row->number > number;
+        is_accounted_for |= row->is_left_out && *title && g_str_match_string(title, text, FALSE);
+        is_accounted_for |= is_named || row->paid_back_in == number || row->number > number;
         row->mentions_death |= is_named && names_death(text);
         if (is_named && !row->is_left_out && row->paid_back_in != number)
-            ask_with(
+            ask_standing(
                 reading, row, "footnote", import_form(reading, bare, text),
                 import_format_text(list, TEXT_HAS_LINE, {"text", import_short(list, text, 200)}),
                 TEXT_AS_LISTED);
     }
-    for (guint i = 0; is_weighty && !is_placed && i < list->rows->len; i++)
+    /* A line below the last row that is about no row in particular may be about all of them. */
+    for (guint i = 0; needs_question && !is_accounted_for && i < list->rows->len; i++)
         if (!import_row_at(list, i)->is_left_out)
             ask_title(reading, import_row_at(list, i), "whole-list", text, TEXT_HAS_LAST_LINE);
 }

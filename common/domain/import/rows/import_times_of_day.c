@@ -56,6 +56,8 @@ static bool read_span(const struct import_reading *reading, size_t row, int32_t 
     *to = import_clock_read(second, &is_to_sure);
     if (*from < 0 || *to < 0)
         return false;
+    /* A start without AM or PM is in the afternoon if that is still not after a sure end, or, without a sure end,
+     * if it would be before DAWN. The end then moves forward until it is not before the start. */
     if (!is_from_sure && (is_to_sure ? *from + HALF_DAY <= *to : *from < DAWN))
         *from += HALF_DAY;
     while (*to < *from)
@@ -156,8 +158,8 @@ void import_times_judge(const struct import_answers *answers, struct import_list
 {
     g_autoptr(GPtrArray) rows = import_ready_rows(list);
     g_autoptr(GHashTable) meanings = import_answers_index(answers->readings);
-    const struct import_row *latest =
-        NULL; /* of the person's rows so far, the one that ends last */
+    /* Of the person's rows so far, this one ends last. */
+    const struct import_row *latest = NULL;
     g_ptr_array_sort(rows, by_start);
     for (guint i = 0; i < rows->len; i++) {
         struct import_row *row = rows->pdata[i];
