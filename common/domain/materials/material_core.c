@@ -24,6 +24,7 @@ bool wf_material_serves(const struct wf_material *material, const char *associat
     return !material->association[0] || strcmp(material->association, association) == 0;
 }
 
+/* Whether the set `bits`, which has room for `count` members, has this one. An empty set stands for all. */
 static bool includes(unsigned bits, int index, int count)
 {
     return index >= 0 && index < count && (bits == 0 || (bits >> index & 1) != 0);

@@ -119,6 +119,7 @@ static int read_versions(unsigned kinds, struct wf_store *store, struct loading 
     }
     if (loading->broken.code != WF_OK)
         return wf_fail(error, WF_BROKEN, "%s", loading->broken.text);
+    /* The desk does not load which association owns a version. */
     if (store->service == WF_DESK)
         return 0;
     return read_index(store, WF_MATERIALS_OWNERS, take_owner, loading, error);

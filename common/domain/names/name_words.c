@@ -168,22 +168,27 @@ char *wf_name_last_first(const char *name)
 static const char titles_before[] =
     "dr dra doctor mr mrs ms miss mx prof professor rev sr sra srta lic";
 
+/* Returns a new array of the words in one comma-separated part of a name, without initials, titles, and
+ * credentials. A credential counts as a name only as the first word of the first part (`begins_name`). */
 static GPtrArray *bare_words(const char *part, bool begins_name)
 {
     g_autofree struct name_words *words = name_words_read(part);
     GPtrArray *bare = g_ptr_array_new_with_free_func(g_free);
     for (unsigned i = 0; i < words->count; i++) {
         struct name_span word = name_run(words, i, i);
-        bool is_letters =
+        bool is_credential =
             is_among(word, titles) || is_among(word, endorsements) || is_among(word, "ph psy");
-        bool is_extra =
-            bare->len ? is_letters : is_among(word, titles_before) || (is_letters && !begins_name);
+        bool is_extra = bare->len
+                            ? is_credential
+                            : is_among(word, titles_before) || (is_credential && !begins_name);
         if (word.length > 1 && !is_extra)
             g_ptr_array_add(bare, g_strndup(word.text, word.length));
     }
     return bare;
 }
 
+/* Adds "<given> <family>" for the first word of `first` with each word of `later`, from the last backward. A
+ * particle is skipped unless it is the last word, and no word is paired with itself. */
 static void add_pairs(GPtrArray *pairs, const GPtrArray *first, const GPtrArray *later)
 {
     for (guint i = later->len; first->len && i > (first == later ? 1u : 0u); i--) {
@@ -308,6 +313,8 @@ static bool is_short_form(const struct name_term *term, struct name_span word)
     return equal(term->word, word);
 }
 
+/* Whether the two words are at most one edit apart: a letter added, dropped, or replaced, or two neighbors
+ * swapped. It strips their common beginning and end, and looks at what is left. */
 static bool is_mistyped(const struct name_term *term, struct name_span word)
 {
     struct name_span typed = term->word;

@@ -53,7 +53,8 @@ static bool remove_name(GString *words, const char *name)
     return g_string_replace(words, wanted->str, " ", 0) > 0;
 }
 
-/* Without a specialty, "Mentor" names all three. */
+/* Removes the names of Mentors from `words`, and returns their audience. Without a specialty, "Mentor" names all
+ * three. */
 static unsigned remove_mentors(GString *words)
 {
     static const struct {
@@ -86,6 +87,8 @@ static unsigned remove_categories(GString *words)
     (void)g_string_replace(words, " rf ", " r f ", 0);
     for (int category = 1; category < WF_CATEGORIES; category++) {
         const char *name = wf_category_name(category, 1);
+        /* These name the category in both age lines: the tails of its full name, and its code. general[0] is set
+         * only for ERS, whose name is the same in both, so the loop over the age lines skips it. */
         const char *general[] = {strstr(name, "Endorsed"), strstr(name, "Family"),
                                  strstr(name, "Mental"), strstr(name, "Mentor"),
                                  strstr(name, "Faculty") ? "MHM R/F" : wf_category_code(category)};

@@ -73,7 +73,8 @@ static bool is_question(const struct line *line)
            outline_matches("\\?$|^(?:question|pregunta) \\w[.:)]", line->text);
 }
 
-/* The questions follow the line "Questions:", or else they are the last list.  Moves `end` to behind them. */
+/* Returns the line "Questions:" of a vignette, or else the first line of its last questions or list, and then
+ * moves `*end` to just behind them. Returns `*end` if there are no questions. */
 static const struct line *find_questions(const struct line *heading, const struct line **end)
 {
     const struct line *first;
@@ -88,7 +89,8 @@ static const struct line *find_questions(const struct line *heading, const struc
     *end = first--;
     while (first - 2 > heading && first->type != LINE_ITEM && is_question(first - 1))
         first--;
-    /* A list that does not begin with its first marker goes on above a paragraph. */
+    /* Take in the items above. Paragraphs between them are crossed only while `first` cannot begin a list: it is
+     * indented, or has a marker such as "2." or "b)". */
     for (const struct line *line = first - 1; line > heading; line--) {
         if (line->type == LINE_ITEM && (line + 1 == first || first->level ||
                                         !outline_matches("^(?:|-|\\(?[1ai][.)])$", first->marker)))
@@ -157,7 +159,8 @@ static bool mentions(const char *text, const char *name)
     return false;
 }
 
-/* These names are never redacted, so one that no vignette has could reveal a writer. */
+/* Adds the name to each vignette that mentions it, and reports it as unused if none does. These names are never
+ * redacted, so one that no vignette has could reveal a writer. */
 static void assign_name(struct outline *job, const struct line *name,
                         const struct vignette *vignettes)
 {
@@ -211,7 +214,8 @@ static void write_choice(struct outline *job, const struct line *lines, struct v
     const char *typed = outline_replace(job, " of \\w+$", outline_field(job, "answer"), "");
     int required = read_required(job, vignettes, count);
     int answer = outline_matches("^(?:all)?$", typed) ? count : count_named(typed);
-    /* An introduction can say this in endless ways, and a default must not contradict it. */
+    /* If there is an introduction, the number to answer must be typed. The introduction can state it in endless
+     * ways, and a default must not contradict it. */
     if (!typed[0] && count > 1 && lines < vignettes->heading) {
         problem_report(job, FIELD("answer"), TEXT_OUTLINE_NO_ANSWER, {"max", wf_number(count)});
         return;

@@ -53,7 +53,8 @@ static void begin_group(struct reader *reader, const struct line *line, const ch
     reader->has_item = false;
 }
 
-/* A sheet for each category repeats the items that they share. */
+/* If the group already has this item, widens that one's audience and returns true. A sheet for each category
+ * repeats the items that they share. */
 static bool merge_item(struct reader *reader, const struct item *item)
 {
     for (size_t i = 0; i < reader->list.item_count; i++) {
@@ -200,6 +201,9 @@ static bool names_answers(const struct line *row)
     return count >= 2;
 }
 
+/* Whether a row is a table's header. It is if two cells name a role or a category, or if one names a role and
+ * there is no header yet. In a rating form, the first row of a table also is if it names one role, or if it names
+ * answers and the table before it had no columns for categories. */
 static bool is_header(const struct reader *reader, const struct line *row)
 {
     size_t names = 0, categories = 0;
@@ -244,7 +248,8 @@ static void read_category_columns(struct reader *reader)
         problem_report(reader->job, header, TEXT_OUTLINE_SAME_COLUMN);
 }
 
-/* The field may have been corrected, or another table may have filled it. */
+/* Reports the scale in a table's header as unused if the scale's field says something else. The field may have
+ * been corrected, or another table may have filled it. */
 static void check_header_scale(struct outline *job, const struct line *header)
 {
     const char *scale = outline_one_line(job, outline_header_scale(job, header)),
@@ -254,6 +259,8 @@ static void check_header_scale(struct outline *job, const struct line *header)
         unused_report(job, header, TEXT_OUTLINE_HEADER_SCALE);
 }
 
+/* Gives each column a role, by its name and its cell in the next row (`example`). If no column is named for the
+ * items' text, the unrecognized one with the longest cell is taken. */
 static void read_header(struct reader *reader, const struct line *header)
 {
     const struct line *example = header + 1;
@@ -311,6 +318,8 @@ static void report_column(struct reader *reader, size_t index, const char *cell)
         unused_report(job, reader->header, TEXT_OUTLINE_OTHER_COLUMN, {"column", name});
 }
 
+/* Returns whom a row's item is for: the audience of its sheet or heading, narrowed by the row's names and marks.
+ * If there are columns for categories, one must be marked. Unmarked columns for age lines mean both. */
 static unsigned audience_of_row(struct reader *reader, const struct line *row)
 {
     unsigned audience = reader->audience, categories = 0, age_lines = 0;
@@ -384,14 +393,14 @@ static void read_row(struct reader *reader, const struct line *row)
 /* Without a header, only a code, a text, and boxes for answers are plain enough. */
 static void read_bare_row(struct reader *reader, const struct line *row)
 {
-    size_t text = !row->cells[0][0] || outline_matches(CODE, row->cells[0]);
-    bool is_plain = outline_cell(row, text)[0];
-    for (size_t i = text + 1; i < row->cell_count; i++)
+    size_t text_column = !row->cells[0][0] || outline_matches(CODE, row->cells[0]);
+    bool is_plain = outline_cell(row, text_column)[0];
+    for (size_t i = text_column + 1; i < row->cell_count; i++)
         is_plain &= outline_matches(reader->job->kind == WF_MATERIAL_RATING ? ANSWER : "^" BOX "?$",
                                     row->cells[i]);
     if (is_plain)
-        add_item(reader, (struct item){row, NULL, text ? row->cells[0] : "", row->cells[text],
-                                       .audience = reader->audience});
+        add_item(reader, (struct item){row, NULL, text_column ? row->cells[0] : "",
+                                       row->cells[text_column], .audience = reader->audience});
     else if (!reader->lacks_header || row[-1].type != LINE_ROW)
         problem_report(reader->job, row, TEXT_OUTLINE_NO_HEADER);
     reader->lacks_header |= !is_plain;

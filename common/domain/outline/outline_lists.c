@@ -98,7 +98,8 @@ static void pair_lists(struct outline *job, const struct list_kind *kind,
 
 /* ---- items ---- */
 
-/* The same words give the same code in every version, wherever they stand. */
+/* Makes a code from the beginning of the text and a digest of it, so the same words give the same code in every
+ * version, wherever they stand. */
 static const char *code_from(struct outline *job, const char *text)
 {
     g_autofree char *lower = g_utf8_strdown(text, -1), *ascii = g_str_to_ascii(lower, "C");
@@ -145,6 +146,7 @@ static void write_item(struct outline *job, const struct list_kind *kind, const 
         problem_report(job, item->line, TEXT_OUTLINE_SAME_CODE, {"code", item->code},
                        {"line", wf_number(wf_number_in(taken, item->code))});
     wf_put_number(taken, item->code, item->line->number);
+    /* The loop runs for the English item, and again for its translation if it has one. */
     for (const struct item *words = item; words; words = words->spanish) {
         GString *out = words == item ? job->text : job->spanish;
         g_string_append_printf(out, "item \"%s\" {\n", item->code);
@@ -187,7 +189,7 @@ static size_t write_items(struct outline *job, const struct list_kind *kind,
     return json_object_size(taken);
 }
 
-/* Says how many items each category gets. */
+/* Adds to `job->counts` how many items each category gets. `audiences[n]` collects those that get exactly n. */
 static void count_by_category(struct outline *job, const struct item_list *list)
 {
     unsigned *audiences = outline_keep(job, g_new0(unsigned, list->item_count + 1));

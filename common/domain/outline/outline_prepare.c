@@ -17,7 +17,8 @@ static bool has_items(const struct outline *job)
 
 /* ---- pasted text ---- */
 
-/* Excel puts a cell with a line break between quotation marks. */
+/* Puts each quoted cell on one line and removes its quotation marks. Excel quotes a cell that has a line break.
+ * The split keeps the captured cells, at the odd indexes of `parts`. */
 static char *without_quoted_cells(struct outline *job, const char *text)
 {
     char **parts =
@@ -89,8 +90,9 @@ static bool is_prose(const struct outline *job)
     return job->kind == WF_MATERIAL_ETHICS || job->kind == WF_MATERIAL_AGREEMENT;
 }
 
-/* Text from a PDF or an email breaks its lines in the middle of sentences.  Items often end without a period, so among
- * them only a small letter shows that. */
+/* Whether `line` continues the paragraph or item that begins at `start`. Text from a PDF or an email breaks its
+ * lines in the middle of sentences. The items of a list often end without a period, so there only a lowercase
+ * first letter shows a continuation. */
 static bool continues(const struct outline *job, const struct line *start, const struct line *line)
 {
     return line->type == LINE_TEXT && !line->follows_gap &&
@@ -117,7 +119,7 @@ static void append_continued(GString *out, const struct line *line)
     g_string_append(out, line->whole);
 }
 
-static const char *written(struct outline *job, const struct line *lines)
+static const char *join_lines(struct outline *job, const struct line *lines)
 {
     GString *out = g_string_new(NULL);
     const struct line *start = lines - 1;
@@ -156,6 +158,12 @@ static bool is_short_label(const struct line *line)
     return outline_matches("^(?=.*\\pL)[^_☐□]{1,80}(?<![.,;?!…”\"])$", line->text);
 }
 
+/* Guesses whether a line is a heading. In an exam, it must name a vignette. Elsewhere it must be a short label,
+ * and:
+ *   a list item                   has subitems, indented or with a marker that extends its own
+ *   text above a list or table    needs nothing more
+ *   text above text, in a list    begins a block, with the next line directly below it
+ *   text above text, in prose     follows a gap or a sentence, and the next line is no label */
 static bool looks_like_heading(const struct outline *job, const struct line *line)
 {
     const struct line *next = line + 1;
@@ -274,6 +282,8 @@ static bool names_scale(const struct line *line)
         line->text);
 }
 
+/* Moves a run of lines such as "1 = Rarely" into the scale's field. The "=" is needed unless the run is announced
+ * by a line such as "Scale:", or by a typical lowest answer. `next_answer` splits a line that has several answers. */
 static void lift_scale(struct outline *job, json_t *typed, const char *field, struct line *lines)
 {
     static const char next_answer[] =
@@ -351,7 +361,7 @@ static void propose_exam_rules(struct outline *job, json_t *typed)
 /* Stores the changed lines, and reads them again. */
 static struct line *rewrite(struct outline *job, json_t *typed, const struct line *lines)
 {
-    wf_put_text(typed, lines->field, written(job, lines));
+    wf_put_text(typed, lines->field, join_lines(job, lines));
     return outline_lines(job, lines->field);
 }
 
@@ -372,7 +382,7 @@ static void prepare_box(struct outline *job, json_t *typed, const char *box, con
     mark_headings(job, lines);
     if (job->kind == WF_MATERIAL_EXAM)
         unmark_cover(job, lines);
-    wf_put_text(typed, box, written(job, lines));
+    wf_put_text(typed, box, join_lines(job, lines));
 }
 
 void wf_outline_prepare(enum wf_material_kind kind, json_t *typed)
@@ -383,7 +393,7 @@ void wf_outline_prepare(enum wf_material_kind kind, json_t *typed)
         prepare_box(&job, typed, "spanish", "spanishTitle", "spanishScale");
         if (kind == WF_MATERIAL_EXAM) {
             wf_put_text(typed, "rubric", without_tabs(&job, wf_text_in(typed, "rubric")));
-            wf_put_text(typed, "rubric", written(&job, outline_lines(&job, "rubric")));
+            wf_put_text(typed, "rubric", join_lines(&job, outline_lines(&job, "rubric")));
             propose_exam_rules(&job, typed);
         }
     }

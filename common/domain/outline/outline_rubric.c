@@ -161,7 +161,8 @@ static void write_criterion(struct outline *job, struct rubric *rubric, const st
 
 /* ---- the pass mark ---- */
 
-/* 0 if it is no pass mark for this total.  A bare number is a percent only if it cannot be points. */
+/* Returns the pass mark as a percentage of `total`, or 0 if it is no pass mark for this total. A bare number is a
+ * percentage if it exceeds `total`, and is otherwise refused. Points must be written as "9 points" or "9 of 12". */
 static int percent_of(struct outline *job, const char *pass, int total)
 {
     static const char in_points[] = "^(?|" POINTS "(?: points)?|([0-9]{1,4}) points)$";
@@ -172,11 +173,13 @@ static int percent_of(struct outline *job, const char *pass, int total)
         return number <= 100 ? number : 0;
     if (!of || (of[0] && outline_number(of) != total) || number > total)
         return 0;
-    /* Rounding down lets these points pass.  It must not let half a point less pass, which two readers' mean can be. */
+    /* Round down, so that these points pass. Refuse the mark if half a point less would then pass too, since the
+     * mean of two readers can end in a half. */
     return 100 * number % total < 50 ? 100 * number / total : 0;
 }
 
-/* Conditions are worded in endless ways, so any word that a plain pass mark does not need is taken for one. */
+/* Whether the sentence has only the words of a plain pass mark. Any other word is taken for a further condition,
+ * since conditions are worded in endless ways. */
 static bool says_only_the_mark(struct outline *job, const char *sentence)
 {
     static const char plain[] =

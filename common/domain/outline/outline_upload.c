@@ -118,7 +118,8 @@ static void take_file(void *context, const struct wf_unpacked *file)
         take_table(upload, file->table);
     else if (file->text)
         take_text(upload, file);
-    else if (strcmp(file->fault, TEXT_UNPACK_LONG) == 0) /* That text speaks of examinees. */
+    /* TEXT_UNPACK_LONG speaks of examinees, so raise `bytes` and let wf_outline_upload() report the length. */
+    else if (strcmp(file->fault, TEXT_UNPACK_LONG) == 0)
         upload->bytes = WF_UNPACK_TEXT_MAX;
     else
         problem_report(&upload->job, FIELD(upload->field),

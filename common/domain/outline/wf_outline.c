@@ -38,7 +38,8 @@ void outline_count(struct outline *job, size_t count, const char *one, const cha
         wf_append(job->counts, json_string(wf_counted(count, one, many)));
 }
 
-/* The time to split a line grows with the square of its parts. */
+/* Refuses a field with too many lines, or with too many separators (`signs`) in one line. The time to split a line
+ * grows with the square of its parts. */
 static bool check_field_size(struct outline *job, const char *field)
 {
     struct line line = {.field = field, .whole = "", .number = 1};

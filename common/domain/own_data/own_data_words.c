@@ -32,27 +32,27 @@ static struct label label_of(const char *member)
     return (struct label){member, member, NULL};
 }
 
-static void say_value(const json_t *data, const char *member, const json_t *value, GString *out);
+static void format_value(const json_t *data, const char *member, const json_t *value, GString *out);
 
-/* A thing that has its own sentence needs no other words. */
-static void say_thing(const json_t *data, const json_t *thing, GString *out)
+/* Appends the object's "text" if it has one, and otherwise each member with its label. */
+static void format_object(const json_t *data, const json_t *object, GString *out)
 {
     const char *member = NULL, *between = "";
     const json_t *value = NULL;
-    if (json_object_get(thing, "text")) {
-        g_string_append(out, wf_text_in(thing, "text"));
+    if (json_object_get(object, "text")) {
+        g_string_append(out, wf_text_in(object, "text"));
         return;
     }
-    json_object_foreach((json_t *)thing, member, value)
+    json_object_foreach((json_t *)object, member, value)
     {
         const char *words = label_of(member).words;
         g_string_append_printf(out, "%s%s%s", between, words, words[0] ? ": " : "");
-        say_value(data, member, value, out);
+        format_value(data, member, value, out);
         between = "; ";
     }
 }
 
-static void say_text(const json_t *data, const char *member, const char *text, GString *out)
+static void format_string(const json_t *data, const char *member, const char *text, GString *out)
 {
     wf_date date = WF_NO_DATE;
     size_t from = out->len;
@@ -69,13 +69,13 @@ static void say_text(const json_t *data, const char *member, const char *text, G
         (void)g_strdelimit(out->str + from, "-", ' ');
 }
 
-static void say_value(const json_t *data, const char *member, const json_t *value, GString *out)
+static void format_value(const json_t *data, const char *member, const json_t *value, GString *out)
 {
     json_int_t number = json_integer_value(value);
     if (json_is_object(value))
-        say_thing(data, value, out);
+        format_object(data, value, out);
     else if (json_is_string(value))
-        say_text(data, member, json_string_value(value), out);
+        format_string(data, member, json_string_value(value), out);
     else if (json_is_boolean(value))
         g_string_append(out, json_is_true(value) ? TEXT_YES : TEXT_NO);
     else if (g_str_has_suffix(member, "Hundredths"))
@@ -92,7 +92,7 @@ static void add_row(const json_t *data, const char *member, const json_t *value,
     json_auto_t *lines = json_array();
     for (size_t i = 0; i < (json_is_array(value) ? json_array_size(value) : 1); i++) {
         g_autoptr(GString) line = g_string_new(NULL);
-        say_value(data, member, json_is_array(value) ? json_array_get(value, i) : value, line);
+        format_value(data, member, json_is_array(value) ? json_array_get(value, i) : value, line);
         wf_append(lines, json_string(line->str));
     }
     if (json_array_size(lines) > 0)

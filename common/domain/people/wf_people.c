@@ -1,6 +1,6 @@
 /* Seals and opens people's names and email addresses in intake's store.  Each person has a key of their own, which is
  * stored wrapped under the installation's master key.  Deleting it, as wf_people_forget() does, makes all that it
- * sealed unreadable.  Each text is bound to a label, "<person>/<what>" (`place` in the code), so it opens nowhere else.
+ * sealed unreadable.  Each text is bound to a label, "<person>/<what>", so it opens nowhere else.
  *
  * Names and addresses are read into "cards", many at once: first the records, and then all the keys in one round
  * trip. */
@@ -18,11 +18,11 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { KEY_SIZE = 32, PLACE_MAX = WF_KEY_NAME };
+enum { KEY_SIZE = 32, LABEL_MAX = WF_KEY_NAME };
 
-static void place_of(char place[static PLACE_MAX], const char *person_id, const char *what)
+static void format_label(char label[static LABEL_MAX], const char *person_id, const char *what)
 {
-    (void)snprintf(place, PLACE_MAX, "%s/%s", person_id, what);
+    (void)snprintf(label, LABEL_MAX, "%s/%s", person_id, what);
 }
 
 /* Watchers and staff accounts have their own kinds of aggregate, so a portal's events about a
@@ -43,11 +43,11 @@ void wf_people_key_name(char name[static WF_KEY_NAME], const char *person_id)
 static int unwrap(const uint8_t *master_key, const char *person_id, struct wf_bytes wrapped,
                   uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
-    char place[PLACE_MAX];
+    char label[LABEL_MAX];
     struct wf_buffer opened = {0};
     int result = 0;
-    place_of(place, person_id, "key");
-    if (wf_keyring_unseal(master_key, WF_KEY_WRAPS, place, wrapped, &opened) &&
+    format_label(label, person_id, "key");
+    if (wf_keyring_unseal(master_key, WF_KEY_WRAPS, label, wrapped, &opened) &&
         opened.length == KEY_SIZE)
         memcpy(key, opened.data, KEY_SIZE);
     else
@@ -61,12 +61,12 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
                   const char *person_id, const uint8_t fresh[static 32], uint8_t key[static 32],
                   struct wf_error *error)
 {
-    char place[PLACE_MAX];
-    char name[PLACE_MAX];
+    char label[LABEL_MAX];
+    char name[LABEL_MAX];
     struct wf_buffer wrapped = {0};
     struct wf_buffer stored = {0};
-    place_of(place, person_id, "key");
-    wf_seal(wf_keyring_newest(master_key, WF_KEY_WRAPS), place,
+    format_label(label, person_id, "key");
+    wf_seal(wf_keyring_newest(master_key, WF_KEY_WRAPS), label,
             (struct wf_bytes){.data = fresh, .length = KEY_SIZE}, &wrapped);
     wf_people_key_name(name, person_id);
     int result = wf_store_secret(intake, wf_partition(person_id), name, wf_buffer_bytes(&wrapped),
@@ -80,11 +80,11 @@ int wf_people_key(struct wf_store *intake, const uint8_t master_key[static 32],
 
 /* Whether `sealed` opens to this text.  wf_people_seal() then keeps the stored bytes, so an unchanged text stays the
  * same. */
-static bool says(const uint8_t *key, const char *place, struct wf_bytes sealed,
-                 struct wf_bytes text)
+static bool opens_to(const uint8_t *key, const char *label, struct wf_bytes sealed,
+                     struct wf_bytes text)
 {
     struct wf_buffer opened = {0};
-    bool same = wf_unseal(key, place, sealed, &opened) && opened.length == text.length &&
+    bool same = wf_unseal(key, label, sealed, &opened) && opened.length == text.length &&
                 memcmp(opened.data, text.data, text.length) == 0;
     wf_buffer_wipe(&opened);
     return same;
@@ -97,18 +97,18 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_error *error)
 {
     struct wf_load load = {.kind = "person", .id = person_id};
-    char place[PLACE_MAX];
+    char label[LABEL_MAX];
     uint8_t key[KEY_SIZE];
     int result = wf_people_key(intake, master_key, person_id, fresh, key, error);
     if (!result && !record)
         result = wf_store_load(intake, &load, 1, error);
     const struct wf_field *stored =
         result ? NULL : wf_fields_find(record ? record : &load.fields, what);
-    place_of(place, person_id, what);
-    if (stored && says(key, place, stored->value, text))
+    format_label(label, person_id, what);
+    if (stored && opens_to(key, label, stored->value, text))
         wf_buffer_append(sealed, stored->value.data, stored->value.length);
     else if (!result)
-        wf_seal_deterministic(key, place, text, sealed);
+        wf_seal_deterministic(key, label, text, sealed);
     explicit_bzero(key, sizeof key);
     wf_fields_fini(&load.fields);
     return result;
@@ -119,12 +119,12 @@ int wf_people_seal(struct wf_store *intake, const uint8_t master_key[static 32],
 static bool open_text(const uint8_t *key, const char *person_id, const char *what,
                       const struct wf_field *field, char *text, size_t size)
 {
-    char place[PLACE_MAX];
+    char label[LABEL_MAX];
     struct wf_buffer opened = {0};
     if (!field)
         return true;
-    place_of(place, person_id, what);
-    bool opens = wf_unseal(key, place, field->value, &opened);
+    format_label(label, person_id, what);
+    bool opens = wf_unseal(key, label, field->value, &opened);
     if (opens && opened.length < size) {
         memcpy(text, opened.data, opened.length);
         text[opened.length] = '\0';
@@ -134,17 +134,17 @@ static bool open_text(const uint8_t *key, const char *person_id, const char *wha
 }
 
 /* One person's record, card, and key lookup.  Without a key name there is nothing to decrypt. */
-struct opening {
+struct card_request {
     const struct wf_load *load;
     struct wf_person_card *card;
-    char key_name[PLACE_MAX];
+    char key_name[LABEL_MAX];
 };
 
-static int open_card(const uint8_t *master_key, const struct opening *opening,
+static int open_card(const uint8_t *master_key, const struct card_request *request,
                      struct wf_bytes wrapped, struct wf_error *error)
 {
-    struct wf_person_card *card = opening->card;
-    const struct wf_fields *fields = &opening->load->fields;
+    struct wf_person_card *card = request->card;
+    const struct wf_fields *fields = &request->load->fields;
     uint8_t key[KEY_SIZE];
     if (!wrapped.length) /* erased: no one can read it again */
         return 0;
@@ -165,15 +165,15 @@ static int open_card(const uint8_t *master_key, const struct opening *opening,
 
 /* Reads all keys in one round trip. */
 static int open_cards(struct wf_store *intake, const uint8_t *master_key,
-                      const struct opening *openings, size_t count, struct wf_error *error)
+                      const struct card_request *requests, size_t count, struct wf_error *error)
 {
     g_autofree struct wf_secret_read *reads = g_new0(struct wf_secret_read, count);
     for (size_t i = 0; i < count; i++)
-        reads[i] = (struct wf_secret_read){.partition = wf_partition(openings[i].card->id),
-                                           .name = openings[i].key_name};
+        reads[i] = (struct wf_secret_read){.partition = wf_partition(requests[i].card->id),
+                                           .name = requests[i].key_name};
     int result = count ? wf_store_secrets(intake, reads, count, error) : 0;
     for (size_t i = 0; i < count && result == 0; i++)
-        result = open_card(master_key, &openings[i], wf_buffer_bytes(&reads[i].value), error);
+        result = open_card(master_key, &requests[i], wf_buffer_bytes(&reads[i].value), error);
     for (size_t i = 0; i < count; i++)
         wf_buffer_fini(&reads[i].value);
     return result;
@@ -209,7 +209,7 @@ int wf_people_read_loaded(struct wf_store *intake, const uint8_t master_key[stat
                           struct wf_person_card *cards, const struct wf_load *loads, size_t count,
                           struct wf_error *error)
 {
-    g_autofree struct opening *openings = g_new0(struct opening, count);
+    g_autofree struct card_request *requests = g_new0(struct card_request, count);
     size_t known = 0;
     for (size_t i = 0; i < count; i++) {
         cards[i].name[0] = cards[i].email[0] = cards[i].sign_in[0] = cards[i].language[0] = '\0';
@@ -224,10 +224,10 @@ int wf_people_read_loaded(struct wf_store *intake, const uint8_t master_key[stat
         if (language)
             (void)snprintf(cards[i].language, sizeof cards[i].language, "%.*s",
                            (int)language->value.length, (const char *)language->value.data);
-        openings[known] = (struct opening){.load = &loads[i], .card = &cards[i]};
-        wf_people_key_name(openings[known++].key_name, cards[i].id);
+        requests[known] = (struct card_request){.load = &loads[i], .card = &cards[i]};
+        wf_people_key_name(requests[known++].key_name, cards[i].id);
     }
-    return open_cards(intake, master_key, openings, known, error);
+    return open_cards(intake, master_key, requests, known, error);
 }
 
 int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
@@ -243,7 +243,7 @@ int wf_people_read(struct wf_store *intake, const uint8_t master_key[static 32],
 int wf_people_read_key(struct wf_store *intake, const uint8_t master_key[static 32],
                        const char *person_id, uint8_t key[static KEY_SIZE], struct wf_error *error)
 {
-    char name[PLACE_MAX];
+    char name[LABEL_MAX];
     struct wf_buffer stored = {0};
     wf_people_key_name(name, person_id);
     int result = wf_store_secret(intake, wf_partition(person_id), name, (struct wf_bytes){0},
@@ -259,15 +259,15 @@ int wf_people_open(struct wf_store *intake, const uint8_t master_key[static 32],
                    struct wf_buffer *text, struct wf_error *error)
 {
     struct wf_error absent = {0};
-    char place[PLACE_MAX];
+    char label[LABEL_MAX];
     uint8_t key[KEY_SIZE];
-    place_of(place, person_id, what);
+    format_label(label, person_id, what);
     if (wf_people_read_key(intake, master_key, person_id, key, &absent)) {
         if (absent.code != WF_NOT_FOUND && error)
             *error = absent;
         return absent.code == WF_NOT_FOUND ? 0 : -1;
     }
-    (void)wf_unseal(key, place, sealed, text);
+    (void)wf_unseal(key, label, sealed, text); /* a text that does not open is no error */
     explicit_bzero(key, sizeof key);
     return 0;
 }
@@ -287,7 +287,7 @@ int wf_people_profile(struct wf_store *intake, const uint8_t master_key[static 3
 
 int wf_people_forget(struct wf_store *intake, const char *person_id, struct wf_error *error)
 {
-    char name[PLACE_MAX];
+    char name[LABEL_MAX];
     wf_people_key_name(name, person_id);
     return wf_store_forget(intake, wf_partition(person_id), name, error) < 0 ? -1 : 0;
 }

@@ -66,7 +66,7 @@ static int mix_secrets(struct wf_store *intake, const struct wf_about *about, co
 
 /* ---- marks ---- */
 
-enum mark { EVERYWHERE, THERE, APPLICATION, MARKS };
+enum mark { EVERYWHERE, ONE_ASSOCIATION, APPLICATION, MARKS };
 
 /* False if `about` lacks that part. */
 static bool find_mark(const struct wf_about *about, enum mark mark, char name[static NAME_SIZE],
@@ -78,7 +78,7 @@ static bool find_mark(const struct wf_about *about, enum mark mark, char name[st
         return about->application[0];
     }
     (void)snprintf(name, NAME_SIZE, "texts:erased/person/%s/%s", about->person,
-                   mark == THERE ? about->association : "");
+                   mark == ONE_ASSOCIATION ? about->association : "");
     *partition = wf_partition(about->person);
     return about->person[0] && (mark == EVERYWHERE || about->association[0]);
 }
@@ -301,13 +301,14 @@ int wf_personal_forget(struct wf_store *intake, const struct wf_about *about,
     char name[NAME_SIZE];
     unsigned partition = 0;
     enum mark mark = about->application[0]   ? APPLICATION
-                     : about->association[0] ? THERE
+                     : about->association[0] ? ONE_ASSOCIATION
                                              : EVERYWHERE;
     if (put_mark(intake, about, mark, error))
         return -1;
     if (mark == EVERYWHERE)
         return wf_people_forget(intake, about->person, error);
-    (void)find_secret(about, mark == THERE ? AT_ASSOCIATION : OF_APPLICATION, name, &partition);
+    (void)find_secret(about, mark == ONE_ASSOCIATION ? AT_ASSOCIATION : OF_APPLICATION, name,
+                      &partition);
     return wf_store_forget(intake, partition, name, error) < 0 ? -1 : 0;
 }
 

@@ -52,6 +52,8 @@ struct wf_rsc_rule wf_policy_rsc_rule(const struct wf_association *association, 
 bool wf_policy_provider_counts(const struct wf_association *association, int category,
                                wf_date started, wf_date given, unsigned held)
 {
+    /* `held` has a bit for each of the provider's categories. Bit 0, which is no category, marks a vetted
+     * provider. An empty `allowed` accepts any category. */
     const unsigned vetted = 1;
     struct wf_rsc_rule rule = wf_policy_rsc_rule(association, started, given);
     unsigned allowed = rule.edition->categories[category].rsc_provider_categories;

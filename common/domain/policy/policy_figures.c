@@ -27,14 +27,15 @@ void wf_policy_files_amend(struct wf_policy_files *files, const char *associatio
         files->book.associations[found - files->book.associations].fees = *fees;
 }
 
+/* Replaces the figure of a fee with the amount that was set in the workspace, if there is one. */
 static void amend(const struct walk *walk, struct wf_policy_figure *figure)
 {
     enum wf_fee_kind kind = wf_fee_of_key(figure->key);
     if (kind == 0 || walk->association == NULL)
         return;
-    struct wf_fee_case at =
+    struct wf_fee_case fee_case =
         wf_fee_case_on(walk->association, &walk->association->fees, kind, walk->on);
-    struct wf_fee fee = wf_fee_of(&at, kind, figure->category);
+    struct wf_fee fee = wf_fee_of(&fee_case, kind, figure->category);
     if (fee.by == NULL)
         return;
     figure->file = "";
@@ -46,8 +47,9 @@ static void amend(const struct walk *walk, struct wf_policy_figure *figure)
                      fee.by->number);
 }
 
-static void tell(const struct walk *walk, const struct wf_policy_source *source, cfg_t *section,
-                 const char *edition, const struct wf_policy_key *key, int category)
+static void report_figure(const struct walk *walk, const struct wf_policy_source *source,
+                          cfg_t *section, const char *edition, const struct wf_policy_key *key,
+                          int category)
 {
     struct wf_policy_figure figure = {.key = key->name,
                                       .words = wf_policy_plain_key(key->name),
@@ -70,22 +72,22 @@ static void tell(const struct walk *walk, const struct wf_policy_source *source,
     walk->each(walk->context, &figure);
 }
 
-static bool tell_from(const struct walk *walk, const struct wf_policy_source *source,
-                      const struct wf_policy_key *key, int category)
+static bool report_if_set(const struct walk *walk, const struct wf_policy_source *source,
+                          const struct wf_policy_key *key, int category)
 {
     cfg_t *edition = NULL;
     cfg_t *section =
         wf_policy_section_setting(source->file, walk->on, category, key->name, &edition);
     if (section != NULL)
-        tell(walk, source, section, cfg_title(edition), key, category);
+        report_figure(walk, source, section, cfg_title(edition), key, category);
     return section != NULL;
 }
 
-static void tell_keys(const struct walk *walk, const struct wf_policy_keys *keys, int category)
+static void report_keys(const struct walk *walk, const struct wf_policy_keys *keys, int category)
 {
     for (size_t i = 0; i < keys->count; i++) {
-        if (!tell_from(walk, walk->own, &keys->rows[i], category))
-            (void)tell_from(walk, &walk->files->network, &keys->rows[i], category);
+        if (!report_if_set(walk, walk->own, &keys->rows[i], category))
+            (void)report_if_set(walk, &walk->files->network, &keys->rows[i], category);
     }
 }
 
@@ -105,10 +107,10 @@ int wf_policy_figures(const struct wf_policy_files *files, const char *associati
                         .context = context};
     cfg_t *section = cfg_getnsec(walk.own->file, "association", 0);
     for (size_t i = 0; i < wf_association_keys.count; i++)
-        tell(&walk, walk.own, section, "", &wf_association_keys.rows[i], 0);
-    tell_keys(&walk, &wf_edition_keys, 0);
+        report_figure(&walk, walk.own, section, "", &wf_association_keys.rows[i], 0);
+    report_keys(&walk, &wf_edition_keys, 0);
     for (int c = 1; c < WF_CATEGORIES; c++)
-        tell_keys(&walk, &wf_category_keys, c);
+        report_keys(&walk, &wf_category_keys, c);
     return 0;
 }
 
@@ -140,7 +142,7 @@ static void section_unsourced(struct walk *walk, const struct wf_policy_source *
     for (size_t i = 0; i < keys->count; i++) {
         if (wf_policy_gives(section, keys->rows[i].name) &&
             !wf_policy_key_is_optional(&keys->rows[i]))
-            tell(&inner, source, section, edition, &keys->rows[i], category);
+            report_figure(&inner, source, section, edition, &keys->rows[i], category);
     }
 }
 

@@ -31,17 +31,18 @@ static const struct {
 #include "policy_idle.def"
 };
 
-struct place {
+struct file_check {
     const struct wf_policy_source *source;
     const struct wf_association *association; /* NULL: network.conf, which must give every key */
     wf_policy_idle_f *each;
     void *context;
 };
 
-static void tell(const struct place *place, cfg_t *section, const char *key, const char *why)
+static void report_idle(const struct file_check *check, cfg_t *section, const char *key,
+                        const char *why)
 {
-    place->each(place->context, place->source->name,
-                wf_policy_source_line(place->source, section, key), key, why);
+    check->each(check->context, check->source->name,
+                wf_policy_source_line(check->source, section, key), key, why);
 }
 
 static bool is_word(const char *words, const char *value)
@@ -50,12 +51,12 @@ static bool is_word(const char *words, const char *value)
     return g_strv_contains((const char *const *)list, value);
 }
 
-static void check_only(const struct place *place, cfg_t *section)
+static void check_only(const struct file_check *check, cfg_t *section)
 {
     for (size_t i = 0; i < sizeof only / sizeof only[0]; i++) {
         if (wf_policy_gives(section, only[i].key) &&
             !is_word(only[i].words, cfg_getstr(section, only[i].key)))
-            tell(place, section, only[i].key, only[i].why);
+            report_idle(check, section, only[i].key, only[i].why);
     }
 }
 
@@ -70,48 +71,46 @@ static bool is_idle(size_t row, const struct wf_edition *edition, int category)
     return all;
 }
 
-static void check_section(const struct place *place, cfg_t *section, wf_date from, int category)
+static void check_section(const struct file_check *check, cfg_t *section, wf_date from,
+                          int category)
 {
-    check_only(place, section);
-    for (size_t i = 0; place->association != NULL && i < sizeof idle / sizeof idle[0]; i++) {
+    check_only(check, section);
+    for (size_t i = 0; check->association != NULL && i < sizeof idle / sizeof idle[0]; i++) {
         if (wf_policy_gives(section, idle[i].key) &&
-            is_idle(i, wf_policy_edition(place->association, from), category))
-            tell(place, section, idle[i].key, idle[i].why);
+            is_idle(i, wf_policy_edition(check->association, from), category))
+            report_idle(check, section, idle[i].key, idle[i].why);
     }
 }
 
-static void check_file(const struct place *place)
+static void check_file(const struct file_check *check)
 {
-    cfg_t *file = place->source->file;
-    for (guint i = 0; i < place->source->skipped->len; i++) {
+    cfg_t *file = check->source->file;
+    for (guint i = 0; i < check->source->skipped->len; i++) {
         const struct wf_policy_skipped *one =
-            &g_array_index(place->source->skipped, struct wf_policy_skipped, i);
-        place->each(place->context, place->source->name, one->line, one->key,
+            &g_array_index(check->source->skipped, struct wf_policy_skipped, i);
+        check->each(check->context, check->source->name, one->line, one->key,
                     "new_keys lists it, but this version of Endorse does not know it");
     }
     for (unsigned i = 0; i < cfg_size(file, "association"); i++)
-        check_only(place, cfg_getnsec(file, "association", i));
+        check_only(check, cfg_getnsec(file, "association", i));
     for (unsigned i = 0; i < cfg_size(file, "edition"); i++) {
         cfg_t *edition = cfg_getnsec(file, "edition", i);
         wf_date from = wf_policy_edition_date(edition);
-        check_section(place, edition, from, 0);
+        check_section(check, edition, from, 0);
         for (unsigned c = 0; c < cfg_size(edition, "category"); c++) {
             cfg_t *category = cfg_getnsec(edition, "category", c);
-            check_section(place, category, from, wf_policy_category_find(cfg_title(category)));
+            check_section(check, category, from, wf_policy_category_find(cfg_title(category)));
         }
     }
 }
 
 void wf_policy_idle(const struct wf_policy_files *files, wf_policy_idle_f *each, void *context)
 {
-    struct place place = {.source = &files->network,
-
-                          .each = each,
-                          .context = context};
-    check_file(&place);
+    struct file_check check = {.source = &files->network, .each = each, .context = context};
+    check_file(&check);
     for (int32_t i = 0; i < files->book.count; i++) {
-        place.source = &files->own[i];
-        place.association = &files->book.associations[i];
-        check_file(&place);
+        check.source = &files->own[i];
+        check.association = &files->book.associations[i];
+        check_file(&check);
     }
 }

@@ -14,7 +14,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { KEY_MAX = 63, TYPING_ERRORS_MAX = 3, STRANGERS_MAX = 500, INFANT_LINE = 1 };
+enum { KEY_MAX = 63, TYPING_ERRORS_MAX = 3, EXTRA_KEYS_MAX = 500, INFANT_LINE = 1 };
 enum { REPEATS_MAX = 100 };
 
 void wf_policy_mistake(struct wf_policy_source *source, int line, const char *format, ...)
@@ -122,7 +122,7 @@ static int check_unknown_key(cfg_t *section, cfg_opt_t *option, const char *valu
     return 0;
 }
 
-static int announce(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
+static int note_new_key(cfg_t *section, cfg_opt_t *option, const char *value, void *result)
 {
     struct wf_policy_source *source = wf_conf_context();
     (void)section;
@@ -206,14 +206,14 @@ static void add_option(GArray *options, const char *name, bool is_list, cfg_call
     g_array_append_vals(options, is_list ? &list : &scalar, 1);
 }
 
-static GArray *options_make(const struct wf_policy_keys *keys, const GPtrArray *strangers)
+static GArray *options_make(const struct wf_policy_keys *keys, const GPtrArray *extra_keys)
 {
     GArray *options = g_array_new(TRUE, TRUE, sizeof(cfg_opt_t));
     for (size_t i = 0; i < keys->count; i++)
         add_option(options, keys->rows[i].name, wf_policy_key_is_list(&keys->rows[i]), check_value);
-    for (guint i = 0; i < strangers->len; i++) {
-        if (!wf_policy_key_find(keys, strangers->pdata[i]))
-            add_option(options, strangers->pdata[i], true, check_unknown_key);
+    for (guint i = 0; i < extra_keys->len; i++) {
+        if (!wf_policy_key_find(keys, extra_keys->pdata[i]))
+            add_option(options, extra_keys->pdata[i], true, check_unknown_key);
     }
     return options;
 }
@@ -227,17 +227,17 @@ static void add_section(GArray *options, const char *name, GArray *inner,
     g_array_append_val(options, section);
 }
 
-static int parse(const char *path, const GPtrArray *strangers, struct wf_policy_source *source,
+static int parse(const char *path, const GPtrArray *extra_keys, struct wf_policy_source *source,
                  struct wf_error *error)
 {
-    g_autoptr(GArray) association = options_make(&wf_association_keys, strangers);
-    g_autoptr(GArray) category = options_make(&wf_category_keys, strangers);
-    g_autoptr(GArray) edition = options_make(&wf_edition_keys, strangers);
-    g_autoptr(GArray) file = options_make(&no_keys, strangers);
+    g_autoptr(GArray) association = options_make(&wf_association_keys, extra_keys);
+    g_autoptr(GArray) category = options_make(&wf_category_keys, extra_keys);
+    g_autoptr(GArray) edition = options_make(&wf_edition_keys, extra_keys);
+    g_autoptr(GArray) file = options_make(&no_keys, extra_keys);
     add_section(edition, "category", category, check_category);
     add_section(file, "association", association, check_association);
     add_section(file, "edition", edition, check_edition);
-    add_option(file, "new_keys", true, announce);
+    add_option(file, "new_keys", true, note_new_key);
     g_hash_table_remove_all(source->lines);
     g_hash_table_remove_all(source->refused);
     g_ptr_array_set_size(source->mistakes, 0);
@@ -255,7 +255,7 @@ static void find_keys(const char *text, GPtrArray *keys)
         g_regex_new("([A-Za-z0-9_.-]{1,63}+)\\s*+\\+?=", G_REGEX_RAW, 0, NULL);
     g_autoptr(GMatchInfo) match = NULL;
     for (gboolean found = g_regex_match(pattern, text, 0, &match);
-         found && keys->len < STRANGERS_MAX; found = g_match_info_next(match, NULL)) {
+         found && keys->len < EXTRA_KEYS_MAX; found = g_match_info_next(match, NULL)) {
         g_autofree char *key = g_match_info_fetch(match, 1);
         if (!g_strv_contains(taken, key) &&
             !g_ptr_array_find_with_equal_func(keys, key, g_str_equal, NULL))
@@ -276,7 +276,7 @@ void wf_policy_source_read(const char *folder, const char *name,
 {
     struct wf_error error = {0};
     g_autofree char *path = wf_conf_folder_find(folder, name);
-    g_autoptr(GPtrArray) strangers = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) extra_keys = g_ptr_array_new_with_free_func(g_free);
     *source = (struct wf_policy_source){
         .name = g_strdup(name),
         .lines = g_hash_table_new(NULL, NULL),
@@ -287,15 +287,15 @@ void wf_policy_source_read(const char *folder, const char *name,
     for (unsigned i = 0; network && i < cfg_size(network->file, "new_keys"); i++)
         (void)g_hash_table_add(source->new_keys,
                                g_strdup(cfg_getnstr(network->file, "new_keys", i)));
-    bool failed = parse(path, strangers, source, &error) != 0;
+    bool failed = parse(path, extra_keys, source, &error) != 0;
     if (!read_bytes(path, &source->text)) {
         if (!failed)
             wf_policy_mistake(source, 0, "it cannot be read");
     } else if (failed) {
         /* libconfuse stops at an unknown key, so a second pass makes every key of the text known to it.
          * If that finds nothing (an empty list has no callback), the first error stands. */
-        find_keys(source->text, strangers);
-        failed = parse(path, strangers, source, &error) != 0 ||
+        find_keys(source->text, extra_keys);
+        failed = parse(path, extra_keys, source, &error) != 0 ||
                  source->mistakes->len + source->skipped->len == 0;
     }
     if (failed)

@@ -33,10 +33,10 @@ static const char *trimmed(struct page *page, const char *field)
 /* ---- drawing ---- */
 
 /* The reader's own languages come first, so that saving the form unchanged keeps their order. */
-static json_t *language_rows(struct page *page, json_t *held)
+static json_t *language_rows(struct page *page, json_t *stored)
 {
-    json_t *tags = page_keep(page, json_copy(held)), *rows = json_array();
-    const json_t *chosen = page_base(page)->is_post ? page_fields(page, "language") : held;
+    json_t *tags = page_keep(page, json_copy(stored)), *rows = json_array();
+    const json_t *chosen = page_base(page)->is_post ? page_fields(page, "language") : stored;
     add_once(tags, "en");
     add_once(tags, "es");
     for (size_t i = 0; i < json_array_size(tags); i++) {
@@ -48,11 +48,11 @@ static json_t *language_rows(struct page *page, json_t *held)
     return rows;
 }
 
-static json_t *day_input(struct page *page, const char *end, size_t at, const char *held)
+static json_t *day_input(struct page *page, const char *prefix, size_t index, const char *stored)
 {
-    const char *field = page_format(page, "%s%zu", end, at + 1);
+    const char *field = page_format(page, "%s%zu", prefix, index + 1);
     return json_pack("{s:s s:s s:s s:s}", "field", field, "value",
-                     page_base(page)->is_post ? page_field(page, field) : held, "error",
+                     page_base(page)->is_post ? page_field(page, field) : stored, "error",
                      page_error_of(page, field), "invalid", page_invalid_of(page, field));
 }
 
