@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 enum { ROLES = 4 };
+/* The index is the number of the role in Endorse__V1__OperatorRole. */
 static const char *const role_names[ROLES + 1] = {"", "coordinator", "redactor", "auditor",
                                                   "operations"};
 
@@ -81,12 +82,13 @@ static int read_public(const char *hex, uint8_t public_key[static WF_OPERATOR_PU
     return 0;
 }
 
-static int send_put(struct ctl *ctl, const char *id, bool first, const struct ctl_operator *who,
+/* Sends the new operator to intake. With --first, the act is not signed and `who` is not read. */
+static int send_put(struct ctl *ctl, const char *id, bool is_first, const struct ctl_operator *who,
                     Endorse__V1__OperatorPut *put, struct wf_error *error)
 {
     const char *to = ctl_address(WF_INTAKE, "operator", id);
-    return first ? ctl_send(ctl, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error)
-                 : ctl_operator_act(ctl, who, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error);
+    return is_first ? ctl_send(ctl, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error)
+                    : ctl_operator_act(ctl, who, WF_MESSAGE_OPERATOR_PUT, to, &put->base, error);
 }
 
 static int add(struct ctl *ctl, const char *id, struct wf_error *error)
@@ -98,30 +100,32 @@ static int add(struct ctl *ctl, const char *id, struct wf_error *error)
     struct ctl_operator who;
     const char *list = ctl_value(ctl, "--role");
     const char *person = ctl_value(ctl, "--person");
-    const char *own = ctl_value(ctl, "--public");
-    bool first = ctl_flag(ctl, "--first");
+    const char *own_public_key = ctl_value(ctl, "--public");
+    bool is_first = ctl_flag(ctl, "--first");
     if (!list)
         return ctl_usage(ctl);
     put.roles = roles;
-    if (read_roles(list, &put, error) < 0 || (!first && ctl_operator_option(ctl, &who, error) < 0))
+    if (read_roles(list, &put, error) < 0 ||
+        (!is_first && ctl_operator_option(ctl, &who, error) < 0))
         return -1;
     wf_operator_keys(public_key, secret_key);
-    if (own && read_public(own, public_key, error) < 0)
+    if (own_public_key && read_public(own_public_key, public_key, error) < 0)
         return -1;
     put.public_key = (ProtobufCBinaryData){.data = public_key, .len = sizeof public_key};
     put.person_id = (char *)(uintptr_t)(person ? person : "");
     const char *path = ctl_format("%s/secrets/operator-%s.key", ctl->state_dir, id);
-    int result = own ? 0 : write_key(path, secret_key, error);
+    int result = own_public_key ? 0 : write_key(path, secret_key, error);
     sodium_memzero(secret_key, sizeof secret_key);
-    if (result == 0 && send_put(ctl, id, first, &who, &put, error) < 0) {
-        if (!own)
+    if (result == 0 && send_put(ctl, id, is_first, &who, &put, error) < 0) {
+        if (!own_public_key)
             (void)unlink(path);
         result = -1;
     }
     if (result)
         return -1;
     return ctl_done(
-        ctl, own ? ctl_format("Operator %s is added with their own key.", id)
+        ctl, own_public_key
+                 ? ctl_format("Operator %s is added with their own key.", id)
                  : ctl_format("Operator %s is added. Give them the key %s, then delete it here.",
                               id, path));
 }
@@ -169,7 +173,7 @@ static const char *access_text(const char *access)
     return "yes";
 }
 
-/* Tells of each redactor whether they can check papers. */
+/* Adds "access" to the row of each operator whom the desk knows: whether they can check papers. */
 static int add_access(struct ctl *ctl, json_t *rows, struct wf_error *error)
 {
     json_auto_t *people = ctl_desk_people(ctl, "", error);

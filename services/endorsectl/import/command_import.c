@@ -2,7 +2,7 @@
  * run_job() reads the rows, finds each row's person, and judges the rows against what is on record.  Each row ends
  * up ready, left out, or unclear.  An unclear row has questions that only a person can answer, with options on the
  * next run (struct import_answers).  Unless it is a dry run, the ready rows go to intake as one bulk act, and
- * tell_job() prints the report.  No one gets an email until the import is released. */
+ * print_report() prints the report.  No one gets an email until the import is released. */
 #include "ctl_installation.h"
 #include "ctl_locale.h"
 #include "ctl_rows.h"
@@ -52,6 +52,7 @@ static bool take_endorsed_answers(const struct ctl *ctl, struct import_answers *
     int ages = take_choice(ctl, "--ages", "infant", "early-childhood");
     int passed = take_choice(ctl, "--passed", "import", "leave-out");
     int shared = take_choice(ctl, "--shared-address", "one", "two");
+    /* Each member takes the number of its choice, so the order of the two words above matters. */
     answers->age_line = ages;
     answers->passed = passed;
     answers->shared = shared;
@@ -65,7 +66,7 @@ struct counts {
     size_t ready, unclear, out, pending;
 };
 
-static struct counts count(const struct import_list *list)
+static struct counts count_rows(const struct import_list *list)
 {
     struct counts counts = {0};
     for (guint i = 0; list->rows && i < list->rows->len; i++) {
@@ -118,7 +119,8 @@ static void put_facts(json_t *object, const struct import_row *row, enum import_
     wf_put_optional(object, "application", row->whose.application ? row->whose.application : "");
 }
 
-/* People need no note on a payment that is just right, but scripts rely on one. */
+/* Returns the row's note. With --json, it also says what a payment pays, because scripts rely on that even when the
+ * amount is just right. */
 static const char *note_of(const struct ctl *ctl, struct import_list *list,
                            const struct import_row *row)
 {
@@ -128,6 +130,8 @@ static const char *note_of(const struct ctl *ctl, struct import_list *list,
     return ctl_format("%s%s%s", note, note[0] ? " " : "", row->whose.pays);
 }
 
+/* Returns the rows that are left out if `left_out` is set, and otherwise the ready ones. Unclear rows are in neither
+ * list; questions_of() has them. */
 static json_t *rows_of(const struct ctl *ctl, struct import_list *list,
                        const struct import_answers *answers, bool left_out)
 {
@@ -204,11 +208,11 @@ static json_t *questions_once(const json_t *questions)
     return all;
 }
 
-static void print_unused(const json_t *whole)
+static void print_unused(const json_t *report)
 {
-    const json_t *unused = json_object_get(whole, "unused");
-    if (wf_text_in(whole, "sheet")[0])
-        ctl_print_text(TEXT_SHEET_READ, {"sheet", wf_text_in(whole, "sheet")});
+    const json_t *unused = json_object_get(report, "unused");
+    if (wf_text_in(report, "sheet")[0])
+        ctl_print_text(TEXT_SHEET_READ, {"sheet", wf_text_in(report, "sheet")});
     for (size_t i = 0; i < json_array_size(unused); i++)
         (void)puts(json_string_value(json_array_get(unused, i)));
 }
@@ -223,7 +227,7 @@ static void print_columns(const json_t *columns)
     (void)puts("");
 }
 
-static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t *whole,
+static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t *report,
                       const struct counts *counts)
 {
 #define WHO "row", "row", "name", "name", "person", "person"
@@ -238,13 +242,13 @@ static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t
         "row", "row", "name", "name", "text", "what is unclear", "answer", "answer", NULL};
     static const char *const left_out[] = {
         "row", "row", "name", "name", "why", "why it is left out", NULL};
-    const json_t *ready = json_object_get(whole, "people");
+    const json_t *ready = json_object_get(report, "people");
     for (size_t i = 0; kind == IMPORT_ENDORSEMENTS && i < json_array_size(ready); i++) {
         json_t *row = json_array_get(ready, i);
         wf_put_text(row, "endorsement", wf_text_in(row, "endorsementName"));
     }
-    print_columns(json_object_get(whole, "columns"));
-    print_unused(whole);
+    print_columns(json_object_get(report, "columns"));
+    print_unused(report);
     (void)puts("");
     ctl_table(ctl, ready, TEXT_NONE_READY, people[kind]);
     FOR_EACH_IN (row, ready) {
@@ -255,13 +259,13 @@ static void print_all(const struct ctl *ctl, enum import_kind kind, const json_t
                 {"note", ctl_format("%s%s%s", record, record[0] && note[0] ? " " : "", note)});
     }
     if (counts->unclear) {
-        json_auto_t *once = questions_once(json_object_get(whole, "questions"));
+        json_auto_t *once = questions_once(json_object_get(report, "questions"));
         (void)puts("");
         ctl_table(ctl, once, "", questions);
     }
     if (counts->out) {
         (void)puts("");
-        ctl_table(ctl, json_object_get(whole, "leftOut"), "", left_out);
+        ctl_table(ctl, json_object_get(report, "leftOut"), "", left_out);
     }
 }
 
@@ -299,7 +303,8 @@ static int name_import(struct job *job)
 static int send_rows(struct job *job)
 {
     struct import_run *run = &job->run;
-    const struct import_terms terms = {run->kind, run->association, run->id, run->currency, true};
+    const struct import_terms terms = {run->kind, run->association, run->id, run->currency,
+                                       .is_by_operator = true};
     struct wf_bulk *bulk = import_bulk_of(&job->list, &terms);
     json_auto_t *items = import_carry_out(run, bulk, import_kind_name(run->kind),
                                           import_kind_title(run->kind), NULL);
@@ -309,7 +314,8 @@ static int send_rows(struct job *job)
     return items ? 0 : -1;
 }
 
-/* `book` is NULL if the policy cannot be read here. */
+/* Reads and judges the rows, and sends the ready ones unless it is a dry run. `book` is NULL if the policy cannot be
+ * read here. */
 static int run_job(struct job *job, const struct wf_policy_book *book)
 {
     struct import_run *run = &job->run;
@@ -343,7 +349,7 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
     import_ask_corrections(&job->list);
     import_add_notes(&job->list);
     /* One unclear row stops the whole import, unless --without-unclear is given. */
-    struct counts counts = count(&job->list);
+    struct counts counts = count_rows(&job->list);
     job->is_sent = !ctl_flag(run->ctl, "--dry-run") && counts.ready &&
                    (!counts.unclear || ctl_flag(run->ctl, "--without-unclear"));
     if (!job->is_sent)
@@ -354,22 +360,24 @@ static int run_job(struct job *job, const struct wf_policy_book *book)
     return run->is_unanswered ? -1 : send_rows(job);
 }
 
-static int tell_job(struct job *job)
+/* Prints the report and returns the exit code. That is CTL_OK if rows were sent or a dry run found nothing unclear,
+ * and no row was left out as pending. */
+static int print_report(struct job *job)
 {
     struct ctl *ctl = job->run.ctl;
-    struct counts counts = count(&job->list);
-    json_auto_t *whole = json_pack(
+    struct counts counts = count_rows(&job->list);
+    json_auto_t *report = json_pack(
         "{s:s,s:s,s:b,s:o,s:o,s:o,s:o}", "import", job->run.id, "association", job->run.association,
         "imported", job->is_sent, "columns", columns_of(job->table, &job->list), "people",
         rows_of(ctl, &job->list, &job->answers, false), "questions", questions_of(&job->list),
         "leftOut", rows_of(ctl, &job->list, &job->answers, true));
-    wf_put(whole, "unused", unused_of(&job->list));
+    wf_put(report, "unused", unused_of(&job->list));
     if (wf_table_sheets(job->table) > 1)
-        wf_put_text(whole, "sheet", wf_table_sheet(job->table, wf_table_chosen(job->table))->name);
+        wf_put_text(report, "sheet", wf_table_sheet(job->table, wf_table_chosen(job->table))->name);
     if (ctl->json) {
-        ctl_json(whole);
+        ctl_json(report);
     } else {
-        print_all(ctl, job->answers.kind, whole, &counts);
+        print_all(ctl, job->answers.kind, report, &counts);
         (void)puts("");
         ctl_print_text(job->is_sent ? TEXT_ROWS_IMPORTED : TEXT_ROWS_READY,
                        {"count", wf_number(counts.ready)}, {"unclear", wf_number(counts.unclear)},
@@ -405,7 +413,7 @@ static int import_file(struct ctl *ctl, struct import_answers answers, struct wf
     bool has_failed =
         ctl_installation_read(ctl, error) ||
         run_job(&job, ctl_policies_open(ctl, &(struct wf_error){0}) ? NULL : ctl->policies);
-    int code = has_failed ? -1 : tell_job(&job);
+    int code = has_failed ? -1 : print_report(&job);
     import_list_free(&job.list);
     wf_table_free(&job.table);
     return code;

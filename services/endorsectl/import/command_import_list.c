@@ -20,7 +20,8 @@
 #include "import_bulk_texts.def"
 #include "import_texts.def"
 
-/* Takes the arguments.  A new array of the IDs in all slices of a view. */
+/* Returns a new array of the IDs in all slices of a view, which is empty after a failure. It takes over the
+ * reference to `arguments`. */
 static json_t *ask_ids(struct import_run *run, const char *view, json_t *arguments)
 {
     struct wf_bulk_port port = import_port(run);
@@ -131,27 +132,30 @@ static json_t *row_of_entries(const struct import_run *run, const json_t *histor
                      "kind", json_object_get(history, "kind"));
 }
 
+/* Returns the list's row for the run's import, or NULL if nothing is known of it. It counts the endorsements that
+ * are on record or, if there are none, those that were undone. */
 static json_t *row_of(struct import_run *run, const json_t *history)
 {
     const json_t *import = ask_import(run, false), *old = json_object_get(import, "old");
-    int64_t held = wf_number_in(import, "endorsements"),
-            count = held ? held : wf_number_in(import, "undone");
+    int64_t on_record = wf_number_in(import, "endorsements"),
+            count = on_record ? on_record : wf_number_in(import, "undone");
     if (!wf_number_in(import, "at"))
         return row_of_entries(run, history);
     /* Prefer an earlier release's file, which has the people in the order of the imported list. */
-    bool is_old = old && (count == 0 || count == wf_number_in(old, "endorsements"));
-    json_auto_t *people =
-        is_old ? json_incref(json_object_get(old, "people"))
-               : ask_ids(run, held ? "ids" : "imports", json_pack("{s:s}", "import", run->id));
-    return json_pack("{s:s s:s s:I s:i s:I s:s s:O* s:s*}", "import", run->id, "association",
-                     run->association, "at", (json_int_t)wf_number_in(import, "at"), "count",
-                     (int)json_array_size(people), "endorsements",
-                     (json_int_t)(is_old ? wf_number_in(old, "endorsements") : count), "state",
-                     wf_flag_in(history, "isRunning") ? "in progress" : state_of(import, history),
-                     "people", run->ctl->json ? people : NULL, "kind",
-                     run->ctl->json ? NULL : import_kind_name(IMPORT_ENDORSEMENTS));
+    bool uses_old_file = old && (count == 0 || count == wf_number_in(old, "endorsements"));
+    json_auto_t *people = uses_old_file ? json_incref(json_object_get(old, "people"))
+                                        : ask_ids(run, on_record ? "ids" : "imports",
+                                                  json_pack("{s:s}", "import", run->id));
+    return json_pack(
+        "{s:s s:s s:I s:i s:I s:s s:O* s:s*}", "import", run->id, "association", run->association,
+        "at", (json_int_t)wf_number_in(import, "at"), "count", (int)json_array_size(people),
+        "endorsements", (json_int_t)(uses_old_file ? wf_number_in(old, "endorsements") : count),
+        "state", wf_flag_in(history, "isRunning") ? "in progress" : state_of(import, history),
+        "people", run->ctl->json ? people : NULL, "kind",
+        run->ctl->json ? NULL : import_kind_name(IMPORT_ENDORSEMENTS));
 }
 
+/* Adds a row for each import of the run's association. Their IDs come from all three sources, and can repeat. */
 static void add_rows(struct import_run *run, json_t *rows)
 {
     json_auto_t *ids = ask_ids(run, "imports", json_object()), *seen = json_object();
@@ -204,7 +208,8 @@ static void add_owner(struct import_run *run, json_t *owners)
         wf_append(owners, json_string(run->association));
 }
 
-/* Portals name their imports themselves, so two associations can have the same name. */
+/* Sets the run to the import with this ID and to its association. It fails if several associations have the ID,
+ * which can happen because portals name their imports themselves. */
 static int find_import(struct import_run *run, const char *id)
 {
     json_auto_t *owners = json_array();
@@ -231,6 +236,8 @@ static int check_import(struct import_run *run, const json_t *history, bool is_u
     if (is_undo ? import_can_undo(history) : import_waiting(import, history) > 0)
         return 0;
     bool is_gone = is_undone(import) || wf_flag_in(history, "isUndone");
+    /* Without endorsements on record, the import was undone, has nothing left, or never brought any. In the last
+     * case a release is needless, and an undo goes on to the check of its age. */
     if (!wf_number_in(import, "endorsements") &&
         (is_gone || wf_number_in(import, "at") || !is_undo))
         return wf_fail(run->error, WF_INVALID, "%s",
@@ -254,7 +261,7 @@ static void record_undo(const struct import_run *run, const struct import_undo *
     ctl_record_group(run->ctl, run->association, TEXT_UNDID_IMPORT, NULL, ids, reason);
 }
 
-static void say_letters(const struct import_run *run, json_t *letters)
+static void print_letters(const struct import_run *run, json_t *letters)
 {
     const char *letter = NULL;
     const json_t *people = NULL;
@@ -268,7 +275,7 @@ static void say_letters(const struct import_run *run, json_t *letters)
 
 /* Returns "e-12ab (Ana Sample)", or only the ID if the name cannot be had. That failure is ignored,
  * because the command's work is already done. */
-static const char *named(const struct import_run *run, const char *id)
+static const char *id_with_name(const struct import_run *run, const char *id)
 {
     struct import_run aside = *run;
     aside.error = &(struct wf_error){0};
@@ -278,39 +285,43 @@ static const char *named(const struct import_run *run, const char *id)
     return name[0] ? ctl_format("%s (%s)", id, name) : id;
 }
 
-static void say_each(const struct import_run *run, json_t *people, const char *text)
+static void print_each_person(const struct import_run *run, json_t *people, const char *text)
 {
     for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
         ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                  ctl_fill(text, {"id", named(run, json_object_iter_key(at))}));
+                  ctl_fill(text, {"id", id_with_name(run, json_object_iter_key(at))}));
 }
 
-static void say_kept(const struct import_run *run, const struct import_undo *undo, const char *text)
+/* Prints a line for each person whom the undo or release treats specially. `text` is the line for those in
+ * undo->kept, whom another import also has. */
+static void print_exceptions(const struct import_run *run, const struct import_undo *undo,
+                             const char *text)
 {
     const char *import = NULL;
     json_t *people = NULL;
-    say_each(run, undo->spared, TEXT_JOINED_SINCE);
-    say_each(run, undo->returned, TEXT_RETURNED_SINCE);
-    say_each(run, undo->moved, TEXT_MOVED_SINCE);
-    say_each(run, undo->asked, TEXT_LATER_ASKED);
-    say_each(run, undo->lapsing, TEXT_LAPSED_AGAIN);
+    print_each_person(run, undo->spared, TEXT_JOINED_SINCE);
+    print_each_person(run, undo->returned, TEXT_RETURNED_SINCE);
+    print_each_person(run, undo->moved, TEXT_MOVED_SINCE);
+    print_each_person(run, undo->asked, TEXT_LATER_ASKED);
+    print_each_person(run, undo->lapsing, TEXT_LAPSED_AGAIN);
     FOR_EACH_IN (one, undo->built_on) {
         char day[WF_DATE_TEXT];
         wf_date_format((wf_date)wf_number_in(one, "on"), day);
         if (wf_flag_in(one, "isEdited"))
             ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                      ctl_fill(TEXT_EDITED_SINCE, {"id", named(run, wf_text_in(one, "person"))},
-                               {"day", day}));
+                      ctl_fill(TEXT_EDITED_SINCE,
+                               {"id", id_with_name(run, wf_text_in(one, "person"))}, {"day", day}));
         else if (wf_flag_in(one, "isHours")) /* any other payment is among the refusals */
-            ctl_prose(run->ctl->json ? stderr : stdout, 0,
-                      ctl_fill(TEXT_EXCEPTED_SINCE, {"id", named(run, wf_text_in(one, "id"))}));
+            ctl_prose(
+                run->ctl->json ? stderr : stdout, 0,
+                ctl_fill(TEXT_EXCEPTED_SINCE, {"id", id_with_name(run, wf_text_in(one, "id"))}));
     }
     json_object_foreach(undo->kept, import, people)
     {
         for (void *at = json_object_iter(people); at; at = json_object_iter_next(people, at))
-            ctl_prose(
-                run->ctl->json ? stderr : stdout, 0,
-                ctl_fill(text, {"id", named(run, json_object_iter_key(at))}, {"import", import}));
+            ctl_prose(run->ctl->json ? stderr : stdout, 0,
+                      ctl_fill(text, {"id", id_with_name(run, json_object_iter_key(at))},
+                               {"import", import}));
     }
 }
 
@@ -328,8 +339,8 @@ static int judge_results(struct import_run *run, const json_t *items)
                   ctl_format("%s: %s",
                              wf_flag_in(last, "isApplication")
                                  ? ctl_format("%s, %s", wf_text_in(last, "id"),
-                                              named(run, wf_text_in(last, "applicant")))
-                                 : named(run, wf_text_in(last, "id")),
+                                              id_with_name(run, wf_text_in(last, "applicant")))
+                                 : id_with_name(run, wf_text_in(last, "id")),
                              wf_text_in(last, "text")));
     }
     if (!last)
@@ -340,22 +351,22 @@ static int judge_results(struct import_run *run, const json_t *items)
                             {"reason", wf_text_in(last, "text")}));
 }
 
-/* Says how long the release's emails will take to send. Call it before the release, or the courier
- * would count them twice. If the courier does not answer, nothing is said. */
-static void say_pace(struct ctl *ctl, size_t people)
+/* Prints how long the release's emails will take to send. Call it before the release, or the courier would count
+ * them twice. If the courier does not answer, or the mail server refuses us, it prints that emails are stopped. */
+static void print_pace(struct ctl *ctl, size_t people)
 {
     Endorse__V1__MailPace question = ENDORSE__V1__MAIL_PACE__INIT;
     struct wf_error ignored = {0};
     if (ctl->json || !people)
         return;
     question.count = (uint32_t)people;
-    const Endorse__V1__MailPaceTold *told =
+    const Endorse__V1__MailPaceTold *pace =
         ctl_query(ctl, WF_MESSAGE_MAIL_PACE, "courier", 0, &question.base,
                   &endorse__v1__mail_pace_told__descriptor, &ignored);
-    if (!told || told->is_refused)
+    if (!pace || pace->is_refused)
         (void)puts(TEXT_EMAILS_STOPPED);
-    else if (told->wait_ms > 0)
-        (void)puts(ctl_fill(TEXT_EMAILS_TAKE, {"time", wf_wait_words(told->wait_ms)}));
+    else if (pace->wait_ms > 0)
+        (void)puts(ctl_fill(TEXT_EMAILS_TAKE, {"time", wf_wait_words(pace->wait_ms)}));
 }
 
 static const char *how_undone(const struct import_undo *undo, const json_t *items)
@@ -371,7 +382,7 @@ static const char *how_undone(const struct import_undo *undo, const json_t *item
 
 /* Undoes the import, or releases it if `reason` is NULL. It changes the closing message *done if
  * that would claim more than was done. */
-static int tell_people(struct import_run *run, const char *reason, const char **done)
+static int undo_or_release(struct import_run *run, const char *reason, const char **done)
 {
     struct wf_bulk_port port = import_port(run);
     struct import_undo plan = {0};
@@ -386,15 +397,15 @@ static int tell_people(struct import_run *run, const char *reason, const char **
         items = import_carry_out(run, plan.bulk, IMPORT_UNDO, TEXT_UNDID_IMPORT, &plan);
         if (plan.ends_import || json_array_size(plan.items) > 0)
             record_undo(run, &plan, reason);
-        say_kept(run, &plan, TEXT_LATER_HAS_IT);
-        say_letters(run, plan.letters);
+        print_exceptions(run, &plan, TEXT_LATER_HAS_IT);
+        print_letters(run, plan.letters);
         *done = how_undone(&plan, items);
     } else if (!reason && import_plan_release(&port, run->association, run->id, histories, &plan)) {
-        say_pace(run->ctl, json_array_size(plan.items));
+        print_pace(run->ctl, json_array_size(plan.items));
         items = import_carry_out(run, plan.bulk, IMPORT_RELEASE, TEXT_RELEASED_IMPORT, NULL);
         if (items)
             ctl_record(run->ctl, run->association, TEXT_RELEASED_IMPORT, NULL, NULL);
-        say_kept(run, &plan, TEXT_STILL_WAITS);
+        print_exceptions(run, &plan, TEXT_STILL_WAITS);
         if (json_object_size(plan.kept) > 0)
             *done = TEXT_RELEASED_FOR_OTHERS;
     }
@@ -406,7 +417,7 @@ int ctl_import_release(struct ctl *ctl, struct wf_error *error)
 {
     struct import_run run = {.ctl = ctl, .error = error};
     const char *done = TEXT_RELEASED;
-    return tell_people(&run, NULL, &done) ? -1 : ctl_done(ctl, done);
+    return undo_or_release(&run, NULL, &done) ? -1 : ctl_done(ctl, done);
 }
 
 int ctl_import_undo(struct ctl *ctl, struct wf_error *error)
@@ -415,5 +426,5 @@ int ctl_import_undo(struct ctl *ctl, struct wf_error *error)
     const char *reason = ctl_value_or(ctl, "--reason", ""), *done = TEXT_UNDONE;
     if (!*reason)
         return ctl_usage(ctl);
-    return tell_people(&run, reason, &done) ? -1 : ctl_done(ctl, done);
+    return undo_or_release(&run, reason, &done) ? -1 : ctl_done(ctl, done);
 }

@@ -57,35 +57,44 @@ static const char *whose_is(const json_t *person)
     return wf_text_in(person, "others")[0] ? wf_text_in(person, "others") : TEXT_NO_ONES;
 }
 
+/* Decides whose row it is. `found` is its match as the workspace would find it. `lookups` is the reply to
+ * question_of(), from answer_row() in person_import_ids.c. It describes up to three people:
+ *   "id"        the person under the ID that question_of() gave the row
+ *   "answer"    the person whom the operator named with --person
+ *   "namesake"  someone with the same name at another association */
 static void decide(const struct import_answers *answers, struct import_list *list,
-                   struct import_row *row, const json_t *found, const json_t *known)
+                   struct import_row *row, const json_t *found, const json_t *lookups)
 {
-    const json_t *own = json_object_get(known, "id"), *answer = json_object_get(known, "answer"),
-                 *namesake = json_object_get(known, "namesake");
+    const json_t *row_person = json_object_get(lookups, "id"),
+                 *answered_person = json_object_get(lookups, "answer"),
+                 *namesake = json_object_get(lookups, "namesake");
     struct import_match match = import_match_of(answers, row, found);
-    g_autofree char *id = g_strdup(row->id);
-    if (!match.is_there || wf_flag_in(own, "isThere") || wf_flag_in(own, "isErased") ||
-        import_person_answer(answers, row)) {
-        match.id = id;
-        match.is_there = wf_flag_in(own, "isThere");
+    g_autofree char *own_id = g_strdup(row->id);
+    /* The row's own ID replaces the match if no one matched, if that ID is in use or was erased, or if the operator
+     * answered for this row. */
+    if (!match.is_there || wf_flag_in(row_person, "isThere") ||
+        wf_flag_in(row_person, "isErased") || import_person_answer(answers, row)) {
+        match.id = own_id;
+        match.is_there = wf_flag_in(row_person, "isThere");
     }
     if (namesake) {
         match.similar = wf_text_in(namesake, "id");
         match.has_email = wf_flag_in(namesake, "hasEmail");
         match.whose = whose_is(namesake);
     }
-    match.is_answer_there = wf_flag_in(answer, "isThere");
+    match.is_answer_there = wf_flag_in(answered_person, "isThere");
     import_person_decide(list, row, answers, &match);
-    bool has_own_id = strcmp(row->id, id) == 0;
-    if (wf_flag_in(has_own_id ? own : answer, "isErased"))
+    bool has_own_id = strcmp(row->id, own_id) == 0;
+    if (wf_flag_in(has_own_id ? row_person : answered_person, "isErased"))
         import_leave_out(row, TEXT_OUT_ERASED);
-    if (match.is_answer_there && whose_is(answer))
+    if (match.is_answer_there && whose_is(answered_person))
         import_add_note(list, row,
                         import_format_text(list, TEXT_TAKES_STRANGER, {"id", row->id},
-                                           {"whose", whose_is(answer)}));
+                                           {"whose", whose_is(answered_person)}));
     /* A list corrects the name and address of its own people, but only the portal that entered a rater changes theirs. */
-    row->is_known |= row->is_there &&
-                     (!has_own_id || (wf_flag_in(own, "isOwn") && !wf_flag_in(own, "isListed")));
+    row->is_known |=
+        row->is_there &&
+        (!has_own_id || (wf_flag_in(row_person, "isOwn") && !wf_flag_in(row_person, "isListed")));
 }
 
 int import_people_find(struct import_run *run, const struct import_answers *answers,
@@ -102,12 +111,12 @@ int import_people_find(struct import_run *run, const struct import_answers *answ
     for (guint i = 0; i < list->rows->len; i++)
         wf_append(rows,
                   question_of(run, answers, import_row_at(list, i), json_array_get(found, i)));
-    json_auto_t *known =
+    json_auto_t *lookups =
         import_ask_rows(&source, WF_MESSAGE_NUMBERS_ASKED, "", json_pack("{s:o}", "rows", rows));
-    for (guint i = 0; known && i < list->rows->len; i++) {
+    for (guint i = 0; lookups && i < list->rows->len; i++) {
         if (!import_row_at(list, i)->is_left_out)
             decide(answers, list, import_row_at(list, i), json_array_get(found, i),
-                   json_array_get(known, i));
+                   json_array_get(lookups, i));
     }
-    return known ? 0 : -1;
+    return lookups ? 0 : -1;
 }

@@ -30,7 +30,7 @@ static const char *folder_of(const struct ctl *ctl)
     return folder ? folder : ctl_format("%s/audit", ctl->state_dir);
 }
 
-static int ctl_audit_open(const struct ctl *ctl, struct audit_copy **copy, struct wf_error *error)
+static int open_copy(const struct ctl *ctl, struct audit_copy **copy, struct wf_error *error)
 {
     const char *folder = folder_of(ctl);
     if (audit_copy_open(copy, folder, error) == 0)
@@ -87,8 +87,10 @@ static int read_own_key(const struct ctl *ctl, struct audit_key *key, struct wf_
                           "changed.");
 }
 
-/* Takes `answer`. */
-static int tell_rest(const struct ctl *ctl, json_t *answer, const struct audit_survey *survey)
+/* Prints the files that were repaired and the damage that remains, and frees `answer`. Returns CTL_NO if any damage
+ * is not given up. */
+static int print_repair_result(const struct ctl *ctl, json_t *answer,
+                               const struct audit_survey *survey)
 {
     const json_t *repaired = json_object_get(answer, "mended");
     wf_put(answer, "damage", damage_value(survey));
@@ -119,7 +121,8 @@ int ctl_audit_repair(struct ctl *ctl, struct wf_error *error)
                      key.public, repaired, &survey, error);
     for (guint i = 0; i < repaired->len; i++)
         wf_append(names, json_string(audit_name_of(g_array_index(repaired, uint64_t, i)).text));
-    int code = has_failed ? -1 : tell_rest(ctl, json_pack("{s:O}", "mended", names), &survey);
+    int code =
+        has_failed ? -1 : print_repair_result(ctl, json_pack("{s:O}", "mended", names), &survey);
     explicit_bzero(&key, sizeof key);
     audit_survey_fini(&survey);
     return code;
@@ -135,7 +138,7 @@ int ctl_audit_give_up(struct ctl *ctl, struct wf_error *error)
         read_own_key(ctl, &key, error) ||
         audit_give_up(folder_of(ctl), &key, audit_generation_seen(ctl->state_dir), ctl_wall_clock(),
                       slash ? slash + 1 : ctl->actor, &survey, error);
-    int code = has_failed ? -1 : tell_rest(ctl, json_object(), &survey);
+    int code = has_failed ? -1 : print_repair_result(ctl, json_object(), &survey);
     explicit_bzero(&key, sizeof key);
     audit_survey_fini(&survey);
     return code;
@@ -159,20 +162,21 @@ static int read_line(const char *path, char *line, size_t size, struct wf_error 
 }
 
 /* The key is given directly or as a file.  The default is the one stored with the copy. */
-static int find_key(const struct audit_copy *copy, const char *path, uint8_t key[static AUDIT_HASH],
-                    struct wf_error *error)
+static int find_key(const struct audit_copy *copy, const char *key_or_path,
+                    uint8_t key[static AUDIT_HASH], struct wf_error *error)
 {
     char line[200];
-    if (!path && !audit_copy_key(copy, key))
+    if (!key_or_path && !audit_copy_key(copy, key))
         memset(key, 0, AUDIT_HASH); /* nothing in it is signed */
-    if (!path || audit_unhex(path, key))
+    if (!key_or_path || audit_unhex(key_or_path, key))
         return 0;
-    if (read_line(path, line, sizeof line, error))
+    if (read_line(key_or_path, line, sizeof line, error))
         return -1;
     return audit_unhex(line, key)
                ? 0
                : wf_fail(error, WF_INVALID,
-                         "The file %.120s does not contain a key of 64 hexadecimal digits.", path);
+                         "The file %.120s does not contain a key of 64 hexadecimal digits.",
+                         key_or_path);
 }
 
 static json_t *break_value(const struct audit_break *breaks)
@@ -243,7 +247,7 @@ int ctl_audit_verify(struct ctl *ctl, struct wf_error *error)
     struct audit_report report;
     uint8_t public_key[AUDIT_HASH];
     char line[AUDIT_CHECKPOINT_MAX + 2] = "";
-    int status = ctl_audit_open(ctl, &copy, error);
+    int status = open_copy(ctl, &copy, error);
     if (!status)
         status = find_key(copy, key, public_key, error);
     if (!status && deposited)
@@ -256,6 +260,7 @@ int ctl_audit_verify(struct ctl *ctl, struct wf_error *error)
     audit_copy_close(&copy);
     if (status)
         return -1;
+    /* A copy with only given-up damage passes the check, but is not whole. */
     bool passes = !report.breaks.is_found && (!deposited || report.is_deposited_found);
     bool is_whole = passes && !json_array_size(damage);
     if (ctl->json) {
@@ -270,7 +275,7 @@ int ctl_audit_verify(struct ctl *ctl, struct wf_error *error)
 
 /* ---- show ---- */
 
-struct shown {
+struct line_table {
     json_t *rows;
     struct wf_arena arena;
 };
@@ -284,21 +289,22 @@ static const char *step_word(Endorse__V1__JournalStep step)
 /* Shows a line's type and sender.  Its payload is not decoded. */
 static bool add_line(void *context, const struct audit_line *line, bool fits)
 {
-    struct shown *shown = context;
+    struct line_table *table = context;
     char entry[48];
-    wf_arena_clear(&shown->arena);
-    const Endorse__V1__JournalLine *read = wf_journal_decode(line->line, &shown->arena);
+    wf_arena_clear(&table->arena);
+    const Endorse__V1__JournalLine *decoded = wf_journal_decode(line->line, &table->arena);
     (void)snprintf(entry, sizeof entry, "%" PRIu64 "-%" PRIu64, line->ms, line->n);
-    json_t *row = read ? json_pack("{s:I,s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "version",
-                                   (json_int_t)read->version, "time", ctl_moment(read->time_ms),
-                                   "type", read->type, "step", step_word(read->step), "reason",
-                                   read->reason, "by", read->from[0] ? read->from : read->actor,
-                                   "message", read->message_id, "edition", read->edition)
-                       : json_pack("{s:s}", "type", "(cannot be read)");
+    json_t *row = decoded ? json_pack("{s:I,s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "version",
+                                      (json_int_t)decoded->version, "time",
+                                      ctl_moment(decoded->time_ms), "type", decoded->type, "step",
+                                      step_word(decoded->step), "reason", decoded->reason, "by",
+                                      decoded->from[0] ? decoded->from : decoded->actor, "message",
+                                      decoded->message_id, "edition", decoded->edition)
+                          : json_pack("{s:s}", "type", "(cannot be read)");
     wf_put_text(row, "entry", entry);
     wf_put_text(row, "stream", line->stream);
     wf_put_text(row, "chain", !fits ? "DOES NOT FIT" : line->is_unproved ? "NOT PROVED" : "fits");
-    wf_append(shown->rows, row);
+    wf_append(table->rows, row);
     return true;
 }
 
@@ -310,13 +316,13 @@ int ctl_audit_show(struct ctl *ctl, struct wf_error *error)
                                           "chain",   "chain",   "entry",  "entry",  NULL};
     struct audit_copy *copy = NULL;
     struct audit_break breaks = {0};
-    struct shown shown = {.rows = json_array()};
-    wf_arena_init(&shown.arena, LINE_MEMORY);
-    int status = ctl_audit_open(ctl, &copy, error);
+    struct line_table table = {.rows = json_array()};
+    wf_arena_init(&table.arena, LINE_MEMORY);
+    int status = open_copy(ctl, &copy, error);
     if (!status)
-        status = audit_copy_aggregate(copy, address, add_line, &shown, &breaks, error);
+        status = audit_copy_aggregate(copy, address, add_line, &table, &breaks, error);
     if (!status)
-        ctl_table(ctl, shown.rows,
+        ctl_table(ctl, table.rows,
                   breaks.is_found ? "What is left of the copy has nothing about this record."
                                   : "The copy has nothing about this record. It does not exist or "
                                     "has not been copied yet.",
@@ -325,10 +331,10 @@ int ctl_audit_show(struct ctl *ctl, struct wf_error *error)
         (void)fprintf(stderr, "endorsectl: lines may be missing. %s at byte %" PRIu64 ": %s%s\n",
                       breaks.file, breaks.offset, breaks.reason,
                       breaks.is_given_up ? " (given up)" : "");
-    bool is_found = json_array_size(shown.rows) > 0;
+    bool is_found = json_array_size(table.rows) > 0;
     audit_copy_close(&copy);
-    wf_arena_fini(&shown.arena);
-    json_decref(shown.rows);
+    wf_arena_fini(&table.arena);
+    json_decref(table.rows);
     return status ? -1 : is_found ? CTL_OK : CTL_NO;
 }
 
@@ -338,7 +344,7 @@ int ctl_audit_checkpoint(struct ctl *ctl, struct wf_error *error)
 {
     struct audit_copy *copy = NULL;
     struct wf_buffer text = {0};
-    int status = ctl_audit_open(ctl, &copy, error);
+    int status = open_copy(ctl, &copy, error);
     if (!status)
         status = audit_copy_last_checkpoint(copy, &text, error);
     audit_copy_close(&copy);
@@ -370,7 +376,8 @@ static json_t *state_value(const Endorse__V1__AuditState *state)
                      (json_int_t)state->followed_ms, "alarms", alarms);
 }
 
-/* What the program or any check of the files has found. */
+/* Adds "damaged", the damage that the program or any check of the files has found, and "gaps", whether part of the
+ * copy was given up. */
 static void add_known_damage(struct ctl *ctl, json_t *value)
 {
     struct wf_health health;
@@ -404,13 +411,13 @@ static void print_state(const json_t *value)
         (void)puts("There are no alarms.");
     FOR_EACH_IN (row, alarms) {
         const char *detail = json_string_value(json_object_get(row, "detail"));
-        const char *place =
+        const char *location =
             !strchr(wf_text_in(row, "stream"), ':')
                 ? ""
                 : ctl_format(" of %s, entry %s, %lld missing", wf_text_in(row, "stream"),
                              wf_text_in(row, "entry"), (long long)wf_number_in(row, "missing"));
         (void)printf("\n%lld  %s  %s%s  %s\n    %s\n", (long long)wf_number_in(row, "number"),
-                     wf_text_in(row, "time"), wf_text_in(row, "kind"), place,
+                     wf_text_in(row, "time"), wf_text_in(row, "kind"), location,
                      strcmp(detail, "-") == 0 ? "" : detail, wf_text_in(row, "meaning"));
     }
     if (json_array_size(alarms))
@@ -435,7 +442,8 @@ static int print_answer(struct ctl *ctl, const struct ctl_answer *answer, struct
     return is_well ? CTL_OK : CTL_NO;
 }
 
-/* `is_done`: the program did what was asked, whatever its state is. */
+/* Sends the message to the audit program and prints its state. The exit code says whether that state is well, while
+ * *is_done says whether the program did what was asked. */
 static int ask(struct ctl *ctl, enum wf_message message, const ProtobufCMessage *payload,
                bool *is_done, struct wf_error *error)
 {

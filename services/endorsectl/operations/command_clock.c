@@ -17,7 +17,8 @@
 
 enum { QUIET_POLL_MS = 25, QUIET_MS_MAX = 60000, JUMP_TEXT = 200 };
 
-static int look(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
+/* Sums up all programs' heartbeat rows in `quiet`. Its offset stays WF_NEVER if no program answers. */
+static int read_quiet(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
 {
     json_auto_t *rows = json_array();
     *quiet = WF_QUIET_START;
@@ -28,9 +29,9 @@ static int look(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
     return 0;
 }
 
-static int look_at_running(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
+static int read_quiet_or_fail(struct ctl *ctl, struct wf_quiet *quiet, struct wf_error *error)
 {
-    if (look(ctl, quiet, error) < 0)
+    if (read_quiet(ctl, quiet, error) < 0)
         return -1;
     return quiet->offset == WF_NEVER
                ? wf_fail(error, WF_AGAIN, "No program answers. Is Endorse running?")
@@ -40,14 +41,14 @@ static int look_at_running(struct ctl *ctl, struct wf_quiet *quiet, struct wf_er
 /* Waits until all programs use `offset` and are idle. */
 static int settle(struct ctl *ctl, wf_time offset, struct wf_quiet *quiet, struct wf_error *error)
 {
-    int calm = 0;
+    int quiet_rounds = 0;
     for (wf_time began = ctl_monotonic_ms(), waited = 0; waited < QUIET_MS_MAX;
          waited = ctl_monotonic_ms() - began) {
         (void)poll(NULL, 0, (int)wf_quiet_pause(waited));
-        if (look(ctl, quiet, error) < 0)
+        if (read_quiet(ctl, quiet, error) < 0)
             return -1;
-        calm = wf_is_all_quiet(quiet, offset, ctl_wall_clock()) ? calm + 1 : 0;
-        if (calm == WF_QUIET_ROUNDS)
+        quiet_rounds = wf_is_all_quiet(quiet, offset, ctl_wall_clock()) ? quiet_rounds + 1 : 0;
+        if (quiet_rounds == WF_QUIET_ROUNDS)
             return 0;
     }
     return wf_fail(error, WF_AGAIN,
@@ -67,6 +68,8 @@ static int send_clock(struct ctl *ctl, const Endorse__V1__ClockSet *set, struct 
                                answer.text[0] ? answer.text : "The clock cannot be moved here.");
 }
 
+/* Sets the business clock `offset` ahead of the wall clock. With `only_asks`, intake only checks that it would allow
+ * this. */
 static int set_offset(struct ctl *ctl, wf_time offset, bool only_asks, struct wf_error *error)
 {
     Endorse__V1__ClockSet set = ENDORSE__V1__CLOCK_SET__INIT;
@@ -82,7 +85,7 @@ int ctl_clock_advance(struct ctl *ctl, struct wf_error *error)
     wf_time by = wf_advance_duration(ctl->words[0]);
     if (by <= 0)
         return ctl_usage(ctl);
-    if (look_at_running(ctl, &quiet, error) < 0)
+    if (read_quiet_or_fail(ctl, &quiet, error) < 0)
         return -1;
     wf_time offset = quiet.offset;
     wf_time target = ctl_wall_clock() + offset + by;
@@ -113,10 +116,11 @@ static int look_for_jump(struct ctl *ctl, char detail[static JUMP_TEXT], struct 
     int result = ctl_rows_collect(ctl, rows, error);
     *detail = '\0';
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *told = wf_list_find(json_object_get(json_array_get(rows, i), "conditions"),
-                                          "id", wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id);
-        if (told)
-            (void)g_strlcpy(detail, wf_text_in(told, "detail"), JUMP_TEXT);
+        const json_t *condition =
+            wf_list_find(json_object_get(json_array_get(rows, i), "conditions"), "id",
+                         wf_condition_row(WF_CONDITION_CLOCK_MOVED)->id);
+        if (condition)
+            (void)g_strlcpy(detail, wf_text_in(condition, "detail"), JUMP_TEXT);
     }
     return result;
 }
@@ -128,7 +132,7 @@ int ctl_clock_accept(struct ctl *ctl, struct wf_error *error)
     Endorse__V1__ClockSet set = ENDORSE__V1__CLOCK_SET__INIT;
     struct wf_quiet quiet;
     set.accepts = true;
-    if (look_at_running(ctl, &quiet, error) < 0 || look_for_jump(ctl, detail, error) < 0)
+    if (read_quiet_or_fail(ctl, &quiet, error) < 0 || look_for_jump(ctl, detail, error) < 0)
         return -1;
     if (!*detail)
         return ctl_done(ctl, "The machine's clock has not jumped; there is nothing to accept.");
@@ -152,7 +156,7 @@ int ctl_clock_accept(struct ctl *ctl, struct wf_error *error)
 int ctl_clock_show(struct ctl *ctl, struct wf_error *error)
 {
     struct wf_quiet quiet;
-    if (look_at_running(ctl, &quiet, error) < 0)
+    if (read_quiet_or_fail(ctl, &quiet, error) < 0)
         return -1;
     json_auto_t *value =
         json_pack("{s:s,s:I,s:s}", "now", ctl_moment(ctl_wall_clock() + quiet.offset), "offset_ms",

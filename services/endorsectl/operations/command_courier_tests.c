@@ -9,7 +9,7 @@
 #include "repair_texts.def"
 
 /* The courier ends a test sooner than this. */
-enum { TIMEOUT_MS = 60000, LOOK_MS = 100, SAY_MS = 5000 };
+enum { TIMEOUT_MS = 60000, POLL_MS = 100, PROGRESS_MS = 5000 };
 
 static json_t *ask(struct ctl *ctl, json_t *arguments, struct wf_error *error)
 {
@@ -30,14 +30,14 @@ static json_t *send_and_follow(struct ctl *ctl, const char *address, struct wf_e
     if (!ctl->json)
         (void)fprintf(stderr, "%s\n", TEXT_TEST_SENDING);
     ctl_record(ctl, "ops", TEXT_RECORD_TEST, NULL, NULL);
-    int64_t begun = ctl_monotonic_ms(), waited = 0, said = 0;
+    int64_t begun = ctl_monotonic_ms(), waited = 0, printed_at = 0;
     while (has_result(report, "underway") && waited < TIMEOUT_MS) {
-        if (!ctl->json && waited - said >= SAY_MS) {
+        if (!ctl->json && waited - printed_at >= PROGRESS_MS) {
             (void)fprintf(stderr, "%3d s  %s\n", (int)(waited / 1000),
                           wf_text_in(report, "summary"));
-            said = waited;
+            printed_at = waited;
         }
-        g_usleep(LOOK_MS * G_TIME_SPAN_MILLISECOND);
+        g_usleep(POLL_MS * G_TIME_SPAN_MILLISECOND);
         report = ask(ctl, json_pack("{s:s}", "key", key), error);
         waited = ctl_monotonic_ms() - begun;
     }
@@ -80,6 +80,7 @@ static int conclude(const struct ctl *ctl, const json_t *report)
 int ctl_mails_test(struct ctl *ctl, struct wf_error *error)
 {
     bool is_last = ctl_flag(ctl, "--last");
+    /* The command takes either --last or an address. */
     if (is_last == (ctl->word_count == 1))
         return ctl_usage(ctl);
     if (!is_last && !(g_utf8_validate(ctl->words[0], -1, NULL) && wf_email_is_valid(ctl->words[0])))
@@ -101,7 +102,7 @@ int ctl_cards_test(struct ctl *ctl, struct wf_error *error)
     if (!ctl->json)
         (void)fprintf(stderr, "%s\n", TEXT_TEST_CARDS);
     do {
-        g_usleep(report ? LOOK_MS * G_TIME_SPAN_MILLISECOND : 0);
+        g_usleep(report ? POLL_MS * G_TIME_SPAN_MILLISECOND : 0);
         report = ctl_view(ctl, WF_MESSAGE_CARDS_TEST, "courier", ctl->words[0], 0,
                           json_pack("{s:s}", "key", key), error);
     } while (has_result(report, "underway") && ctl_monotonic_ms() - begun < TIMEOUT_MS);

@@ -20,7 +20,7 @@ static const enum wf_service owners[] = {WF_INTAKE,  WF_REFERENCE, WF_EXAM,
 
 struct verb {
     Endorse__V1__MendStep step;
-    const char *logged; /* NULL: nothing changes */
+    const char *record_text; /* the entry for the Record; NULL for try, which changes nothing */
 };
 
 /* ---- lists ---- */
@@ -29,7 +29,7 @@ struct listing {
     const char *record, *cause; /* texts that they must contain */
     bool is_discarded;
     json_t *rows;
-    struct ctl_instance place; /* that is being asked */
+    struct ctl_instance instance; /* the one that is being asked */
 };
 
 static json_t *letter_json(struct ctl_instance instance, const Endorse__V1__DeadLetter *letter)
@@ -48,7 +48,7 @@ static const char *take_slice(void *context, const void *answer)
     for (size_t i = 0; i < page->n_letters; i++) {
         const Endorse__V1__DeadLetter *letter = page->letters[i];
         if (strstr(letter->aggregate, listing->record) && strstr(letter->cause, listing->cause))
-            wf_append(listing->rows, letter_json(listing->place, letter));
+            wf_append(listing->rows, letter_json(listing->instance, letter));
     }
     return page->cursor;
 }
@@ -60,7 +60,7 @@ static int add_letters(struct ctl *ctl, struct ctl_instance instance, struct lis
     const struct ctl_slices list = {WF_MESSAGE_DEAD_LIST, &question.base,
                                     &question.cursor,     &endorse__v1__dead_page__descriptor,
                                     take_slice,           listing};
-    listing->place = instance;
+    listing->instance = instance;
     return ctl_query_slices(ctl, &list, wf_service_name(instance.service), instance.instance,
                             error);
 }
@@ -94,9 +94,9 @@ static int collect(struct ctl *ctl, struct listing *listing, struct wf_error *er
         return -1;
     for (size_t i = 0; i < sizeof owners / sizeof *owners; i++) {
         for (unsigned instance = 0; instance < ctl_instances(ctl, owners[i]); instance++) {
-            struct ctl_instance place = {owners[i], instance};
-            if (listing->is_discarded ? add_discarded(ctl, place, listing, error)
-                                      : add_letters(ctl, place, listing, error))
+            struct ctl_instance owner = {owners[i], instance};
+            if (listing->is_discarded ? add_discarded(ctl, owner, listing, error)
+                                      : add_letters(ctl, owner, listing, error))
                 return -1;
         }
     }
@@ -146,7 +146,7 @@ static void print_result(const struct verb *verb, const json_t *result)
     if (!wf_flag_in(result, "done"))
         (void)ctl_refuse(CTL_NO, ctl_format("%s: %s %s %s", id, wf_text_in(result, "text"), help,
                                             wf_text_in(result, "detail")));
-    else if (verb->logged)
+    else if (verb->record_text)
         ctl_print_text(is_repaired ? TEXT_REPAIRED : TEXT_DONE, {"id", id});
     else
         ctl_print_text(is_repaired ? TEXT_WOULD_PASS_REPAIRED : TEXT_WOULD_PASS, {"id", id});
@@ -157,12 +157,13 @@ static void print_result(const struct verb *verb, const json_t *result)
 struct tally {
     json_t *results, *records;
     size_t done;
-    size_t open, open_done; /* without the confidential ones, which the Record does not count */
+    size_t countable,
+        countable_done; /* without the confidential ones, which the Record does not count */
     bool is_stuck;
 };
 
-static int repair_one(struct ctl *ctl, const struct verb *verb, const json_t *letter,
-                      const char *reason, struct tally *tally, struct wf_error *error)
+static int send_step(struct ctl *ctl, const struct verb *verb, const json_t *letter,
+                     const char *reason, struct tally *tally, struct wf_error *error)
 {
     Endorse__V1__DeadMend repair = ENDORSE__V1__DEAD_MEND__INIT;
     repair.id = (char *)wf_text_in(letter, "id");
@@ -178,16 +179,17 @@ static int repair_one(struct ctl *ctl, const struct verb *verb, const json_t *le
     if (slash && !wf_flag_in(result, "confidential"))
         wf_append(tally->records, json_string(slash + 1));
     tally->done += wf_flag_in(result, "done");
-    tally->open += !wf_flag_in(result, "confidential");
-    tally->open_done += !wf_flag_in(result, "confidential") && wf_flag_in(result, "done");
+    tally->countable += !wf_flag_in(result, "confidential");
+    tally->countable_done += !wf_flag_in(result, "confidential") && wf_flag_in(result, "done");
     tally->is_stuck |= wf_flag_in(result, "stuck");
     if (!ctl->json)
         print_result(verb, result);
     return json_array_append_new(tally->results, result);
 }
 
-/* A run that is cut short still says how far it came. */
-static int repair_all(struct ctl *ctl, const struct verb *verb, const json_t *letters,
+/* Sends the verb's step for each letter, and stops if a request fails. Even then, it prints and records how far it
+ * came. */
+static int send_steps(struct ctl *ctl, const struct verb *verb, const json_t *letters,
                       const char *reason, struct wf_error *error)
 {
     json_auto_t *results = json_array();
@@ -196,18 +198,19 @@ static int repair_all(struct ctl *ctl, const struct verb *verb, const json_t *le
     size_t total = json_array_size(letters);
     int result = 0;
     for (size_t i = 0; i < total && !result; i++)
-        result = repair_one(ctl, verb, json_array_get(letters, i), reason, &tally, error);
+        result = send_step(ctl, verb, json_array_get(letters, i), reason, &tally, error);
     if (ctl->json)
         ctl_json_new(json_pack("{s:I,s:I,s:O}", "total", (json_int_t)total, "done",
                                (json_int_t)tally.done, "letters", results));
     else if (total != 1)
-        ctl_print_text(verb->logged ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
+        ctl_print_text(verb->record_text ? TEXT_WENT : TEXT_TRIED, {"done", wf_number(tally.done)},
                        {"total", wf_number(total)});
-    if (verb->logged && json_array_size(results)) {
-        const char *counted =
-            ctl_fill(TEXT_RECORD_COUNT, {"act", verb->logged}, {"done", wf_number(tally.open_done)},
-                     {"total", wf_number(tally.open)});
-        ctl_record_group(ctl, "ops", tally.open ? counted : verb->logged, NULL, records, reason);
+    if (verb->record_text && json_array_size(results)) {
+        const char *counted = ctl_fill(TEXT_RECORD_COUNT, {"act", verb->record_text},
+                                       {"done", wf_number(tally.countable_done)},
+                                       {"total", wf_number(tally.countable)});
+        ctl_record_group(ctl, "ops", tally.countable ? counted : verb->record_text, NULL, records,
+                         reason);
     }
     return result ? -1 : tally.is_stuck ? CTL_NO : CTL_OK;
 }
@@ -232,7 +235,9 @@ int ctl_dead_show(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-static int repair_named(struct ctl *ctl, struct verb verb, bool is_all, struct wf_error *error)
+/* Applies the verb to the letters whose IDs are given. Without IDs, it applies it to all that match --record and
+ * --cause, provided that one of those options or `is_all` is set. */
+static int run_verb(struct ctl *ctl, struct verb verb, bool is_all, struct wf_error *error)
 {
     json_auto_t *rows = json_array();
     struct listing listing = {.rows = rows, .is_discarded = verb.step == STEP(RESTORE)};
@@ -241,35 +246,35 @@ static int repair_named(struct ctl *ctl, struct verb verb, bool is_all, struct w
     json_auto_t *chosen = is_bulk ? json_incref(rows) : choose(rows, ctl->word_count, ctl->words);
     if (code || !chosen)
         return code ? code : ctl_refuse(CTL_NO, TEXT_NO_SUCH_LETTER);
-    return repair_all(ctl, &verb, chosen, ctl_value_or(ctl, "--reason", ""), error);
+    return send_steps(ctl, &verb, chosen, ctl_value_or(ctl, "--reason", ""), error);
 }
 
 int ctl_dead_try(struct ctl *ctl, struct wf_error *error)
 {
-    return repair_named(ctl, (struct verb){STEP(TRIAL), NULL}, ctl_flag(ctl, "--all"), error);
+    return run_verb(ctl, (struct verb){STEP(TRIAL), NULL}, ctl_flag(ctl, "--all"), error);
 }
 
 int ctl_dead_retry(struct ctl *ctl, struct wf_error *error)
 {
-    return repair_named(ctl, (struct verb){STEP(RETRY), TEXT_RECORD_RETRY}, ctl_flag(ctl, "--all"),
-                        error);
+    return run_verb(ctl, (struct verb){STEP(RETRY), TEXT_RECORD_RETRY}, ctl_flag(ctl, "--all"),
+                    error);
 }
 
 int ctl_dead_repair(struct ctl *ctl, struct wf_error *error)
 {
-    return repair_named(ctl, (struct verb){STEP(REPAIR), TEXT_RECORD_REPAIR},
-                        ctl_flag(ctl, "--all"), error);
+    return run_verb(ctl, (struct verb){STEP(REPAIR), TEXT_RECORD_REPAIR}, ctl_flag(ctl, "--all"),
+                    error);
 }
 
 int ctl_dead_restore(struct ctl *ctl, struct wf_error *error)
 {
-    return repair_named(ctl, (struct verb){STEP(RESTORE), TEXT_RECORD_RESTORE},
-                        ctl_flag(ctl, "--all"), error);
+    return run_verb(ctl, (struct verb){STEP(RESTORE), TEXT_RECORD_RESTORE}, ctl_flag(ctl, "--all"),
+                    error);
 }
 
 int ctl_dead_discard(struct ctl *ctl, struct wf_error *error)
 {
     if (!*ctl_value_or(ctl, "--reason", ""))
         return ctl_usage(ctl);
-    return repair_named(ctl, (struct verb){STEP(DISCARD), TEXT_RECORD_DISCARD}, false, error);
+    return run_verb(ctl, (struct verb){STEP(DISCARD), TEXT_RECORD_DISCARD}, false, error);
 }

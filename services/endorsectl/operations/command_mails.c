@@ -1,7 +1,7 @@
 /* endorsectl mails list and retry: the emails that the courier has not delivered.  They are known by ID, never by
  * name or address, and those to exam readers are only counted by week.  A retry sends the courier an act for each
  * chosen email.  follow() then reads the list again until each has been sent or has failed again, for at most
- * TIMEOUT_S, and say() prints the counts.  A "paced" email waits for its turn under the sending limit, and
+ * TIMEOUT_S, and print_outcome() prints the counts.  A "paced" email waits for its turn under the sending limit, and
  * "refused-us" means that the mail server takes no email from us. */
 #include "ctl_record.h"
 #include "ctl_rows.h"
@@ -23,36 +23,35 @@
 #include "repair_texts.def"
 
 /* A filter; an empty one selects every undelivered email. */
-struct mails_wanted {
+struct mail_filter {
     const char *association;
     int64_t since_ms;
     bool only_failed;
 };
 
-static bool ctl_mails_is_failed(const char *state)
+static bool is_failed_state(const char *state)
 {
     static const char *const failed[] = {"bounced", "given-up", "no-address", "uncertain", NULL};
     return g_strv_contains(failed, state);
 }
 
-/* False: the date is invalid. */
-static bool ctl_mails_wanted(const struct ctl *ctl, struct mails_wanted *wanted)
+/* Reads the filter from the options. Returns false if the date after --since is invalid. */
+static bool read_filter(const struct ctl *ctl, struct mail_filter *filter)
 {
     const char *since = ctl_value(ctl, "--since");
     wf_date day = 0;
-    *wanted = (struct mails_wanted){.association = ctl_value(ctl, "--association"),
-                                    .only_failed = ctl_flag(ctl, "--failed")};
+    *filter = (struct mail_filter){.association = ctl_value(ctl, "--association"),
+                                   .only_failed = ctl_flag(ctl, "--failed")};
     if (since && !wf_date_parse(since, &day))
         return false;
-    wanted->since_ms = since ? wf_time_from_utc_date(day) : 0;
+    filter->since_ms = since ? wf_time_from_utc_date(day) : 0;
     return true;
 }
 
-static bool is_wanted(const struct mails_wanted *wanted, const Endorse__V1__MailRow *row)
+static bool matches_filter(const struct mail_filter *filter, const Endorse__V1__MailRow *row)
 {
-    return (!wanted->association || strcmp(wanted->association, row->association) == 0) &&
-           row->at_ms >= wanted->since_ms &&
-           (!wanted->only_failed || ctl_mails_is_failed(row->state));
+    return (!filter->association || strcmp(filter->association, row->association) == 0) &&
+           row->at_ms >= filter->since_ms && (!filter->only_failed || is_failed_state(row->state));
 }
 
 static json_t *row_json(const Endorse__V1__MailRow *row)
@@ -65,7 +64,7 @@ static json_t *row_json(const Endorse__V1__MailRow *row)
 }
 
 struct listing {
-    const struct mails_wanted *wanted;
+    const struct mail_filter *filter;
     json_t *rows;
 };
 
@@ -74,19 +73,19 @@ static const char *take_slice(void *context, const void *answer)
     const struct listing *listing = context;
     const Endorse__V1__MailPage *page = answer;
     for (size_t i = 0; i < page->n_mails; i++) {
-        if (is_wanted(listing->wanted, page->mails[i]))
+        if (matches_filter(listing->filter, page->mails[i]))
             wf_append(listing->rows, row_json(page->mails[i]));
     }
     return page->more && page->n_mails ? page->mails[page->n_mails - 1]->id : "";
 }
 
-static int ctl_mails_read(struct ctl *ctl, const struct mails_wanted *wanted, json_t *rows,
-                          struct wf_error *error)
+static int read_mails(struct ctl *ctl, const struct mail_filter *filter, json_t *rows,
+                      struct wf_error *error)
 {
     Endorse__V1__MailList question = ENDORSE__V1__MAIL_LIST__INIT;
     const struct ctl_slices list = {WF_MESSAGE_MAIL_LIST, &question.base,
                                     &question.after,      &endorse__v1__mail_page__descriptor,
-                                    take_slice,           &(struct listing){wanted, rows}};
+                                    take_slice,           &(struct listing){filter, rows}};
     for (; question.partition < WF_PARTITIONS; question.partition++) {
         if (ctl_query_slices(ctl, &list, "courier", question.partition, error) < 0)
             return -1;
@@ -96,16 +95,16 @@ static int ctl_mails_read(struct ctl *ctl, const struct mails_wanted *wanted, js
 
 static void add_weeks(json_t *weeks, const void *answer)
 {
-    const Endorse__V1__DeskMailsTold *told = answer;
-    for (size_t i = 0; i < told->n_weeks; i++) {
+    const Endorse__V1__DeskMailsTold *reply = answer;
+    for (size_t i = 0; i < reply->n_weeks; i++) {
         json_t *count =
-            told->weeks[i]->count ? json_integer(told->weeks[i]->count) : json_string("a few");
-        wf_append(weeks, json_pack("{s:s,s:o}", "week", told->weeks[i]->monday, "count", count));
+            reply->weeks[i]->count ? json_integer(reply->weeks[i]->count) : json_string("a few");
+        wf_append(weeks, json_pack("{s:s,s:o}", "week", reply->weeks[i]->monday, "count", count));
     }
 }
 
 /* Counts the failed emails to exam readers by week; `retry` also sends them again. */
-static int ctl_mails_desk(struct ctl *ctl, bool retry, json_t *weeks, struct wf_error *error)
+static int ask_desk_mails(struct ctl *ctl, bool retry, json_t *weeks, struct wf_error *error)
 {
     Endorse__V1__DeskMails question = ENDORSE__V1__DESK_MAILS__INIT;
     question.retry = retry;
@@ -115,13 +114,13 @@ static int ctl_mails_desk(struct ctl *ctl, bool retry, json_t *weeks, struct wf_
 
 static void add_pace(json_t *pace, const void *answer)
 {
-    const Endorse__V1__MailPaceTold *told = answer;
-    wf_put_number(pace, "waitMs", MAX(wf_number_in(pace, "waitMs"), told->wait_ms));
-    wf_put_flag(pace, "isRefused", wf_flag_in(pace, "isRefused") || told->is_refused);
+    const Endorse__V1__MailPaceTold *reply = answer;
+    wf_put_number(pace, "waitMs", MAX(wf_number_in(pace, "waitMs"), reply->wait_ms));
+    wf_put_flag(pace, "isRefused", wf_flag_in(pace, "isRefused") || reply->is_refused);
 }
 
 /* Asks only if a listed email waits for its turn, so that no one learns of a wait at the exam desk. */
-static int ctl_mails_pace(struct ctl *ctl, const json_t *rows, json_t *pace, struct wf_error *error)
+static int ask_pace(struct ctl *ctl, const json_t *rows, json_t *pace, struct wf_error *error)
 {
     static const Endorse__V1__MailPace question = ENDORSE__V1__MAIL_PACE__INIT;
     if (!wf_list_find(rows, "state", "paced"))
@@ -142,7 +141,7 @@ static void print_pace(const json_t *pace)
 }
 
 static void print(struct ctl *ctl, const json_t *rows, const json_t *weeks, const json_t *pace,
-                  bool is_filter)
+                  bool has_filter)
 {
     static const char *const columns[] = {
         "time",        "since",       "state", "state", "code", "code", "template", "letter",
@@ -155,8 +154,8 @@ static void print(struct ctl *ctl, const json_t *rows, const json_t *weeks, cons
         return;
     }
     ctl_table(ctl, rows,
-              is_filter ? "No undelivered email matches."
-                        : "No undelivered email is listed. One that failed is listed for 30 days.",
+              has_filter ? "No undelivered email matches."
+                         : "No undelivered email is listed. One that failed is listed for 30 days.",
               columns);
     print_pace(pace);
     json_auto_t *courier = ctl_row_of(ctl, WF_COURIER, 0);
@@ -175,15 +174,15 @@ static void print(struct ctl *ctl, const json_t *rows, const json_t *weeks, cons
 
 int ctl_mails_list(struct ctl *ctl, struct wf_error *error)
 {
-    struct mails_wanted wanted;
-    if (!ctl_mails_wanted(ctl, &wanted))
+    struct mail_filter filter;
+    if (!read_filter(ctl, &filter))
         return ctl_usage(ctl);
     json_auto_t *rows = json_array(), *weeks = json_array(), *pace = json_object();
-    if (ctl_mails_read(ctl, &wanted, rows, error) < 0 ||
-        ctl_mails_desk(ctl, false, weeks, error) < 0 || ctl_mails_pace(ctl, rows, pace, error) < 0)
+    if (read_mails(ctl, &filter, rows, error) < 0 || ask_desk_mails(ctl, false, weeks, error) < 0 ||
+        ask_pace(ctl, rows, pace, error) < 0)
         return -1;
     ctl_sort(rows, "time_ms");
-    print(ctl, rows, weeks, pace, wanted.association || wanted.since_ms || wanted.only_failed);
+    print(ctl, rows, weeks, pace, filter.association || filter.since_ms || filter.only_failed);
     return CTL_OK;
 }
 
@@ -197,7 +196,7 @@ struct retry {
 
 /* ---- retrying ---- */
 
-static void make(void *context, size_t index, struct ctl_act *act)
+static void make_retry_act(void *context, size_t index, struct ctl_act *act)
 {
     static const Endorse__V1__MailRetried word = ENDORSE__V1__MAIL_RETRIED__INIT;
     const struct retry *retry = context;
@@ -209,7 +208,7 @@ static void make(void *context, size_t index, struct ctl_act *act)
     wf_pack(&word.base, &act->payload);
 }
 
-static void done(void *context, size_t index, const struct ctl_answer *answer)
+static void take_retry_answer(void *context, size_t index, const struct ctl_answer *answer)
 {
     struct retry *retry = context;
     retry->refused_acts += !answer->ok;
@@ -220,7 +219,7 @@ static void done(void *context, size_t index, const struct ctl_answer *answer)
 /* ---- what became of them ---- */
 
 struct outcome {
-    size_t again, left, underway, paced, passed_over, withdrawn, code_count;
+    size_t retried, sent, underway, paced, passed_over, withdrawn, code_count;
     struct {
         char code[48];
         size_t count;
@@ -230,6 +229,7 @@ struct outcome {
     json_t *pace;
 };
 
+/* Counts one failure with this code. Once the table is full, new codes are added to its last row. */
 static void count_code(struct outcome *outcome, const char *code)
 {
     size_t i = 0;
@@ -263,48 +263,53 @@ static const char *end_of(struct ctl *ctl, json_t *was, struct wf_error *error)
     return wf_text_in(was, "end");
 }
 
-static void judge(struct ctl *ctl, struct outcome *outcome, json_t *was, const json_t *is)
+/* Counts what became of one retried email. `original` is its row from before the retry, and `current` is its row
+ * now, or NULL if it has left the list. A failed state counts only if it belongs to a replacement or a later
+ * attempt. Otherwise it is the old failure, and the retry is still underway. */
+static void judge(struct ctl *ctl, struct outcome *outcome, json_t *original, const json_t *current)
 {
-    const char *state = is ? wf_text_in(is, "state") : end_of(ctl, was, &(struct wf_error){0});
-    if (wf_flag_in(was, "isErased")) {
-        outcome->again--;
+    const char *state =
+        current ? wf_text_in(current, "state") : end_of(ctl, original, &(struct wf_error){0});
+    if (wf_flag_in(original, "isErased")) {
+        outcome->retried--;
         outcome->passed_over++;
     } else if (strcmp(state, "withdrawn") == 0) {
         outcome->withdrawn++;
     } else if (strcmp(state, "sent") == 0) {
-        outcome->left++;
-    } else if (ctl_mails_is_failed(state) &&
-               (strcmp(wf_text_in(is, "id"), wf_text_in(was, "id")) != 0 ||
-                wf_number_in(is, "attempt") > wf_number_in(was, "attempt"))) {
-        count_code(outcome, wf_text_in(is, "code")[0] ? wf_text_in(is, "code") : state);
+        outcome->sent++;
+    } else if (is_failed_state(state) &&
+               (strcmp(wf_text_in(current, "id"), wf_text_in(original, "id")) != 0 ||
+                wf_number_in(current, "attempt") > wf_number_in(original, "attempt"))) {
+        count_code(outcome, wf_text_in(current, "code")[0] ? wf_text_in(current, "code") : state);
     } else {
         outcome->underway++;
         outcome->paced += strcmp(state, "paced") == 0;
         outcome->is_refusing |= strcmp(state, "refused-us") == 0;
         if (strcmp(state, "refused-us") == 0)
-            (void)snprintf(outcome->refusal, sizeof outcome->refusal, "%s", wf_text_in(is, "code"));
+            (void)snprintf(outcome->refusal, sizeof outcome->refusal, "%s",
+                           wf_text_in(current, "code"));
     }
 }
 
-static int look(struct ctl *ctl, const struct retry *retry, struct outcome *outcome,
-                struct wf_error *error)
+static int count_outcomes(struct ctl *ctl, const struct retry *retry, struct outcome *outcome,
+                          struct wf_error *error)
 {
-    const struct mails_wanted all = {0};
+    const struct mail_filter all = {0};
     json_auto_t *now = json_array();
-    int result = ctl_mails_read(ctl, &all, now, error);
+    int result = read_mails(ctl, &all, now, error);
     size_t i = 0;
     json_t *was = NULL;
-    *outcome = (struct outcome){.again = json_array_size(retry->rows), .pace = outcome->pace};
+    *outcome = (struct outcome){.retried = json_array_size(retry->rows), .pace = outcome->pace};
     if (!result)
         json_array_foreach(retry->rows, i, was)
             judge(ctl, outcome, was, find_now(now, wf_text_in(was, "id")));
     json_object_clear(outcome->pace);
     if (!result && outcome->paced)
-        result = ctl_mails_pace(ctl, now, outcome->pace, error);
+        result = ask_pace(ctl, now, outcome->pace, error);
     return result;
 }
 
-static void say(const struct ctl *ctl, const struct outcome *outcome)
+static void print_outcome(const struct ctl *ctl, const struct outcome *outcome)
 {
     if (ctl->json) {
         json_t *codes = json_array();
@@ -312,14 +317,14 @@ static void say(const struct ctl *ctl, const struct outcome *outcome)
             wf_append(codes, json_pack("{s:s,s:I}", "code", outcome->codes[i].code, "count",
                                        (json_int_t)outcome->codes[i].count));
         ctl_json_new(json_pack(
-            "{s:I,s:I,s:I,s:o,s:o*,s:o*}", "sentAgain", (json_int_t)outcome->again, "left",
-            (json_int_t)outcome->left, "waiting", (json_int_t)outcome->underway, "refused", codes,
+            "{s:I,s:I,s:I,s:o,s:o*,s:o*}", "sentAgain", (json_int_t)outcome->retried, "left",
+            (json_int_t)outcome->sent, "waiting", (json_int_t)outcome->underway, "refused", codes,
             "passedOver",
             outcome->passed_over ? json_integer((json_int_t)outcome->passed_over) : NULL,
             "withdrawn", outcome->withdrawn ? json_integer((json_int_t)outcome->withdrawn) : NULL));
         return;
     }
-    (void)printf("%zu retried, %zu sent", outcome->again, outcome->left);
+    (void)printf("%zu retried, %zu sent", outcome->retried, outcome->sent);
     for (size_t i = 0; i < outcome->code_count; i++)
         (void)printf(", %zu refused: %s", outcome->codes[i].count, outcome->codes[i].code);
     if (outcome->underway)
@@ -345,17 +350,17 @@ static int follow(struct ctl *ctl, const struct retry *retry, struct outcome *ou
 {
     static const struct timespec pause = {.tv_nsec = 300 * 1000 * 1000};
     const time_t until = time(NULL) + TIMEOUT_S;
-    size_t told = 0;
+    size_t last_printed = 0;
     for (;;) {
-        if (look(ctl, retry, outcome, error) < 0)
+        if (count_outcomes(ctl, retry, outcome, error) < 0)
             return -1;
         /* A relay that refuses us is retried only after minutes, so do not wait for it. */
         if (!outcome->underway || outcome->is_refusing || time(NULL) >= until)
             return 0;
-        size_t settled = outcome->again - outcome->underway;
-        if (!ctl->json && settled >= told + 100) {
-            (void)printf("%zu of %zu ...\n", settled, outcome->again);
-            told = settled;
+        size_t settled = outcome->retried - outcome->underway;
+        if (!ctl->json && settled >= last_printed + 100) {
+            (void)printf("%zu of %zu ...\n", settled, outcome->retried);
+            last_printed = settled;
         }
         (void)nanosleep(&pause, NULL);
     }
@@ -369,10 +374,10 @@ static json_t *choose(const struct ctl *ctl, const json_t *rows)
     json_t *chosen = json_array();
     FOR_EACH_IN (row, rows) {
         const char *state = wf_text_in(row, "state");
-        bool can = ctl_mails_is_failed(state) || strcmp(state, "waiting") == 0 ||
-                   strcmp(state, "refused-us") == 0;
-        if (can && (!ctl->word_count ||
-                    g_strv_contains((const char *const *)ctl->words, wf_text_in(row, "id"))))
+        bool can_retry = is_failed_state(state) || strcmp(state, "waiting") == 0 ||
+                         strcmp(state, "refused-us") == 0;
+        if (can_retry && (!ctl->word_count ||
+                          g_strv_contains((const char *const *)ctl->words, wf_text_in(row, "id"))))
             (void)json_array_append(chosen, row);
     }
     return chosen;
@@ -388,14 +393,15 @@ static int send_again(struct ctl *ctl, const json_t *rows, bool all, struct wf_e
             error, WF_NOT_FOUND,
             "One of these emails was already sent, waits for its turn, or does not exist. "
             "See `endorsectl mails list`. To repeat one that was sent, use --sent ID.");
-    if ((all && ctl_mails_desk(ctl, true, weeks, error)) ||
-        ctl_act_all(ctl, json_array_size(retry.rows), make, done, &retry, error) ||
+    if ((all && ask_desk_mails(ctl, true, weeks, error)) ||
+        ctl_act_all(ctl, json_array_size(retry.rows), make_retry_act, take_retry_answer, &retry,
+                    error) ||
         follow(ctl, &retry, &outcome, error))
         return -1;
-    say(ctl, &outcome);
+    print_outcome(ctl, &outcome);
     ctl_record(ctl, "ops",
-               ctl_fill(TEXT_RECORD_MAILS, {"done", wf_number(outcome.left)},
-                        {"total", wf_number(outcome.again)}),
+               ctl_fill(TEXT_RECORD_MAILS, {"done", wf_number(outcome.sent)},
+                        {"total", wf_number(outcome.retried)}),
                NULL, NULL);
     if (json_array_size(weeks) && !ctl->json)
         (void)puts("The emails to exam readers were also sent again.");
@@ -408,7 +414,7 @@ static int repeat_sent(struct ctl *ctl, const char *header, struct wf_error *err
 {
     Endorse__V1__MailReturned payload = ENDORSE__V1__MAIL_RETURNED__INIT;
     struct ctl_answer answer;
-    char told[WF_MAIL_DETAIL];
+    char detail[WF_MAIL_DETAIL];
     header += header[0] == '<';
     g_autofree char *id = g_strndup(header, strcspn(header, "@"));
     json_auto_t *letter = json_pack("{s:s}", "id", id);
@@ -416,8 +422,8 @@ static int repeat_sent(struct ctl *ctl, const char *header, struct wf_error *err
         bool is_answered = error->code == WF_OK || error->code == WF_INVALID;
         return is_answered ? ctl_refuse(CTL_NO, TEXT_NONE_SENT) : -1;
     }
-    wf_mail_return_encode(&(struct wf_mail_return){.blame = WF_MAIL_BLAME_LATER}, told);
-    payload.detail = told;
+    wf_mail_return_encode(&(struct wf_mail_return){.blame = WF_MAIL_BLAME_LATER}, detail);
+    payload.detail = detail;
     if (ctl_ask(ctl, WF_MESSAGE_MAIL_RETURNED, ctl_format("courier/effect/%s", id), 0,
                 ctl_random_key(), &payload.base, &answer, error) < 0)
         return -1;
@@ -429,15 +435,16 @@ static int repeat_sent(struct ctl *ctl, const char *header, struct wf_error *err
 
 int ctl_mails_retry(struct ctl *ctl, struct wf_error *error)
 {
-    struct mails_wanted wanted;
+    struct mail_filter filter;
     bool all = ctl_flag(ctl, "--all");
-    bool is_good = ctl_mails_wanted(ctl, &wanted);
-    bool is_filter = wanted.association || wanted.since_ms || wanted.only_failed;
+    bool is_good = read_filter(ctl, &filter);
+    bool has_filter = filter.association || filter.since_ms || filter.only_failed;
     const char *sent = ctl_value(ctl, "--sent");
-    if (!is_good || all + is_filter + (sent != NULL) + (ctl->word_count > 0) != 1)
+    /* The emails are chosen in exactly one way: --all, a filter, --sent, or IDs. */
+    if (!is_good || all + has_filter + (sent != NULL) + (ctl->word_count > 0) != 1)
         return ctl_usage(ctl);
     if (sent)
         return repeat_sent(ctl, sent, error);
     json_auto_t *rows = json_array();
-    return ctl_mails_read(ctl, &wanted, rows, error) ? -1 : send_again(ctl, rows, all, error);
+    return read_mails(ctl, &filter, rows, error) ? -1 : send_again(ctl, rows, all, error);
 }

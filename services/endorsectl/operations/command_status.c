@@ -16,8 +16,8 @@
 
 #include "status_texts.def"
 
-/* Adds the members that only people need. */
-static void explain(json_t *rows)
+/* Adds the times of each row as texts for the tables. */
+static void add_time_texts(json_t *rows)
 {
     wf_time now = ctl_wall_clock();
     FOR_EACH_IN (row, rows) {
@@ -35,7 +35,7 @@ static void explain(json_t *rows)
     }
 }
 
-/* A table of dashes does not say why a program is silent. */
+/* If a program did not answer, says why on standard error, since its row shows only dashes. */
 static void explain_silence(struct ctl *ctl, const json_t *rows)
 {
     const json_t *silent = wf_list_find(rows, "state", "silent");
@@ -78,7 +78,7 @@ static int print_rows(struct ctl *ctl, const char *const *columns, bool with_que
     json_auto_t *rows = json_array();
     if (ctl_rows_collect(ctl, rows, error) < 0)
         return -1;
-    explain(rows);
+    add_time_texts(rows);
     if (with_queues)
         show_queues(ctl, rows);
     ctl_table(ctl, rows, TEXT_NO_REPORT, columns);
@@ -199,7 +199,7 @@ static void print_machines(const json_t *machines)
     }
 }
 
-/* Each program counts its own messages. */
+/* Prints a count that the programs report, and says if it is partial or unknown because some did not answer. */
 static void print_count(const struct wf_health *health, const char *part, const char *count)
 {
     bool is_whole = health->all.reported == health->all.instances;
@@ -224,7 +224,8 @@ static void print_waiting(const struct wf_health *health)
     }
 }
 
-/* Samples and idle files stop no work, so they are no conditions. */
+/* Adds "materials", the notices about samples and unused files, if intake can answer. They stop no work, so they are
+ * not conditions. */
 static void add_materials(struct ctl *ctl, const struct wf_health *health, json_t *value)
 {
     if (!wf_health_live_row(health, WF_INTAKE, 0) ||

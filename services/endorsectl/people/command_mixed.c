@@ -49,16 +49,19 @@ int ctl_people_mixed(struct ctl *ctl, struct wf_error *error)
     return CTL_OK;
 }
 
-static int rule(struct ctl *ctl, bool is_same, struct wf_error *error)
+/* Sends the operator's ruling on whether one portal or association means the same person by this ID (confirm) or
+ * someone else (separate). */
+static int send_ruling(struct ctl *ctl, bool is_same, struct wf_error *error)
 {
     Endorse__V1__PersonRuled act = ENDORSE__V1__PERSON_RULED__INIT;
     const char *portal = ctl_value(ctl, "--portal");
     const char *association = ctl_value(ctl, "--association");
     const char *reason = ctl_value(ctl, "--reason");
     const char *party = portal ? portal : association;
+    /* It takes exactly one of --portal and --association, and a reason. */
     if (!portal == !association || !party[0] || !reason || !reason[0])
         return ctl_usage(ctl);
-    /* `status` names a record with its kind. */
+    /* The ID may be given as "person/ID", which is how `status` prints it. */
     const char *person =
         strncmp(ctl->words[0], "person/", 7) == 0 ? ctl->words[0] + 7 : ctl->words[0];
     if (!wf_id_is_valid(person))
@@ -78,10 +81,10 @@ static int rule(struct ctl *ctl, bool is_same, struct wf_error *error)
 
 int ctl_people_confirm(struct ctl *ctl, struct wf_error *error)
 {
-    return rule(ctl, true, error);
+    return send_ruling(ctl, true, error);
 }
 
 int ctl_people_separate(struct ctl *ctl, struct wf_error *error)
 {
-    return rule(ctl, false, error);
+    return send_ruling(ctl, false, error);
 }

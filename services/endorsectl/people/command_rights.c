@@ -116,6 +116,8 @@ int ctl_people_find(struct ctl *ctl, struct wf_error *error)
 
 /* ---- the copy ---- */
 
+/* Returns the ratings of one request as JSON, or a string with the reason if they cannot be read. The act
+ * RATINGS_READ must succeed before the text is asked for. */
 static json_t *read_rating(void *context, const char *to, uint32_t number)
 {
     struct request *request = context;
@@ -133,8 +135,9 @@ static json_t *read_rating(void *context, const char *to, uint32_t number)
     return keep(text ? json_loads(text->ratings_json, 0, NULL) : json_string(answer.reason));
 }
 
-/* A record that was joined stands for the one that continues. */
-static json_t *gather(struct request *request, bool is_copy)
+/* Returns what the association holds about the person, or NULL. If their record was joined, it first switches the
+ * request to the record that continues. */
+static json_t *gather(struct request *request, bool with_ratings)
 {
     const json_t *one = read_person(request, request->person);
     if (!one)
@@ -143,7 +146,7 @@ static json_t *gather(struct request *request, bool is_copy)
         request->person = wf_text_in(one, "joinedTo");
     return wf_own_data_gather(&(struct wf_own_data_source){
         ask, request, request->ctl->policies, request->ctl->association, request->person,
-        is_copy ? read_rating : NULL});
+        with_ratings ? read_rating : NULL});
 }
 
 static void print_lines(const char *heading, const json_t *lines, int margin)
@@ -153,9 +156,9 @@ static void print_lines(const char *heading, const json_t *lines, int margin)
         ctl_prose(stdout, margin + 2, json_string_value(json_array_get(lines, i)));
 }
 
-static void print_copy(const json_t *held)
+static void print_copy(const json_t *own_data)
 {
-    json_auto_t *sections = wf_own_data_sections(held);
+    json_auto_t *sections = wf_own_data_sections(own_data);
     for (size_t i = 0; i < json_array_size(sections); i++) {
         const json_t *section = json_array_get(sections, i),
                      *rows = json_object_get(section, "rows");
@@ -178,15 +181,15 @@ int ctl_people_export(struct ctl *ctl, struct wf_error *error)
     int code = begin_with_id(&request, ctl, error);
     if (code)
         return code;
-    json_auto_t *held = gather(&request, true);
-    if (!held || ctl_desk_add_to_copy(ctl, request.person, held, request.error) ||
+    json_auto_t *own_data = gather(&request, true);
+    if (!own_data || ctl_desk_add_to_copy(ctl, request.person, own_data, request.error) ||
         ctl_record_first(ctl, request.association, TEXT_RECORD_COPY,
                          ctl_format("person/%s", request.person), NULL, request.error))
         return -1;
     if (ctl->json)
-        ctl_json(held);
+        ctl_json(own_data);
     else
-        print_copy(held);
+        print_copy(own_data);
     return CTL_OK;
 }
 
@@ -204,8 +207,11 @@ static bool has_ended(struct request *request, const char *id)
     return false;
 }
 
-static const json_t *try_join(struct request *request, bool is_standing, const char *other,
-                              bool are_same)
+/* Asks what the join would give, without making it. With `is_standing`, renewal is asked about the standings, and
+ * `are_same` stands for --same-payments. Otherwise intake is asked about the records, and it stands for
+ * --same-hours. */
+static const json_t *preview_join(struct request *request, bool is_standing, const char *other,
+                                  bool are_same)
 {
     return ask(request, is_standing ? WF_MESSAGE_RENEWALS_READ : WF_MESSAGE_PEOPLE_READ,
                is_standing ? "renewal" : "intake",
@@ -217,14 +223,15 @@ static const json_t *try_join(struct request *request, bool is_standing, const c
 static void warn_of_result(struct request *request, const char *other,
                            const Endorse__V1__PersonJoined *act)
 {
-    const json_t *joined = try_join(request, true, other, act->same_payments);
+    const json_t *joined = preview_join(request, true, other, act->same_payments);
     if (wf_flag_in(joined, "makesActive"))
         (void)fprintf(stderr, "%s\n", TEXT_MAKES_ACTIVE);
-    if (strcmp(wf_text_in(try_join(request, false, other, act->same_hours), "doubles"),
-               wf_text_in(try_join(request, false, other, true), "doubles")) != 0)
+    /* Hours and payments each get a warning if their --same option would change the result. */
+    if (strcmp(wf_text_in(preview_join(request, false, other, act->same_hours), "doubles"),
+               wf_text_in(preview_join(request, false, other, true), "doubles")) != 0)
         (void)fprintf(stderr, "%s\n", TEXT_HOURS_ALIKE);
     if (json_array_size(json_object_get(joined, "payments")) >
-        json_array_size(json_object_get(try_join(request, true, other, true), "payments")))
+        json_array_size(json_object_get(preview_join(request, true, other, true), "payments")))
         (void)fprintf(stderr, "%s\n", TEXT_PAYMENTS_ALIKE);
     wf_date on = (wf_date)wf_number_in(joined, "halfRemovedOn");
     char day[WF_DATE_TEXT];
@@ -275,17 +282,17 @@ int ctl_people_join(struct ctl *ctl, struct wf_error *error)
 
 /* ---- erasure ---- */
 
-static int print_check(struct request *request)
+static int preview_erasure(struct request *request)
 {
-    json_auto_t *held = gather(request, false);
-    if (!held || ctl_desk_warn_of_erasure(request->ctl, request->person, request->error))
+    json_auto_t *own_data = gather(request, false);
+    if (!own_data || ctl_desk_warn_of_erasure(request->ctl, request->person, request->error))
         return -1;
-    const json_t *person = json_object_get(held, "person");
+    const json_t *person = json_object_get(own_data, "person");
     json_t *others = rows_of(
         request, view(request, json_pack("{s:s s:s}", "view", "ids", "besides", request->person)));
     if (!others)
         return -1;
-    json_auto_t *check = wf_own_data_erasure(held);
+    json_auto_t *check = wf_own_data_erasure(own_data);
     if (request->ctl->json) {
         (void)json_object_set(check, "otherRecords", others);
         ctl_json(check);
@@ -302,7 +309,8 @@ static int print_check(struct request *request)
     return ctl_refuse(CTL_NO, TEXT_NEEDS_YES);
 }
 
-static int order(struct request *request, bool is_undone)
+/* Schedules the person's erasure at the association, or cancels it if `is_undone` is set. */
+static int send_erasure(struct request *request, bool is_undone)
 {
     Endorse__V1__ErasureScheduled act = ENDORSE__V1__ERASURE_SCHEDULED__INIT;
     act.association = (char *)request->association;
@@ -327,11 +335,12 @@ int ctl_people_erase(struct ctl *ctl, struct wf_error *error)
     bool is_sure = ctl_flag(ctl, "--yes");
     int code = begin_with_id(&request, ctl, error);
     if (code || !is_sure)
-        return code ? code : print_check(&request);
+        return code ? code : preview_erasure(&request);
     if (!reason || !reason[0])
         return ctl_usage(ctl);
     follow_join(&request);
-    if (ctl_desk_warn_of_erasure(ctl, request.person, request.error) || order(&request, false))
+    if (ctl_desk_warn_of_erasure(ctl, request.person, request.error) ||
+        send_erasure(&request, false))
         return -1;
     record(&request, TEXT_RECORD_ERASE, reason);
     return ctl_done(ctl, ctl_fill(TEXT_ORDERED, {"person", request.person},
@@ -345,7 +354,7 @@ int ctl_people_keep(struct ctl *ctl, struct wf_error *error)
     if (code)
         return code;
     follow_join(&request);
-    if (order(&request, true))
+    if (send_erasure(&request, true))
         return -1;
     record(&request, TEXT_RECORD_KEEP, NULL);
     return ctl_done(ctl, TEXT_KEPT);
@@ -378,7 +387,7 @@ static int drop_erasures(struct request *request, json_t *dropped)
             return rows ? 0 : -1;
         for (size_t i = 0; i < json_array_size(rows); i++) {
             request->person = wf_text_in(json_array_get(rows, i), "id");
-            if (order(request, true))
+            if (send_erasure(request, true))
                 return -1;
             record(request, TEXT_RECORD_KEEP, TEXT_RESTORE_DROPPED);
             wf_append(dropped, json_pack("{s:s s:s s:s}", "kind", "person", "id", request->person,

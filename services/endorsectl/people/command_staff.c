@@ -41,7 +41,7 @@ static int find_member(struct ctl *ctl, const char *email, struct member *member
     return wf_email_is_valid(email) ? 0 : wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_BAD_EMAIL);
 }
 
-struct asking {
+struct team_request {
     struct ctl *ctl;
     const char *association;
     struct wf_error *error;
@@ -49,16 +49,17 @@ struct asking {
 
 static json_t *ask(void *context, enum wf_message message, const char *to, json_t *arguments)
 {
-    const struct asking *asking = context;
-    return ctl_view(asking->ctl, message, to, asking->association, 0, arguments, asking->error);
+    const struct team_request *team_request = context;
+    return ctl_view(team_request->ctl, message, to, team_request->association, 0, arguments,
+                    team_request->error);
 }
 
 /* Appends the roles of these kinds: all, or those of one account or association; each filter may be NULL. */
 static int read_team(struct ctl *ctl, const char *account, const char *association, uint32_t roles,
                      json_t *team, struct wf_error *error)
 {
-    struct asking asking = {ctl, association ? association : STAFF_OPS, error};
-    json_auto_t *list = wf_slices_ask(ask, &asking, WF_MESSAGE_TEAM_ASKED, "intake",
+    struct team_request team_request = {ctl, association ? association : STAFF_OPS, error};
+    json_auto_t *list = wf_slices_ask(ask, &team_request, WF_MESSAGE_TEAM_ASKED, "intake",
                                       json_pack("{s:i s:b s:s*}", "roles", (int)roles, "everywhere",
                                                 !association, "needs", account));
     const json_t *rows = json_object_get(list, "rows");
@@ -76,7 +77,7 @@ static int print_link(const struct ctl *ctl, const struct member *member)
     uint8_t random[4];
     randombytes_buf(random, sizeof random);
     struct wf_link link = {.request = wf_account_link_end(ctl_wall_clock()),
-                           .generation = wf_account_link_number(random, true)};
+                           .generation = wf_account_link_number(random, /* is_printed */ true)};
     strcpy(link.id, member->id);
     g_autofree char *restored = NULL;
     const char *file = ctl_format("%s/restored-ms", ctl->state_dir);
@@ -94,6 +95,7 @@ static int print_link(const struct ctl *ctl, const struct member *member)
 
 /* ---- own records ---- */
 
+/* Adds the rows by person ID. Where several scopes have the same person, a row with "isHere" wins. */
 static void add_records(json_t *records, const json_t *rows)
 {
     FOR_EACH_IN (row, rows) {
@@ -122,8 +124,9 @@ static int read_records(struct ctl *ctl, const struct member *member, json_t *ro
     return json_array_size(roles) ? 0 : wf_fail(error, WF_INVALID, "%s", TEXT_STAFF_UNKNOWN);
 }
 
-/* Says on standard error what the operator may want to correct. */
-static void tell_of_records(struct ctl *ctl, const struct member *member, const char *person)
+/* Warns on standard error of records with the member's name, and if the record `person` is in the scope of none of
+ * their roles. It prints nothing with --json, or if the records cannot be read. */
+static void warn_of_records(struct ctl *ctl, const struct member *member, const char *person)
 {
     json_auto_t *roles = json_array();
     json_auto_t *records = json_object();
@@ -154,10 +157,10 @@ static int send_tie(struct ctl *ctl, const struct member *member, Endorse__V1__A
 static void record_at_each(struct ctl *ctl, const json_t *roles, const char *what,
                            const struct member *member, const json_t *people, const char *reason)
 {
-    g_autoptr(GHashTable) places = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) scopes = g_hash_table_new(g_str_hash, g_str_equal);
     for (size_t i = 0; i < json_array_size(roles); i++) {
         const char *scope = wf_text_in(json_array_get(roles, i), "association");
-        if (g_hash_table_add(places, (char *)scope))
+        if (g_hash_table_add(scopes, (char *)scope))
             ctl_record_group(ctl, scope, what, member->about, people, reason);
     }
     if (!json_array_size(roles))
@@ -185,7 +188,7 @@ static int change_tie(struct ctl *ctl, bool ties, struct wf_error *error)
     record_at_each(ctl, roles,
                    ctl_fill(ties ? TEXT_RECORD_TIED : TEXT_RECORD_UNTIED, {"number", person}),
                    &member, people, reason);
-    tell_of_records(ctl, &member, ties ? person : "");
+    warn_of_records(ctl, &member, ties ? person : "");
     return ctl_done(ctl, ties ? TEXT_STAFF_TIED : TEXT_STAFF_UNTIED);
 }
 
@@ -269,7 +272,7 @@ int ctl_staff_add(struct ctl *ctl, struct wf_error *error)
     if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, member.address, &act.base, error) ||
         (act.person[0] && send_tie(ctl, &member, KIND(TIE), act.person, error)))
         return -1;
-    tell_of_records(ctl, &member, act.person);
+    warn_of_records(ctl, &member, act.person);
     ctl_record(ctl, act.association,
                ctl_fill(TEXT_RECORD_GRANTED, {"role", wf_role_code(act.role)}), member.about,
                reason);
@@ -358,14 +361,14 @@ int ctl_staff_erase(struct ctl *ctl, struct wf_error *error)
 int ctl_drop_staff_erasures(struct ctl *ctl, json_t *dropped, struct wf_error *error)
 {
     Endorse__V1__AccountAct act = ENDORSE__V1__ACCOUNT_ACT__INIT;
-    json_auto_t *places = json_array();
+    json_auto_t *former_roles = json_array();
     act.kind = KIND(KEEP);
-    if (read_team(ctl, NULL, NULL, STAFF_FORMER, places, error))
+    if (read_team(ctl, NULL, NULL, STAFF_FORMER, former_roles, error))
         return -1;
-    FOR_EACH_IN (place, places) {
-        const char *id = wf_text_in(place, "account"),
-                   *association = wf_text_in(place, "association");
-        if (!wf_number_in(place, "eraseAt"))
+    FOR_EACH_IN (former_role, former_roles) {
+        const char *id = wf_text_in(former_role, "account"),
+                   *association = wf_text_in(former_role, "association");
+        if (!wf_number_in(former_role, "eraseAt"))
             continue;
         if (ctl_send(ctl, WF_MESSAGE_ACCOUNT_ACT, ctl_address(WF_INTAKE, "account", id), &act.base,
                      error))

@@ -17,6 +17,8 @@
 
 /* ---- what the sub-commands share ---- */
 
+/* Returns the installation's policy folder, or else the shipped one. If that is ./deploy/policy, it returns this
+ * short form. */
 static const char *installed_folder(struct ctl *ctl)
 {
     static const char relative[] = "deploy/policy";
@@ -70,7 +72,7 @@ static void add_row(void *context, const struct wf_policy_figure *figure)
     wf_append(context, row);
 }
 
-/* There are too many for the text of an error. */
+/* Lists the associations on standard error, because there are too many for the text of an error. */
 static void print_associations(const struct wf_policy_files *files)
 {
     const struct wf_policy_book *book = wf_policy_files_book(files);
@@ -180,7 +182,8 @@ static void print_check(const char *folder, const json_t *files, const json_t *u
                    {"unsourced", wrong ? "" : wf_number(json_array_size(unsourced))});
 }
 
-/* A file is checked beside the network.conf of its folder. */
+/* Splits the path of a file into its folder and its name, so that it is checked beside that folder's network.conf.
+ * Any other path is taken as a folder, and *file is NULL. */
 static void split_path(const char *path, char *folder, size_t size, const char **file)
 {
     struct stat status;

@@ -13,8 +13,8 @@ struct side {
     wf_date on;
 };
 
-/* A file that is older than the rule has no line for it. */
-static json_t *place_of(const json_t *figure)
+/* Returns "file:line" for a figure, or "in no file" if the files are older than the rule. */
+static json_t *location_of(const json_t *figure)
 {
     long long line = (long long)wf_number_in(figure, "line");
     return line ? json_sprintf("%s:%lld", wf_text_in(figure, "file"), line)
@@ -32,8 +32,8 @@ static void add_change(json_t *changes, const char *association, const char *lab
                   "what", wf_text_in(after, "whole"), "from", date);
     (void)json_object_set(change, "before", json_object_get(before, "value"));
     (void)json_object_set(change, "after", json_object_get(after, "value"));
-    wf_put(change, "before_at", place_of(before));
-    wf_put(change, "after_at", place_of(after));
+    wf_put(change, "before_at", location_of(before));
+    wf_put(change, "after_at", location_of(after));
     (void)json_object_set(change, "source", json_object_get(after, "source"));
     wf_append(changes, change);
 }
@@ -79,13 +79,14 @@ static int compare(const struct side *old, const struct side *new, const char *a
 /* ---- two folders ---- */
 
 /* An association that is in one folder only is a change by itself. */
-static void add_presence(json_t *changes, const char *association, bool is_new)
+static void add_presence(json_t *changes, const char *association, bool is_only_in_new)
 {
     wf_append(changes,
               json_pack("{s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:s}", "association", association,
                         "category", "", "label", "", "key", "association", "what",
-                        "The association", "from", "", "before", is_new ? "none" : "there", "after",
-                        is_new ? "there" : "none", "before_at", "", "after_at", "", "source", ""));
+                        "The association", "from", "", "before", is_only_in_new ? "none" : "there",
+                        "after", is_only_in_new ? "there" : "none", "before_at", "", "after_at", "",
+                        "source", ""));
 }
 
 /* Of all editions on either side, the first that begins after a date. */
@@ -128,7 +129,7 @@ static int compare_folders(const struct wf_policy_files *old, const struct wf_po
 
 /* ---- the command ---- */
 
-static bool is_alike(const json_t *one, const json_t *other)
+static bool is_same_but_for_category(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"association", "key", "from", "before", "after"};
     for (size_t i = 0; i < sizeof members / sizeof *members; i++)
@@ -141,7 +142,7 @@ static bool is_alike(const json_t *one, const json_t *other)
 static bool is_printed(const json_t *changes, size_t index)
 {
     for (size_t i = 0; i < index; i++)
-        if (is_alike(json_array_get(changes, i), json_array_get(changes, index)))
+        if (is_same_but_for_category(json_array_get(changes, i), json_array_get(changes, index)))
             return true;
     return false;
 }
@@ -154,21 +155,21 @@ static void print_labels(const json_t *changes, size_t index)
     if (!wf_text_in(change, "label")[0])
         return;
     for (size_t i = index; i < json_array_size(changes); i++)
-        count += is_alike(json_array_get(changes, i), change);
+        count += is_same_but_for_category(json_array_get(changes, i), change);
     if (count == WF_CATEGORIES - 1) {
         (void)fputs("Every category: ", stdout);
         return;
     }
     for (size_t i = index; i < json_array_size(changes); i++) {
         const json_t *other = json_array_get(changes, i);
-        if (is_alike(other, change))
+        if (is_same_but_for_category(other, change))
             (void)printf("%s%s", i > index ? ", " : "", wf_text_in(other, "label"));
     }
     (void)fputs(": ", stdout);
 }
 
-/* Whether two changes say the same of two associations. */
-static bool is_shared(const json_t *one, const json_t *other)
+/* Whether two changes are the same, whichever association each belongs to. */
+static bool is_same_but_for_association(const json_t *one, const json_t *other)
 {
     static const char *const members[] = {"key", "category", "from", "before", "after", "after_at"};
     for (size_t i = 0; i < sizeof members / sizeof *members; i++)
@@ -177,14 +178,15 @@ static bool is_shared(const json_t *one, const json_t *other)
     return true;
 }
 
-/* "CoAIMH, VAIMH": whom each change concerns, so that the network's are told once. */
+/* Adds "concerned" to each change: all associations that share it, such as "CoAIMH, VAIMH". A change of the
+ * network's rules is then printed only once. */
 static void add_concerned(json_t *changes)
 {
     for (size_t i = 0; i < json_array_size(changes); i++) {
         struct wf_buffer who = {0};
         json_t *change = json_array_get(changes, i);
         FOR_EACH_IN (other, changes) {
-            if (is_shared(change, other))
+            if (is_same_but_for_association(change, other))
                 wf_buffer_format(&who, "%s%s", who.length ? ", " : "",
                                  wf_text_in(other, "association"));
         }
@@ -198,27 +200,28 @@ static bool concern_the_same(const json_t *one, const json_t *other)
     return strcmp(wf_text_in(one, "concerned"), wf_text_in(other, "concerned")) == 0;
 }
 
-static void print_change(const json_t *changes, size_t index, bool folders)
+static void print_change(const json_t *changes, size_t index, bool compares_folders)
 {
     const json_t *change = json_array_get(changes, index);
     const char *from = wf_text_in(change, "from");
     const char *source = wf_text_in(change, "source");
-    if (!from[0]) {
-        bool is_new = strcmp(wf_text_in(change, "before"), "none") == 0;
-        ctl_line(2, is_new ? TEXT_POLICY_ONLY_NEW : TEXT_POLICY_ONLY_OLD);
+    if (!from[0]) { /* it comes from add_presence() */
+        bool is_only_in_new = strcmp(wf_text_in(change, "before"), "none") == 0;
+        ctl_line(2, is_only_in_new ? TEXT_POLICY_ONLY_NEW : TEXT_POLICY_ONLY_OLD);
         return;
     }
     (void)fputs("  ", stdout);
     print_labels(changes, index);
     (void)printf("%s: %s, was %s%s%s\n      %s, was %s%s%s\n", wf_text_in(change, "what"),
                  wf_text_in(change, "after"), wf_text_in(change, "before"),
-                 folders ? ", from " : "", folders ? from : "", wf_text_in(change, "after_at"),
-                 wf_text_in(change, "before_at"), source[0] ? "   " : "", source);
+                 compares_folders ? ", from " : "", compares_folders ? from : "",
+                 wf_text_in(change, "after_at"), wf_text_in(change, "before_at"),
+                 source[0] ? "   " : "", source);
 }
 
 /* Prints all changes that concern the same set of associations as changes[first]. Each is printed
  * once, as it is worded for the last association of the set. */
-static void print_concerned(const json_t *changes, size_t first, bool folders)
+static void print_concerned(const json_t *changes, size_t first, bool compares_folders)
 {
     const json_t *change = json_array_get(changes, first);
     const char *last = "";
@@ -230,20 +233,21 @@ static void print_concerned(const json_t *changes, size_t first, bool folders)
         if (concern_the_same(json_array_get(changes, i), change) &&
             strcmp(wf_text_in(json_array_get(changes, i), "association"), last) == 0 &&
             !is_printed(changes, i))
-            print_change(changes, i, folders);
+            print_change(changes, i, compares_folders);
 }
 
-static void print_changes(json_t *changes, bool folders)
+static void print_changes(json_t *changes, bool compares_folders)
 {
     if (json_array_size(changes) == 0)
         (void)puts(TEXT_POLICY_NO_CHANGE);
     add_concerned(changes);
     for (size_t i = 0; i < json_array_size(changes); i++) {
-        bool is_printed = false;
-        for (size_t k = 0; k < i && !is_printed; k++)
-            is_printed = concern_the_same(json_array_get(changes, k), json_array_get(changes, i));
-        if (!is_printed)
-            print_concerned(changes, i, folders);
+        bool has_printed_group = false;
+        for (size_t k = 0; k < i && !has_printed_group; k++)
+            has_printed_group =
+                concern_the_same(json_array_get(changes, k), json_array_get(changes, i));
+        if (!has_printed_group)
+            print_concerned(changes, i, compares_folders);
     }
 }
 
@@ -280,16 +284,18 @@ int ctl_policy_diff(struct ctl *ctl, struct wf_error *error)
     const char *folder = ctl_policy_folder(ctl);
     if (!ctl_policy_date(ctl, "--from", &from) || !ctl_policy_date(ctl, "--to", &to))
         return CTL_USAGE;
-    bool dates = ctl->word_count == 1;
-    if (dates && !ctl_flag(ctl, "--from") && !ctl_flag(ctl, "--to") && !ctl_flag(ctl, "--policy"))
+    bool compares_dates = ctl->word_count == 1;
+    if (compares_dates && !ctl_flag(ctl, "--from") && !ctl_flag(ctl, "--to") &&
+        !ctl_flag(ctl, "--policy"))
         return ctl_usage(ctl);
     json_auto_t *changes = json_array();
-    int result = dates ? diff_dates(folder, ctl->words[0], from, to, changes, error)
-                       : diff_folders(ctl_policy_completed(ctl, ctl->words[0]),
-                                      ctl_policy_completed(ctl, ctl->words[1]), changes, error);
+    int result = compares_dates
+                     ? diff_dates(folder, ctl->words[0], from, to, changes, error)
+                     : diff_folders(ctl_policy_completed(ctl, ctl->words[0]),
+                                    ctl_policy_completed(ctl, ctl->words[1]), changes, error);
     if (!result && ctl->json)
         ctl_json(changes);
     else if (!result)
-        print_changes(changes, !dates);
+        print_changes(changes, !compares_dates);
     return result ? -1 : CTL_OK;
 }

@@ -26,7 +26,7 @@ static json_t *value_text(const json_t *value)
                                                         : "nothing");
 }
 
-static void add_otherwise(json_t *changes, const char *where, const json_t *was, const json_t *now)
+static void add_difference(json_t *changes, const char *where, const json_t *was, const json_t *now)
 {
     wf_append(changes, json_pack("{s:s,s:o,s:o}", "what", where, "was", value_text(was), "now",
                                  value_text(now)));
@@ -61,7 +61,7 @@ static void compare(json_t *changes, const char *where, const json_t *was, const
             compare(changes, inner, json_array_get(was, i), json_array_get(now, i));
         }
     } else {
-        add_otherwise(changes, where, was, now);
+        add_difference(changes, where, was, now);
     }
 }
 
@@ -73,7 +73,7 @@ static json_t *changes_at_the_end(const json_t *row)
     if (was && now)
         compare(changes, "", was, now);
     else
-        add_otherwise(changes, "state", was, now);
+        add_difference(changes, "state", was, now);
     return changes;
 }
 
@@ -97,7 +97,7 @@ static json_t *rules_behind(const json_t *was, const json_t *now)
     return words;
 }
 
-/* In the order of their names. */
+/* Inserts the case, and keeps the list sorted by aggregate. */
 static void add_case(json_t *cases, json_t *added)
 {
     size_t index = json_array_size(cases);
@@ -143,15 +143,16 @@ static json_t *make_cases(const json_t *rows)
 }
 
 /* Only state, status, and due date are printed, unless nothing else differs; --json has everything. */
-static bool is_telling(const char *what)
+static bool is_main_member(const char *what)
 {
     const char *dot = strrchr(what, '.');
     const char *name = dot ? dot + 1 : what;
     return strcmp(name, "state") == 0 || strcmp(name, "status") == 0 || strcmp(name, "due") == 0;
 }
 
-/* A standing and its designation both carry the due date; print it once. */
-static bool is_said(const json_t *changes, size_t index)
+/* Whether an earlier change says the same at the top level, as "due" does for a designation's "due". A standing and
+ * its designation both carry that date, and it is printed once. */
+static bool is_repeated(const json_t *changes, size_t index)
 {
     const json_t *item = json_array_get(changes, index);
     const char *dot = strrchr(wf_text_in(item, "what"), '.');
@@ -169,14 +170,15 @@ static void print_today(const json_t *changes)
 {
     size_t index = 0;
     const json_t *item = NULL;
-    bool has_telling = false;
+    bool has_main_member = false;
     json_array_foreach(changes, index, item)
     {
-        has_telling = has_telling || is_telling(wf_text_in(item, "what"));
+        has_main_member = has_main_member || is_main_member(wf_text_in(item, "what"));
     }
     json_array_foreach(changes, index, item)
     {
-        if (is_telling(wf_text_in(item, "what")) == has_telling && !is_said(changes, index))
+        if (is_main_member(wf_text_in(item, "what")) == has_main_member &&
+            !is_repeated(changes, index))
             (void)printf("  today %s: %s, would be %s\n", wf_text_in(item, "what"),
                          wf_text_in(item, "was"), wf_text_in(item, "now"));
     }

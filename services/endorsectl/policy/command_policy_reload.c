@@ -55,8 +55,9 @@ static bool is_one_digest(const json_t *rows)
     return true;
 }
 
-/* False if an association that has records is left without rules. */
-static bool tell_lost_files(const json_t *intake)
+/* Prints the policy files that are gone or missing, from intake's row. Returns false if an association that has
+ * records is left without rules. With CTL_OK, ctl_refuse() only warns. */
+static bool report_lost_files(const json_t *intake)
 {
     const json_t *gone = json_object_get(intake, "gone");
     FOR_EACH_IN (one, gone) {
@@ -99,6 +100,6 @@ int ctl_policy_reload(struct ctl *ctl, struct wf_error *error)
     }
     if (good)
         warn_of_idle_files(ctl);
-    good = tell_lost_files(json_array_get(rows, 0)) && good;
+    good = report_lost_files(json_array_get(rows, 0)) && good;
     return good ? CTL_OK : CTL_NO;
 }

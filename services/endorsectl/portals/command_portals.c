@@ -289,8 +289,8 @@ static unsigned split(char *list, char **parts)
     return count;
 }
 
-static int act(struct ctl *ctl, enum wf_message message, const char *portal,
-               const ProtobufCMessage *payload, struct wf_error *error)
+static int send_to_portal(struct ctl *ctl, enum wf_message message, const char *portal,
+                          const ProtobufCMessage *payload, struct wf_error *error)
 {
     return ctl_send(ctl, message, ctl_address(WF_INTAKE, "portal", portal), payload, error);
 }
@@ -329,7 +329,7 @@ static int set_part(struct ctl *ctl, const char *portal, Endorse__V1__PortalPart
         if (!set.is_vendor && strcmp(value, "no") != 0)
             return wf_fail(error, WF_CONFIG, "Write --vendor yes or --vendor no.");
     }
-    return act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
+    return send_to_portal(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
 }
 
 struct changes {
@@ -367,8 +367,8 @@ static int make_changes(struct ctl *ctl, const char *portal, const struct change
     return 0;
 }
 
-/* Undelivered outcomes follow automatically, so say how many to expect. */
-static void say_what_follows(const char *portal, const json_t *row)
+/* Prints which outcomes a new webhook will get, since undelivered ones follow automatically. */
+static void print_next_outcomes(const char *portal, const json_t *row)
 {
     json_int_t from = wf_number_in(row, "undelivered_from"), last = wf_number_in(row, "outcomes");
     if (from)
@@ -380,7 +380,7 @@ static void say_what_follows(const char *portal, const json_t *row)
                      (long long)last + 1, portal);
 }
 
-static void say_secret(const char *secret, const json_t *row)
+static void print_new_secret(const char *secret, const json_t *row)
 {
     (void)printf("Webhooks are signed with %s from now on. The old secret also works until %s, so "
                  "please update the portal by then.\n",
@@ -412,9 +412,9 @@ static int change(struct ctl *ctl, const char *portal, const struct changes *cha
         if (changes->readers && !wf_flag_in(row, "enrolls_readers"))
             (void)puts(TEXT_READERS_BARRED);
         if (changes->webhook && strcmp(changes->webhook, "none") != 0)
-            say_what_follows(portal, row);
+            print_next_outcomes(portal, row);
         if (changes->secret)
-            say_secret(secret, row);
+            print_new_secret(secret, row);
     }
     return CTL_OK;
 }
@@ -437,11 +437,11 @@ static int push_from(struct ctl *ctl, const char *portal, int64_t number, struct
     Endorse__V1__PortalSet set = ENDORSE__V1__PORTAL_SET__INIT;
     set.part = ENDORSE__V1__PORTAL_PART__PORTAL_WEBHOOK_NEXT;
     set.webhook_next = (uint64_t)number;
-    return act(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
+    return send_to_portal(ctl, WF_MESSAGE_PORTAL_SET, portal, &set.base, error);
 }
 
-/* `wanted` has the last outcome that each portal should get.  Returns how many are not there yet, or -1. */
-static json_int_t count_missing(struct ctl *ctl, const json_t *wanted, struct wf_error *error)
+/* `targets` has the last outcome that each portal should get.  Returns how many are not there yet, or -1. */
+static json_int_t count_missing(struct ctl *ctl, const json_t *targets, struct wf_error *error)
 {
     json_auto_t *rows = json_array();
     json_int_t missing = 0;
@@ -449,19 +449,19 @@ static json_int_t count_missing(struct ctl *ctl, const json_t *wanted, struct wf
         return -1;
     FOR_EACH_IN (row, rows) {
         missing +=
-            MAX(0, wf_number_in(wanted, wf_text_in(row, "id")) - wf_number_in(row, "delivered"));
+            MAX(0, wf_number_in(targets, wf_text_in(row, "id")) - wf_number_in(row, "delivered"));
     }
     return missing;
 }
 
-static int follow_pushes(struct ctl *ctl, const json_t *wanted, json_int_t total,
+static int follow_pushes(struct ctl *ctl, const json_t *targets, json_int_t total,
                          struct wf_error *error)
 {
     enum { LOOKS = 50, PAUSE_US = 300 * 1000 };
     json_int_t missing = total;
     for (int look = 0; missing > 0 && look < LOOKS; look++) {
         g_usleep(PAUSE_US);
-        missing = count_missing(ctl, wanted, error);
+        missing = count_missing(ctl, targets, error);
     }
     if (missing < 0)
         return -1;
@@ -475,7 +475,7 @@ static int follow_pushes(struct ctl *ctl, const json_t *wanted, json_int_t total
 
 static int push_all(struct ctl *ctl, struct wf_error *error)
 {
-    json_auto_t *rows = json_array(), *wanted = json_object();
+    json_auto_t *rows = json_array(), *targets = json_object();
     json_int_t total = 0;
     if (portals_collect(ctl, rows, error))
         return -1;
@@ -487,10 +487,10 @@ static int push_all(struct ctl *ctl, struct wf_error *error)
         if (push_from(ctl, portal, from, error))
             return -1;
         ctl_record(ctl, "ops", ctl_fill(TEXT_RECORD_PORTAL_PUSH, {"portal", portal}), NULL, NULL);
-        (void)json_object_set(wanted, portal, json_object_get(row, "outcomes"));
+        (void)json_object_set(targets, portal, json_object_get(row, "outcomes"));
         total += wf_number_in(row, "outcomes") - from + 1;
     }
-    return follow_pushes(ctl, wanted, total, error);
+    return follow_pushes(ctl, targets, total, error);
 }
 
 static int push(struct ctl *ctl, const char *portal, struct wf_error *error)
@@ -507,7 +507,8 @@ static int push(struct ctl *ctl, const char *portal, struct wf_error *error)
         "The outcomes are being sent again, in order. Follow them with `endorsectl portals show`.");
 }
 
-/* On standard error with --json, whose readers expect nothing but the keys. */
+/* Confirms the ID prefix of a new portal. If it has none and another portal is active, advises one. With --json the
+ * advice goes to standard error, since scripts expect nothing but the keys. */
 static int advise_on_prefix(struct ctl *ctl, const char *portal, const char *prefix,
                             struct wf_error *error)
 {
@@ -546,7 +547,7 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
         (ProtobufCBinaryData){.data = keys.token_hash, .len = sizeof keys.token_hash};
     put.webhook_url = (char *)(uintptr_t)(asked->webhook ? asked->webhook : "");
     put.id_prefix = (char *)(uintptr_t)(strcmp(asked->prefix, "none") == 0 ? "" : asked->prefix);
-    if (act(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error) ||
+    if (send_to_portal(ctl, WF_MESSAGE_PORTAL_PUT, portal, &put.base, error) ||
         find_webhook_secret(ctl, portal, keys.webhook_secret, &row, error) ||
         keep_secret_key(ctl, portal, &keys, error))
         return -1;
@@ -554,6 +555,8 @@ static int put_new(struct ctl *ctl, const char *portal, const struct changes *as
     return advise_on_prefix(ctl, portal, put.id_prefix, error) ? -1 : code;
 }
 
+/* Adds a portal, or changes one that is active. A new one needs --associations, and an active one needs any option
+ * to change. */
 static int add(struct ctl *ctl, const char *portal, struct wf_error *error)
 {
     const char *public_key = ctl_value(ctl, "--public-key");
@@ -562,13 +565,13 @@ static int add(struct ctl *ctl, const char *portal, struct wf_error *error)
     if (portals_find(ctl, portal, &row, error) < 0)
         return -1;
     /* A revoked portal starts over with new keys, and keeps its prefix. */
-    bool there = row && !wf_flag_in(row, "revoked");
+    bool is_active = row && !wf_flag_in(row, "revoked");
     if (!(changes.associations ||
-          (there && (changes.types || changes.webhook || changes.prefix || public_key))))
+          (is_active && (changes.types || changes.webhook || changes.prefix || public_key))))
         return ctl_usage(ctl);
-    if (!there && !changes.prefix)
+    if (!is_active && !changes.prefix)
         changes.prefix = wf_text_in(row, "id_prefix");
-    if (!there)
+    if (!is_active)
         return put_new(ctl, portal, &changes, public_key, error);
     if (public_key) /* replacing the keys would lock out the running portal */
         return wf_fail(error, WF_CONFIG,
@@ -588,7 +591,7 @@ static int rotate(struct ctl *ctl, const char *portal, struct wf_error *error)
     change.curve_public_key = keys.public_key;
     change.token_sha256 =
         (ProtobufCBinaryData){.data = keys.token_hash, .len = sizeof keys.token_hash};
-    if (act(ctl, WF_MESSAGE_PORTAL_ROTATE, portal, &change.base, error) ||
+    if (send_to_portal(ctl, WF_MESSAGE_PORTAL_ROTATE, portal, &change.base, error) ||
         find_webhook_secret(ctl, portal, keys.webhook_secret, &row, error) ||
         keep_secret_key(ctl, portal, &keys, error) < 0)
         return -1;
@@ -604,7 +607,7 @@ static int revoke_portal(struct ctl *ctl, const char *portal, struct wf_error *e
     if (!reason)
         return ctl_usage(ctl);
     change.reason = (char *)(uintptr_t)reason;
-    if (act(ctl, WF_MESSAGE_PORTAL_REVOKE, portal, &change.base, error) < 0)
+    if (send_to_portal(ctl, WF_MESSAGE_PORTAL_REVOKE, portal, &change.base, error) < 0)
         return -1;
     ctl_record(ctl, "ops", ctl_fill(TEXT_RECORD_PORTAL_REVOKE, {"portal", portal}), NULL, reason);
     return ctl_done(
@@ -652,6 +655,7 @@ int ctl_portals_revoke(struct ctl *ctl, struct wf_error *error)
 int ctl_portals_push(struct ctl *ctl, struct wf_error *error)
 {
     bool is_all = ctl_flag(ctl, "--all");
+    /* The command takes either --all alone, or a portal with --from. */
     if (is_all == ctl_flag(ctl, "--from") || is_all == (ctl->word_count > 0))
         return ctl_usage(ctl);
     return is_all ? push_all(ctl, error) : on_portal(ctl, push, TEXT_RECORD_PORTAL_PUSH, error);

@@ -17,10 +17,13 @@
 #include <sys/stat.h>
 
 enum { WINDOW_MAX = 256, LINE_MAX_BYTES = 70000, ANSWER_MS = 5000, TRIES_MAX = 8 };
+enum { SEND_FAILED_RETRY_MS = 20, BUSY_RETRY_MS = 200 };
+
+#define STATUS(name) ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_##name
 
 struct flight {
-    uint64_t request; /* 0: free */
-    wf_time again;    /* monotonic ms when it is to be sent again */
+    uint64_t request;  /* 0: free */
+    wf_time resend_at; /* monotonic ms when it is to be sent again */
     int tries;
     const struct flight *before; /* the nearest earlier one about its subject, or NULL */
     char *id, *subject, *traceparent;
@@ -37,7 +40,7 @@ struct publisher {
     unsigned window; /* granted by the door */
     unsigned flying;
     uint64_t next;
-    unsigned lines, counts[8], pending;
+    unsigned lines, counts[8], pending; /* `counts` is indexed by STATUS() */
     json_t *receipts;
     GHashTable *stuck; /* the subjects of events that stayed busy */
 };
@@ -49,21 +52,20 @@ static const char *status_word(int status)
     return status >= 0 && status < 7 ? words[status] : "?";
 }
 
-static void note(struct publisher *publisher, const char *id, int status, const char *field,
-                 const char *text, const char *receipt)
+static void report_receipt(struct publisher *publisher, const char *id, int status,
+                           const char *field, const char *text, const char *receipt)
 {
     publisher->counts[status & 7]++;
     if (publisher->ctl->json)
         wf_append(publisher->receipts,
                   json_pack("{s:s,s:s,s:s,s:s,s:s}", "id", id, "status", status_word(status),
                             "field", field, "text", text, "receipt", receipt));
-    else if (status != ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_ACCEPTED &&
-             status != ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_DUPLICATE)
+    else if (status != STATUS(ACCEPTED) && status != STATUS(DUPLICATE))
         (void)fprintf(stderr, "%s: %s%s%s%s%s\n", id, status_word(status), *field ? " at " : "",
                       field, *text ? ": " : "", text);
 }
 
-static void land(struct publisher *publisher, struct flight *flight)
+static void end_flight(struct publisher *publisher, struct flight *flight)
 {
     for (unsigned i = 0; i < WINDOW_MAX; i++) {
         if (publisher->flights[i].before == flight)
@@ -92,10 +94,11 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
     struct wf_error error;
     if (g_hash_table_contains(publisher->stuck, flight->subject)) {
-        note(publisher, flight->id, ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY, "",
-             "An earlier event about its subject stayed busy. Publish the same file again later.",
-             "");
-        land(publisher, flight);
+        report_receipt(
+            publisher, flight->id, STATUS(BUSY), "",
+            "An earlier event about its subject stayed busy. Publish the same file again later.",
+            "");
+        end_flight(publisher, flight);
         return;
     }
     /* If the preceding event has the same ID as another unanswered one, after_id would be
@@ -115,7 +118,7 @@ static void send_flight(struct publisher *publisher, struct flight *flight)
     request.publish = &publish;
     bool sent = zmq_portal_send(publisher->portal, &request, &error) == 0;
     flight->tries += sent;
-    flight->again = ctl_monotonic_ms() + (sent ? ANSWER_MS : 20);
+    flight->resend_at = ctl_monotonic_ms() + (sent ? ANSWER_MS : SEND_FAILED_RETRY_MS);
 }
 
 static void take_receipt(struct publisher *publisher, uint64_t request,
@@ -125,10 +128,10 @@ static void take_receipt(struct publisher *publisher, uint64_t request,
         struct flight *flight = &publisher->flights[i];
         if (!request || flight->request != request)
             continue;
-        bool busy = receipt->status == ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_BUSY;
+        bool busy = receipt->status == STATUS(BUSY);
         if (busy && flight->tries < TRIES_MAX) {
-            flight->again =
-                ctl_monotonic_ms() + (receipt->retry_after_ms ? receipt->retry_after_ms : 200);
+            flight->resend_at = ctl_monotonic_ms() +
+                                (receipt->retry_after_ms ? receipt->retry_after_ms : BUSY_RETRY_MS);
             return;
         }
         if (!publisher->ctl->json && receipt->result &&
@@ -139,9 +142,9 @@ static void take_receipt(struct publisher *publisher, uint64_t request,
                                                      ENDORSE__V1__RESULT_KIND__RESULT_KIND_PENDING;
         if (busy)
             (void)g_hash_table_add(publisher->stuck, g_strdup(flight->subject));
-        note(publisher, flight->id, (int)receipt->status, receipt->field, receipt->text,
-             receipt->receipt);
-        land(publisher, flight);
+        report_receipt(publisher, flight->id, (int)receipt->status, receipt->field, receipt->text,
+                       receipt->receipt);
+        end_flight(publisher, flight);
         return;
     }
 }
@@ -162,12 +165,14 @@ static int take_reply(struct publisher *publisher, wf_time timeout, struct wf_er
     return 0;
 }
 
+/* Sends each flight again whose time has come, if it is the first about its subject. Fails once such a flight has
+ * used up its tries. */
 static int resend(struct publisher *publisher, struct wf_error *error)
 {
     wf_time now = ctl_monotonic_ms();
     for (unsigned i = 0; i < WINDOW_MAX; i++) {
         struct flight *flight = &publisher->flights[i];
-        if (!flight->request || flight->before || flight->again > now)
+        if (!flight->request || flight->before || flight->resend_at > now)
             continue;
         if (flight->tries >= TRIES_MAX)
             return wf_fail(error, WF_AGAIN,
@@ -179,7 +184,7 @@ static int resend(struct publisher *publisher, struct wf_error *error)
     return 0;
 }
 
-static struct flight *free_flight(struct publisher *publisher)
+static struct flight *unused_flight(struct publisher *publisher)
 {
     for (unsigned i = 0; i < WINDOW_MAX; i++) {
         if (!publisher->flights[i].request)
@@ -207,15 +212,14 @@ static void take_line(struct publisher *publisher, const char *line, size_t leng
     struct wf_buffer data = {0};
     struct wf_error error;
     char path[WF_PATH_MAX] = "";
-    char place[24];
-    (void)snprintf(place, sizeof place, "line %u", publisher->lines);
+    char location[24];
+    (void)snprintf(location, sizeof location, "line %u", publisher->lines);
     struct wf_bytes body = {.data = (const uint8_t *)line, .length = length};
     if (wf_cloudevent_read_structured(body, &event, &data, path, &error) < 0 ||
         wf_door_event_from_json(&event, wf_buffer_bytes(&data), &door, path, &error) < 0) {
-        note(publisher, place, ENDORSE__V1__RECEIPT_STATUS__RECEIPT_STATUS_INVALID, path,
-             error.text, "");
+        report_receipt(publisher, location, STATUS(INVALID), path, error.text, "");
     } else {
-        struct flight *flight = free_flight(publisher);
+        struct flight *flight = unused_flight(publisher);
         *flight = (struct flight){.request = ++publisher->next,
                                   .before = latest_about(publisher, event.subject),
                                   .id = strdup(event.id),
@@ -268,7 +272,8 @@ static int open_portal(struct ctl *ctl, const char *id, struct zmq_portal **port
                            ctl_installation_text(ctl, "door_public"), secret, error);
 }
 
-static int say_hello(struct publisher *publisher, struct wf_error *error)
+/* Greets the door once a second, for about five seconds, until its welcome grants a window. */
+static int send_hello(struct publisher *publisher, struct wf_error *error)
 {
     Endorse__V1__DoorHello hello = ENDORSE__V1__DOOR_HELLO__INIT;
     Endorse__V1__DoorRequest request = ENDORSE__V1__DOOR_REQUEST__INIT;
@@ -316,14 +321,16 @@ int ctl_publish(struct ctl *ctl, struct wf_error *error)
                            .stuck = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
     wf_arena_init(&publisher.arena, 64 * WF_KIB);
     int failed = open_portal(ctl, id, &publisher.portal, error) < 0 ||
-                 say_hello(&publisher, error) < 0 || publish_all(&publisher, in, error) < 0;
+                 send_hello(&publisher, error) < 0 || publish_all(&publisher, in, error) < 0;
     if (ctl->json)
         ctl_json(publisher.receipts);
     else
         (void)printf(
             "%u lines: %u accepted, %u duplicate, %u conflict, %u invalid, %u denied, %u busy\n",
-            publisher.lines, publisher.counts[1], publisher.counts[2], publisher.counts[3],
-            publisher.counts[4], publisher.counts[5], publisher.counts[6]);
+            publisher.lines, publisher.counts[STATUS(ACCEPTED)],
+            publisher.counts[STATUS(DUPLICATE)], publisher.counts[STATUS(CONFLICT)],
+            publisher.counts[STATUS(INVALID)], publisher.counts[STATUS(DENIED)],
+            publisher.counts[STATUS(BUSY)]);
     (void)fflush(stdout);
     if (publisher.pending)
         (void)fprintf(
@@ -332,12 +339,12 @@ int ctl_publish(struct ctl *ctl, struct wf_error *error)
             "See `endorsectl outcomes --portal %s`, with `--json` for the reasons.\n",
             publisher.pending, id);
     int code = failed ? -1 : CTL_OK;
-    if (!failed &&
-        publisher.counts[3] + publisher.counts[4] + publisher.counts[5] + publisher.counts[6])
+    if (!failed && publisher.counts[STATUS(CONFLICT)] + publisher.counts[STATUS(INVALID)] +
+                       publisher.counts[STATUS(DENIED)] + publisher.counts[STATUS(BUSY)])
         code = CTL_NO;
     for (unsigned i = 0; i < WINDOW_MAX; i++) {
         if (publisher.flights[i].request)
-            land(&publisher, &publisher.flights[i]);
+            end_flight(&publisher, &publisher.flights[i]);
     }
     zmq_portal_close(&publisher.portal);
     wf_arena_fini(&publisher.arena);
