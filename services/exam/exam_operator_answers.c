@@ -16,7 +16,10 @@
 
 enum { ANSWER_MAX = 90 * 1024, PAGE_ROWS = 200, PAGE_BYTES = 32 * 1024 };
 
-static int give_page(json_t *value, uint32_t next, struct wf_buffer *reply, struct wf_error *error)
+/* Packs `value` as the reply, and frees it. In a paged question, `from` is 0 for everything at once, or else 1 plus
+ * the position to start at. `next` is the `from` of the following page, or 0 after the last. */
+static int reply_with_page(json_t *value, uint32_t next, struct wf_buffer *reply,
+                           struct wf_error *error)
 {
     Endorse__V1__ExamAnswer answer = ENDORSE__V1__EXAM_ANSWER__INIT;
     char *text = json_dumps(value, JSON_COMPACT);
@@ -33,9 +36,9 @@ static int give_page(json_t *value, uint32_t next, struct wf_buffer *reply, stru
     return result;
 }
 
-static int give(json_t *value, struct wf_buffer *reply, struct wf_error *error)
+static int reply_with(json_t *value, struct wf_buffer *reply, struct wf_error *error)
 {
-    return give_page(value, 0, reply, error);
+    return reply_with_page(value, 0, reply, error);
 }
 
 /* Adds what a paper waits for, but not the short wait for readers that every paper has. */
@@ -52,6 +55,7 @@ static void add_waits(json_t *row, const struct board_paper *paper)
 
 /* ---- list ---- */
 
+/* Adds a row for one entry of the index "papers", which paper_plan.c writes as "STATE SINCE CATEGORY FORM". */
 static void take_paper(void *context, struct wf_bytes member, struct wf_bytes value)
 {
     char word[16], since[16], form[EXAM_NAME_MAX + 1], text[160];
@@ -94,7 +98,7 @@ static int answer_list(void *service, struct wf_worker *worker, const ProtobufCM
         add_waits(row, paper);
         office_scales_mark(exam, paper, row);
     }
-    return give_page(rows, partition < WF_PARTITIONS ? partition + 1 : 0, reply, error);
+    return reply_with_page(rows, partition < WF_PARTITIONS ? partition + 1 : 0, reply, error);
 }
 
 /* ---- show ---- */
@@ -158,7 +162,7 @@ static int answer_show(void *service, struct wf_worker *worker, const ProtobufCM
         wf_put(answer, "held_because", json_string(paper->gate_why));
     if (paper->state == PAPER_RELEASED)
         wf_put(answer, "result", result_json(paper));
-    return give(answer, reply, error);
+    return reply_with(answer, reply, error);
 }
 
 /* ---- the pool ---- */
@@ -208,8 +212,8 @@ int exam_workload_page(const struct pool *pool, uint32_t from, wf_date today,
     int32_t count = pool->reader_count;
     int32_t first = from == 0 || from > (uint32_t)count ? 0 : (int32_t)from - 1;
     int32_t until = from == 0 || count - first <= PAGE_ROWS ? count : first + PAGE_ROWS;
-    return give_page(workload_json(pool, first, until, today),
-                     until < count ? (uint32_t)until + 1 : 0, reply, error);
+    return reply_with_page(workload_json(pool, first, until, today),
+                           until < count ? (uint32_t)until + 1 : 0, reply, error);
 }
 
 static int answer_pool(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
@@ -220,9 +224,9 @@ static int answer_pool(void *service, struct wf_worker *worker, const ProtobufCM
     (void)service;
     (void)id;
     if (!state)
-        return give(json_array(), reply, error);
+        return reply_with(json_array(), reply, error);
     if (strcmp(asked->what, "seed") == 0)
-        return give(seed_json(state), reply, error);
+        return reply_with(seed_json(state), reply, error);
     if (strcmp(asked->what, "workload") == 0)
         return exam_workload_page(state, asked->from, (wf_date)(wf_worker_now(worker) / WF_DAY),
                                   reply, error);
@@ -244,7 +248,7 @@ static int answer_stats(void *service, struct wf_worker *worker, const ProtobufC
         bytes += json_dumpb(json_array_get(rows, at), NULL, 0, JSON_COMPACT);
         (void)json_array_append(page, json_array_get(rows, at));
     }
-    return give_page(page, at < json_array_size(rows) ? at + 1 : 0, reply, error);
+    return reply_with_page(page, at < json_array_size(rows) ? at + 1 : 0, reply, error);
 }
 
 const struct wf_question exam_questions[] = {

@@ -8,13 +8,13 @@
 
 /* ---- the rule pack, which is fixed when the paper arrives ---- */
 
-#define CRITERION(first, place)                                                                    \
-    RECORD(first, TEXT, adjudicate_pack, criteria[place].name),                                    \
-        RECORD(first + 1, INT, adjudicate_pack, criteria[place].min),                              \
-        RECORD(first + 2, INT, adjudicate_pack, criteria[place].max),                              \
-        RECORD(first + 3, INT, adjudicate_pack, criteria[place].weight),                           \
-        RECORD(first + 4, INT, adjudicate_pack, criteria[place].floor),                            \
-        RECORD(first + 5, BOOL, adjudicate_pack, criteria[place].core)
+#define CRITERION(first, index)                                                                    \
+    RECORD(first, TEXT, adjudicate_pack, criteria[index].name),                                    \
+        RECORD(first + 1, INT, adjudicate_pack, criteria[index].min),                              \
+        RECORD(first + 2, INT, adjudicate_pack, criteria[index].max),                              \
+        RECORD(first + 3, INT, adjudicate_pack, criteria[index].weight),                           \
+        RECORD(first + 4, INT, adjudicate_pack, criteria[index].floor),                            \
+        RECORD(first + 5, BOOL, adjudicate_pack, criteria[index].core)
 
 static const struct record_member pack_rows[] = {
     RECORD(1, TEXT, adjudicate_pack, name),
@@ -73,7 +73,7 @@ static int read_field(const struct wf_fields *fields, const char *name, struct r
 
 /* ---- sheets ---- */
 
-#define COMMENT(object, place) RECORD(110 + place, TEXT, object, sheet.comments[place].code)
+#define COMMENT(object, index) RECORD(110 + index, TEXT, object, sheet.comments[index].code)
 #define FIVE_COMMENTS(object, first)                                                               \
     COMMENT(object, first), COMMENT(object, first + 1), COMMENT(object, first + 2),                \
         COMMENT(object, first + 3), COMMENT(object, first + 4)

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+/* Whether the reviewer can take one more reading and stay below the limit, which is the fraction load / capacity. A
+ * zeroed limit asks only for free capacity. */
 static bool has_room(const struct assignment_plan *plan, uint32_t reviewer,
                      struct assignment_limit limit)
 {
@@ -23,7 +25,7 @@ static void drop_full(const struct assignment_plan *plan, struct assignment_room
         roomy->left--;
 }
 
-static void begin(struct assignment_plan *plan)
+static void begin_search(struct assignment_plan *plan)
 {
     struct assignment_search *search = &plan->search;
     if (++search->stamp == 0) { /* the counter wrapped */
@@ -86,6 +88,8 @@ static uint32_t reach_with_room(struct assignment_plan *plan, uint32_t exam, uin
     return NONE;
 }
 
+/* Like reach_from_list, for an exam that anyone of its category may read. The first pool->left entries of pool->open
+ * are the members not yet reached. One who cannot take this exam stays there for the next. */
 static uint32_t reach_from_pool(struct assignment_plan *plan, uint32_t exam,
                                 struct assignment_limit limit)
 {
@@ -111,6 +115,8 @@ static uint32_t reach_from_pool(struct assignment_plan *plan, uint32_t exam,
     return NONE;
 }
 
+/* Visits an exam through `slot`, which is NONE at the start of a path. Returns a reviewer with room who can take it,
+ * or NONE. */
 static uint32_t reach_exam(struct assignment_plan *plan, uint32_t exam, uint32_t slot,
                            struct assignment_limit limit)
 {
@@ -165,10 +171,10 @@ static void move_along(struct assignment_plan *plan, uint32_t end)
 
 static uint32_t search_exam(struct assignment_plan *plan, uint32_t exam)
 {
-    struct assignment_limit full = {0};
-    begin(plan);
-    uint32_t end = reach_exam(plan, exam, NONE, full);
-    return end == NONE ? spread(plan, full) : end;
+    struct assignment_limit whole_capacity = {0};
+    begin_search(plan);
+    uint32_t end = reach_exam(plan, exam, NONE, whole_capacity);
+    return end == NONE ? spread(plan, whole_capacity) : end;
 }
 
 bool assignment_fill(struct assignment_plan *plan, uint32_t exam)
@@ -198,7 +204,7 @@ static bool competes(const struct assignment_plan *plan, uint32_t exam)
  * it competes for the same reviewers. */
 bool assignment_reach(struct assignment_plan *plan, uint32_t exam)
 {
-    struct assignment_limit full = {0};
+    struct assignment_limit whole_capacity = {0};
     if (search_exam(plan, exam) != NONE)
         return false;
     for (bool more = true; more;) {
@@ -207,7 +213,8 @@ bool assignment_reach(struct assignment_plan *plan, uint32_t exam)
             if (plan->search.exam[other].stamp == plan->search.stamp || !lacks(plan, other) ||
                 !competes(plan, other))
                 continue;
-            if (reach_exam(plan, other, NONE, full) != NONE || spread(plan, full) != NONE)
+            if (reach_exam(plan, other, NONE, whole_capacity) != NONE ||
+                spread(plan, whole_capacity) != NONE)
                 return false;
             more = true;
         }
@@ -237,7 +244,7 @@ uint32_t assignment_relieve(struct assignment_plan *plan, uint32_t reviewer,
     drop_full(plan, &plan->search.roomy, limit);
     if (plan->search.roomy.left == 0)
         return NONE;
-    begin(plan);
+    begin_search(plan);
     (void)reach_reviewer(plan, NONE, reviewer, limit);
     uint32_t end = spread(plan, limit);
     if (end != NONE)

@@ -10,7 +10,7 @@
 
 enum { TRIES = 24, TIMES_BITS = 24, SLOTS_MIN = 1024 };
 
-static const uint64_t TIMES = (UINT64_C(1) << TIMES_BITS) - 1;
+static const uint64_t TIMES_MASK = (UINT64_C(1) << TIMES_BITS) - 1;
 _Static_assert(ASSIGNMENT_EXAMS_MAX < 1 << TIMES_BITS, "a pair meets at every exam");
 _Static_assert(ASSIGNMENT_REVIEWERS_MAX < 1 << (64 - TIMES_BITS) / 2,
                "a pair fits above its times");
@@ -40,12 +40,12 @@ void assignment_pairs_begin(struct assignment_plan *plan)
 
 uint32_t assignment_pair_times(const struct assignment_plan *plan, uint32_t a, uint32_t b)
 {
-    return (uint32_t)(*find(plan->pairs, plan->pair_slots, key_of(plan, a, b)) & TIMES);
+    return (uint32_t)(*find(plan->pairs, plan->pair_slots, key_of(plan, a, b)) & TIMES_MASK);
 }
 
 uint32_t assignment_pair_slot_times(const struct assignment_plan *plan, size_t slot)
 {
-    return (uint32_t)(plan->pairs[slot] & TIMES);
+    return (uint32_t)(plan->pairs[slot] & TIMES_MASK);
 }
 
 static void grow(struct assignment_plan *plan)
@@ -54,7 +54,7 @@ static void grow(struct assignment_plan *plan)
     uint64_t *pairs = g_new0(uint64_t, slots);
     plan->pair_used = 0;
     for (size_t i = 0; i < plan->pair_slots; i++)
-        if (plan->pairs[i] & TIMES) {
+        if (plan->pairs[i] & TIMES_MASK) {
             *find(pairs, slots, plan->pairs[i] >> TIMES_BITS) = plan->pairs[i];
             plan->pair_used++;
         }
@@ -120,6 +120,8 @@ bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t slot,
         uint32_t reader = plan->reader[i];
         if (i == slot || reader == NONE)
             continue;
+        /* `parted` is 1 if this reader is on the other exam too. The pair then only moves from one exam to the
+         * other, and its count does not rise. */
         uint32_t parted = assignment_has_reviewer(plan, plan->slots[other].exam, reader);
         if (assignment_pair_times(plan, newcomer, reader) + 1 - parted >= before)
             return false;
@@ -131,7 +133,8 @@ bool assignment_swap_is_rarer(const struct assignment_plan *plan, uint32_t slot,
     return true;
 }
 
-/* Swaps one reader between two exams if that lowers the larger of their pair counts. */
+/* Swaps one reader between two exams if that lowers the larger of their pair counts. The random `word` picks the
+ * reader of each. */
 static bool try_swap(struct assignment_plan *plan, uint32_t exam, uint32_t other, uint32_t word)
 {
     uint32_t a = plan->first[exam] + word % plan->exams[exam].demand;
@@ -184,6 +187,7 @@ static uint64_t swap_round(struct assignment_plan *plan, const uint32_t *order,
         assignment_keyed_words(plan, plan->exams[exam].handle, round, 0, words);
         for (uint32_t i = 0; i < TRIES; i++) {
             uint64_t count = begin[1] - begin[0];
+            /* Each try takes two random words. The first, scaled to `count`, picks an exam of the same category. */
             uint32_t other = order[begin[0] + (uint32_t)(words[2 * i] * count >> 32)];
             if (plan->exams[other].demand && try_swap(plan, exam, other, words[2 * i + 1]))
                 break;

@@ -7,6 +7,9 @@
 #include <sodium.h>
 #include <string.h>
 
+/* A pool of at most FEW reviewers is considered whole. From a larger one, up to DRAWS draws collect up to SAMPLE
+ * candidates. A draw takes two random words, so one set of words serves PART draws. Utilization is compared in BANDS
+ * steps, so that nearly equal loads tie. */
 enum { SAMPLE = 16, FEW = 31, BANDS = 20, DRAWS = 48, PART = ASSIGNMENT_WORDS / 2 };
 _Static_assert(FEW >= SAMPLE && (int)FEW <= (int)ASSIGNMENT_WORDS, "a word for each of few");
 
@@ -30,7 +33,7 @@ struct candidate {
     uint32_t load, capacity;
 };
 
-static bool has_slot(const struct assignment_plan *plan, const struct assignment_exam *exam,
+static bool can_take(const struct assignment_plan *plan, const struct assignment_exam *exam,
                      uint32_t signature, uint32_t reviewer)
 {
     const struct assignment_burden *burden = &plan->burdens[reviewer];
@@ -48,12 +51,12 @@ static struct candidate candidate_of(const struct assignment_plan *plan, uint32_
 static size_t take_all(const struct assignment_plan *plan, uint32_t exam,
                        struct assignment_list from, struct candidate *candidates)
 {
-    const struct assignment_exam *wanted = &plan->exams[exam];
-    uint32_t words[ASSIGNMENT_WORDS], signature = assignment_signature(&wanted->tokens);
+    const struct assignment_exam *details = &plan->exams[exam];
+    uint32_t words[ASSIGNMENT_WORDS], signature = assignment_signature(&details->tokens);
     size_t count = 0;
-    assignment_keyed_words(plan, wanted->handle, 0, 0, words);
+    assignment_keyed_words(plan, details->handle, 0, 0, words);
     for (uint32_t i = 0; i < from.count; i++)
-        if (has_slot(plan, wanted, signature, from.items[i]) &&
+        if (can_take(plan, details, signature, from.items[i]) &&
             !assignment_has_reviewer(plan, exam, from.items[i]))
             candidates[count++] = candidate_of(plan, from.items[i], words[i]);
     return count;
@@ -78,19 +81,20 @@ static uint32_t begin_draw(struct assignment_plan *plan, uint32_t exam)
 static size_t draw(struct assignment_plan *plan, uint32_t exam, struct assignment_list from,
                    struct candidate *candidates)
 {
-    const struct assignment_exam *wanted = &plan->exams[exam];
-    uint32_t words[ASSIGNMENT_WORDS], signature = assignment_signature(&wanted->tokens);
+    const struct assignment_exam *details = &plan->exams[exam];
+    uint32_t words[ASSIGNMENT_WORDS], signature = assignment_signature(&details->tokens);
     uint32_t drawn = begin_draw(plan, exam);
     size_t count = 0;
     for (uint32_t i = 0; i < DRAWS && count < SAMPLE; i++) {
         if (i % PART == 0)
-            assignment_keyed_words(plan, wanted->handle, 0, i / PART, words);
+            assignment_keyed_words(plan, details->handle, 0, i / PART, words);
         const uint32_t *word = &words[2 * (i % PART)];
+        /* The first word, scaled to from.count, picks the reviewer. The second breaks ties later. */
         uint32_t reviewer = from.items[(uint64_t)word[0] * from.count >> 32];
         if (plan->burdens[reviewer].drawn == drawn)
             continue;
         plan->burdens[reviewer].drawn = drawn;
-        if (has_slot(plan, wanted, signature, reviewer))
+        if (can_take(plan, details, signature, reviewer))
             candidates[count++] = candidate_of(plan, reviewer, word[1]);
     }
     return count;
@@ -174,10 +178,10 @@ static bool is_less(const struct assignment_burden *a, const struct assignment_b
 /* If the sample was too small, takes the least loaded of all reviewers. */
 static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_list from)
 {
-    const struct assignment_exam *wanted = &plan->exams[exam];
+    const struct assignment_exam *details = &plan->exams[exam];
     const struct assignment_burden *burdens = plan->burdens;
-    uint32_t signature = assignment_signature(&wanted->tokens);
-    uint32_t slot = plan->first[exam], end = slot + wanted->demand;
+    uint32_t signature = assignment_signature(&details->tokens);
+    uint32_t slot = plan->first[exam], end = slot + details->demand;
     for (; slot < end; slot++) {
         uint32_t best = NONE;
         if (plan->reader[slot] != NONE)
@@ -185,7 +189,7 @@ static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_
         for (uint32_t i = 0; i < from.count; i++) {
             uint32_t reviewer = from.items[i];
             if ((best == NONE || is_less(&burdens[reviewer], &burdens[best])) &&
-                has_slot(plan, wanted, signature, reviewer) &&
+                can_take(plan, details, signature, reviewer) &&
                 !assignment_has_reviewer(plan, exam, reviewer))
                 best = reviewer;
         }
@@ -197,12 +201,12 @@ static void scan(struct assignment_plan *plan, uint32_t exam, struct assignment_
 
 void assignment_slot_exam(struct assignment_plan *plan, uint32_t exam)
 {
-    const struct assignment_exam *wanted = &plan->exams[exam];
-    const struct assignment_pool *pool = &plan->pools[wanted->category];
+    const struct assignment_exam *details = &plan->exams[exam];
+    const struct assignment_pool *pool = &plan->pools[details->category];
     struct assignment_list from = {pool->members, pool->count};
     struct candidate candidates[FEW];
-    if (wanted->listed)
-        from = wanted->eligible;
+    if (details->listed)
+        from = details->eligible;
     if (from.count <= FEW) {
         choose(plan, exam, candidates, take_all(plan, exam, from, candidates));
         return;

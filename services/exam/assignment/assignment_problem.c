@@ -26,7 +26,7 @@ static int wrong(const struct where *where, const char *key, const char *what)
                    what);
 }
 
-/* A misspelled key would silently change a problem. */
+/* Fails if the object has a key that is not in `known`, since a misspelled key would silently change the problem. */
 static int check_keys(const struct where *where, json_t *object, const char *const *known)
 {
     const char *key;
@@ -46,16 +46,18 @@ static int check_keys(const struct where *where, json_t *object, const char *con
     return 0;
 }
 
-static int take_id(const struct where *where, const json_t *object, json_t *places)
+static int take_id(const struct where *where, const json_t *object, json_t *indexes)
 {
     const char *id = json_string_value(json_object_get(object, "id"));
     if (!id || !*id || strlen(id) > ID_MAX)
         return wrong(where, "id", "must be a text of 1 to 64 bytes");
-    if (json_object_get(places, id))
+    if (json_object_get(indexes, id))
         return wrong(where, "id", "is there twice");
-    return json_object_set_new(places, id, json_integer((json_int_t)where->index));
+    return json_object_set_new(indexes, id, json_integer((json_int_t)where->index));
 }
 
+/* Reads a whole number from min to max. An absent key gives `otherwise`; a value below min there makes the key
+ * required. */
 static int take_number(const struct where *where, const json_t *object, const char *key,
                        json_int_t otherwise, json_int_t min, json_int_t max, uint32_t *number)
 {
@@ -107,9 +109,11 @@ static int by_value(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Reads texts into an ascending list without repetition.  `fixed`: each must be in words already. */
+/* Reads an array of texts as an ascending list of their numbers in `words`, without repetition. With
+ * `names_reviewers`, each text must be the ID of a known reviewer. Otherwise it is a conflict token, and a new one
+ * gets the next number. */
 static int take_list(struct assignment_problem *problem, const struct where *where,
-                     const json_t *object, const char *key, json_t *words, bool fixed,
+                     const json_t *object, const char *key, json_t *words, bool names_reviewers,
                      struct assignment_list *list)
 {
     const json_t *array = json_object_get(object, key);
@@ -122,12 +126,12 @@ static int take_list(struct assignment_problem *problem, const struct where *whe
         const char *word = json_string_value(value);
         if (!word || !*word || strlen(word) > ID_MAX)
             return wrong(where, key, "must hold texts of 1 to 64 bytes");
-        if (fixed && !json_object_get(words, word))
+        if (names_reviewers && !json_object_get(words, word))
             return wf_fail(where->error, WF_INVALID, "%s[%zu].%s[%zu]: there is no reviewer \"%s\"",
                            where->array, where->index, key, index, word);
         uint32_t *number = &problem->lists[problem->listed++];
-        if (fixed ? number_of(words, word, UINT32_MAX, number)
-                  : number_of_token(words, word, number))
+        if (names_reviewers ? number_of(words, word, UINT32_MAX, number)
+                            : number_of_token(words, word, number))
             return wrong(where, key, "is too long");
     }
     uint32_t *items = problem->lists + first;
@@ -147,7 +151,7 @@ static int take_qualifications(struct assignment_problem *problem, const struct 
     size_t index;
     json_t *value;
     uint32_t number;
-    *bits = array ? 0 : UINT64_MAX;
+    *bits = array ? 0 : UINT64_MAX; /* without a list, the reviewer reads every category */
     if (array && !json_is_array(array))
         return wrong(where, "qualifications", "must be a list");
     json_array_foreach(array, index, value)

@@ -41,6 +41,7 @@ static void count_loads(const struct assignment_plan *plan, struct assignment_qu
         squares += utilisation * utilisation;
         able++;
     }
+    /* Jain's fairness index is 1 if all reviewers with any capacity are equally utilized. */
     quality->jain = squares > 0 ? sum * sum / (able * squares) : 1;
     free(load);
 }

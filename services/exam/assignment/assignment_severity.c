@@ -68,16 +68,19 @@ static uint64_t balance_round(const struct balance *balance, uint32_t round)
     for (uint32_t exam = 0; exam < plan->exam_count; exam++) {
         const uint32_t *begin = &balance->begins[plan->exams[exam].category];
         uint64_t count = begin[1] - begin[0];
-        bool swapped = sums_of(plan, balance->severities, exam, NONE, NONE) == 0;
-        if (swapped)
+        /* An exam whose readers already cancel out needs no swap. */
+        bool is_done = sums_of(plan, balance->severities, exam, NONE, NONE) == 0;
+        if (is_done)
             continue;
         assignment_keyed_words(plan, plan->exams[exam].handle, round, 0, words);
-        for (uint32_t i = 0; i < TRIES && !swapped; i++) {
+        for (uint32_t i = 0; i < TRIES && !is_done; i++) {
+            /* Each try takes two random words. The first, scaled to `count`, picks an exam of the same category, and
+             * the second picks the two readers. */
             uint32_t other = balance->order[begin[0] + (uint32_t)(words[2 * i] * count >> 32)];
-            swapped =
+            is_done =
                 plan->exams[other].demand > 0 && try_swap(balance, exam, other, words[2 * i + 1]);
         }
-        swaps += swapped;
+        swaps += is_done;
     }
     return swaps;
 }

@@ -26,6 +26,8 @@ static void take_card(void *context, struct wf_bytes member, struct wf_bytes val
     wf_fields_fini(&fields);
 }
 
+/* Reads an operator's card from the index that operator_plan() writes. An unknown operator gets a zeroed card, whose
+ * `known` is false. */
 static int find_card(const struct exam_service *service, const char *id, struct operator_card *card,
                      struct wf_error *error)
 {
@@ -36,8 +38,10 @@ static int find_card(const struct exam_service *service, const char *id, struct 
     return 0;
 }
 
-static int know_members(const struct exam_service *service, const ProtobufCMessage *act,
-                        bool *known, struct wf_error *error)
+/* Sets *known to whether every committee member of a SplitDecided is an operator who is not revoked. For any other
+ * act it is true. */
+static int check_members(const struct exam_service *service, const ProtobufCMessage *act,
+                         bool *known, struct wf_error *error)
 {
     *known = true;
     if (act->descriptor != &endorse__v1__split_decided__descriptor)
@@ -91,12 +95,14 @@ int exam_seal_act(void *service, const struct wf_event_meta *meta, struct wf_byt
     if (!seal)
         (void)wf_fail(error, WF_INVALID, "seal");
     else if (find_card(exam, seal->operator_, &card, error) == 0 &&
-             know_members(exam, act, &known, error) == 0)
+             check_members(exam, act, &known, error) == 0)
         result = 0;
     if (result == 0) {
+        /* Whatever the sender put in "checked" is dropped, and replaced below. A bad signature is no error here: the
+         * act is kept with no roles, and its rule refuses it. */
         *checked = NULL;
-        bool good = is_signed(exam, &card, meta, act, seal);
-        for (unsigned role = 1; good && role < 8; role++)
+        bool has_valid_signature = is_signed(exam, &card, meta, act, seal);
+        for (unsigned role = 1; has_valid_signature && role < 8; role++)
             if (card.roles & 1u << role)
                 roles[found.n_roles++] = (Endorse__V1__OperatorRole)role;
         found.roles = roles;
@@ -131,7 +137,7 @@ int operator_plan(void *service, const void *before, const void *event, struct w
                   const void *after, const void *effects, struct wf_plan *plan,
                   struct wf_error *error)
 {
-    const struct operator_event *said = event;
+    const struct operator_event *card_event = event;
     struct wf_fields fields = {0};
     (void)service;
     (void)before;
@@ -142,7 +148,7 @@ int operator_plan(void *service, const void *before, const void *event, struct w
     operator_write(after, &fields);
     struct wf_index index = {.op = WF_INDEX_HASH_PUT,
                              .name = {(const uint8_t *)"operators", 9},
-                             .member = wf_bytes_of(said->meta.self.id),
+                             .member = wf_bytes_of(card_event->meta.self.id),
                              .value = fields.rows[0].value};
     wf_plan_index(plan, &index);
     wf_fields_fini(&fields);

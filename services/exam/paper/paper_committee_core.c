@@ -1,6 +1,7 @@
 /* Who may sit on a paper's committee, and their votes.  See office/SPEC.md, "The committee". */
 #include "paper_core.h"
 
+/* Whether `word` is one of the words in `marks`, which are separated by spaces. */
 static bool is_marked(const char *word, const char *marks)
 {
     size_t length = strlen(word);
@@ -74,6 +75,8 @@ struct wf_verdict paper_vote(struct paper *paper, const struct paper_event *even
         return wf_refused(PAPER_BECAUSE_BARRED);
     if (paper->paused || paper_is_asked(paper))
         return wf_refused(PAPER_BECAUSE_RESTING);
+    /* A vote must name the current proposal. With scores, it replaces that proposal and all its votes. Without
+     * scores, it agrees to the proposal, so one must stand. */
     if (event->proposal != proposal->number || (!event->scores.count && !proposal->stands))
         return wf_refused(PAPER_BECAUSE_PROPOSAL);
     if (event->scores.count) {

@@ -39,7 +39,7 @@ static const char *word_of(enum paper_state_id state)
 }
 
 /* A suspended paper is reported as held, unless it is released or void. */
-static enum paper_state_id told_state(const struct paper *paper)
+static enum paper_state_id reported_state(const struct paper *paper)
 {
     bool over = paper->state == PAPER_RELEASED || paper->state == PAPER_VOID;
     return paper->suspended && !over ? PAPER_HELD : paper->state;
@@ -47,7 +47,7 @@ static enum paper_state_id told_state(const struct paper *paper)
 
 const char *paper_word(const struct paper *paper)
 {
-    return word_of(told_state(paper));
+    return word_of(reported_state(paper));
 }
 
 /* ---- time ---- */
@@ -56,13 +56,15 @@ static bool all_attested(const struct paper *paper)
 {
     for (int32_t i = 0; i < paper->seat_count; i++) {
         const struct paper_seat *seat = &paper->seats[i];
-        bool behind = seat->round == paper->round && seat->counted;
-        if (behind && seat->state == PAPER_SEAT_LOCKED && !seat->known)
+        bool is_counted = seat->round == paper->round && seat->counted;
+        if (is_counted && seat->state == PAPER_SEAT_LOCKED && !seat->known)
             return false;
     }
     return true;
 }
 
+/* The hold lasts gate_hold_hours. If a counted reader has not yet said whether they know the writer, it lasts
+ * attestation_hours, if that is longer. */
 static wf_time end_of_hold(const struct exam_policy *policy, const struct paper *paper)
 {
     wf_time min = paper->resolved_at + policy->gate_hold_hours * WF_HOUR;
@@ -79,6 +81,8 @@ static wf_time end_of_keeping(const struct exam_policy *policy, const struct pap
                : since + (policy->keep_text_days + EXAM_LATE_APPEAL_DAYS) * WF_DAY;
 }
 
+/* A resolved paper asks the gate when its hold ends, and again each minute without an answer. A paper that the gate
+ * holds asks again daily, and a released one waits until its text is dropped. */
 static wf_time deadline_of_state(const struct exam_policy *policy, const struct paper *paper)
 {
     if (paper->suspended || paper_is_asked(paper))
@@ -285,10 +289,10 @@ static void set_knowing_aside(const struct paper_turn *turn)
 }
 
 /* A reader who has left cannot finish, but a sheet that they locked still counts. */
-static void release_departed_reader(const struct paper_turn *turn, int32_t held,
+static void release_departed_reader(const struct paper_turn *turn, int32_t seat_index,
                                     const struct paper_slot *slot)
 {
-    struct paper_seat *seat = held >= 0 ? &turn->after->seats[held] : NULL;
+    struct paper_seat *seat = seat_index >= 0 ? &turn->after->seats[seat_index] : NULL;
     if (seat && seat->state != PAPER_SEAT_LOCKED && strcmp(seat->reader, slot->reader) == 0)
         set_aside(turn, seat, slot->why);
 }
@@ -310,37 +314,41 @@ static void leave_out_if_avoided(const struct paper_turn *turn, struct paper_sea
  * the paper, so only a change leads to a new report. */
 static void note_avoiding(const struct paper_turn *turn, const struct paper_slot *slot)
 {
-    int32_t held = paper_seat_at(turn->after, slot->place);
-    if (held < 0 || strcmp(turn->after->seats[held].reader, slot->reader) != 0)
+    int32_t seat_index = paper_seat_at(turn->after, slot->place);
+    if (seat_index < 0 || strcmp(turn->after->seats[seat_index].reader, slot->reader) != 0)
         return;
-    turn->after->seats[held].avoids = true;
-    leave_out_if_avoided(turn, &turn->after->seats[held]);
+    turn->after->seats[seat_index].avoids = true;
+    leave_out_if_avoided(turn, &turn->after->seats[seat_index]);
 }
 
-/* Applies the pool's choice for one place.  Returns false if the pool needs the paper's current
- * state, as after an outdated choice. */
+/* Applies the pool's choice for one place. Returns false if the pool needs the paper's current state, as after an
+ * outdated choice. slot->why says what happens to the present reader, before any new one is seated:
+ *   ""       nothing; the place must be empty
+ *   "left"   slot->reader has left, and loses the seat unless it is locked; no one is seated
+ *   "moved"  they lose the seat, but only if they have not opened it
+ *   other    they lose the seat for that reason, such as a conflict */
 static bool take_slot(const struct paper_turn *turn, const struct paper_slot *slot)
 {
     struct paper *paper = turn->after;
-    int32_t held = paper_seat_at(paper, slot->place);
+    int32_t seat_index = paper_seat_at(paper, slot->place);
     bool moved = strcmp(slot->why, "moved") == 0;
     if (strcmp(slot->why, "left") == 0) {
-        release_departed_reader(turn, held, slot);
+        release_departed_reader(turn, seat_index, slot);
         return false;
     }
-    if (slot->why[0] && held >= 0) {
-        if (moved && paper->seats[held].state != PAPER_SEAT_OFFERED)
+    if (slot->why[0] && seat_index >= 0) {
+        if (moved && paper->seats[seat_index].state != PAPER_SEAT_OFFERED)
             return false;
-        set_aside(turn, &paper->seats[held], slot->why);
-        held = -1;
+        set_aside(turn, &paper->seats[seat_index], slot->why);
+        seat_index = -1;
     }
     if (!slot->reader[0])
         return true;
-    bool wanted = slot->place < 3 || (paper->third && !paper->third_lost);
+    bool is_place_needed = slot->place < 3 || (paper->third && !paper->third_lost);
     if (slot->place == 3)
-        wanted &= paper_is_reading(paper); /* the result may have come first */
-    if (held >= 0 || !wanted || paper->paused || paper->seat_count == PAPER_SEATS_MAX ||
-        paper_ever_seated(paper, slot->reader))
+        is_place_needed &= paper_is_reading(paper); /* the result may have come first */
+    if (seat_index >= 0 || !is_place_needed || paper->paused ||
+        paper->seat_count == PAPER_SEATS_MAX || paper_ever_seated(paper, slot->reader))
         return false;
     open_place(turn, slot);
     return true;
@@ -351,9 +359,9 @@ static struct wf_verdict rule_choose(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     const struct paper_event *event = turn->event;
-    bool over = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||
-                paper->state == PAPER_COMMITTEE;
-    bool taken = true;
+    bool is_past_reading = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||
+                           paper->state == PAPER_COMMITTEE;
+    bool is_pool_current = true;
     if (event->round != paper->round || event->choice <= paper->seen)
         return wf_ignored();
     paper->seen = event->choice;
@@ -361,21 +369,24 @@ static struct wf_verdict rule_choose(const struct paper_turn *turn)
         turn->effects->needs = true;
         return wf_applied();
     }
-    int32_t before = turn->effects->order_count;
+    int32_t orders_before = turn->effects->order_count;
     for (int32_t i = 0; i < event->slot_count; i++) {
         if (strcmp(event->slots[i].why, "avoids") == 0)
             note_avoiding(turn, &event->slots[i]);
         else
-            taken = take_slot(turn, &event->slots[i]) && !event->slots[i].why[0] && taken;
+            is_pool_current =
+                take_slot(turn, &event->slots[i]) && !event->slots[i].why[0] && is_pool_current;
     }
     if (event->lacking[0]) {
         memcpy(paper->certificate, event->lacking, sizeof paper->certificate);
         paper->certified = true;
     }
-    turn->effects->needs |= !taken;
-    if (over && turn->effects->order_count > before)
+    turn->effects->needs |= !is_pool_current;
+    /* A paper that is past reading is judged again only if this choice took a seat or a sheet away, which shows as a
+     * new order. */
+    if (is_past_reading && turn->effects->order_count > orders_before)
         set_knowing_aside(turn);
-    if (!over || turn->effects->order_count > before)
+    if (!is_past_reading || turn->effects->order_count > orders_before)
         advance(turn);
     return wf_applied();
 }
@@ -422,13 +433,13 @@ static struct wf_verdict rule_lend(const struct paper_turn *turn)
 {
     struct paper *paper = turn->after;
     const struct paper_event *event = turn->event;
-    int32_t known = lent_to(paper, event->reader);
+    int32_t lent_index = lent_to(paper, event->reader);
     if (event->choice <= paper->seen)
         return wf_ignored();
     paper->seen = event->choice;
     if (event->why[0]) {
-        if (known >= 0)
-            paper_order(turn, paper->lent[known].code, PAPER_ORDER_SET_ASIDE, event->why);
+        if (lent_index >= 0)
+            paper_order(turn, paper->lent[lent_index].code, PAPER_ORDER_SET_ASIDE, event->why);
         return wf_applied();
     }
     if (!paper_calibrates(paper) || paper->paused || paper->lent_count == EXAM_LENT_MAX ||
@@ -534,9 +545,9 @@ static struct wf_verdict rule_note(const struct paper_turn *turn)
     if (!seat)
         return wf_ignored();
     struct paper *paper = turn->after;
-    bool is_news = turn->event->known == EXAM_KNOWN_YES && seat->known != EXAM_KNOWN_YES;
+    bool newly_knows = turn->event->known == EXAM_KNOWN_YES && seat->known != EXAM_KNOWN_YES;
     seat->known = turn->event->known;
-    if (!is_news || seat->avoids || seat->state != PAPER_SEAT_LOCKED ||
+    if (!newly_knows || seat->avoids || seat->state != PAPER_SEAT_LOCKED ||
         seat->round != paper->round || paper->forgotten)
         return wf_applied();
     if (paper->state == PAPER_COMMITTEE) {
@@ -562,6 +573,8 @@ static struct wf_verdict rule_know(const struct paper_turn *turn)
     seat->known = turn->event->known;
     if (seat->known == EXAM_KNOWN_YES && has_sheet && seat->round == turn->after->round) {
         set_aside(turn, seat, "knows-the-writer");
+        /* If the reader avoids the writer, their sheet was already left out, so a result or a committee is not
+         * disturbed. */
         if (!seat->avoids)
             set_knowing_aside(turn);
         turn->effects->needs = true;
@@ -653,9 +666,9 @@ static struct wf_verdict rule_keep(const struct paper_turn *turn)
     struct paper_seat *seat = sender_of(turn);
     if (!seat || !(seat->asking || seat->doubts))
         return wf_ignored();
-    bool held_it = seat->asking;
+    bool was_asking = seat->asking;
     seat->asking = seat->doubts = false;
-    if (held_it && paper_is_reading(turn->after))
+    if (was_asking && paper_is_reading(turn->after))
         advance(turn);
     return wf_applied();
 }
@@ -1096,9 +1109,10 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
     struct paper_effects done = {0};
     struct paper_turn turn = {
         .policy = policy, .event = event, .now = now, .after = &next, .effects = &done};
-    bool sends = turn.event->kind == PAPER_EVENT_TICK && now >= deadline_of_feedback(&next);
+    bool is_feedback_due =
+        turn.event->kind == PAPER_EVENT_TICK && now >= deadline_of_feedback(&next);
     struct wf_verdict verdict =
-        sends ? send_feedback(&turn) : cells[turn.event->kind][next.state](&turn);
+        is_feedback_due ? send_feedback(&turn) : cells[turn.event->kind][next.state](&turn);
     if (verdict.step != WF_APPLIED)
         return verdict;
     if (next.state != PAPER_COMMITTEE) {
@@ -1109,7 +1123,7 @@ struct wf_verdict paper_step(const void *policy, const void *before, const void 
            (size_t)(PAPER_MEMBERS_MAX - next.vote_count) * sizeof next.votes[0]);
     paper_note_waits(before, &next, now);
     if (strcmp(paper_word(&next), word_of(next.reported)) != 0) {
-        next.reported = told_state(&next);
+        next.reported = reported_state(&next);
         next.since = now;
         done.waiting = paper_word(&next)[0] != '\0';
     }
@@ -1161,16 +1175,16 @@ static const char *broken_lent(const struct paper *paper)
 bool paper_is_valid(const void *state, const char **broken)
 {
     const struct paper *paper = state;
-    bool over = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||
-                paper->state == PAPER_RELEASED;
+    bool has_result = paper->state == PAPER_RESOLVED || paper->state == PAPER_HELD ||
+                      paper->state == PAPER_RELEASED;
     *broken = NULL;
     for (int32_t i = 0; i < paper->seat_count && !*broken; i++)
         *broken = broken_seat(paper, i);
     if (!*broken)
         *broken = broken_lent(paper);
-    if (!*broken && over && !paper->result.decided)
+    if (!*broken && has_result && !paper->result.decided)
         *broken = "what is resolved has a result";
-    if (!*broken && over && !paper->result.by_committee && !pair_is_locked(paper))
+    if (!*broken && has_result && !paper->result.by_committee && !pair_is_locked(paper))
         *broken = "E1, E3: behind a result stand two locked sheets";
     if (!*broken && paper->third && paper->state != PAPER_VOID && !paper->third_lost &&
         paper->state == PAPER_IN_REVIEW)

@@ -110,7 +110,7 @@ static Endorse__V1__SeatWanted wanted_seat(const struct outgoing *out,
     return message;
 }
 
-static int want_seats(const struct outgoing *out, struct wf_error *error)
+static int create_seats(const struct outgoing *out, struct wf_error *error)
 {
     struct wf_buffer pack = {0};
     struct stored stored = {0};
@@ -219,7 +219,9 @@ static void describe(const struct paper *paper, struct needs_rows *rows,
             rows->pinned[message->n_pinned++] = (char *)paper->pins[i].reader;
 }
 
-static void tell_pool(const struct outgoing *out)
+/* Sends the pool the paper's current needs. A round of 0 tells it that the paper is released or void, and needs no
+ * readers. */
+static void notify_pool(const struct outgoing *out)
 {
     const struct paper *paper = out->after;
     Endorse__V1__PaperNeeds message = ENDORSE__V1__PAPER_NEEDS__INIT;
@@ -242,7 +244,7 @@ static void tell_pool(const struct outgoing *out)
 /* ---- intake ---- */
 
 /* Computes the hash that ties the result to the counted sheets and the rule pack. */
-static void prove(const struct outgoing *out, uint8_t digest[static 32])
+static void hash_result(const struct outgoing *out, uint8_t digest[static 32])
 {
     const struct paper *paper = out->after;
     struct wf_buffer bytes = {0};
@@ -262,17 +264,17 @@ static size_t fill_comments(const struct paper *paper, char **codes, size_t max)
     for (int32_t i = 0; i < paper->seat_count; i++) {
         const struct paper_seat *seat = &paper->seats[i];
         for (int32_t j = 0; paper_rests_on(paper, seat) && j < seat->sheet.comment_count; j++) {
-            bool again = count == max;
-            for (size_t k = 0; k < count && !again; k++)
-                again = strcmp(codes[k], seat->sheet.comments[j].code) == 0;
-            if (!again)
+            bool is_skipped = count == max;
+            for (size_t k = 0; k < count && !is_skipped; k++)
+                is_skipped = strcmp(codes[k], seat->sheet.comments[j].code) == 0;
+            if (!is_skipped)
                 codes[count++] = (char *)seat->sheet.comments[j].code;
         }
     }
     return count;
 }
 
-static void resolve(const struct outgoing *out)
+static void send_result(const struct outgoing *out)
 {
     const struct paper *paper = out->after;
     const struct adjudicate_pack *pack = &paper->pack;
@@ -288,7 +290,7 @@ static void resolve(const struct outgoing *out)
         criteria[i].most = pack->criteria[i].max * scale;
         rows[i] = &criteria[i];
     }
-    prove(out, proof);
+    hash_result(out, proof);
     message.resolution = paper->resolution;
     message.passed = paper->result.passed;
     message.score_hundredths = (int32_t)paper->result.score;
@@ -304,7 +306,7 @@ static void resolve(const struct outgoing *out)
     wf_plan_send(out->plan, WF_MESSAGE_EXAM_RESOLVED, out->handle, &message.base);
 }
 
-static void tell_waiting(const struct outgoing *out, const char *state)
+static void send_waiting(const struct outgoing *out, const char *state)
 {
     char since[WF_DATE_TEXT];
     Endorse__V1__PaperWaiting waiting = ENDORSE__V1__PAPER_WAITING__INIT;
@@ -314,7 +316,7 @@ static void tell_waiting(const struct outgoing *out, const char *state)
     wf_plan_send(out->plan, WF_MESSAGE_PAPER_WAITING, out->handle, &waiting.base);
 }
 
-static void tell_intake(const struct outgoing *out)
+static void notify_intake(const struct outgoing *out)
 {
     Endorse__V1__PaperQuestioned questioned = ENDORSE__V1__PAPER_QUESTIONED__INIT;
     if (out->effects->questioned) {
@@ -323,9 +325,9 @@ static void tell_intake(const struct outgoing *out)
         wf_plan_send(out->plan, WF_MESSAGE_PAPER_QUESTIONED, out->handle, &questioned.base);
     }
     if (out->effects->waiting)
-        tell_waiting(out, paper_word(out->after));
+        send_waiting(out, paper_word(out->after));
     if (out->effects->released)
-        resolve(out);
+        send_result(out);
     if (out->effects->feedback || out->effects->withdraws) {
         Endorse__V1__FeedbackApproved approved = ENDORSE__V1__FEEDBACK_APPROVED__INIT;
         approved.text = (char *)(out->effects->withdraws ? "" : out->after->feedback.text);
@@ -334,7 +336,7 @@ static void tell_intake(const struct outgoing *out)
 }
 
 /* The entry for `exam list`: a status, never how many sheets are in. */
-static void list(const struct outgoing *out)
+static void write_list_entry(const struct outgoing *out)
 {
     char value[WF_ID_MAX + EXAM_NAME_MAX + 64];
     char since[WF_DATE_TEXT];
@@ -356,7 +358,7 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     struct outgoing out = {
         .service = service, .event = event, .after = after, .effects = effects, .plan = plan};
     out.handle = out.event->meta.self.id;
-    if (want_seats(&out, error))
+    if (create_seats(&out, error))
         return -1;
     order_seats(&out);
     if (out.effects->delayed[0])
@@ -365,13 +367,13 @@ int paper_plan(void *service, const void *before, const void *event, struct wf_v
     if (out.effects->put_text || out.effects->drop_text)
         change_text(&out);
     if (out.effects->needs)
-        tell_pool(&out);
-    tell_intake(&out);
+        notify_pool(&out);
+    notify_intake(&out);
     /* This comes after the result, so that intake never releases the old result in between. */
     if (paper_is_doubted(before) != paper_is_doubted(after))
-        tell_waiting(&out, paper_is_doubted(after) ? "doubted" : "settled");
+        send_waiting(&out, paper_is_doubted(after) ? "doubted" : "settled");
     if (out.effects->waiting || out.after->state == PAPER_VOID)
-        list(&out);
+        write_list_entry(&out);
     office_plan_paper(plan, out.handle, before, after);
     if (out.effects->gate) {
         struct exam_job job = {.kind = EXAM_JOB_GATE};

@@ -154,7 +154,7 @@ static json_t *event_json(enum wf_message message, const ProtobufCMessage *paylo
     case WF_MESSAGE_SEAT_TOLD: {
         const Endorse__V1__SeatTold *from = (const void *)payload;
         return from->kind == ENDORSE__V1__SEAT_TOLD_KIND__SEAT_TOLD_RESCORE
-                   ? appealed_json(true, true)
+                   ? appealed_json(/* rescore */ true, /* by_office */ true)
                    : NULL;
     }
     case WF_MESSAGE_COMMITTEE_CALLED:
@@ -191,7 +191,8 @@ static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes by
     size_t length = strlen(history->aggregate);
     (void)ms;
     (void)n;
-    /* A line starts with its aggregate, so lines of other aggregates are skipped without unpacking. */
+    /* Skips lines of other aggregates without unpacking them. A packed line starts with its aggregate: one byte of
+     * tag, one of length, and then the name. */
     if (bytes.length < length + 2 || bytes.data[1] != length ||
         memcmp(bytes.data + 2, history->aggregate, length) != 0)
         return true;
@@ -283,8 +284,8 @@ bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_
     json_t *value;
     bool same = wf_flag_in(theirs, "sound");
     if (!same) {
-        const char *said = json_string_value(json_object_get(theirs, "why"));
-        wf_format_text(why, TEXT_GATE_UNSOUND, {"reason", said});
+        const char *reason = json_string_value(json_object_get(theirs, "why"));
+        wf_format_text(why, TEXT_GATE_UNSOUND, {"reason", reason});
     }
     json_object_foreach(ours, member, value)
     {
@@ -299,20 +300,20 @@ bool exam_gate_compare(const struct paper *paper, const char *answer, struct wf_
 bool exam_gate_agrees(struct exam_service *service, const char *handle, const struct paper *paper,
                       char why[static EXAM_CERTIFICATE_MAX + 1])
 {
-    struct wf_buffer json = {0}, said = {0};
+    struct wf_buffer json = {0}, reason = {0};
     struct wf_error error = {0};
     bool agrees = false;
     if (!service->recheck)
-        wf_buffer_text(&said, TEXT_GATE_MISSING);
+        wf_buffer_text(&reason, TEXT_GATE_MISSING);
     else if (exam_gate_input(service, handle, paper, &json, &error))
-        wf_format_text(&said, TEXT_GATE_UNREADABLE, {"reason", error.text});
+        wf_format_text(&reason, TEXT_GATE_UNREADABLE, {"reason", error.text});
     else {
         char *answer = service->recheck((const char *)json.data);
-        agrees = answer && exam_gate_compare(paper, answer, &said);
+        agrees = answer && exam_gate_compare(paper, answer, &reason);
         free(answer);
     }
-    (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "%s", wf_buffer_string(&said));
-    wf_buffer_fini(&said);
+    (void)snprintf(why, EXAM_CERTIFICATE_MAX + 1, "%s", wf_buffer_string(&reason));
+    wf_buffer_fini(&reason);
     wf_buffer_fini(&json);
     return agrees;
 }

@@ -16,7 +16,8 @@ struct reasons {
     const char *handle;
     bool has_key;
     uint8_t key[32];
-    json_t *list, *ticketed; /* `ticketed` may be NULL */
+    json_t *list;     /* gets the unsealed reasons */
+    json_t *ticketed; /* gets the wrapped key in base64, as "ticket"; may be NULL */
 };
 
 static void take_key(void *context, struct wf_bytes member, struct wf_bytes value)
@@ -68,6 +69,8 @@ static void add_reason(struct reasons *reasons, const char *stored)
     wf_buffer_fini(&text);
 }
 
+/* Adds the reason from a journal line if it is an applied split, vote, or pin of this paper. Any other step, or a
+ * line that cannot be read, is skipped as if it were a tick. */
 static bool take_line(void *context, uint64_t ms, uint64_t n, struct wf_bytes bytes)
 {
     struct reasons *reasons = context;

@@ -59,17 +59,22 @@ static uint32_t places_of(const struct pool_paper *paper)
     return places;
 }
 
-static void add_paper(struct problem *problem, int32_t at)
+/* Adds a paper as an exam. Its present readers are always eligible. If it needs candidates, so is everyone who may
+ * read it, except for silent and passed-over readers who are not admitted yet. The exam has only the places that are
+ * filled or wanted, so `place` counts those, and `i` counts all of the paper's. */
+static void add_paper(struct problem *problem, int32_t paper_index)
 {
     const struct pool *pool = problem->pool;
-    const struct pool_paper *paper = &pool->papers[at];
+    const struct pool_paper *paper = &pool->papers[paper_index];
     uint32_t exam = problem->exam_count++, count = 0, place = 0;
     uint32_t *list = problem->lists + problem->listed;
     uint32_t readers[EXAM_SLOTS];
-    bool is_looked_at = problem->whole || pool_is_open(paper);
+    bool needs_candidates = problem->whole || pool_is_open(paper);
     for (int32_t i = 0; i < pool->reader_count; i++)
         if (pool_has_slot(paper, i) ||
-            (is_looked_at && pool_passed_at(paper, i) < problem->recalled[at] &&
+            (needs_candidates &&
+             pool_passed_at(paper, i) <
+                 problem->recalled[paper_index] && /* -1 if not passed over */
              (problem->answering || !pool_is_silent(pool, &pool->readers[i], problem->today)) &&
              pool_may_read(pool, paper, i, problem->today)))
             list[count++] = (uint32_t)i;
@@ -79,7 +84,7 @@ static void add_paper(struct problem *problem, int32_t at)
                                   .demand = places_of(paper),
                                   .listed = true,
                                   .eligible = {list, count}};
-    problem->papers[exam] = at;
+    problem->papers[exam] = paper_index;
     for (int32_t i = 0; i < EXAM_SLOTS; i++)
         if (paper->slots[i].wanted || paper->slots[i].reader != POOL_NOBODY)
             readers[place++] = paper->slots[i].reader == POOL_NOBODY
@@ -146,7 +151,8 @@ static void pose(struct problem *problem)
         add_closed(problem, i);
 }
 
-static void end(struct problem *problem)
+/* Frees what pose() made, and keeps the readers who were admitted for the next attempt. */
+static void clear_problem(struct problem *problem)
 {
     assignment_free(problem->plan);
     g_free(problem->reviewers);
@@ -162,16 +168,16 @@ static void end(struct problem *problem)
 /* Fills the empty places.  Returns false if a paper still lacks a reader. */
 static bool complete(const struct problem *problem)
 {
-    bool whole = true;
+    bool is_complete = true;
     for (uint32_t exam = 0; exam < problem->exam_count; exam++)
         if (pool_is_open(&problem->pool->papers[problem->papers[exam]]))
-            whole = assignment_complete(problem->plan, exam) == 0 && whole;
-    return whole;
+            is_complete = assignment_complete(problem->plan, exam) == 0 && is_complete;
+    return is_complete;
 }
 
 static void solve_whole(struct problem *problem)
 {
-    end(problem);
+    clear_problem(problem);
     problem->whole = true;
     pose(problem);
     (void)complete(problem);
@@ -249,7 +255,7 @@ static void take_rows(const struct problem *problem, struct pool_event *planned)
 
 /* How many readers each rule keeps from a paper. */
 struct barred {
-    int32_t qualified, conflict, held, away, recalibrating, kinds[8];
+    int32_t qualified, conflict, seated, away, recalibrating, kinds[8];
 };
 
 static void count_kinds(const struct pool_reader *reader, const struct pool_paper *paper,
@@ -278,16 +284,16 @@ static struct barred count_barred(const struct problem *problem, const struct po
             barred.conflict++;
             count_kinds(&pool->readers[i], paper, &barred);
         } else if (!pool_may_read(pool, paper, i, problem->today) && !pool_has_slot(paper, i)) {
-            bool held = pool_was_seated(pool, paper, i);
-            barred.held += held;
-            barred.recalibrating += !held && pool->readers[i].recalibrating;
-            barred.away += !held && !pool->readers[i].recalibrating;
+            bool was_seated = pool_was_seated(pool, paper, i);
+            barred.seated += was_seated;
+            barred.recalibrating += !was_seated && pool->readers[i].recalibrating;
+            barred.away += !was_seated && !pool->readers[i].recalibrating;
         }
     }
     return barred;
 }
 
-static void say_conflicts(const struct barred *barred, struct wf_buffer *out)
+static void format_conflicts(const struct barred *barred, struct wf_buffer *out)
 {
     static const char *const texts[8] = {
         [ENDORSE__V1__TOKEN_KIND__TOKEN_PERSON] = TEXT_SAME_PERSON,
@@ -327,9 +333,9 @@ static void write_certificate(const struct problem *problem,
     wf_format_text(&out, TEXT_SHORT, {"short", wf_number(found->shortage)},
                    {"qualified", wf_number(barred.qualified)});
     wf_buffer_text(&out, " ");
-    say_conflicts(&barred, &out);
+    format_conflicts(&barred, &out);
     wf_buffer_text(&out, " ");
-    wf_format_text(&out, TEXT_BARRED, {"held", wf_number(barred.held)},
+    wf_format_text(&out, TEXT_BARRED, {"held", wf_number(barred.seated)},
                    {"away", wf_number(barred.away)},
                    {"recalibrating", wf_number(barred.recalibrating)});
     wf_buffer_text(&out, " ");
@@ -381,5 +387,5 @@ void pool_choose(const struct pool *pool, wf_date today, bool repair, struct poo
     take_rows(&problem, planned);
     take_lacks(&problem, planned);
     g_free(problem.answering);
-    end(&problem);
+    clear_problem(&problem);
 }

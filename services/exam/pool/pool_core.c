@@ -10,6 +10,8 @@
 
 #include "wf_grid.h"
 
+enum { FULL_RETRY_MS = 60000 }; /* the wait of a card or a paper for which the pool has no room */
+
 struct pool_turn {
     const struct pool_event *event;
     wf_time now;
@@ -92,23 +94,23 @@ static void pool_new_seed(const struct pool_turn *turn)
 /* ---- giving and taking ---- */
 
 /* Removes the row and zeroes the freed one at the end. */
-static void drop_day(struct pool_reader *reader, int32_t at)
+static void drop_day(struct pool_reader *reader, int32_t index)
 {
     reader->given_count--;
-    memmove(&reader->given[at], &reader->given[at + 1],
-            (size_t)(reader->given_count - at) * sizeof reader->given[0]);
+    memmove(&reader->given[index], &reader->given[index + 1],
+            (size_t)(reader->given_count - index) * sizeof reader->given[0]);
     reader->given[reader->given_count] = (struct pool_given){0};
 }
 
-/* In a long window, several days share one row under the latest date, so their capacity can come
- * back a few days late. */
+/* Counts one seat for today in reader->given, after dropping the rows that have left the window. In a long window,
+ * several days share one row under the latest date, so their capacity can come back a few days late. */
 static void note_day(struct pool_reader *reader, wf_date today)
 {
-    int32_t together = 1 + reader->card.window_days / (POOL_DAYS_MAX - 1);
+    int32_t days_per_row = 1 + reader->card.window_days / (POOL_DAYS_MAX - 1);
     while (reader->given_count > 0 && reader->given[0].on <= today - reader->card.window_days)
         drop_day(reader, 0);
     int32_t last = reader->given_count - 1;
-    if (last >= 0 && (reader->given[last].on / together >= today / together ||
+    if (last >= 0 && (reader->given[last].on / days_per_row >= today / days_per_row ||
                       reader->given_count == POOL_DAYS_MAX)) {
         reader->given[last].on = reader->given[last].on > today ? reader->given[last].on : today;
         reader->given[last].seats++;
@@ -117,17 +119,18 @@ static void note_day(struct pool_reader *reader, wf_date today)
     reader->given[reader->given_count++] = (struct pool_given){.on = today, .seats = 1};
 }
 
-/* Inserts after the reader's other writers and shifts those of later readers. */
+/* Remembers that the reader has a paper of this writer. pool->authors holds all readers' writers, reader by reader,
+ * so those of later readers shift by one. */
 static void add_author(struct pool *pool, int32_t who, const struct pool_token *author)
 {
     struct pool_reader *reader = &pool->readers[who];
-    int32_t at = reader->author_at + reader->author_count;
+    int32_t index = reader->author_at + reader->author_count;
     if (pool->author_count == POOL_AUTHORS_MAX ||
         pool_tokens_common(&pool->authors[reader->author_at], reader->author_count, author, 1))
         return;
-    memmove(&pool->authors[at + 1], &pool->authors[at],
-            (size_t)(pool->author_count - at) * sizeof *author);
-    pool->authors[at] = *author;
+    memmove(&pool->authors[index + 1], &pool->authors[index],
+            (size_t)(pool->author_count - index) * sizeof *author);
+    pool->authors[index] = *author;
     pool->author_count++;
     reader->author_count++;
     for (int32_t i = who + 1; i < pool->reader_count; i++)
@@ -137,15 +140,15 @@ static void add_author(struct pool *pool, int32_t who, const struct pool_token *
 static void drop_author(struct pool *pool, int32_t who, const struct pool_token *author)
 {
     struct pool_reader *reader = &pool->readers[who];
-    int32_t at = reader->author_at, end = at + reader->author_count;
-    while (at < end && !pool_tokens_common(&pool->authors[at], 1, author, 1))
-        at++;
-    if (at == end)
+    int32_t index = reader->author_at, end = index + reader->author_count;
+    while (index < end && !pool_tokens_common(&pool->authors[index], 1, author, 1))
+        index++;
+    if (index == end)
         return;
     pool->author_count--;
     reader->author_count--;
-    memmove(&pool->authors[at], &pool->authors[at + 1],
-            (size_t)(pool->author_count - at) * sizeof *author);
+    memmove(&pool->authors[index], &pool->authors[index + 1],
+            (size_t)(pool->author_count - index) * sizeof *author);
     pool->authors[pool->author_count] = (struct pool_token){0};
     for (int32_t i = who + 1; i < pool->reader_count; i++)
         pool->readers[i].author_at--;
@@ -163,14 +166,14 @@ static void each_author(struct pool *pool, const struct pool_paper *paper, int32
  * full, its first reader is dropped from it. */
 static void pass_over(struct pool_paper *paper, int32_t reader, wf_date again_on)
 {
-    int32_t at = pool_passed_at(paper, reader);
-    if (at >= 0 && paper->passed[at].again_on > again_on)
-        again_on = paper->passed[at].again_on;
-    if (at < 0)
-        at = paper->passed_count < POOL_PASSED_MAX ? paper->passed_count++ : 0;
+    int32_t index = pool_passed_at(paper, reader);
+    if (index >= 0 && paper->passed[index].again_on > again_on)
+        again_on = paper->passed[index].again_on;
+    if (index < 0)
+        index = paper->passed_count < POOL_PASSED_MAX ? paper->passed_count++ : 0;
     int32_t last = paper->passed_count - 1;
-    memmove(&paper->passed[at], &paper->passed[at + 1],
-            (size_t)(last - at) * sizeof paper->passed[0]);
+    memmove(&paper->passed[index], &paper->passed[index + 1],
+            (size_t)(last - index) * sizeof paper->passed[0]);
     paper->passed[last] = (struct pool_passed){reader, again_on};
 }
 
@@ -191,7 +194,7 @@ static void note_missed(const struct pool_turn *turn, struct pool_paper *paper,
         pool->readers[slot->reader].silent_until = turn->today + POOL_SILENT_DAYS;
 }
 
-static void pool_note_held(struct pool_paper *paper, int32_t reader)
+static void note_seating(struct pool_paper *paper, int32_t reader)
 {
     for (int32_t i = 0; i < paper->seating_count; i++)
         if (paper->seatings[i].reader == reader)
@@ -208,7 +211,7 @@ static void pool_note_seat(const struct pool_turn *turn, struct pool_paper *pape
     note_day(reader, turn->today);
     reader->seats++;
     each_author(turn->pool, paper, who, add_author);
-    pool_note_held(paper, who);
+    note_seating(paper, who);
 }
 
 static void give(const struct pool_turn *turn, int32_t at, int32_t place, int32_t who)
@@ -246,8 +249,8 @@ static void pool_take(struct pool *pool, struct pool_slot *slot)
 enum {
     FIRST_SEATS = 5,    /* one of a reader's first five seats is a calibration */
     APPEAL_READERS = 3, /* keep a pair and a third for an appeal */
-    OUT_OF_LAST = 2,
-    GOOD_AGAIN = 2
+    MISSES_TO_RECALIBRATE = 2,
+    GOOD_TO_RESUME = 2
 };
 
 /* Keeps the draws of one step independent. */
@@ -267,13 +270,13 @@ static uint64_t mixed(uint64_t number)
 
 /* Draws from the event's entropy: unpredictable, but the same in a replay. */
 static uint32_t draw(const struct pool_turn *turn, enum purpose purpose, int32_t who,
-                     int32_t turn_of, uint32_t below)
+                     int32_t draw_index, uint32_t below)
 {
     uint64_t words[2];
     memcpy(words, turn->event->meta.entropy, sizeof words);
-    uint64_t place =
-        (uint64_t)purpose << 60 | (uint64_t)(uint32_t)who << 32 | (uint64_t)(uint32_t)turn_of;
-    return (uint32_t)(mixed(words[0] ^ mixed(words[1] ^ mixed(place))) % below);
+    uint64_t stream =
+        (uint64_t)purpose << 60 | (uint64_t)(uint32_t)who << 32 | (uint64_t)(uint32_t)draw_index;
+    return (uint32_t)(mixed(words[0] ^ mixed(words[1] ^ mixed(stream))) % below);
 }
 
 /* ---- calibration: the shelf ---- */
@@ -352,7 +355,7 @@ static bool admit(const struct pool_turn *turn, int32_t at)
     return true;
 }
 
-static bool is_among_held(const struct pool_event *event, const char *reader)
+static bool is_reported_seated(const struct pool_event *event, const char *reader)
 {
     for (int32_t i = 0; i < event->held_count; i++)
         if (strcmp(event->held[i].id, reader) == 0)
@@ -361,12 +364,12 @@ static bool is_among_held(const struct pool_event *event, const char *reader)
 }
 
 /* Takes back calibrations that the paper turned down because it was paused or in doubt. */
-static void settle(const struct pool_turn *turn, int32_t at)
+static void take_back_refused_lendings(const struct pool_turn *turn, int32_t at)
 {
     for (int32_t i = 0; i < turn->pool->reader_count; i++) {
         struct pool_reader *reader = &turn->pool->readers[i];
         if (reader->lent.paper == at + 1 && reader->lent.choice <= turn->event->seen &&
-            !is_among_held(turn->event, reader->id)) {
+            !is_reported_seated(turn->event, reader->id)) {
             forget_lent(reader);
             reader->owed = true;
         }
@@ -382,7 +385,7 @@ static bool pool_shelve(const struct pool_turn *turn, int32_t at)
     paper->calibrates = true;
     paper->resting = turn->event->resting;
     paper->lent = paper->lent > turn->event->lent ? paper->lent : turn->event->lent;
-    settle(turn, at);
+    take_back_refused_lendings(turn, at);
     return true;
 }
 
@@ -424,7 +427,8 @@ static int32_t choose_paper(const struct pool_turn *turn, int32_t who, int32_t w
     return -1;
 }
 
-static void tell(const struct pool_turn *turn, int32_t at, int32_t who, enum pool_why why)
+static void notify_lent_paper(const struct pool_turn *turn, int32_t at, int32_t who,
+                              enum pool_why why)
 {
     struct pool_effects *effects = turn->effects;
     uint64_t choice = ++turn->pool->papers[at].choice;
@@ -443,7 +447,7 @@ static bool lend(const struct pool_turn *turn, int32_t who, int32_t work)
     struct pool_paper *paper = &turn->pool->papers[at];
     pool_note_seat(turn, paper, who);
     paper->lent++;
-    tell(turn, at, who, POOL_WHY_NONE);
+    notify_lent_paper(turn, at, who, POOL_WHY_NONE);
     reader->lent = (struct pool_lent){.paper = at + 1, .choice = paper->choice, .on = turn->today};
     reader->owed = false;
     return true;
@@ -451,7 +455,7 @@ static bool lend(const struct pool_turn *turn, int32_t who, int32_t work)
 
 /* The first calibration follows seat n with probability 1 / (5 - n), so it is equally likely to be
  * the second to fifth seat.  Later ones follow the configured percentage. */
-static bool is_due(const struct pool_turn *turn, int32_t who, int32_t turn_of)
+static bool is_due(const struct pool_turn *turn, int32_t who, int32_t draw_index)
 {
     const struct pool_reader *reader = &turn->pool->readers[who];
     int32_t percent = turn->event->calibration_percent;
@@ -459,8 +463,8 @@ static bool is_due(const struct pool_turn *turn, int32_t who, int32_t turn_of)
     if (percent <= 0 || percent >= 100)
         return false;
     if (reader->calibrations == 0 && !reader->lent.paper)
-        return left <= 1 || draw(turn, PURPOSE_DUE, who, turn_of, (uint32_t)left) == 0;
-    return draw(turn, PURPOSE_DUE, who, turn_of, 100 - (uint32_t)percent) < (uint32_t)percent;
+        return left <= 1 || draw(turn, PURPOSE_DUE, who, draw_index, (uint32_t)left) == 0;
+    return draw(turn, PURPOSE_DUE, who, draw_index, 100 - (uint32_t)percent) < (uint32_t)percent;
 }
 
 static void pool_calibrate(const struct pool_turn *turn, const struct pool_placed *placed,
@@ -494,7 +498,7 @@ static void pool_vacate_lent(const struct pool_turn *turn)
             pool_why_not(turn->pool, &turn->pool->papers[at], i, reader->lent.on, turn->today);
         if (why == POOL_WHY_NONE || (why == POOL_WHY_UNQUALIFIED && reader->lent.opened))
             continue;
-        tell(turn, at, i, why);
+        notify_lent_paper(turn, at, i, why);
         forget_lent(reader);
     }
 }
@@ -517,11 +521,11 @@ static void judge(const struct pool_turn *turn, struct pool_reader *reader, bool
     reader->within += within;
     reader->outside = (reader->outside << 1 | !within) & ((1 << POOL_CALIBRATIONS) - 1);
     reader->good_in_a_row = within ? reader->good_in_a_row + 1 : 0;
-    if (reader->recalibrating && reader->good_in_a_row >= GOOD_AGAIN) {
+    if (reader->recalibrating && reader->good_in_a_row >= GOOD_TO_RESUME) {
         reader->recalibrating = false;
         reader->outside = 0;
         pool_retry_lacking(turn->pool);
-    } else if (count_bits(reader->outside) >= OUT_OF_LAST) {
+    } else if (count_bits(reader->outside) >= MISSES_TO_RECALIBRATE) {
         reader->recalibrating = true;
     }
 }
@@ -678,7 +682,7 @@ static void vacate(const struct pool_turn *turn, int32_t at)
 
 /* Tells the paper that a reader has left.  Their place stays as it is until the paper answers,
  * because only the paper knows whether their sheet is locked. */
-static void tell_left(const struct pool_turn *turn, int32_t at, int32_t reader)
+static void notify_reader_left(const struct pool_turn *turn, int32_t at, int32_t reader)
 {
     for (int32_t place = 0; place < EXAM_SLOTS; place++) {
         if (turn->pool->papers[at].slots[place].reader != reader)
@@ -688,7 +692,7 @@ static void tell_left(const struct pool_turn *turn, int32_t at, int32_t reader)
     }
 }
 
-static bool has(const struct pool_seating *rows, int32_t count, int32_t reader)
+static bool has_reader(const struct pool_seating *rows, int32_t count, int32_t reader)
 {
     for (int32_t i = 0; i < count; i++)
         if (rows[i].reader == reader)
@@ -696,35 +700,36 @@ static bool has(const struct pool_seating *rows, int32_t count, int32_t reader)
     return false;
 }
 
-static bool is_named(const struct pool *pool, int32_t reader)
+static bool is_named_by_a_paper(const struct pool *pool, int32_t reader)
 {
     for (int32_t i = 0; i < pool->paper_count; i++) {
         const struct pool_paper *paper = &pool->papers[i];
         for (int32_t place = 0; paper->handle[0] && place < EXAM_SLOTS; place++)
             if (paper->slots[place].reader == reader)
                 return true;
-        if (has(paper->seatings, paper->seating_count, reader) ||
-            pool_passed_at(paper, reader) >= 0 || has(paper->pinned, paper->pinned_count, reader))
+        if (has_reader(paper->seatings, paper->seating_count, reader) ||
+            pool_passed_at(paper, reader) >= 0 ||
+            has_reader(paper->pinned, paper->pinned_count, reader))
             return true;
     }
     return false;
 }
 
-/* Finds a place for a new reader.  Only one who left without ever having a seat is replaced,
- * because the pool must remember whose papers a reader saw (invariant E2). */
-static int32_t free_reader(struct pool *pool)
+/* Returns the index for a new reader, or POOL_NOBODY. In a full pool, only an inactive reader who never had a seat
+ * is replaced, because the pool must remember whose papers a reader saw (invariant E2). */
+static int32_t allocate_reader(struct pool *pool)
 {
-    int32_t place = pool->reader_count;
-    for (int32_t i = 0; i < pool->reader_count && place == POOL_READERS_MAX; i++)
-        if (!pool->readers[i].card.active && pool->readers[i].seats == 0 && !is_named(pool, i))
-            place = i;
-    if (place == POOL_READERS_MAX)
+    int32_t who = pool->reader_count;
+    for (int32_t i = 0; i < pool->reader_count && who == POOL_READERS_MAX; i++)
+        if (!pool->readers[i].card.active && pool->readers[i].seats == 0 &&
+            !is_named_by_a_paper(pool, i))
+            who = i;
+    if (who == POOL_READERS_MAX)
         return POOL_NOBODY;
-    pool->readers[place] = (struct pool_reader){.author_at = place < pool->reader_count
-                                                                 ? pool->readers[place].author_at
-                                                                 : pool->author_count};
-    pool->reader_count += place == pool->reader_count;
-    return place;
+    pool->readers[who] = (struct pool_reader){
+        .author_at = who < pool->reader_count ? pool->readers[who].author_at : pool->author_count};
+    pool->reader_count += who == pool->reader_count;
+    return who;
 }
 
 /* When a reader removes a name from the people they know, it still bars them from the papers
@@ -743,20 +748,21 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
     const struct pool_event *event = turn->event;
-    int32_t at = pool_reader_of(pool, event->reader);
+    int32_t who = pool_reader_of(pool, event->reader);
     if (event->too_large)
         return wf_refused(POOL_BECAUSE_CARD_TOO_LARGE);
-    if (at == POOL_NOBODY)
-        at = free_reader(pool);
-    if (at == POOL_NOBODY) /* the pool is full: only this card is retried later */
-        return wf_later(60000);
-    memcpy(pool->readers[at].id, event->reader, sizeof event->reader);
-    keep_avoiding(pool, at, &event->card);
-    pool->readers[at].card = event->card;
-    /* A reader who gets no offers cannot open one, so saving their details is an answer too. */
+    if (who == POOL_NOBODY)
+        who = allocate_reader(pool);
+    if (who == POOL_NOBODY) /* the pool is full: only this card is retried later */
+        return wf_later(FULL_RETRY_MS);
+    memcpy(pool->readers[who].id, event->reader, sizeof event->reader);
+    keep_avoiding(pool, who, &event->card);
+    pool->readers[who].card = event->card;
+    /* Clears the reader's missed offers if they have saved their details since the last one. A reader who gets no
+     * offers cannot open one, so this counts as an answer too. */
     if (event->answered_on > 0 &&
-        event->answered_on >= pool->readers[at].silent_until - POOL_SILENT_DAYS)
-        pool->readers[at].missed = 0;
+        event->answered_on >= pool->readers[who].silent_until - POOL_SILENT_DAYS)
+        pool->readers[who].missed = 0;
     if (pool->seed_count == 0)
         pool_new_seed(turn);
     pool_changed(turn);
@@ -765,7 +771,7 @@ static struct wf_verdict rule_take_card(const struct pool_turn *turn)
         if (pool->papers[i].handle[0])
             vacate(turn, i);
         if (pool->papers[i].handle[0] && event->has_left)
-            tell_left(turn, i, at);
+            notify_reader_left(turn, i, who);
     }
     pool_vacate_lent(turn);
     pool_recalibrate(turn);
@@ -871,7 +877,7 @@ static void describe_paper(const struct pool_turn *turn, struct pool_paper *pape
     for (int32_t i = 0; i < event->held_count; i++) {
         int32_t reader = pool_reader_of(turn->pool, event->held[i].id);
         if (reader != POOL_NOBODY)
-            pool_note_held(paper, reader);
+            note_seating(paper, reader);
     }
     take_names(turn->pool, event->pinned, event->pinned_count, paper->pinned, &paper->pinned_count,
                POOL_PINNED_MAX);
@@ -886,7 +892,7 @@ static void free_unopened(const struct pool_turn *turn, struct pool_paper *paper
         return;
     for (int32_t i = paper->seating_count; i-- > 0;) {
         int32_t who = paper->seatings[i].reader;
-        if (is_among_held(turn->event, pool->readers[who].id)) {
+        if (is_reported_seated(turn->event, pool->readers[who].id)) {
             each_author(pool, paper, who, add_author);
         } else if (!pool_has_slot(paper, who) &&
                    pool->readers[who].lent.paper != paper - pool->papers + 1) {
@@ -924,26 +930,28 @@ static void want_nobody(const struct pool_turn *turn, int32_t at)
         end_paper(turn, at);
 }
 
-static int32_t free_paper(struct pool *pool)
+/* Returns the index for a new paper: an unused row, a new one, or that of a paper evicted from the shelf. Returns -1
+ * if there is none. */
+static int32_t allocate_paper(struct pool *pool)
 {
-    int32_t place = pool_paper_of(pool, "");
-    if (place < 0 && pool->paper_count < POOL_PAPERS_MAX)
-        place = pool->paper_count++;
-    return place < 0 ? pool_clear_shelf(pool) : place;
+    int32_t at = pool_paper_of(pool, "");
+    if (at < 0 && pool->paper_count < POOL_PAPERS_MAX)
+        at = pool->paper_count++;
+    return at < 0 ? pool_clear_shelf(pool) : at;
 }
 
 static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
 {
     struct pool *pool = turn->pool;
-    bool over = turn->event->round == 0;
+    bool needs_no_readers = turn->event->round == 0;
     int32_t at = pool_paper_of(pool, turn->event->meta.from.id);
-    if (at < 0 && over && !turn->event->calibrates)
+    if (at < 0 && needs_no_readers && !turn->event->calibrates)
         return wf_ignored();
     if (at < 0)
-        at = free_paper(pool);
+        at = allocate_paper(pool);
     if (at < 0)
-        return over ? wf_ignored() : wf_later(60000);
-    if (over)
+        return needs_no_readers ? wf_ignored() : wf_later(FULL_RETRY_MS);
+    if (needs_no_readers)
         want_nobody(turn, at);
     else
         want_readers(turn, at);
@@ -958,8 +966,8 @@ static struct wf_verdict rule_take_needs(const struct pool_turn *turn)
 /* ---- notices ---- */
 
 /* The pool knows no seats, so it reports a late email to each paper that the reader has. */
-static struct wf_verdict tell_delay(const struct pool_turn *turn, int32_t reader,
-                                    const struct exam_delay *delay)
+static struct wf_verdict report_delay(const struct pool_turn *turn, int32_t reader,
+                                      const struct exam_delay *delay)
 {
     const struct pool *pool = turn->pool;
     turn->effects->delay = *delay;
@@ -975,37 +983,38 @@ static struct wf_verdict tell_delay(const struct pool_turn *turn, int32_t reader
 static struct wf_verdict rule_pass_delay(const struct pool_turn *turn)
 {
     const struct exam_delay *delay = &turn->event->delay;
-    int32_t at = pool_reader_of(turn->pool, delay->reader);
-    if (at == POOL_NOBODY)
+    int32_t who = pool_reader_of(turn->pool, delay->reader);
+    if (who == POOL_NOBODY)
         return wf_ignored();
-    struct pool_reader *reader = &turn->pool->readers[at];
+    struct pool_reader *reader = &turn->pool->readers[who];
     if (reader->noticed_due == delay->due) {
         reader->noticed_waiting = delay->waiting;
         reader->noticed_due += delay->days; /* the extended deadline */
     }
-    return tell_delay(turn, at, delay);
+    return report_delay(turn, who, delay);
 }
 
-/* A seat that is announced by an email already sent also gets that email's delay. */
-static struct wf_verdict share_notice(const struct pool_turn *turn, int32_t at)
+/* Handles a seat that an earlier email of today already announces. If that email is still waiting, the reader's
+ * papers hear of the delay. */
+static struct wf_verdict share_notice(const struct pool_turn *turn, int32_t who)
 {
-    const struct pool_reader *reader = &turn->pool->readers[at];
+    const struct pool_reader *reader = &turn->pool->readers[who];
     struct exam_delay delay = {.due = reader->noticed_due, .waiting = true};
     memcpy(delay.reader, reader->id, sizeof delay.reader);
-    return reader->noticed_waiting ? tell_delay(turn, at, &delay) : wf_ignored();
+    return reader->noticed_waiting ? report_delay(turn, who, &delay) : wf_ignored();
 }
 
 /* Seats on the same day share one email: the number of emails would reveal how many papers came. */
 static struct wf_verdict rule_notice(const struct pool_turn *turn)
 {
     const struct pool_event *event = turn->event;
-    int32_t at = pool_reader_of(turn->pool, event->reader);
-    if (at == POOL_NOBODY)
+    int32_t who = pool_reader_of(turn->pool, event->reader);
+    if (who == POOL_NOBODY)
         return wf_ignored();
-    struct pool_reader *reader = &turn->pool->readers[at];
+    struct pool_reader *reader = &turn->pool->readers[who];
     if (reader->noticed_kind == event->notice && reader->noticed_on == turn->today &&
         reader->noticed_due == event->due)
-        return share_notice(turn, at);
+        return share_notice(turn, who);
     reader->noticed_waiting = false;
     reader->noticed_kind = event->notice;
     reader->noticed_on = turn->today;
@@ -1026,7 +1035,9 @@ static struct pool_slot *reported_slot(const struct pool_turn *turn, int32_t at)
     return NULL;
 }
 
-/* Both readers of a paper are often late on the same day, and one spare reader replaces only one. */
+/* Decides whether an overdue seat is replaced: if its reader no longer has the place, if that was already granted
+ * today, or if there is a spare reader. `replaced_on` notes the grant, because both readers of a paper are often
+ * late on the same day, and one spare reader replaces only one. */
 static struct wf_verdict rule_judge_overdue(const struct pool_turn *turn)
 {
     int32_t at = pool_paper_of(turn->pool, turn->event->handle);
@@ -1039,7 +1050,8 @@ static struct wf_verdict rule_judge_overdue(const struct pool_turn *turn)
     return wf_applied();
 }
 
-/* The paper's report of the empty place can come before or after this. */
+/* Notes that a reader declined, which is an answer and so clears their missed offers. The paper's report of the
+ * empty place can come before or after this, so they may no longer have the place. */
 static struct wf_verdict rule_note_declined(const struct pool_turn *turn)
 {
     int32_t reader = pool_reader_of(turn->pool, turn->event->reader);
