@@ -74,8 +74,9 @@ static int refuse(const char *name, const char *what, char path[static WF_PATH_M
 }
 
 /* value: NULL if the event does not have it. */
-static int take(const struct attribute *attribute, const char *value, struct wf_cloudevent *event,
-                char path[static WF_PATH_MAX], struct wf_error *error)
+static int take_attribute(const struct attribute *attribute, const char *value,
+                          struct wf_cloudevent *event, char path[static WF_PATH_MAX],
+                          struct wf_error *error)
 {
     if (!value && !attribute->required)
         return 0;
@@ -90,8 +91,9 @@ static int take(const struct attribute *attribute, const char *value, struct wf_
     return 0;
 }
 
-/* An unreadable traceparent is ignored and a new trace starts.  From a later version, only the fields
- * of version 00 are used (W3C Trace Context 3.2.2). */
+/* Copies a valid traceparent into the event.  Any other is ignored, and a new trace starts.  The version "ff" is
+ * invalid.  A version above 00 may have more fields after a hyphen; they are dropped, and the rest is stored as
+ * version 00 (W3C Trace Context 3.2.2). */
 static void take_trace(const char *value, struct wf_cloudevent *event)
 {
     enum { LENGTH = 55, VERSION = 2 };
@@ -135,8 +137,8 @@ static int take_members(json_t *object, struct wf_cloudevent *event, char path[s
         bool absent = !member || json_is_null(member);
         if (!absent && !json_is_string(member))
             return refuse(attributes[i].name, "must be a string", path, error);
-        if (take(&attributes[i], absent ? NULL : json_string_value(member), event, path, error) !=
-            0)
+        if (take_attribute(&attributes[i], absent ? NULL : json_string_value(member), event, path,
+                           error) != 0)
             return -1;
     }
     take_trace(json_string_value(json_object_get(object, "traceparent")), event);
@@ -223,7 +225,7 @@ int wf_cloudevent_read_binary(wf_header_f *get, void *context, struct wf_cloudev
             return refuse(attributes[i].name,
                           "is too long, or its quotes or percent signs are not well formed", path,
                           error);
-        if (take(&attributes[i], header ? value : NULL, event, path, error) != 0)
+        if (take_attribute(&attributes[i], header ? value : NULL, event, path, error) != 0)
             return -1;
     }
     const char *trace = get(context, "ce-traceparent");

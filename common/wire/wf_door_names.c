@@ -24,6 +24,8 @@ static size_t likeness(const char *typed, const char *type)
     return 2000 * shared / (strlen(typed) + strlen(type));
 }
 
+/* Lists the SIMILAR event types that are most like `typed`, the closest first.  This is an insertion sort, and the
+ * extra slot of `best` takes the type that drops out. */
 static void list_types(const char *typed, struct wf_buffer *names)
 {
     const char *best[SIMILAR + 1] = {0};
@@ -75,9 +77,10 @@ static const ProtobufCFieldDescriptor *first_field(const ProtobufCMessageDescrip
     return wf_json_field(message, name);
 }
 
-/* True if the path ends in a name that is no field. */
-static bool say_names(const ProtobufCMessageDescriptor *message, const char *path,
-                      struct wf_buffer *text)
+/* Follows `path` into the message, and appends the names that are valid where it ends: the message's fields, or an
+ * enumeration's values.  Returns true if the path has a name that is no field. */
+static bool format_valid_names(const ProtobufCMessageDescriptor *message, const char *path,
+                               struct wf_buffer *text)
 {
     const ProtobufCFieldDescriptor *field = first_field(message, path);
     const char *rest = strchr(path, '.');
@@ -91,7 +94,7 @@ static bool say_names(const ProtobufCMessageDescriptor *message, const char *pat
         list_choices(field->descriptor, &names);
         wf_format_text(text, TEXT_CHOICES, {"names", wf_buffer_string(&names)});
     } else if (field->type == PROTOBUF_C_TYPE_MESSAGE && rest) {
-        is_unknown = say_names(field->descriptor, rest + 1, text);
+        is_unknown = format_valid_names(field->descriptor, rest + 1, text);
     }
     wf_buffer_fini(&names);
     return is_unknown;
@@ -108,7 +111,7 @@ const char *wf_door_event_explain(const char *type, const char *path, const stru
         list_types(type, &names);
         wf_format_text(&more, TEXT_SIMILAR_TYPES, {"names", wf_buffer_string(&names)});
     } else if (row->descriptor && strncmp(path, data, strlen(data)) == 0) {
-        is_unknown = say_names(row->descriptor, path + strlen(data), &more);
+        is_unknown = format_valid_names(row->descriptor, path + strlen(data), &more);
     }
     wf_buffer_text(text, error->text);
     if (more.length)

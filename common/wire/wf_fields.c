@@ -55,6 +55,8 @@ static struct {
 static const struct wf_field_row *pool[2 * ROW_COUNT];
 static pthread_once_t filled = PTHREAD_ONCE_INIT;
 
+/* Returns the descriptor's slot, or the free slot where it belongs.  It uses Knuth's multiplicative hash and linear
+ * probing, so SLOTS must exceed the number of message types that have rows. */
 static size_t find_slot(const ProtobufCMessageDescriptor *descriptor)
 {
     size_t at = ((uintptr_t)descriptor / sizeof(void *)) * 2654435761u >> 7;

@@ -22,6 +22,8 @@ static bool is_noncharacter(gunichar c)
     return (c >= 0xfdd0 && c <= 0xfdef) || (c & 0xfffe) == 0xfffe;
 }
 
+/* Matches the C1 controls, the line and paragraph separators, the bidirectional embeddings, overrides, and isolates,
+ * and the noncharacters. */
 static bool is_hidden(gunichar c)
 {
     return (c >= 0x80 && c < 0xa0) || c == 0x2028 || c == 0x2029 || (c >= 0x202a && c <= 0x202e) ||
@@ -141,6 +143,7 @@ static bool is_hex_run(const char *text, size_t length)
     return strspn(text, DIGIT "abcdef") >= length;
 }
 
+/* The form is "00-<trace ID, 32 hex digits>-<parent ID, 16>-<flags, 2>", and neither ID may be all zeros. */
 bool wf_text_is_traceparent(const char *text)
 {
     static const char no_trace[] = "00000000000000000000000000000000";

@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-/* Types cannot nest deeper than the schema does (a test proves that no type contains itself). */
 enum { VARINT_MAX = 10, FIELD_NUMBER_MAX = (1 << 29) - 1 };
 
 struct cursor {
@@ -19,6 +18,7 @@ static bool read_varint(struct cursor *cursor, uint64_t *value)
     for (unsigned i = 0; i < VARINT_MAX && cursor->at < cursor->end; i++) {
         uint8_t byte = *cursor->at++;
         *value |= (uint64_t)(byte & 0x7f) << (7 * i);
+        /* A byte without the high bit is the last.  A tenth byte has room only for bit 63. */
         if (byte < 0x80)
             return i < VARINT_MAX - 1 || byte <= 1;
     }
@@ -58,6 +58,7 @@ static bool next_piece(const ProtobufCMessageDescriptor *descriptor, struct curs
 {
     uint64_t tag = 0;
     uint64_t value = 0;
+    /* A tag holds the wire type in its low three bits, and the field number above them. */
     if (!read_varint(cursor, &tag) || tag >> 3 == 0 || tag >> 3 > FIELD_NUMBER_MAX)
         return false;
     *piece = (struct piece){.field = find_field(descriptor, tag >> 3)};
@@ -85,6 +86,7 @@ static bool has_type(const struct piece *piece, ProtobufCType type)
     return piece->field && piece->delimited && piece->field->type == type;
 }
 
+/* The recursion is only as deep as the schema, since no type contains itself (a test proves that). */
 enum wf_scan wf_scan(const ProtobufCMessageDescriptor *descriptor, struct wf_bytes bytes)
 {
     enum wf_scan result = WF_SCAN_GOOD;

@@ -340,14 +340,17 @@ static bool is_due(const struct audit *audit, wf_time now)
     return audit->is_in_cycle || is_last || now >= audit->next_cycle;
 }
 
-/* The index is only a cache: copying continues if it fails.  -1: the writer has failed. */
+/* Advances the index if it is behind, if the next check of the files is due, or if its findings have not been judged
+ * and neither a cycle nor the slow pass is running.  Once the index is current and both are idle, acts on the damage
+ * that it found.  The index is only a cache, so copying continues if it fails.  Returns -1 only if the writer has
+ * failed. */
 static int follow_index(struct audit *audit, wf_time now, struct wf_error *error)
 {
     struct wf_error cause = {0};
-    bool is_wanted = audit->is_index_behind || now >= audit->next_look ||
-                     (audit->followed && !audit->is_judged && !audit->is_passing &&
-                      !audit->is_in_cycle && audit->index);
-    if (!is_wanted)
+    bool needs_index_work = audit->is_index_behind || now >= audit->next_look ||
+                            (audit->followed && !audit->is_judged && !audit->is_passing &&
+                             !audit->is_in_cycle && audit->index);
+    if (!needs_index_work)
         return 0;
     if (audit_follow_index(audit, &cause))
         fail(audit, &cause);
@@ -428,6 +431,8 @@ static wf_time work(struct audit *audit, wf_time now)
     return audit->is_index_behind ? now : MIN(next, audit->next_look);
 }
 
+/* Tries to lock the folder, and returns true if the writer can go on.  If someone else has changed the files, such
+ * as a repair, it closes them so that they are read again. */
 static bool begin_turn(struct audit *audit)
 {
     enum audit_turn turn = audit_writer_begin_turn(audit->writer);
@@ -517,6 +522,7 @@ static void watch_backup(struct audit *audit)
 
 wf_time audit_turn(struct audit *audit, wf_time now)
 {
+    /* The backups are checked on the schedule of the memory check, which audit_memory_turn advances. */
     if (now >= audit->next_memory)
         watch_backup(audit);
     wf_time copy = copy_turn(audit, now), memory = audit_memory_turn(audit, now);

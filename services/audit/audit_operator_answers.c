@@ -9,14 +9,14 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { TOLD_MAX = 200 }; /* an answer lists at most this many alarms, oldest first */
+enum { LISTED_ALARMS_MAX = 200 }; /* an answer lists at most this many alarms, oldest first */
 
-struct told {
+struct listed_alarm {
     Endorse__V1__AuditAlarm row;
     char stream[AUDIT_STREAM_NAME], entry[48];
 };
 
-static void fill(struct told *report, const struct audit_alarm *alarm)
+static void fill_alarm(struct listed_alarm *report, const struct audit_alarm *alarm)
 {
     endorse__v1__audit_alarm__init(&report->row);
     audit_stream_name(alarm->stream, report->stream);
@@ -34,8 +34,8 @@ static void fill(struct told *report, const struct audit_alarm *alarm)
 
 static void answer_state(const struct audit *audit, struct wf_buffer *reply)
 {
-    struct told report[TOLD_MAX];
-    Endorse__V1__AuditAlarm *rows[TOLD_MAX];
+    struct listed_alarm report[LISTED_ALARMS_MAX];
+    Endorse__V1__AuditAlarm *rows[LISTED_ALARMS_MAX];
     Endorse__V1__AuditState answer = ENDORSE__V1__AUDIT_STATE__INIT;
     bool has_state = audit->writer && !audit->is_reading;
     answer.state = (char *)audit_word(audit);
@@ -45,8 +45,8 @@ static void answer_state(const struct audit *audit, struct wf_buffer *reply)
     if (has_state) {
         const struct audit_state *state = audit_writer_state(audit->writer);
         answer.generation = state->generation;
-        for (size_t i = 0; i < state->open_count && i < TOLD_MAX; i++) {
-            fill(&report[i], &state->open[i]);
+        for (size_t i = 0; i < state->open_count && i < LISTED_ALARMS_MAX; i++) {
+            fill_alarm(&report[i], &state->open[i]);
             rows[answer.n_alarms++] = &report[i].row;
         }
     }

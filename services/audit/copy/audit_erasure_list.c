@@ -25,111 +25,114 @@
 #define ACCOUNT(name) ENDORSE__V1__ACCOUNT_ACT_KIND__ACCOUNT_ACT_##name
 #define ORDER(name) ENDORSE__V1__READER_ORDER_KIND__READER_ORDER_##name
 
-struct noting {
+/* One journal line, and in `text` the entries that it adds to the list.  `id` is the ID of its aggregate. */
+struct entries {
     const struct audit_line *location;
     const Endorse__V1__JournalLine *line;
     const char *id;
     struct wf_buffer text;
 };
 
-static void add_change(struct noting *noting, const char *right, const char *value)
+/* Adds an entry that sets `right` to `value`, unless the line was not applied or its key marks it as a repeat. */
+static void add_change(struct entries *entries, const char *right, const char *value)
 {
-    const Endorse__V1__JournalLine *line = noting->line;
+    const Endorse__V1__JournalLine *line = entries->line;
     if (line->step == ENDORSE__V1__JOURNAL_STEP__JOURNAL_STEP_APPLIED &&
         strncmp(line->key, AUDIT_REPEATED, strlen(AUDIT_REPEATED)) != 0)
-        wf_buffer_format(&noting->text, "[%s %" PRIu64 "-%" PRIu64 " %s %s %s]\n",
-                         noting->location->stream, noting->location->ms, noting->location->n,
+        wf_buffer_format(&entries->text, "[%s %" PRIu64 "-%" PRIu64 " %s %s %s]\n",
+                         entries->location->stream, entries->location->ms, entries->location->n,
                          line->aggregate, right, value);
 }
 
-static void note_person(struct noting *noting, const void *payload)
+static void note_person(struct entries *entries, const void *payload)
 {
     const Endorse__V1__PersonKeyDestroyed *key = payload;
-    wf_buffer_format(&noting->text, "<%s%s%s>\n", noting->id, key->association[0] ? "/" : "",
+    wf_buffer_format(&entries->text, "<%s%s%s>\n", entries->id, key->association[0] ? "/" : "",
                      key->association);
 }
 
 /* An erased staff member who is invited again gets the same account ID. So the erasure is listed
  * with its time, which tells the old account from the new one. */
-static void note_account(struct noting *noting, const void *payload)
+static void note_account(struct entries *entries, const void *payload)
 {
     const Endorse__V1__AccountAct *act = payload;
     char role[WF_ID_MAX];
     (void)snprintf(role, sizeof role, "role:%s:%" PRIu32, act->association, act->role);
-    if (act->kind == ACCOUNT(KEY_DESTROYED) && !noting->line->actor[0])
-        wf_buffer_format(&noting->text, "<%s/%" PRId64 ">\n", noting->id, act->until_ms);
+    if (act->kind == ACCOUNT(KEY_DESTROYED) && !entries->line->actor[0])
+        wf_buffer_format(&entries->text, "<%s/%" PRId64 ">\n", entries->id, act->until_ms);
     else if (act->kind == ACCOUNT(GRANT) || act->kind == ACCOUNT(END))
-        add_change(noting, role, act->kind == ACCOUNT(END) ? "ended" : "given");
+        add_change(entries, role, act->kind == ACCOUNT(END) ? "ended" : "given");
 }
 
-static void add_credential(struct noting *noting, const char *right, struct wf_bytes bytes)
+static void add_credential(struct entries *entries, const char *right, struct wf_bytes bytes)
 {
     char hex[2 * 40 + 1];
     if (bytes.length && 2 * bytes.length < sizeof hex)
-        add_change(noting, right, sodium_bin2hex(hex, sizeof hex, bytes.data, bytes.length));
+        add_change(entries, right, sodium_bin2hex(hex, sizeof hex, bytes.data, bytes.length));
 }
 
-static void add_credentials(struct noting *noting, const char *key, ProtobufCBinaryData token)
+static void add_credentials(struct entries *entries, const char *key, ProtobufCBinaryData token)
 {
-    add_credential(noting, "key", wf_bytes_of(key));
-    add_credential(noting, "token", (struct wf_bytes){token.data, token.len});
+    add_credential(entries, "key", wf_bytes_of(key));
+    add_credential(entries, "token", (struct wf_bytes){token.data, token.len});
 }
 
-static void note_portal(struct noting *noting, const void *payload)
+static void note_portal(struct entries *entries, const void *payload)
 {
-    const Endorse__V1__PortalPut *put = payload;
-    add_change(noting, "access", "given");
-    add_credentials(noting, put->curve_public_key, put->token_sha256);
+    const Endorse__V1__PortalPut *write_synced = payload;
+    add_change(entries, "access", "given");
+    add_credentials(entries, write_synced->curve_public_key, write_synced->token_sha256);
 }
 
-static void note_rotation(struct noting *noting, const void *payload)
+static void note_rotation(struct entries *entries, const void *payload)
 {
     const Endorse__V1__PortalRotate *rotate = payload;
-    add_credentials(noting, rotate->curve_public_key, rotate->token_sha256);
+    add_credentials(entries, rotate->curve_public_key, rotate->token_sha256);
 }
 
-static void note_operator(struct noting *noting, const void *payload)
+static void note_operator(struct entries *entries, const void *payload)
 {
     (void)payload;
-    add_change(noting, "access", "given");
+    add_change(entries, "access", "given");
 }
 
-static void note_revocation(struct noting *noting, const void *payload)
+static void note_revocation(struct entries *entries, const void *payload)
 {
     (void)payload;
-    add_change(noting, "access", "ended");
+    add_change(entries, "access", "ended");
 }
 
-static void resume_reader(struct noting *noting)
+static void resume_reader(struct entries *entries)
 {
-    add_change(noting, "access", "given");
-    add_change(noting, "enrollment", "given");
+    add_change(entries, "access", "given");
+    add_change(entries, "enrollment", "given");
 }
 
-static void note_reader_order(struct noting *noting, const void *payload)
+static void note_reader_order(struct entries *entries, const void *payload)
 {
     const Endorse__V1__ReaderOrdered *order = payload;
     if (order->kind == ORDER(END))
-        add_change(noting, "access", "ended");
+        add_change(entries, "access", "ended");
     else if (order->kind == ORDER(RESUME))
-        resume_reader(noting);
+        resume_reader(entries);
 }
 
 /* A portal cannot re-enroll a reader whom the chief reader has removed. So "enrollment" and
  * "access" are listed as separate rights. */
-static void note_enrollment(struct noting *noting, const void *payload)
+static void note_enrollment(struct entries *entries, const void *payload)
 {
-    const Endorse__V1__ReaderPut *put = payload;
-    bool sets_active = put->change && put->change->sets_active;
-    if (sets_active && put->change->active)
-        resume_reader(noting);
-    else if (sets_active || put->enrolled)
-        add_change(noting, "enrollment", !sets_active && put->enrolled->active ? "given" : "ended");
+    const Endorse__V1__ReaderPut *write_synced = payload;
+    bool sets_active = write_synced->change && write_synced->change->sets_active;
+    if (sets_active && write_synced->change->active)
+        resume_reader(entries);
+    else if (sets_active || write_synced->enrolled)
+        add_change(entries, "enrollment",
+                   !sets_active && write_synced->enrolled->active ? "given" : "ended");
 }
 
 static const struct {
     enum wf_message message;
-    void (*note)(struct noting *noting, const void *payload);
+    void (*note)(struct entries *entries, const void *payload);
 } notes[] = {
     {WF_MESSAGE_PERSON_KEY_DESTROYED, note_person}, {WF_MESSAGE_ACCOUNT_ACT, note_account},
     {WF_MESSAGE_PORTAL_PUT, note_portal},           {WF_MESSAGE_PORTAL_ROTATE, note_rotation},
@@ -138,8 +141,10 @@ static const struct {
     {WF_MESSAGE_READER_PUT, note_enrollment},
 };
 
+/* The first line is "<checksum> #list <size, 12 digits> <time, 13 digits>", which is HEAD_BYTES with its newline. */
 enum { SUM_DIGITS = 16, HEAD_BYTES = 50 };
 
+/* Appends "<checksum> <text>" and a newline. */
 static void add_line(struct wf_buffer *out, const char *text, size_t length)
 {
     unsigned char sum[crypto_hash_sha256_BYTES];
@@ -160,7 +165,7 @@ static off_t promised_size(const char *head)
     return is_proved ? strtoll(text + strlen("#list "), NULL, 10) : 0;
 }
 
-static bool put(int file, const char *text, off_t at)
+static bool write_synced(int file, const char *text, off_t at)
 {
     errno = ENOSPC; /* a short write does not set errno */
     return pwrite(file, text, strlen(text), at) == (ssize_t)strlen(text) && fdatasync(file) == 0;
@@ -172,7 +177,7 @@ static bool put_head(int file, off_t size, uint64_t ms)
     struct wf_buffer line = {0};
     (void)snprintf(text, sizeof text, "#list %012lld %013" PRIu64, (long long)size, ms);
     add_line(&line, text, strlen(text));
-    bool is_put = put(file, wf_buffer_string(&line), 0);
+    bool is_put = write_synced(file, wf_buffer_string(&line), 0);
     wf_buffer_fini(&line);
     return is_put;
 }
@@ -186,10 +191,10 @@ static bool add_entries(int file, const char *text, uint64_t ms)
     struct wf_buffer lines = {0};
     off_t end = lseek(file, 0, SEEK_END);
     off_t promised = pread(file, head, HEAD_BYTES, 0) == HEAD_BYTES ? promised_size(head) : 0;
-    bool is_plain = (head[0] == '<' || head[0] == '[') && !strchr(head, '#');
+    bool lacks_checksums = (head[0] == '<' || head[0] == '[') && !strchr(head, '#');
     for (const char *at = text, *stop; (stop = strchr(at, '\n')); at = stop + 1)
         add_line(&lines, at, (size_t)(stop - at));
-    bool is_added = put(file, is_plain ? text : wf_buffer_string(&lines), end);
+    bool is_added = write_synced(file, lacks_checksums ? text : wf_buffer_string(&lines), end);
     off_t size = (promised > end ? promised : end) + (off_t)lines.length;
     wf_buffer_fini(&lines);
     if (!is_added && ftruncate(file, end))
@@ -227,8 +232,8 @@ int audit_list_note(int folder, const struct audit_line *location,
                     const Endorse__V1__JournalLine *line, struct wf_error *error)
 {
     const char *slash = strchr(line->aggregate, '/');
-    struct noting noting = {.location = location, .line = line, .id = slash ? slash + 1 : NULL};
-    for (size_t i = 0; noting.id && i < sizeof notes / sizeof notes[0]; i++) {
+    struct entries entries = {.location = location, .line = line, .id = slash ? slash + 1 : NULL};
+    for (size_t i = 0; entries.id && i < sizeof notes / sizeof notes[0]; i++) {
         const struct wf_message_row *row = wf_message_row(notes[i].message);
         struct wf_arena arena;
         if (strcmp(line->type, row->type) != 0)
@@ -237,12 +242,12 @@ int audit_list_note(int folder, const struct audit_line *location,
         const void *payload = wf_unpack(
             row->descriptor, (struct wf_bytes){line->payload.data, line->payload.len}, &arena);
         if (payload)
-            notes[i].note(&noting, payload);
+            notes[i].note(&entries, payload);
         wf_arena_fini(&arena);
     }
-    int result = noting.text.length
-                     ? append(folder, wf_buffer_string(&noting.text), location->ms, error)
+    int result = entries.text.length
+                     ? append(folder, wf_buffer_string(&entries.text), location->ms, error)
                      : 0;
-    wf_buffer_fini(&noting.text);
+    wf_buffer_fini(&entries.text);
     return result;
 }

@@ -137,6 +137,7 @@ static ssize_t read_more(struct audit_scan *scan)
 
 static enum audit_scanned take(struct audit_scan *scan, const struct audit_record *record)
 {
+    /* A file must begin with an AUDIT_FILE record, and have no other. */
     if ((record->kind == AUDIT_FILE) != (scan->offset == 0))
         return breaks(scan, scan->offset ? "a file's first record stands in its middle"
                                          : "the file does not begin with its record");

@@ -71,7 +71,7 @@ struct head {
 };
 
 /* The keys are hashes already. */
-static guint index_of(const void *key)
+static guint hash_of_key(const void *key)
 {
     guint number;
     memcpy(&number, key, sizeof number);
@@ -146,6 +146,8 @@ void audit_state_judge(struct audit_state *state, unsigned stream, struct wf_byt
     GHashTable *heads = state->streams[stream].heads;
     const struct head *known = heads ? g_hash_table_lookup(heads, judged->key) : NULL;
     const uint8_t *head = known ? known->chain : NULL;
+    /* If the stream's earlier lines are not in this generation, an aggregate's first line is trusted to name its own
+     * predecessor.  Otherwise a new aggregate starts from the zeros in judged->head. */
     if (!head && state->streams[stream].is_continued && line->previous.len == AUDIT_HASH)
         head = line->previous.data;
     if (head)
@@ -167,7 +169,7 @@ void audit_state_take_line(struct audit_state *state, unsigned stream, uint64_t 
     memcpy(head.key, judged->key, AUDIT_TAIL);
     memcpy(head.chain, judged->head, AUDIT_HASH);
     if (!row->heads)
-        row->heads = g_hash_table_new_full(index_of, is_same_key, g_free, NULL);
+        row->heads = g_hash_table_new_full(hash_of_key, is_same_key, g_free, NULL);
     size_t before = g_hash_table_size(row->heads);
     if (judged->is_ended)
         (void)g_hash_table_remove(row->heads, &head);
@@ -270,41 +272,43 @@ void audit_state_checkpoint(struct audit_state *state, struct audit_checkpoint *
 }
 
 /* Names the first field in which the checkpoint differs from the state; NULL if none does. */
-static const char *difference(const struct audit_checkpoint *said,
-                              const struct audit_checkpoint *is)
+static const char *difference(const struct audit_checkpoint *claimed,
+                              const struct audit_checkpoint *computed)
 {
-    bool begins =
-        said->sequence == 1 && said->generation > 1; /* refers to the previous generation */
-    if (said->generation != is->generation || said->sequence != is->sequence)
+    /* Such a checkpoint's `previous` refers to the generation before, so it cannot be compared here. */
+    bool is_first_of_later_generation = claimed->sequence == 1 && claimed->generation > 1;
+    if (claimed->generation != computed->generation || claimed->sequence != computed->sequence)
         return "sequence";
-    if (said->records != is->records || said->lines != is->lines)
+    if (claimed->records != computed->records || claimed->lines != computed->lines)
         return "count of records";
-    if (memcmp(said->chain, is->chain, AUDIT_HASH) != 0)
+    if (memcmp(claimed->chain, computed->chain, AUDIT_HASH) != 0)
         return "chain of the copy";
-    if (memcmp(said->streams, is->streams, AUDIT_HASH) != 0)
+    if (memcmp(claimed->streams, computed->streams, AUDIT_HASH) != 0)
         return "hash of the streams";
-    if (memcmp(said->heads, is->heads, AUDIT_HASH) != 0)
+    if (memcmp(claimed->heads, computed->heads, AUDIT_HASH) != 0)
         return "hash of the heads";
-    if (!begins && memcmp(said->previous, is->previous, AUDIT_HASH) != 0)
+    if (!is_first_of_later_generation &&
+        memcmp(claimed->previous, computed->previous, AUDIT_HASH) != 0)
         return "checkpoint before";
-    return said->alarms == is->alarms ? NULL : "count of alarms";
+    return claimed->alarms == computed->alarms ? NULL : "count of alarms";
 }
 
 static int take_checkpoint(struct audit_state *state, const struct audit_record *record,
                            const uint8_t *public_key, struct wf_error *error)
 {
-    struct audit_checkpoint said, is;
+    struct audit_checkpoint claimed, computed;
     struct wf_error reason = {0};
+    /* Skip the signature if the caller has already checked it (proved_records). */
     bool is_proved =
-        state->records < state->proved_records && audit_checkpoint_parse(record->body, &said);
-    if (!is_proved && audit_checkpoint_read(record->body, public_key, &said, &reason))
+        state->records < state->proved_records && audit_checkpoint_parse(record->body, &claimed);
+    if (!is_proved && audit_checkpoint_read(record->body, public_key, &claimed, &reason))
         return wf_fail(error, WF_BROKEN, "an invalid checkpoint: %.120s", reason.text);
-    audit_state_checkpoint(state, &is);
-    const char *differs = difference(&said, &is);
+    audit_state_checkpoint(state, &computed);
+    const char *differs = difference(&claimed, &computed);
     if (differs)
         return wf_fail(error, WF_BROKEN, "checkpoint %" PRIu64 " does not fit: another %s",
-                       said.sequence, differs);
-    state->last = said;
+                       claimed.sequence, differs);
+    state->last = claimed;
     wf_sha256(record->body, state->previous);
     state->checkpoints++;
     state->signed_records = state->records + 1;

@@ -14,14 +14,14 @@ bool audit_service_is_cut(enum wf_service service)
            service == WF_COURIER || service == WF_DESK;
 }
 
-static bool is_behind(uint64_t ms, uint64_t n, const struct audit_cut *cut)
+static bool is_after_cut(uint64_t ms, uint64_t n, const struct audit_cut *cut)
 {
     return ms > cut->ms || (ms == cut->ms && n > cut->n);
 }
 
 bool audit_state_is_cut(const struct audit_stream *stream, uint64_t ms, uint64_t n)
 {
-    return !is_behind(ms, n, &stream->cut);
+    return !is_after_cut(ms, n, &stream->cut);
 }
 
 /* ---- days ---- */
@@ -68,13 +68,14 @@ bool audit_state_cut(const struct audit_state *state, unsigned stream, wf_date d
         return false;
     /* Earlier alarms found lines removed or inserted at unknown positions, which this cut may or
      * may not cover. Expect the shortest possible stream, and tolerate `doubtful` more lines. */
-    int64_t others = row->missing - (int64_t)row->cut.lines;
-    *cut = (struct audit_cut){.stream = stream,
-                              .ms = last->ms,
-                              .n = last->n,
-                              .lines = last->count,
-                              .missing = (int64_t)last->count + (others > 0 ? others : 0),
-                              .doubtful = others > 0 ? others : -others};
+    int64_t missing_by_alarms = row->missing - (int64_t)row->cut.lines;
+    *cut = (struct audit_cut){
+        .stream = stream,
+        .ms = last->ms,
+        .n = last->n,
+        .lines = last->count,
+        .missing = (int64_t)last->count + (missing_by_alarms > 0 ? missing_by_alarms : 0),
+        .doubtful = missing_by_alarms > 0 ? missing_by_alarms : -missing_by_alarms};
     return true;
 }
 

@@ -129,7 +129,7 @@ struct proof {
     struct audit_report *report;
 };
 
-static void note(void *context, enum audit_walked walked, const struct audit_record *record)
+static void count_record(void *context, enum audit_walked walked, const struct audit_record *record)
 {
     struct proof *proof = context;
     struct audit_report *report = proof->report;
@@ -226,7 +226,7 @@ int audit_copy_verify(struct audit_copy *copy, const uint8_t public_key[static A
     *report = (struct audit_report){.generations = copy->count};
     if (deposited.length && audit_checkpoint_read(deposited, public_key, &checkpoint, error))
         return -1;
-    if (audit_survey_take(&copy->survey, copy->folder, public_key, note, &proof, error))
+    if (audit_survey_take(&copy->survey, copy->folder, public_key, count_record, &proof, error))
         return -1;
     name_damage(audit_survey_open(&copy->survey, 0), &report->breaks);
     /* Counts and heads cannot be recomputed across a gap, so skip damaged older generations. */
@@ -238,7 +238,7 @@ int audit_copy_verify(struct audit_copy *copy, const uint8_t public_key[static A
 
 /* ---- reading ---- */
 
-struct wanted {
+struct line_query {
     unsigned stream;
     const char *aggregate;
     audit_line_f *each;
@@ -247,15 +247,16 @@ struct wanted {
 };
 
 /* Compares the line's aggregate, which is its first protobuf field, without decoding the line. */
-static bool is_of(struct wf_bytes line, const char *aggregate)
+static bool is_of_aggregate(struct wf_bytes line, const char *aggregate)
 {
     size_t length = strlen(aggregate);
+    /* 0x0a is the tag of field 1 as a string, and the next byte is its length. */
     return line.length > length + 2 && line.data[0] == 0x0a && line.data[1] == length &&
            memcmp(line.data + 2, aggregate, length) == 0;
 }
 
 /* Passes the record's line to the callback if it is wanted. Returns false to stop reading. */
-static bool give(struct wanted *wanted, const struct audit_record *record)
+static bool give(struct line_query *wanted, const struct audit_record *record)
 {
     struct audit_line line;
     if ((record->kind != AUDIT_LINE && record->kind != AUDIT_UNFIT) ||
@@ -270,12 +271,12 @@ static bool give(struct wanted *wanted, const struct audit_record *record)
         return true; /* an older generation gave it */
     last[0] = line.ms;
     last[1] = line.n;
-    if (wanted->aggregate && !is_of(line.line, wanted->aggregate))
+    if (wanted->aggregate && !is_of_aggregate(line.line, wanted->aggregate))
         return true;
     return wanted->each(wanted->context, &line, record->kind == AUDIT_LINE);
 }
 
-static bool give_generation(const struct audit_copy *copy, size_t index, struct wanted *wanted,
+static bool give_generation(const struct audit_copy *copy, size_t index, struct line_query *wanted,
                             struct audit_break *breaks)
 {
     struct audit_scan scan;
@@ -310,7 +311,7 @@ int audit_copy_lines(struct audit_copy *copy, const char *stream, const char *ag
                      audit_line_f *each, void *context, struct audit_break *breaks,
                      struct wf_error *error)
 {
-    struct wanted wanted = {AUDIT_NO_STREAM, aggregate, each, context, NULL};
+    struct line_query wanted = {AUDIT_NO_STREAM, aggregate, each, context, NULL};
     if (breaks)
         *breaks = (struct audit_break){0};
     if (stream && (wanted.stream = audit_stream_index(stream)) == AUDIT_NO_STREAM)
@@ -324,32 +325,35 @@ int audit_copy_lines(struct audit_copy *copy, const char *stream, const char *ag
     return breaks && breaks->is_found ? name_worst(copy, breaks, error) : 0;
 }
 
-struct kept {
+struct collected_line {
     struct audit_line line; /* it owns its bytes */
     bool fits;
 };
-struct keeping {
+struct collection {
     const char *stream, *aggregate;
     GArray *lines;
-    guint judged;
+    guint judged; /* how many of `lines` have their is_unproved set */
 };
 
-static void keep(void *context, enum audit_walked walked, const struct audit_record *record)
+/* Collects the aggregate's lines during a walk.  Each checkpoint, and the end of a file, settles whether the lines
+ * collected since the last one are proved. */
+static void collect_line(void *context, enum audit_walked walked, const struct audit_record *record)
 {
-    struct keeping *keeping = context;
-    struct kept kept = {.fits = record->kind == AUDIT_LINE};
+    struct collection *collection = context;
+    struct collected_line collected_line = {.fits = record->kind == AUDIT_LINE};
     if (walked == AUDIT_WALK_HOLE)
         return;
     if (walked != AUDIT_WALK_BLOCK) {
-        while (keeping->judged < keeping->lines->len)
-            g_array_index(keeping->lines, struct kept, keeping->judged++).line.is_unproved =
-                walked != AUDIT_WALK_PROVED;
-    } else if ((kept.fits || record->kind == AUDIT_UNFIT) &&
-               audit_line_read(record->body, &kept.line) &&
-               strcmp(kept.line.stream, keeping->stream) == 0 &&
-               is_of(kept.line.line, keeping->aggregate)) {
-        kept.line.line.data = g_memdup2(kept.line.line.data, kept.line.line.length);
-        g_array_append_val(keeping->lines, kept);
+        while (collection->judged < collection->lines->len)
+            g_array_index(collection->lines, struct collected_line, collection->judged++)
+                .line.is_unproved = walked != AUDIT_WALK_PROVED;
+    } else if ((collected_line.fits || record->kind == AUDIT_UNFIT) &&
+               audit_line_read(record->body, &collected_line.line) &&
+               strcmp(collected_line.line.stream, collection->stream) == 0 &&
+               is_of_aggregate(collected_line.line.line, collection->aggregate)) {
+        collected_line.line.line.data =
+            g_memdup2(collected_line.line.line.data, collected_line.line.line.length);
+        g_array_append_val(collection->lines, collected_line);
     }
 }
 
@@ -373,12 +377,12 @@ int audit_copy_aggregate(struct audit_copy *copy, const char *address, audit_lin
         return wf_fail(error, WF_INVALID, "'%.100s' is not an address such as exam/paper/<handle>",
                        address);
     audit_stream_name((unsigned)self.service * WF_PARTITIONS + wf_partition(self.id), stream);
-    g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(struct kept));
-    struct keeping keeping = {stream, strchr(address, '/') + 1, lines, 0};
+    g_autoptr(GArray) lines = g_array_new(FALSE, FALSE, sizeof(struct collected_line));
+    struct collection collection = {stream, strchr(address, '/') + 1, lines, 0};
     uint8_t key[AUDIT_HASH] = {0};
     bool goes_on = true;
     (void)audit_copy_key(copy, key);
-    if (audit_survey_take(&copy->survey, copy->folder, key, keep, &keeping, error))
+    if (audit_survey_take(&copy->survey, copy->folder, key, collect_line, &collection, error))
         return -1;
     if (breaks)
         *breaks = (struct audit_break){0};
@@ -386,10 +390,13 @@ int audit_copy_aggregate(struct audit_copy *copy, const char *address, audit_lin
         name_damage(&g_array_index(copy->survey.damage, struct audit_mark, 0), breaks);
     g_array_sort(lines, by_entry);
     for (guint i = 0; i < lines->len; i++) {
-        const struct kept *kept = &g_array_index(lines, struct kept, i);
-        if (goes_on && (!i || kept[-1].line.ms != kept->line.ms || kept[-1].line.n != kept->line.n))
-            goes_on = each(context, &kept->line, kept->fits);
-        g_free((void *)kept->line.line.data);
+        const struct collected_line *collected_line =
+            &g_array_index(lines, struct collected_line, i);
+        /* Pass on only the first copy of each entry, but free them all. */
+        if (goes_on && (!i || collected_line[-1].line.ms != collected_line->line.ms ||
+                        collected_line[-1].line.n != collected_line->line.n))
+            goes_on = each(context, &collected_line->line, collected_line->fits);
+        g_free((void *)collected_line->line.line.data);
     }
     return 0;
 }

@@ -19,7 +19,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { HELD_MAX = 1024 * 1024 }; /* bytes that wait for the flush in memory */
+enum { BUFFERED_MAX = 1024 * 1024 }; /* bytes that wait for the flush in memory */
 
 struct audit_writer {
     int folder, lock, file; /* file is -1 if the next record starts a new file */
@@ -28,12 +28,15 @@ struct audit_writer {
     wf_date day;                  /* of the file's first record */
     struct audit_state *state;
     struct audit_scan scan; /* while resuming */
-    bool is_scanning, is_dirty, is_visitor, is_refilled;
+    bool is_scanning;       /* it is still resuming, and cannot write */
+    bool is_dirty;          /* there are records after the last checkpoint */
+    bool is_visitor;        /* it writes for a repair, and does not take the file `lock` */
+    bool is_refilled;       /* the folder was lost, and then filled from another one */
     char *path;
     uint64_t avoided; /* the highest generation that lost files may have used */
     struct audit_mark reached;
     struct stat left; /* the newest file at the end of the last turn */
-    struct wf_buffer held, body;
+    struct wf_buffer buffered, body;
     char name[AUDIT_FILE_NAME];
 };
 
@@ -154,7 +157,7 @@ void audit_writer_destroy(struct audit_writer **writer)
     close_fd(&old->lock);
     close_fd(&old->folder);
     audit_state_destroy(&old->state);
-    wf_buffer_fini(&old->held);
+    wf_buffer_fini(&old->buffered);
     wf_buffer_fini(&old->body);
     explicit_bzero(&old->key, sizeof old->key);
     g_free(old->path);
@@ -169,6 +172,7 @@ const struct audit_state *audit_writer_state(const struct audit_writer *writer)
 
 /* ---- how far the copy goes ---- */
 
+/* Whether `one` is a later position than `other`.  A mark without records is never later. */
 static bool is_further(const struct audit_mark *one, const struct audit_mark *other)
 {
     return one->point.records &&
@@ -232,11 +236,11 @@ enum audit_turn audit_writer_begin_turn(struct audit_writer *writer)
 {
     if (flock(writer->folder, LOCK_EX | LOCK_NB) != 0)
         return AUDIT_LOCK_TAKEN;
-    struct stat is = newest_file(writer);
+    struct stat newest = newest_file(writer);
     struct audit_mark found = audit_reached_read(writer->folder);
-    bool is_same = is.st_ino == writer->left.st_ino && is.st_size == writer->left.st_size &&
-                   is.st_mtim.tv_sec == writer->left.st_mtim.tv_sec &&
-                   is.st_mtim.tv_nsec == writer->left.st_mtim.tv_nsec;
+    bool is_same = newest.st_ino == writer->left.st_ino && newest.st_size == writer->left.st_size &&
+                   newest.st_mtim.tv_sec == writer->left.st_mtim.tv_sec &&
+                   newest.st_mtim.tv_nsec == writer->left.st_mtim.tv_nsec;
     return is_same && !is_further(&found, &writer->reached) ? AUDIT_LOCK_OURS : AUDIT_LOCK_CHANGED;
 }
 
@@ -248,11 +252,12 @@ void audit_writer_end_turn(struct audit_writer *writer)
 
 /* ---- writing ---- */
 
-static int write_held(struct audit_writer *writer, struct wf_error *error)
+static int write_buffered(struct audit_writer *writer, struct wf_error *error)
 {
     size_t done = 0;
-    while (done < writer->held.length) {
-        ssize_t count = write(writer->file, writer->held.data + done, writer->held.length - done);
+    while (done < writer->buffered.length) {
+        ssize_t count =
+            write(writer->file, writer->buffered.data + done, writer->buffered.length - done);
         if (count < 0 && errno == EINTR)
             continue;
         if (count <= 0)
@@ -261,13 +266,13 @@ static int write_held(struct audit_writer *writer, struct wf_error *error)
         done += (size_t)count;
     }
     writer->written += done;
-    wf_buffer_clear(&writer->held);
+    wf_buffer_clear(&writer->buffered);
     return 0;
 }
 
-static int sync_held(struct audit_writer *writer, struct wf_error *error)
+static int sync_buffered(struct audit_writer *writer, struct wf_error *error)
 {
-    if (write_held(writer, error))
+    if (write_buffered(writer, error))
         return -1;
     if (fdatasync(writer->file) == 0)
         return 0;
@@ -275,20 +280,20 @@ static int sync_held(struct audit_writer *writer, struct wf_error *error)
                    strerror(errno));
 }
 
-static int hold(struct audit_writer *writer, struct wf_error *error)
+static int note_buffered(struct audit_writer *writer, struct wf_error *error)
 {
     writer->is_dirty = true;
-    return writer->held.length < HELD_MAX ? 0 : write_held(writer, error);
+    return writer->buffered.length < BUFFERED_MAX ? 0 : write_buffered(writer, error);
 }
 
 /* Appends writer->body as a record.  We wrote it, so the state must accept it. */
 static int put_text(struct audit_writer *writer, enum audit_kind kind, struct wf_error *error)
 {
     struct audit_record record;
-    audit_record_write(&writer->held, kind, wf_buffer_bytes(&writer->body), &record);
+    audit_record_write(&writer->buffered, kind, wf_buffer_bytes(&writer->body), &record);
     if (audit_state_take(writer->state, &record, writer->key.public, error))
         return -1;
-    return hold(writer, error);
+    return note_buffered(writer, error);
 }
 
 static int begin_file(struct audit_writer *writer, wf_time now, struct wf_error *error)
@@ -401,10 +406,10 @@ int audit_writer_line(struct audit_writer *writer, wf_time now, unsigned stream,
         return -1;
     wf_buffer_clear(&writer->body);
     audit_line_write(&writer->body, &line);
-    audit_record_write(&writer->held, judged.fit == AUDIT_FITS ? AUDIT_LINE : AUDIT_UNFIT,
+    audit_record_write(&writer->buffered, judged.fit == AUDIT_FITS ? AUDIT_LINE : AUDIT_UNFIT,
                        wf_buffer_bytes(&writer->body), &record);
     audit_state_take_line(writer->state, stream, ms, n, &judged, &record);
-    return hold(writer, error);
+    return note_buffered(writer, error);
 }
 
 /* A file ends only between flushes, so its last record is a checkpoint. */
@@ -420,13 +425,13 @@ int audit_writer_flush(struct audit_writer *writer, wf_time now, bool anyway,
     struct audit_checkpoint checkpoint;
     if (!writer->is_dirty && !anyway)
         return 0;
-    if (ensure_file(writer, now, error) || sync_held(writer, error))
+    if (ensure_file(writer, now, error) || sync_buffered(writer, error))
         return -1;
     audit_state_checkpoint(writer->state, &checkpoint);
     checkpoint.time = now;
     wf_buffer_clear(&writer->body);
     audit_checkpoint_write(&checkpoint, &writer->key, &writer->body);
-    if (put_text(writer, AUDIT_CHECKPOINT, error) || sync_held(writer, error))
+    if (put_text(writer, AUDIT_CHECKPOINT, error) || sync_buffered(writer, error))
         return -1;
     writer->is_dirty = false;
     writer->reached = signed_so_far(writer->state);
@@ -468,7 +473,7 @@ static int begin_generation(struct audit_writer *writer, uint64_t generation, wf
     struct audit_state *before = writer->state;
     bool had_alarms = writer->reached.alarms > 0;
     close_fd(&writer->file);
-    wf_buffer_clear(&writer->held);
+    wf_buffer_clear(&writer->buffered);
     writer->state = audit_state_create(generation);
     memcpy(writer->state->previous, before->previous, AUDIT_HASH);
     int status = continue_streams(writer, before, now, error);
@@ -489,6 +494,7 @@ static int begin_generation(struct audit_writer *writer, uint64_t generation, wf
 int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char *location,
                             struct wf_error *error)
 {
+    /* Without a `reached` mark, a repair or a refilled folder cannot know which generations have been used. */
     if (!writer->reached.file && (writer->is_visitor || writer->is_refilled))
         return audit_writer_begin_after_loss(writer, now, location, error);
     uint64_t last = MAX(writer->state->generation, audit_generation_of(writer->reached.file));
@@ -498,7 +504,8 @@ int audit_writer_begin_anew(struct audit_writer *writer, wf_time now, const char
 int audit_writer_begin_after_loss(struct audit_writer *writer, wf_time now, const char *location,
                                   struct wf_error *error)
 {
-    /* Leave a margin: more generations may have begun since a check recorded `avoided`. */
+    /* Start just after a multiple of AUDIT_SEAM (101, 201, ...).  Leave a margin of half a seam, because more
+     * generations may have begun since a check recorded `avoided`. */
     uint64_t last = MAX(writer->state->generation, writer->avoided) + AUDIT_SEAM / 2;
     writer->reached = (struct audit_mark){.alarms = writer->reached.alarms};
     return begin_generation(writer, (last / AUDIT_SEAM + 1) * AUDIT_SEAM + 1, now, location, error);
@@ -527,15 +534,17 @@ static int open_last(struct audit_writer *writer, uint64_t length, struct wf_err
 
 /* Ends the resuming.  The scan stopped `length` bytes into its file, and `reason` says why, or is NULL at a clean end.
  * A clean or torn end is continued, unless the copy once reached further.  Anything else begins a new generation. */
-static int settle(struct audit_writer *writer, wf_time now, uint64_t length, const char *reason,
-                  struct audit_resumed *resumed, struct wf_error *error)
+static int finish_resuming(struct audit_writer *writer, wf_time now, uint64_t length,
+                           const char *reason, struct audit_resumed *resumed,
+                           struct wf_error *error)
 {
     char name[AUDIT_FILE_NAME];
     struct stat file = {0};
     audit_file_name(writer->state->generation, writer->scan.number, name);
     struct audit_mark found = signed_so_far(writer->state);
     bool is_short = is_further(&writer->reached, &found);
-    bool is_torn = !is_short && (!reason || audit_scan_is_torn(&writer->scan, writer->key.public));
+    bool can_continue =
+        !is_short && (!reason || audit_scan_is_torn(&writer->scan, writer->key.public));
     if (is_short && !reason)
         (void)snprintf(resumed->location, sizeof resumed->location,
                        "%s: the end of the copy is missing",
@@ -543,15 +552,15 @@ static int settle(struct audit_writer *writer, wf_time now, uint64_t length, con
     if (reason)
         (void)snprintf(resumed->location, sizeof resumed->location, "%s at %" PRIu64 ": %s", name,
                        length, reason);
-    if (reason && is_torn && fstat(writer->scan.file, &file) == 0)
+    if (reason && can_continue && fstat(writer->scan.file, &file) == 0)
         resumed->cut = (uint64_t)file.st_size - length;
     resumed->is_done = true;
-    resumed->is_altered = !is_torn;
-    resumed->is_refilled = writer->is_refilled && is_torn;
-    if (is_torn && found.point.records && writer->state->records == found.point.records)
+    resumed->is_altered = !can_continue;
+    resumed->is_refilled = writer->is_refilled && can_continue;
+    if (can_continue && found.point.records && writer->state->records == found.point.records)
         writer->reached = found;
-    int status = is_torn ? open_last(writer, length, error)
-                         : audit_writer_begin_anew(writer, now, resumed->location, error);
+    int status = can_continue ? open_last(writer, length, error)
+                              : audit_writer_begin_anew(writer, now, resumed->location, error);
     audit_scan_close(&writer->scan);
     /* A crash while a new generation starts must not lose the alarm that explains it. */
     if (!status && writer->state->generation > 1 && !writer->state->alarm_number)
@@ -560,8 +569,8 @@ static int settle(struct audit_writer *writer, wf_time now, uint64_t length, con
 }
 
 /* Returns -1 with `reason` if the record does not belong at this position. */
-static int take_back(struct audit_writer *writer, const struct audit_record *record,
-                     struct wf_error *reason)
+static int replay_record(struct audit_writer *writer, const struct audit_record *record,
+                         struct wf_error *reason)
 {
     uint64_t time = 0;
     if (audit_state_take(writer->state, record, writer->key.public, reason))
@@ -580,17 +589,18 @@ int audit_writer_resume(struct audit_writer *writer, wf_time now, uint64_t budge
     *resumed = (struct audit_resumed){.is_done = !writer->is_scanning};
     while (writer->is_scanning && seen < budget) {
         enum audit_scanned scanned = audit_scan_next(&writer->scan, &record);
-        bool is_taken = scanned == AUDIT_SCAN_RECORD && take_back(writer, &record, &reason) == 0;
+        bool is_taken =
+            scanned == AUDIT_SCAN_RECORD && replay_record(writer, &record, &reason) == 0;
         if (is_taken) {
             seen += record.size;
             continue;
         }
         writer->is_scanning = false;
         if (scanned == AUDIT_SCAN_END)
-            return settle(writer, now, writer->scan.offset, NULL, resumed, error);
-        return settle(writer, now, writer->scan.begin,
-                      scanned == AUDIT_SCAN_BREAK ? writer->scan.reason : reason.text, resumed,
-                      error);
+            return finish_resuming(writer, now, writer->scan.offset, NULL, resumed, error);
+        return finish_resuming(writer, now, writer->scan.begin,
+                               scanned == AUDIT_SCAN_BREAK ? writer->scan.reason : reason.text,
+                               resumed, error);
     }
     return 0;
 }

@@ -27,7 +27,7 @@ static int open_folder(const char *path, struct wf_error *error)
 }
 
 /* Waits up to a minute for the folder's flock, which the running program holds only briefly. */
-static int take_turn(int folder, struct wf_error *error)
+static int lock_folder(int folder, struct wf_error *error)
 {
     gint64 until = g_get_monotonic_time() + G_TIME_SPAN_MINUTE;
     while (flock(folder, LOCK_EX | LOCK_NB) != 0) {
@@ -41,7 +41,7 @@ static int take_turn(int folder, struct wf_error *error)
 
 /* Touches each damaged file. The program rechecks a file whose mtime has changed, so it learns of
  * the damage before its slow pass gets there. */
-static void point_out(int folder, const struct audit_survey *survey)
+static void touch_damaged(int folder, const struct audit_survey *survey)
 {
     for (const struct audit_mark *damage = audit_survey_open(survey, 0); damage;
          damage = audit_survey_open(survey, damage->file + 1))
@@ -53,7 +53,7 @@ void audit_touch_damaged(const char *path, const struct audit_survey *survey)
     int folder = open_folder(path, NULL);
     if (folder < 0)
         return;
-    point_out(folder, survey);
+    touch_damaged(folder, survey);
     (void)close(folder);
 }
 
@@ -67,9 +67,9 @@ struct repair {
     bool is_refilling; /* the whole folder was lost */
     uint64_t id;       /* of the file at hand */
     struct wf_buffer ours, theirs, made;
-    GHashTable *checkpoints; /* digests of our checkpoints not yet found in the new file */
-    const struct audit_point *end;
-    bool meets_end;
+    GHashTable *checkpoints;       /* digests of our checkpoints not yet found in the new file */
+    const struct audit_point *end; /* a point that the file is known to have reached, or NULL */
+    bool meets_end;                /* one of the draft's checkpoints ends at that point */
 };
 
 static void load(int folder, uint64_t id, struct wf_buffer *bytes)
@@ -113,14 +113,16 @@ static int set_aside(const struct repair *repair, struct wf_error *error)
     return save(file >= 0 ? file : g_mkstemp(another), &repair->ours, repair->replaced, error);
 }
 
-static void see_ours(void *context, enum audit_walked walked, const struct audit_record *record)
+static void note_our_checkpoint(void *context, enum audit_walked walked,
+                                const struct audit_record *record)
 {
     struct repair *repair = context;
     if (walked == AUDIT_WALK_PROVED || walked == AUDIT_WALK_UNPROVED)
         g_hash_table_add(repair->checkpoints, g_base64_encode(record->digest, AUDIT_HASH));
 }
 
-static void see_made(void *context, enum audit_walked walked, const struct audit_record *record)
+static void note_draft_checkpoint(void *context, enum audit_walked walked,
+                                  const struct audit_record *record)
 {
     struct repair *repair = context;
     struct audit_point point;
@@ -142,20 +144,27 @@ static bool is_better(const struct repair *repair, const struct audit_extent *wa
 {
     const struct audit_file *before = audit_survey_file(repair->survey, repair->id - 1);
     const struct audit_file *next = audit_survey_file(repair->survey, repair->id + 1);
+    /* Accept a draft that is wholly proved and ends where the next file begins. */
     if (is->size && is->proved == is->size && next && next->is.has_begin &&
         audit_point_equals(&is->end, &next->is.begin))
         return true;
+    /* Refuse a draft in any of these cases:
+     *   - It lacks one of our checkpoints, or proves fewer bytes than ours.
+     *   - It has as many records as the known end, but does not pass through that point.
+     *   - It does not meet the known end, and the previous file reaches its start but ends at another point. */
     if (g_hash_table_size(repair->checkpoints) || is->proved < was->proved ||
         (repair->end && !repair->meets_end && is->end.records >= repair->end->records) ||
         (!repair->meets_end && before && is->has_begin &&
          before->is.end.records >= is->begin.records &&
          !audit_point_equals(&before->is.end, &is->begin)))
         return false;
+    /* Otherwise it must prove more, reach further, or meet the known end in fewer bytes. */
     return is->proved > was->proved || is->end.records > was->end.records ||
            (repair->meets_end && is->size < was->size);
 }
 
-/* Returns 1 if the file was replaced. */
+/* Stitches a draft from `ours` and the source's version, and replaces our file with it if it is better.  An empty
+ * `ours` makes the draft from the source alone.  Returns 1 if the file was replaced, 0 if not, and -1 on an error. */
 static int try_version(struct repair *repair, struct wf_bytes ours, bool may_grow,
                        struct wf_error *error)
 {
@@ -174,10 +183,10 @@ static int try_version(struct repair *repair, struct wf_bytes ours, bool may_gro
     g_hash_table_remove_all(repair->checkpoints);
     repair->meets_end = false;
     struct audit_file *was = audit_walk_all(repair->id, audit_file_open(repair->folder, repair->id),
-                                            repair->public_key, see_ours, repair);
+                                            repair->public_key, note_our_checkpoint, repair);
     struct audit_file *made =
         audit_walk_all(repair->id, openat(repair->folder, draft, O_RDONLY | O_CLOEXEC | O_NOFOLLOW),
-                       repair->public_key, see_made, repair);
+                       repair->public_key, note_draft_checkpoint, repair);
     /* A file made from the source alone must be whole, or we could lose blocks that only we
      * have. */
     int result = is_better(repair, &was->is, &made->is) &&
@@ -197,7 +206,9 @@ static int try_version(struct repair *repair, struct wf_bytes ours, bool may_gro
     return result;
 }
 
-static bool is_wanted(const struct repair *repair, bool *may_grow)
+/* Whether the file at hand is damaged or may be too short.  `may_grow` is set for the latter: the folder is being
+ * refilled, nothing records the end of the file's generation, or its damage has no known end. */
+static bool needs_repair(const struct repair *repair, bool *may_grow)
 {
     const struct audit_survey *survey = repair->survey;
     bool is_damaged = false;
@@ -214,9 +225,9 @@ static bool is_wanted(const struct repair *repair, bool *may_grow)
 static int repair_file(struct repair *repair, struct wf_error *error)
 {
     bool may_grow = false;
-    if (!is_wanted(repair, &may_grow))
+    if (!needs_repair(repair, &may_grow))
         return 0;
-    if (take_turn(repair->folder, error))
+    if (lock_folder(repair->folder, error))
         return -1;
     load(repair->folder, repair->id, &repair->ours);
     load(repair->source, repair->id, &repair->theirs);
@@ -224,6 +235,7 @@ static int repair_file(struct repair *repair, struct wf_error *error)
     int result = try_version(repair, wf_buffer_bytes(&repair->ours), may_grow, error);
     if (!result && repair->ours.length)
         result = try_version(repair, (struct wf_bytes){0}, true, error);
+    /* A `reached` mark without records tells the writer that the folder was refilled. */
     if (result > 0 && repair->is_refilling && !audit_reached_read(repair->folder).file &&
         audit_reached_write(repair->folder,
                             &(struct audit_mark){.kind = AUDIT_MARK_REACHED, .file = repair->id},
@@ -281,7 +293,7 @@ int audit_repair(const char *folder, const char *source, const char *replaced,
         return -1;
     repair.source = open_folder(source, error);
     int status = repair.source < 0 ? -1 : repair_all(&repair, repaired, error);
-    point_out(repair.folder, survey);
+    touch_damaged(repair.folder, survey);
     if (repair.source >= 0)
         (void)close(repair.source);
     (void)close(repair.folder);
@@ -296,7 +308,7 @@ int audit_repair(const char *folder, const char *source, const char *replaced,
 static int sign_losses(int folder, struct audit_writer *writer, struct audit_survey *survey,
                        wf_time now, const char *by, struct wf_error *error)
 {
-    point_out(folder, survey);
+    touch_damaged(folder, survey);
     for (guint i = 0; i < survey->damage->len; i++) {
         struct audit_mark *damage = &g_array_index(survey->damage, struct audit_mark, i);
         if (!damage->is_given_up && audit_writer_note(writer, now, damage, by, error))
@@ -320,7 +332,7 @@ int audit_give_up(const char *path, const struct audit_key *key, uint64_t seen, 
     /* Resume the writer before the survey: it may start a new generation, which changes how the
      * survey judges the end of the old one. */
     bool has_failed =
-        take_turn(folder, error) || audit_writer_create_for_repair(&writer, path, key, error);
+        lock_folder(folder, error) || audit_writer_create_for_repair(&writer, path, key, error);
     if (!has_failed)
         audit_writer_avoid(writer, seen);
     has_failed = has_failed || audit_writer_resume(writer, now, UINT64_MAX, &resumed, error) ||

@@ -8,7 +8,7 @@
 
 enum { SHIFT_MAX = 64 * 1024 }; /* the longest insertion that is searched past */
 
-static struct wf_bytes behind(struct wf_bytes bytes, size_t count)
+static struct wf_bytes bytes_after(struct wf_bytes bytes, size_t count)
 {
     return count < bytes.length ? (struct wf_bytes){bytes.data + count, bytes.length - count}
                                 : (struct wf_bytes){0};
@@ -20,16 +20,18 @@ static bool take_proved(const struct audit_stitching *stitching, struct wf_bytes
                         struct audit_record *record, struct wf_buffer *made)
 {
     size_t begin = made->length;
-    struct audit_point said;
-    while (audit_record_read(behind(first, made->length - begin), record) == AUDIT_READ_WHOLE ||
-           audit_record_read(behind(second, made->length - begin), record) == AUDIT_READ_WHOLE) {
-        bool says = audit_point_claimed(record, stitching->file, stitching->public_key, &said);
-        if (!made->length && (!says || record->kind != AUDIT_FILE))
+    struct audit_point claimed;
+    while (
+        audit_record_read(bytes_after(first, made->length - begin), record) == AUDIT_READ_WHOLE ||
+        audit_record_read(bytes_after(second, made->length - begin), record) == AUDIT_READ_WHOLE) {
+        bool has_claim =
+            audit_point_claimed(record, stitching->file, stitching->public_key, &claimed);
+        if (!made->length && (!has_claim || record->kind != AUDIT_FILE))
             break;
         if (!made->length)
-            point = said;
+            point = claimed;
         wf_buffer_append(made, record->body.data - AUDIT_HEAD, record->size);
-        if (record->kind == AUDIT_CHECKPOINT && says && audit_point_equals(&point, &said))
+        if (record->kind == AUDIT_CHECKPOINT && has_claim && audit_point_equals(&point, &claimed))
             return true;
         if (record->kind == AUDIT_CHECKPOINT)
             break;
@@ -43,11 +45,11 @@ static bool take_proved(const struct audit_stitching *stitching, struct wf_bytes
 static size_t find_checkpoint(const struct audit_stitching *stitching, struct wf_bytes bytes,
                               struct audit_record *record)
 {
-    struct audit_point said;
+    struct audit_point claimed;
     for (size_t at = 0; at + AUDIT_HEAD < bytes.length; at++)
         if (bytes.data[at + 3] == AUDIT_CHECKPOINT &&
-            audit_record_read(behind(bytes, at), record) == AUDIT_READ_WHOLE &&
-            audit_point_claimed(record, stitching->file, stitching->public_key, &said))
+            audit_record_read(bytes_after(bytes, at), record) == AUDIT_READ_WHOLE &&
+            audit_point_claimed(record, stitching->file, stitching->public_key, &claimed))
             return at + record->size;
     return 0;
 }
@@ -63,20 +65,20 @@ static bool take_damaged(const struct audit_stitching *stitching, struct audit_r
         return false;
     size_t blocks = length - checkpoint->size, own = MIN(blocks, stitching->ours.length);
     wf_buffer_append(made, stitching->ours.data, own);
-    wf_buffer_append(made, behind(stitching->theirs, own).data, blocks - own);
+    wf_buffer_append(made, bytes_after(stitching->theirs, own).data, blocks - own);
     wf_buffer_append(made, checkpoint->body.data - AUDIT_HEAD, checkpoint->size);
     return true;
 }
 
 /* Returns the bytes after a stretch. It searches for the stretch's checkpoint, because damage may
  * have inserted or removed bytes. */
-static struct wf_bytes pass(struct wf_bytes bytes, size_t length,
-                            const struct audit_record *checkpoint)
+static struct wf_bytes skip_stretch(struct wf_bytes bytes, size_t length,
+                                    const struct audit_record *checkpoint)
 {
     const uint8_t *found = bytes.length ? memmem(bytes.data, MIN(bytes.length, length + SHIFT_MAX),
                                                  checkpoint->digest, AUDIT_TAIL)
                                         : NULL;
-    return behind(bytes, found ? (size_t)(found - bytes.data) + AUDIT_TAIL : length);
+    return bytes_after(bytes, found ? (size_t)(found - bytes.data) + AUDIT_TAIL : length);
 }
 
 void audit_stitch(struct audit_stitching stitching, struct wf_buffer *made)
@@ -95,8 +97,8 @@ void audit_stitch(struct audit_stitching stitching, struct wf_buffer *made)
             break;
         (void)audit_point_claimed(&checkpoint, stitching.file, stitching.public_key, &point);
         audit_point_advance(&point, &checkpoint);
-        stitching.ours = pass(stitching.ours, made->length - begin, &checkpoint);
-        stitching.theirs = pass(stitching.theirs, made->length - begin, &checkpoint);
+        stitching.ours = skip_stretch(stitching.ours, made->length - begin, &checkpoint);
+        stitching.theirs = skip_stretch(stitching.theirs, made->length - begin, &checkpoint);
     }
     wf_buffer_append(made, stitching.ours.data, stitching.ours.length);
 }

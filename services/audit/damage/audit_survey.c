@@ -25,6 +25,7 @@ int audit_folder_create(int folder, const char *name, int flags)
     int file = openat(folder, name, flags | O_CREAT | O_EXCL, 0600);
     if (file < 0)
         return errno == EEXIST && !(flags & O_EXCL) ? openat(folder, name, flags) : -1;
+    /* If root made the file, give it to the folder's owner, so that the service can use it. */
     if (geteuid() != 0 || (fstat(folder, &owner) == 0 &&
                            (!owner.st_uid || fchown(file, owner.st_uid, owner.st_gid) == 0)))
         return file;
@@ -111,6 +112,7 @@ void audit_survey_fini(struct audit_survey *survey)
     g_clear_pointer(&survey->damage, g_array_unref);
 }
 
+/* Returns 0 for an index out of range.  Callers rely on that when `index - 1` wraps around. */
 static uint64_t id_at(const struct audit_survey *survey, guint index)
 {
     return index < survey->files->len
@@ -184,6 +186,7 @@ const struct audit_point *audit_survey_end(const struct audit_survey *survey, ui
     return NULL;
 }
 
+/* The ID of the generation's last file that exists or that a note names, and at least that of its first file. */
 static uint64_t last_of(const struct audit_survey *survey, uint64_t generation)
 {
     uint64_t last = id_at(survey, index_of(survey, audit_file_id(generation + 1, 0)) - 1);
@@ -286,6 +289,7 @@ static void judge_generation(struct audit_survey *survey, uint64_t generation)
         judge_seam(survey, id);
 }
 
+/* Appends the note.  A FOUND note first removes the earlier GIVEN_UP notes of its file. */
 static void take_note(GArray *notes, struct audit_mark note)
 {
     for (guint i = notes->len; note.kind == AUDIT_MARK_FOUND && i-- > 0;) {

@@ -171,7 +171,7 @@ void audit_walk_close(struct audit_walk *walk)
 }
 
 /* Returns the bytes at the offset: enough for the longest block, or the rest of the file. */
-static struct wf_bytes ahead(struct audit_walk *walk)
+static struct wf_bytes bytes_ahead(struct audit_walk *walk)
 {
     uint64_t rest = walk->file->is.size - walk->offset;
     if (walk->offset + MIN(rest, BLOCK_MAX) > walk->window_at + walk->window.length) {
@@ -182,7 +182,7 @@ static struct wf_bytes ahead(struct audit_walk *walk)
     return (struct wf_bytes){walk->window.data + at, walk->window.length - at};
 }
 
-static enum audit_walked skip(struct audit_walk *walk, uint64_t bytes)
+static enum audit_walked skip_hole(struct audit_walk *walk, uint64_t bytes)
 {
     struct audit_mark hole = {
         .kind = AUDIT_MARK_CHANGED, .file = walk->file->is.id, .at = walk->offset, .bytes = bytes};
@@ -197,32 +197,35 @@ static enum audit_walked skip(struct audit_walk *walk, uint64_t bytes)
     return AUDIT_WALK_HOLE;
 }
 
-/* The chain restarts from the checkpoint's signed value, so damage spoils only its own stretch. */
+/* Judges the stretch that `checkpoint` ends.  The file gets the stretch's notes if it is proved, and otherwise its
+ * holes, or one UNSIGNED mark if it has none.  The chain restarts from the checkpoint's signed value, so damage
+ * spoils only its own stretch. */
 static enum audit_walked end_stretch(struct audit_walk *walk, const struct audit_record *checkpoint,
-                                     const struct audit_point *said)
+                                     const struct audit_point *claimed)
 {
     struct audit_extent *is = &walk->file->is;
-    struct audit_mark all = {.kind = AUDIT_MARK_UNSIGNED,
-                             .file = is->id,
-                             .at = is->signed_size,
-                             .bytes = walk->offset - is->signed_size};
-    bool is_proved = !walk->holes->len && audit_point_equals(&walk->point, said);
+    struct audit_mark stretch = {.kind = AUDIT_MARK_UNSIGNED,
+                                 .file = is->id,
+                                 .at = is->signed_size,
+                                 .bytes = walk->offset - is->signed_size};
+    bool is_proved = !walk->holes->len && audit_point_equals(&walk->point, claimed);
     if (!is_proved && !walk->holes->len)
-        g_array_append_val(walk->holes, all);
+        g_array_append_val(walk->holes, stretch);
     const GArray *found = is_proved ? walk->notes : walk->holes;
     g_array_append_vals(walk->file->marks, found->data, found->len);
     g_array_set_size(walk->holes, 0);
     g_array_set_size(walk->notes, 0);
-    walk->point = *said;
+    walk->point = *claimed;
     audit_point_advance(&walk->point, checkpoint);
     is->end = walk->point;
     is->signed_size = walk->offset;
-    is->proved += is_proved ? all.bytes : 0;
+    is->proved += is_proved ? stretch.bytes : 0;
     if (audit_text_number(checkpoint->body, "time", &is->until))
         is->since = MIN(is->since, is->until);
     return is_proved ? AUDIT_WALK_PROVED : AUDIT_WALK_UNPROVED;
 }
 
+/* Lowers is->since to the line's time if the line is older and its stream is one that gets trimmed. */
 static void note_age(struct audit_extent *is, const struct audit_record *record)
 {
     struct audit_line line;
@@ -237,23 +240,24 @@ static void note_age(struct audit_extent *is, const struct audit_record *record)
 enum audit_walked audit_walk_next(struct audit_walk *walk, struct audit_record *record)
 {
     struct audit_extent *is = &walk->file->is;
-    struct audit_point said;
+    struct audit_point claimed;
     struct audit_mark note;
     walk->begin = walk->offset;
     if (walk->offset >= is->size)
         return AUDIT_WALK_END;
-    struct wf_bytes rest = ahead(walk);
+    struct wf_bytes rest = bytes_ahead(walk);
     if (audit_record_read(rest, record) != AUDIT_READ_WHOLE) {
+        /* Skip to the next byte that could begin a block: 'E' is the first magic byte. */
         const uint8_t *next = memchr(rest.data + 1, 'E', rest.length - 1);
-        return skip(walk, next ? (size_t)(next - rest.data) : rest.length);
+        return skip_hole(walk, next ? (size_t)(next - rest.data) : rest.length);
     }
-    bool says = audit_point_claimed(record, is->id, walk->public_key, &said);
+    bool has_claim = audit_point_claimed(record, is->id, walk->public_key, &claimed);
     walk->offset += record->size;
-    if (says && record->kind == AUDIT_CHECKPOINT)
-        return end_stretch(walk, record, &said);
-    if (says && !walk->begin) {
+    if (has_claim && record->kind == AUDIT_CHECKPOINT)
+        return end_stretch(walk, record, &claimed);
+    if (has_claim && !walk->begin) {
         is->has_begin = true;
-        is->begin = walk->point = said;
+        is->begin = walk->point = claimed;
     } else if (!walk->begin) {
         walk->point.records = UINT32_MAX; /* no valid file record: the stretch must not be proved */
     }

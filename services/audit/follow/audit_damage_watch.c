@@ -13,7 +13,7 @@
 enum { PIECE = 256 * 1024 }; /* bytes per turn, which bounds how long a question waits */
 /* A file is rechecked after 3 days, with 20 ms between pieces. After 4 days the pauses stop, so
  * that every file is still checked within a week. */
-static const wf_time check_after = 3 * WF_DAY, hurry_after = 4 * WF_DAY, rest = 20;
+static const wf_time check_after = 3 * WF_DAY, hurry_after = 4 * WF_DAY, pause_between_pieces = 20;
 
 /* A corrupt index removes itself when it is closed, and the next turn builds it again. */
 int audit_follow_index(struct audit *audit, struct wf_error *error)
@@ -42,7 +42,7 @@ bool audit_has_gaps(const struct audit *audit)
 wf_time audit_next_look(const struct audit *audit, wf_time now)
 {
     if (audit->is_passing)
-        return now + (audit->is_hurried ? 0 : rest);
+        return now + (audit->is_hurried ? 0 : pause_between_pieces);
     /* While there is damage, check twice a second, so that the status shows a repair at once. */
     return audit->index && audit_survey_open(audit_index_survey(audit->index), 0)
                ? now + WF_SECOND / 2
@@ -115,10 +115,12 @@ int audit_judge_damage(struct audit *audit, struct wf_error *error)
     const struct audit_state *state = audit_writer_state(audit->writer);
     const struct audit_survey *survey = audit_index_survey(audit->index);
     const struct audit_alarm *altered = audit_first_alarm(state);
-    const struct audit_mark *own = audit_survey_open(survey, audit_file_id(state->generation, 1));
-    const char *before = audit->files;
+    const struct audit_mark *open_damage =
+        audit_survey_open(survey, audit_file_id(state->generation, 1));
+    const char *files_before = audit->files;
     wf_time wall = audit_wall(audit);
-    /* The writer may have seen a change that left no trace in a file's size or time. */
+    /* Recheck every file that was last read before the "altered" alarm.  The writer may have seen a change that left
+     * no trace in a file's size or time. */
     if (altered && altered->time <= wall)
         audit_index_doubt(audit->index, altered->time);
     recheck_reported_files(audit);
@@ -130,10 +132,10 @@ int audit_judge_damage(struct audit *audit, struct wf_error *error)
                    : survey->damage->len        ? "gaps"
                                                 : "whole";
     audit_report_damage(audit);
-    if (before != audit->files)
+    if (files_before != audit->files)
         wf_worker_report(audit->worker);
-    if (own && audit_generation_of(own->file) == state->generation) {
-        g_autofree char *location = name_damage(own);
+    if (open_damage && audit_generation_of(open_damage->file) == state->generation) {
+        g_autofree char *location = name_damage(open_damage);
         return audit_begin_anew(audit, location, error);
     }
     if (note_found(audit, survey, error))
@@ -141,6 +143,7 @@ int audit_judge_damage(struct audit *audit, struct wf_error *error)
     wf_time waited = audit_index_recheck(audit->index, wall, check_after);
     audit->is_passing = waited > 0;
     audit->is_hurried = waited > hurry_after;
+    /* Acknowledge the "altered" alarm once no damage is open. */
     if (!altered || audit_survey_open(survey, 0))
         return 0;
     wf_worker_report(audit->worker);

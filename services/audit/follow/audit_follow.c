@@ -36,8 +36,8 @@ static unsigned stream_of(const struct wf_journals_ask *ask)
     return (unsigned)ask->service * WF_PARTITIONS + ask->partition;
 }
 
-static void find(struct round *round, const struct wf_journals_ask *ask, enum audit_alarm_kind kind,
-                 int64_t missing)
+static void add_finding(struct round *round, const struct wf_journals_ask *ask,
+                        enum audit_alarm_kind kind, int64_t missing)
 {
     round->found[round->found_count].is_settled = false;
     round->found[round->found_count++].alarm = (struct audit_alarm){
@@ -53,8 +53,10 @@ static bool settles(const struct audit_stream *row, const struct audit_verdict *
                                   row->missing - verdict->missing <= row->cut.doubtful));
 }
 
-static void judge(struct round *round, const struct wf_journals_ask *ask, uint64_t length,
-                  bool is_full)
+/* Compares the stream's length in Redis with what was copied, and notes any finding.  If the answer filled its page,
+ * the stream is asked again in the next round, unless this check settles a cut. */
+static void compare_length(struct round *round, const struct wf_journals_ask *ask, uint64_t length,
+                           bool is_full)
 {
     unsigned stream = stream_of(ask);
     const struct audit_stream *row = &audit_writer_state(round->writer)->streams[stream];
@@ -70,16 +72,16 @@ static void judge(struct round *round, const struct wf_journals_ask *ask, uint64
     if (verdict.finding != AUDIT_AS_COPIED)
         round->follow->mark = 0;
     if (settles(row, &verdict)) {
-        find(round, ask, AUDIT_ALARM_LONGER, verdict.missing);
+        add_finding(round, ask, AUDIT_ALARM_LONGER, verdict.missing);
         round->found[round->found_count - 1].is_settled = true;
         return;
     }
     if (verdict.finding == AUDIT_SHORTER)
-        find(round, ask, AUDIT_ALARM_SHORTER, verdict.missing);
+        add_finding(round, ask, AUDIT_ALARM_SHORTER, verdict.missing);
     else if (verdict.finding == AUDIT_VANISHED)
-        find(round, ask, AUDIT_ALARM_VANISHED, verdict.missing);
+        add_finding(round, ask, AUDIT_ALARM_VANISHED, verdict.missing);
     else if (verdict.finding == AUDIT_LONGER)
-        find(round, ask, AUDIT_ALARM_LONGER, verdict.missing);
+        add_finding(round, ask, AUDIT_ALARM_LONGER, verdict.missing);
     if (is_full)
         round->follow->asks[round->again_count++] =
             (struct wf_journals_ask){.service = ask->service,
@@ -102,13 +104,13 @@ static void take_answer(void *context, size_t index, uint64_t length,
         round->lines++;
     }
     if (!round->has_failed)
-        judge(round, &ask, length, count == ask.max);
+        compare_length(round, &ask, length, count == ask.max);
 }
 
-/* ---- telling what was found ---- */
+/* ---- recording what was found ---- */
 
-static void note_there(void *context, size_t index, uint64_t length,
-                       const struct wf_journals_entry *entries, size_t count)
+static void note_presence(void *context, size_t index, uint64_t length,
+                          const struct wf_journals_entry *entries, size_t count)
 {
     bool *is_there = context;
     (void)index;
@@ -117,9 +119,10 @@ static void note_there(void *context, size_t index, uint64_t length,
     *is_there = count > 0;
 }
 
-/* Writes the alarm.  Its kind depends on whether the newest copied entry is gone too. */
-static int tell(struct round *round, size_t index, struct wf_journals *journals, bool *is_disk,
-                struct wf_error *error)
+/* Writes a finding to the copy: a corrected cut if it is_settled, and otherwise an alarm.  SHORTER becomes
+ * LAST_MISSING if the newest copied entry is gone too. */
+static int record_finding(struct round *round, size_t index, struct wf_journals *journals,
+                          bool *is_disk, struct wf_error *error)
 {
     struct audit_alarm alarm = round->found[index].alarm;
     if (round->found[index].is_settled) {
@@ -137,7 +140,7 @@ static int tell(struct round *round, size_t index, struct wf_journals *journals,
                                       .n = alarm.n,
                                       .max = 1,
                                       .is_exact = true};
-        if (wf_journals_read(journals, &ask, 1, note_there, &is_there, error))
+        if (wf_journals_read(journals, &ask, 1, note_presence, &is_there, error))
             return -1;
         if (!is_there)
             alarm.kind = AUDIT_ALARM_LAST_MISSING;
@@ -175,13 +178,13 @@ static int run_round(struct round *round, struct wf_journals *journals, bool *is
         return -1;
     }
     for (size_t i = 0; i < round->found_count && !status; i++)
-        status = tell(round, i, journals, is_disk, error);
+        status = record_finding(round, i, journals, is_disk, error);
     return status;
 }
 
 /* Whether to skip this cycle because Redis is unchanged. The change marker is read before the
  * streams, so a write during a cycle causes another cycle. */
-static bool rests(struct audit_follow *follow, struct wf_journals *journals)
+static bool skips_cycle(struct audit_follow *follow, struct wf_journals *journals)
 {
     uint64_t mark = wf_journals_mark(journals);
     bool is_same = mark && mark == follow->mark && follow->rests < RESTS_MAX;
@@ -197,13 +200,14 @@ int audit_follow_step(struct audit_follow *follow, struct audit_writer *writer,
     struct round round = {.follow = follow, .writer = writer, .now = now};
     *step = (struct audit_step){.rounds = 1};
     *is_disk = false;
-    step->is_done = !follow->service && !follow->ask_count && rests(follow, journals);
+    step->is_done = !follow->service && !follow->ask_count && skips_cycle(follow, journals);
     if (step->is_done)
         return 0;
     if (!follow->ask_count)
         ask_all(follow, audit_writer_state(writer));
     int status = run_round(&round, journals, is_disk, error);
     step->lines = round.lines;
+    /* No asks are left for this service after a failure, after ROUNDS_MAX rounds, or when no page was full. */
     follow->ask_count = status || ++follow->rounds >= ROUNDS_MAX ? 0 : round.again_count;
     if (status) {
         follow->service = 0;

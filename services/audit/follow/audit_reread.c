@@ -23,7 +23,7 @@ int audit_reread_open(struct audit_reread *reread, const char *folder, struct wf
                : wf_fail(error, WF_AGAIN, "cannot open the audit folder: %s", strerror(errno));
 }
 
-static void leave_off(struct audit_reread *reread)
+static void end_scan(struct audit_reread *reread)
 {
     audit_scan_close(&reread->scan);
     reread->is_open = false;
@@ -31,7 +31,7 @@ static void leave_off(struct audit_reread *reread)
 
 void audit_reread_close(struct audit_reread *reread)
 {
-    leave_off(reread);
+    end_scan(reread);
     if (reread->folder >= 0)
         (void)close(reread->folder);
     reread->folder = -1;
@@ -42,7 +42,7 @@ void audit_reread_close(struct audit_reread *reread)
 static void begin(struct audit_reread *reread, const struct audit_state *state)
 {
     struct audit_generation generation = {.generation = state->generation, .files = state->number};
-    leave_off(reread);
+    end_scan(reread);
     memset(reread->chain, 0, sizeof reread->chain);
     reread->generation = state->generation;
     audit_scan_open(&reread->scan, reread->folder, &generation);
@@ -54,18 +54,19 @@ static bool is_sound(const struct audit_reread *reread, const struct audit_recor
                      const uint8_t public_key[static AUDIT_HASH])
 {
     struct audit_checkpoint checkpoint;
-    char said[AUDIT_HEX], is[AUDIT_HEX];
+    char claimed[AUDIT_HEX], computed[AUDIT_HEX];
     if (record->kind == AUDIT_CHECKPOINT)
         return audit_checkpoint_read(record->body, public_key, &checkpoint, NULL) == 0 &&
                memcmp(checkpoint.chain, reread->chain, AUDIT_HASH) == 0;
     if (record->kind != AUDIT_FILE)
         return true;
-    audit_hex(reread->chain, is);
-    return audit_text_value(record->body, "chain", said, sizeof said) && strcmp(said, is) == 0;
+    audit_hex(reread->chain, computed);
+    return audit_text_value(record->body, "chain", claimed, sizeof claimed) &&
+           strcmp(claimed, computed) == 0;
 }
 
-static void name_place(const struct audit_reread *reread, const char *reason,
-                       struct audit_reread_result *result)
+static void report_altered(const struct audit_reread *reread, const char *reason,
+                           struct audit_reread_result *result)
 {
     char name[AUDIT_FILE_NAME];
     audit_file_name(reread->generation, reread->scan.number, name);
@@ -134,9 +135,9 @@ static void note_length(void *context, size_t index, uint64_t length,
 }
 
 /* Raises an alarm for an entry that differs or is missing, unless a trim or an earlier alarm accounts for it. */
-static int tell_entry(struct audit_writer *writer, struct wf_journals *journals, wf_time now,
-                      const struct comparison *comparison, size_t index, bool *is_disk,
-                      struct wf_error *error)
+static int report_entry(struct audit_writer *writer, struct wf_journals *journals, wf_time now,
+                        const struct comparison *comparison, size_t index, bool *is_disk,
+                        struct wf_error *error)
 {
     const struct audit_state *state = audit_writer_state(writer);
     const struct compared *row = &comparison->rows[index];
@@ -147,9 +148,9 @@ static int tell_entry(struct audit_writer *writer, struct wf_journals *journals,
                                 .n = comparison->asks[index].n,
                                 .missing = state->streams[row->stream].missing};
     const struct audit_stream *stream = &state->streams[row->stream];
-    bool is_known = !row->is_there && (alarm.missing > (int64_t)stream->cut.lines ||
-                                       audit_state_is_cut(stream, alarm.ms, alarm.n));
-    if (row->is_same || is_known || audit_state_open_alarm(state, alarm.kind, row->stream))
+    bool is_known_missing = !row->is_there && (alarm.missing > (int64_t)stream->cut.lines ||
+                                               audit_state_is_cut(stream, alarm.ms, alarm.n));
+    if (row->is_same || is_known_missing || audit_state_open_alarm(state, alarm.kind, row->stream))
         return 0;
     /* If the whole stream has just become shorter, leave the alarm to the next cycle, which also
      * counts the missing lines. */
@@ -173,7 +174,7 @@ static int compare(struct comparison *comparison, struct audit_writer *writer,
                          error))
         return -1;
     for (size_t i = 0; i < comparison->count; i++) {
-        if (tell_entry(writer, journals, now, comparison, i, is_disk, error))
+        if (report_entry(writer, journals, now, comparison, i, is_disk, error))
             return -1;
     }
     return 0;
@@ -189,7 +190,7 @@ static void gather(struct audit_reread *reread, const struct audit_state *state,
     while (comparison->count < max &&
            (scanned = audit_scan_next(&reread->scan, &record)) == AUDIT_SCAN_RECORD) {
         if (!is_sound(reread, &record, public_key)) {
-            name_place(reread, "the chain of the copy does not fit", result);
+            report_altered(reread, "the chain of the copy does not fit", result);
             break;
         }
         audit_hash_on(reread->chain, record.digest);
@@ -197,12 +198,12 @@ static void gather(struct audit_reread *reread, const struct audit_state *state,
             note_line(comparison, &record);
     }
     if (scanned == AUDIT_SCAN_BREAK)
-        name_place(reread, reread->scan.reason, result);
+        report_altered(reread, reread->scan.reason, result);
     if (scanned == AUDIT_SCAN_END && reread->scan.number == state->number &&
         memcmp(reread->chain, state->chain, AUDIT_HASH) != 0)
-        name_place(reread, "records are missing at its end", result);
+        report_altered(reread, "records are missing at its end", result);
     if (scanned != AUDIT_SCAN_RECORD || result->is_altered)
-        leave_off(reread); /* from the beginning again */
+        end_scan(reread); /* from the beginning again */
 }
 
 int audit_reread_step(struct audit_reread *reread, struct audit_writer *writer,

@@ -92,7 +92,7 @@ int64_t audit_table_short_hash(const uint8_t *hash)
 {
     int64_t number = 0;
     memcpy(&number, hash, sizeof number);
-    return number >> 1 ? number >> 1 : 1;
+    return number >> 1 ? number >> 1 : 1; /* never 0, which stands for "none" */
 }
 
 /* Hashes may collide, so readers also compare the name in the line. */
@@ -105,6 +105,7 @@ int64_t audit_table_number(const char *text)
 
 bool audit_table_name(struct wf_bytes line, char name[static WF_ADDRESS_MAX + 1])
 {
+    /* The aggregate is the line's first protobuf field: the tag 0x0a, one byte of length, and the name. */
     if (line.length < 2 || line.data[0] != 0x0a || line.data[1] > WF_ADDRESS_MAX ||
         line.length < 2u + line.data[1])
         return false;
@@ -171,6 +172,8 @@ static bool load(struct audit_index *index)
         return false;
     row = AUDIT_BIND(index, IS_BUILT, 0);
     int version = sqlite3_step(row) == SQLITE_ROW ? sqlite3_column_int(row, 0) : 0;
+    /* audit_index_pass.c sets user_version to 4 when the index is complete.  Until then it is 0.  Any other value is
+     * another format, so loading fails and the index is built anew. */
     index->is_built = version == 4;
     audit_survey_judge(&index->survey);
     return sqlite3_reset(row) == SQLITE_OK && (index->is_built || !version);
@@ -330,6 +333,7 @@ bool audit_table_line(struct audit_index *index, int64_t location, int64_t diges
     int file = audit_file_open(index->folder, audit_table_file(location));
     if (file < 0)
         return false;
+    /* Read FIRST_PIECE bytes.  If the record is longer, record.size then has its real size for a second read. */
     for (int piece = 0; piece < 2 && reading == AUDIT_READ_SHORT; piece++) {
         audit_file_read(file, (uint64_t)location & ((UINT64_C(1) << AUDIT_OFFSET_BITS) - 1),
                         record.size, &index->record);
@@ -362,6 +366,7 @@ int audit_index_lines(struct audit_index *index, const struct audit_query *query
     enum audit_statement which = !is_one                  ? ALL_LINES
                                  : query->is_newest_first ? ONE_BACKWARD
                                                           : ONE_FORWARD;
+    /* The query continues after the position (number, line).  An after.line of 0 means the first page. */
     int64_t number = is_one              ? audit_table_number(query->aggregate)
                      : query->after.line ? query->after.aggregate
                                          : INT64_MIN;

@@ -15,12 +15,13 @@ struct run {
 
 struct counting {
     const struct audit_outcomes_query *query;
-    GArray *runs;        /* newest first; `known` and `gaps` count from the end until turn_around */
-    GHashTable *vouched; /* chains of the unproved lines that later ones vouch for */
+    GArray *runs;              /* newest first; `known` and `gaps` count from the end at first */
+    GHashTable *vouched;       /* chains of the unproved lines that later ones vouch for */
     int64_t version, previous; /* of the line taken last */
     int64_t known, gaps;
 };
 
+/* The numbering of one portal's outcomes, as cached in index->numbers.  `last` is the highest certain number. */
 struct numbers {
     GArray *runs;
     GHashTable *vouched;
@@ -35,6 +36,8 @@ void audit_table_free_numbers(void *pointer)
     g_free(numbers);
 }
 
+/* Adds the outcome at counting->version to the front of the current run, or starts a run if it is not adjacent.
+ * Lines come newest first, so a run's known first number falls by one with each; an anchor sets it. */
 static void count_outcome(struct counting *counting, int64_t outcome)
 {
     GArray *runs = counting->runs;
@@ -52,7 +55,8 @@ static void count_outcome(struct counting *counting, int64_t outcome)
             run->sequence = (int64_t)counting->query->anchors[i].sequence;
 }
 
-/* Lines come newest first, and of one version the proved ones first. */
+/* Counts one row of STEPS.  Lines come newest first, and of one version the proved ones first.  A second copy of a
+ * version is skipped.  So is an unproved line, unless the line taken last names it as its predecessor. */
 static void count_step(struct counting *counting, sqlite3_stmt *row)
 {
     int64_t version = sqlite3_column_int64(row, 0), chain = sqlite3_column_int64(row, 2);
@@ -68,7 +72,8 @@ static void count_step(struct counting *counting, sqlite3_stmt *row)
         count_outcome(counting, sqlite3_column_int64(row, 4));
 }
 
-static void turn_around(struct counting *counting)
+/* Changes each run's `known` and `gaps` to count from the start of the journal, and sets `lost`. */
+static void count_from_start(struct counting *counting)
 {
     counting->gaps += MAX(counting->version - 2, 0); /* the first line is never an outcome */
     for (guint i = 0; i < counting->runs->len; i++) {
@@ -81,7 +86,7 @@ static void turn_around(struct counting *counting)
 
 /* Numbers the runs. Each lost line was one outcome or none, and the next anchor tells how many were
  * outcomes in all. A run is numbered if that leaves only one possible count before it. */
-static void settle(struct numbers *numbers)
+static void number_runs(struct numbers *numbers)
 {
     const struct run *anchor = NULL;
     for (guint i = 0; i < numbers->runs->len; i++) {
@@ -111,8 +116,8 @@ static const struct numbers *numbers_of(struct audit_index *index, int64_t porta
         count_step(&counting, row);
     if (sqlite3_reset(row) != SQLITE_OK)
         return NULL;
-    turn_around(&counting);
-    settle(numbers);
+    count_from_start(&counting);
+    number_runs(numbers);
     return numbers;
 }
 

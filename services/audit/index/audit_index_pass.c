@@ -18,10 +18,10 @@
 enum { LINE_COST = 256 };
 
 /* A line that is indexed once the next checkpoint shows whether it is proved. */
-struct waiting {
+struct pending_line {
     unsigned stream;
     uint64_t ms, n;
-    int64_t aggregate, place, digest;          /* aggregate 0: it is not served */
+    int64_t aggregate, location, digest;       /* aggregate 0: it is not served */
     int64_t version, chain, previous, outcome; /* set only for a line of a portal's aggregate */
     const char *sender;                        /* a portal, or NULL */
     int64_t day, bytes;
@@ -30,7 +30,7 @@ struct waiting {
 /* ---- lines ---- */
 
 static void note_step(struct audit_index *index, struct wf_bytes bytes,
-                      const Endorse__V1__JournalLine *line, struct waiting *row)
+                      const Endorse__V1__JournalLine *line, struct pending_line *row)
 {
     uint8_t head[WF_CHAIN_SIZE];
     if (line->previous.len != sizeof head)
@@ -50,7 +50,7 @@ static void note_step(struct audit_index *index, struct wf_bytes bytes,
     row->outcome = audit_table_number(outcome ? outcome->id : "");
 }
 
-static void note_portal(struct audit_index *index, struct wf_bytes bytes, struct waiting *row)
+static void note_portal(struct audit_index *index, struct wf_bytes bytes, struct pending_line *row)
 {
     static const char portal[] = "portal/";
     if (row->stream / WF_PARTITIONS != WF_INTAKE ||
@@ -75,11 +75,11 @@ static void note_line(struct audit_index *index, const struct audit_record *reco
     if ((record->kind != AUDIT_LINE && record->kind != AUDIT_UNFIT) ||
         !audit_line_read(record->body, &line))
         return;
-    struct waiting row = {.stream = audit_stream_index(line.stream),
-                          .ms = line.ms,
-                          .n = line.n,
-                          .place = audit_table_location(walk->file->is.id, walk->begin),
-                          .digest = audit_table_short_hash(record->digest)};
+    struct pending_line row = {.stream = audit_stream_index(line.stream),
+                               .ms = line.ms,
+                               .n = line.n,
+                               .location = audit_table_location(walk->file->is.id, walk->begin),
+                               .digest = audit_table_short_hash(record->digest)};
     if (row.stream == AUDIT_NO_STREAM)
         return;
     if (audit_table_name(line.line, name) &&
@@ -91,7 +91,7 @@ static void note_line(struct audit_index *index, const struct audit_record *reco
 
 /* Advances the stream's last indexed entry, and counts the line's bytes for its portal. Owners read
  * Redis only after that entry, so only a proved line may advance it. */
-static bool count_line(struct audit_index *index, const struct waiting *row)
+static bool count_line(struct audit_index *index, const struct pending_line *row)
 {
     if (row->ms < index->streams[row->stream].ms ||
         (row->ms == index->streams[row->stream].ms && row->n <= index->streams[row->stream].n))
@@ -106,22 +106,23 @@ static bool count_line(struct audit_index *index, const struct waiting *row)
     return audit_table_done(sum);
 }
 
-static bool enter_line(struct audit_index *index, const struct waiting *row, bool is_proved)
+static bool enter_line(struct audit_index *index, const struct pending_line *row, bool is_proved)
 {
     int64_t entry = (int64_t)((row->ms << AUDIT_ENTRY_BITS) + row->n);
     return (!is_proved || count_line(index, row)) &&
            (!row->aggregate ||
             audit_table_done(AUDIT_BIND(index, ADD_LINE, row->stream, row->aggregate, entry,
-                                        row->place, row->digest, is_proved))) &&
+                                        row->location, row->digest, is_proved))) &&
            (!row->version || audit_table_done(AUDIT_BIND(
-                                 index, ADD_STEP, row->aggregate, row->version, row->place,
+                                 index, ADD_STEP, row->aggregate, row->version, row->location,
                                  row->digest, is_proved, row->chain, row->previous, row->outcome)));
 }
 
 /* ---- files ---- */
 
-/* Sets the pass's `inode` and `stamp`, and returns the size. */
-static uint64_t look_at(struct audit_index *index, uint64_t id)
+/* Sets the pass's `inode` and `stamp`, and returns the size.  The stamp is a sum of the file's time, mode, owner,
+ * and size, and only serves to notice a change.  A missing file gives zeros. */
+static uint64_t stat_file(struct audit_index *index, uint64_t id)
 {
     struct stat status = {0};
     (void)fstatat(index->folder, audit_name_of(id).text, &status, AT_SYMLINK_NOFOLLOW);
@@ -142,7 +143,7 @@ static void begin_file(struct audit_index *index, uint64_t id, const struct audi
         g_array_append_vals(file->marks, known->marks->data, known->marks->len);
     }
     if (!index->pass.lines)
-        index->pass.lines = g_array_new(FALSE, FALSE, sizeof(struct waiting));
+        index->pass.lines = g_array_new(FALSE, FALSE, sizeof(struct pending_line));
     index->pass.checked = checked;
     index->pass.verdict = AUDIT_WALK_BLOCK;
     audit_walk_open(&index->pass.walk, file, audit_file_open(index->folder, id), index->public_key);
@@ -167,8 +168,10 @@ static bool end_file(struct audit_index *index)
 static bool begin_if_changed(struct audit_index *index, uint64_t id, wf_time now)
 {
     const struct audit_file *known = audit_survey_file(&index->survey, id);
-    uint64_t size = look_at(index, id);
+    uint64_t size = stat_file(index, id);
     sqlite3_stmt *row = AUDIT_BIND(index, FILE_STAMP, (int64_t)id, index->pass.inode);
+    /* `checked` is 0 for a file that is new, replaced, or doubted.  Such a file is read from its start.  A file that
+     * has grown, and is proved so far, is read only from its last checkpoint. */
     wf_time checked = sqlite3_step(row) == SQLITE_ROW && known ? sqlite3_column_int64(row, 1) : 0;
     bool is_same = checked && sqlite3_column_int64(row, 0) == index->pass.stamp;
     bool has_grown = checked && size > known->is.size && known->is.proved == known->is.signed_size;
@@ -228,12 +231,13 @@ static bool step(struct audit_index *index, uint64_t *spent)
         return true;
     }
     *spent += LINE_COST;
+    /* Lines after the newest file's last checkpoint are not entered yet.  They are read again when it grows. */
     bool is_being_written =
         *verdict == AUDIT_WALK_END && index->pass.walk.file->is.id == index->pass.newest;
     if (!is_being_written && index->pass.entered < index->pass.lines->len)
-        return enter_line(index,
-                          &g_array_index(index->pass.lines, struct waiting, index->pass.entered++),
-                          *verdict == AUDIT_WALK_PROVED);
+        return enter_line(
+            index, &g_array_index(index->pass.lines, struct pending_line, index->pass.entered++),
+            *verdict == AUDIT_WALK_PROVED);
     g_array_set_size(index->pass.lines, 0);
     index->pass.entered = 0;
     if (*verdict == AUDIT_WALK_END)
@@ -284,7 +288,7 @@ wf_time audit_index_recheck(struct audit_index *index, wf_time now, wf_time age)
     wf_time waited = sqlite3_step(row) == SQLITE_ROW ? sqlite3_column_int64(row, 1) : 0;
     if (waited) {
         uint64_t id = (uint64_t)sqlite3_column_int64(row, 0);
-        (void)look_at(index, id);
+        (void)stat_file(index, id);
         begin_file(index, id, NULL, now);
     }
     if (sqlite3_reset(row) != SQLITE_OK)

@@ -23,15 +23,16 @@ enum {
 };
 
 /* A program can claim any name on the bus.  A secret that only it and the audit hold proves the name. */
-static int check_asker(struct wf_worker *worker, const char *asker, const ProtobufCBinaryData *said,
-                       struct wf_error *error)
+static int check_asker(struct wf_worker *worker, const char *asker,
+                       const ProtobufCBinaryData *offered, struct wf_error *error)
 {
     char name[WF_SERVICE_MAX + 12];
     uint8_t proof[AUDIT_HASH];
     struct wf_error reason = {0};
     (void)snprintf(name, sizeof name, "archive-%.*s", WF_SERVICE_MAX, asker);
     bool is_good = wf_config_key(wf_worker_config(worker), name, proof, &reason) == 0 &&
-                   said->len == sizeof proof && sodium_memcmp(said->data, proof, said->len) == 0;
+                   offered->len == sizeof proof &&
+                   sodium_memcmp(offered->data, proof, offered->len) == 0;
     sodium_memzero(proof, sizeof proof);
     return is_good ? 0
                    : wf_fail(error, WF_DENIED, "the caller did not prove that it is %.40s", asker);
@@ -65,7 +66,8 @@ struct page {
     size_t unproved_count;
 };
 
-/* Concatenated packed fields form a valid packed message. */
+/* Appends `item` as a length-delimited protobuf field (wire type 2), whose number must be below 16.  Concatenated
+ * packed fields form a valid packed message. */
 static void append_field(struct wf_buffer *bytes, unsigned field, struct wf_bytes item)
 {
     uint8_t head[11] = {(uint8_t)(field << 3 | 2)};
@@ -84,13 +86,13 @@ static bool take_line(void *context, const struct audit_line *line,
 {
     struct page *page = context;
     size_t used = page->reply->length - page->begin;
-    bool is_later =
+    bool is_after_until =
         page->until_ms && !line->is_unproved &&
         (line->ms > page->until_ms || (line->ms == page->until_ms && line->n > page->until_n));
     page->is_full = used > 0 && used + line->line.length > PAGE_BYTES;
     if (page->is_full)
         return false;
-    if (!is_later && line->line.length <= LINE_LENGTH_MAX) {
+    if (!is_after_until && line->line.length <= LINE_LENGTH_MAX) {
         append_field(page->reply, 1, line->line);
         if (line->is_unproved)
             page->unproved[page->unproved_count++] = page->count;
@@ -241,6 +243,8 @@ int audit_answer_outcomes(void *service, struct wf_worker *worker, const Protobu
     struct audit_outcomes_query query = outcomes_query(wanted);
     int status = after_reading(audit, audit_index_outcomes(audit->index, &query, take_outcome,
                                                            &outcomes, &end.last, error));
+    /* If nothing was found although the index is current, and the copy has gaps, send one empty Outcome.  It tells
+     * the asker that there are no more (archive.proto). */
     if (!status && reply->length == outcomes.begin && audit_has_gaps(audit) && audit->followed &&
         !audit->error[0] && !audit->is_index_behind)
         append_field(reply, 1, wf_bytes_of(""));

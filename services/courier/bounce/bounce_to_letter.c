@@ -50,13 +50,13 @@ static void take_outcome(void *context, const struct wf_outcome *outcome)
         settle(source, reply == WF_REPLY_BUSY ? WF_MAILBOX_LATER : WF_MAILBOX_UNREAD);
 }
 
-static void tell(struct source *source, const struct wf_mail_return *found)
+static void report_bounce(struct source *source, const struct wf_mail_return *found)
 {
     Endorse__V1__MailReturned payload = ENDORSE__V1__MAIL_RETURNED__INIT;
     struct wf_buffer packed = {0};
-    char told[WF_MAIL_DETAIL];
-    wf_mail_return_encode(found, told);
-    payload.detail = told;
+    char detail[WF_MAIL_DETAIL];
+    wf_mail_return_encode(found, detail);
+    payload.detail = detail;
     wf_pack(&payload.base, &packed);
     struct wf_act act = {.message = WF_MESSAGE_MAIL_RETURNED,
                          .to = wf_address_make(WF_COURIER, effect_machine.kind, found->id),
@@ -120,13 +120,13 @@ static bool judge(const struct source *source, const struct wf_mail_return *foun
     return is_ours && found->kind == WF_MAIL_RETURN_FAILED;
 }
 
-static void take(struct source *source, struct wf_bytes message)
+static void handle_message(struct source *source, struct wf_bytes message)
 {
     struct wf_mail_return found;
     enum wf_mailbox_fate fate;
     wf_mail_return_read(message, &found);
     if (judge(source, &found, &fate))
-        tell(source, &found);
+        report_bounce(source, &found);
     else
         settle(source, fate);
 }
@@ -134,40 +134,43 @@ static void take(struct source *source, struct wf_bytes message)
 /* ---- the two sources ---- */
 
 /* Returns whether a scan has ended. */
-static bool turn(struct source *source)
+static bool poll_source(struct source *source)
 {
     struct wf_bytes message;
     if (!source->watch)
         return false;
     if (wf_mailbox_watch_take(source->watch, &message))
-        take(source, message);
+        handle_message(source, message);
     return wf_mailbox_watch_result(source->watch, &source->found);
 }
 
-static void show(const struct source *source, enum wf_condition condition, const char *detail)
+static void set_condition(const struct source *source, enum wf_condition condition,
+                          const char *detail)
 {
     wf_worker_condition(source->courier->worker, condition, detail[0] ? detail : NULL);
 }
 
-static void show_unread(const struct mail_returns *returns)
+static void report_unread(const struct mail_returns *returns)
 {
     const char *one = returns->maildir.found.unread, *other = returns->hosted.found.unread;
     g_autofree char *both = g_strconcat(one, one[0] && other[0] ? "; " : "", other, NULL);
-    show(&returns->maildir, WF_CONDITION_BOUNCES_UNREAD, both);
+    set_condition(&returns->maildir, WF_CONDITION_BOUNCES_UNREAD, both);
 }
 
 void mail_returns_turn(struct mail_returns *returns)
 {
     struct source *maildir = &returns->maildir, *hosted = &returns->hosted;
-    if (turn(maildir)) {
-        show(maildir, WF_CONDITION_BOUNCES_CLOSED, maildir->found.trouble);
-        show_unread(returns);
+    if (poll_source(maildir)) {
+        set_condition(maildir, WF_CONDITION_BOUNCES_CLOSED, maildir->found.trouble);
+        report_unread(returns);
     }
-    if (turn(hosted)) {
+    if (poll_source(hosted)) {
         const struct wf_mailbox_scan *found = &hosted->found;
-        show(hosted, WF_CONDITION_MAILBOX_REFUSED, found->is_refused ? found->trouble : "");
-        show(hosted, WF_CONDITION_MAILBOX_UNREACHABLE, found->is_refused ? "" : found->trouble);
-        show_unread(returns);
+        set_condition(hosted, WF_CONDITION_MAILBOX_REFUSED,
+                      found->is_refused ? found->trouble : "");
+        set_condition(hosted, WF_CONDITION_MAILBOX_UNREACHABLE,
+                      found->is_refused ? "" : found->trouble);
+        report_unread(returns);
     }
 }
 

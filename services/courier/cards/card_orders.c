@@ -89,7 +89,7 @@ Endorse__V1__CardOrder *card_order_in(const struct stripe_account *account, cons
 
 /* ---- the checkout ---- */
 
-static void add(GString *form, const char *name, const char *value)
+static void add_form_field(GString *form, const char *name, const char *value)
 {
     g_string_append_printf(form, "&%s=", name);
     g_string_append_uri_escaped(form, value, NULL, FALSE);
@@ -109,12 +109,12 @@ char *card_checkout_form(const struct courier *courier, const struct card_job *j
                     *back = g_strdup_printf("%s/pay/%s", courier->public_url, order->id);
     g_string_append_printf(form, "&expires_at=%lld",
                            (long long)((clock->wall(clock) + expires_after) / WF_SECOND));
-    add(form, "success_url", back);
-    add(form, "cancel_url", back);
-    add(form, "locale", strcmp(order->language, "es") == 0 ? "es-419" : "en");
-    add(form, "metadata[endorse]", sealed);
-    add(form, "payment_intent_data[metadata][endorse]", sealed);
-    add(form, "payment_intent_data[description]", description);
+    add_form_field(form, "success_url", back);
+    add_form_field(form, "cancel_url", back);
+    add_form_field(form, "locale", strcmp(order->language, "es") == 0 ? "es-419" : "en");
+    add_form_field(form, "metadata[endorse]", sealed);
+    add_form_field(form, "payment_intent_data[metadata][endorse]", sealed);
+    add_form_field(form, "payment_intent_data[description]", description);
     for (int i = 0; i < order->fee_count; i++) {
         g_autofree char *name =
             g_strdup_printf("line_items[%d][price_data][product_data][name]", i);
@@ -122,12 +122,13 @@ char *card_checkout_form(const struct courier *courier, const struct card_job *j
                                "&line_items[%d][quantity]=1&line_items[%d][price_data][currency]=%s"
                                "&line_items[%d][price_data][unit_amount]=%lld",
                                i, i, currency, i, (long long)order->fees[i].amount_minor);
-        add(form, name, order->fees[i].name);
+        add_form_field(form, name, order->fees[i].name);
     }
     return g_string_free(form, FALSE);
 }
 
-static void created(struct stripe_account *account, void *job, const struct stripe_answer *answer)
+static void checkout_created(struct stripe_account *account, void *job,
+                             const struct stripe_answer *answer)
 {
     const char *id = wf_text_in(answer->json, "id"), *url = wf_text_in(answer->json, "url");
     bool is_sandbox = wf_config_flag(account->courier->config, "sandbox");
@@ -150,6 +151,7 @@ bool card_report_paid(const struct stripe_account *account, const json_t *checko
         return false;
     for (size_t i = 0; i < news.order->n_fees; i++)
         total += news.order->fees[i]->amount_minor;
+    /* The total and the currency must match the order, and the payment must be live unless this is a sandbox. */
     if (wf_number_in(checkout, "amount_total") != total ||
         g_ascii_strcasecmp(wf_text_in(checkout, "currency"), news.order->currency) != 0 ||
         wf_flag_in(checkout, "livemode") == wf_config_flag(account->courier->config, "sandbox"))
@@ -159,9 +161,10 @@ bool card_report_paid(const struct stripe_account *account, const json_t *checko
     return true;
 }
 
-/* A checkout is read before it is closed, because it may have been paid. */
-static void checked(struct stripe_account *account, void *context,
-                    const struct stripe_answer *answer)
+/* Handles the answer to reading a checkout, and to expiring it.  An open checkout that must close is expired, and
+ * that answer comes here again.  It is read first because it may have been paid. */
+static void checkout_checked(struct stripe_account *account, void *context,
+                             const struct stripe_answer *answer)
 {
     struct card_job *job = context;
     const char *status = answer->result == STRIPE_OK ? wf_text_in(answer->json, "status") : "";
@@ -170,7 +173,7 @@ static void checked(struct stripe_account *account, void *context,
         g_autofree char *path =
             g_strconcat(STRIPE_CHECKOUTS "/", job->order.checkout, "/expire", NULL);
         job->order.must_close = false;
-        stripe_call(account, path, "", checked, job, sizeof *job);
+        stripe_call(account, path, "", checkout_checked, job, sizeof *job);
     } else if (is_open || strcmp(status, "expired") == 0) {
         report(account->courier, job, is_open ? CARD_NEWS(OPEN) : CARD_NEWS(ENDED), "", "");
     } else if (!status[0] || !card_report_paid(account, answer->json)) {
@@ -183,11 +186,15 @@ static void checked(struct stripe_account *account, void *context,
 struct recording {
     struct courier *courier;
     struct card_job job;
-    bool asks_result;
+    bool asks_result; /* false: send the fee; true: ask for the result of a fee that was sent */
 };
 static void send_fee(struct recording recording);
 
-/* Renewal judges a fee on an account after intake has taken it, so its result needs a second question. */
+/* Handles intake's answer about one fee:
+ *   pending, after sending the fee    ask for the result, since renewal judges a fee on an account later
+ *   still pending, or no answer       report FAILED, so that the machine tries again
+ *   refused, or not taken             report RECORDED with a reason, which makes a task for the coordinator
+ *   anything else                     report RECORDED */
 static void fee_answered(void *context, const struct wf_outcome *outcome)
 {
     const struct recording *recording = context;
@@ -199,7 +206,8 @@ static void fee_answered(void *context, const struct wf_outcome *outcome)
     const Endorse__V1__EventResult *result = is_taken ? wf_result_of(outcome, &arena) : NULL;
     bool is_pending = result && result->kind == RESULT(PENDING);
     bool is_unanswered = !result && (outcome->reply == WF_REPLY_BUSY || recording->asks_result);
-    /* Intake calls a record that it does not have another portal's, or another association's. */
+    /* Use intake's own words, except for the "other-" reasons.  Intake also gives those for a record that it does
+     * not have, and would then wrongly call it another portal's or another association's. */
     bool is_known = result && !g_str_has_prefix(result->reason, "other-");
     g_autofree char *reason = g_utf8_make_valid(is_known ? result->text : TEXT_CARD_NOT_TAKEN, -1);
     if (strlen(reason) >= sizeof((struct card_task){0}).reason)
@@ -209,13 +217,14 @@ static void fee_answered(void *context, const struct wf_outcome *outcome)
     if (!result || result->kind == RESULT(REFUSED))
         news.reason = reason[0] ? reason : (char *)TEXT_CARD_NOT_TAKEN;
     if (is_pending && !recording->asks_result)
-        send_fee((struct recording){recording->courier, recording->job, true});
+        send_fee((struct recording){recording->courier, recording->job, .asks_result = true});
     else
         card_report(recording->courier, recording->job.order.id, &news);
     wf_arena_fini(&arena);
 }
 
-/* The payment's ID makes a repeat harmless for good, and the key makes it get the first answer. */
+/* Sends the order's next fee to intake, or with asks_result, asks what became of it.  The payment's ID makes a repeat
+ * harmless for good, and the key makes it get the first answer. */
 static void send_fee(struct recording recording)
 {
     const struct card_job *job = &recording.job;
@@ -267,7 +276,7 @@ void card_perform(struct courier *courier, const struct card_job *job)
     bool is_pretend =
         is_new ? is_usable && account->is_pretend : strcmp(order->checkout, CARD_PRETEND) == 0;
     if (order->state == ORDER_PAID) {
-        send_fee((struct recording){courier, *job, false});
+        send_fee((struct recording){courier, *job, .asks_result = false});
     } else if (is_pretend) {
         g_autofree char *url = g_strconcat(CARD_PRETEND_PATH, order->id, NULL);
         report(courier, job, order->must_close ? CARD_NEWS(ENDED) : CARD_NEWS(OPEN), CARD_PRETEND,
@@ -276,9 +285,9 @@ void card_perform(struct courier *courier, const struct card_job *job)
         report(courier, job, is_new ? CARD_NEWS(ENDED) : CARD_NEWS(FAILED), "", "");
     } else if (is_new) {
         g_autofree char *form = card_checkout_form(courier, job);
-        stripe_call(account, STRIPE_CHECKOUTS, form, created, job, sizeof *job);
+        stripe_call(account, STRIPE_CHECKOUTS, form, checkout_created, job, sizeof *job);
     } else {
         g_autofree char *path = g_strconcat(STRIPE_CHECKOUTS "/", order->checkout, NULL);
-        stripe_call(account, path, NULL, checked, job, sizeof *job);
+        stripe_call(account, path, NULL, checkout_checked, job, sizeof *job);
     }
 }

@@ -15,13 +15,14 @@ struct sweep {
     bool is_deep;  /* it reads the payments of half a year, as it always does for the other lists */
 };
 
-/* No money has left for a refund that Stripe holds, or for an inquiry, whose status begins with "warning_". */
+/* Reports a refund or a dispute of one of our orders to its payer.  It is pending if no money has left: a refund
+ * that Stripe holds, or an inquiry, whose status begins with "warning_". */
 static void report_return(const struct stripe_account *account, enum stripe_list list,
                           const json_t *object)
 {
     static const char *const reversals[] = {"failed",    "canceled",       "won",
                                             "prevented", "warning_closed", NULL};
-    static const char *const held[] = {"pending", "requires_action", NULL};
+    static const char *const pending_statuses[] = {"pending", "requires_action", NULL};
     const struct wf_policy_book *book = account->courier->policies;
     const struct wf_association *association = wf_policy_association(book, account->association);
     const char *status = wf_text_in(object, "status");
@@ -42,13 +43,14 @@ static void report_return(const struct stripe_account *account, enum stripe_list
     wf_date_format(wf_policy_local_date(book, association, wf_worker_now(account->courier->worker)),
                    today);
     news.seen_on = today;
-    news.is_pending = g_strv_contains(held, status) || g_str_has_prefix(status, "warning_");
+    news.is_pending =
+        g_strv_contains(pending_statuses, status) || g_str_has_prefix(status, "warning_");
     news.is_reversed = g_strv_contains(reversals, status);
     card_report(account->courier, order->order_id, &news);
     endorse__v1__card_order__free_unpacked(order, NULL);
 }
 
-static stripe_done_f listed;
+static stripe_done_f page_answered;
 
 static void read_page(struct stripe_account *account, const struct sweep *sweep, const char *after)
 {
@@ -57,11 +59,11 @@ static void read_page(struct stripe_account *account, const struct sweep *sweep,
     g_autofree char *path =
         g_strdup_printf("%s&limit=100&created[gte]=%lld%s%s", stripe_list_paths[sweep->list],
                         (long long)(from / WF_SECOND), after[0] ? "&starting_after=" : "", after);
-    stripe_call(account, path, NULL, listed, sweep, sizeof *sweep);
+    stripe_call(account, path, NULL, page_answered, sweep, sizeof *sweep);
 }
 
-static void listed(struct stripe_account *account, void *context,
-                   const struct stripe_answer *answer)
+static void page_answered(struct stripe_account *account, void *context,
+                          const struct stripe_answer *answer)
 {
     struct sweep *sweep = context;
     wf_time now = wf_worker_now(account->courier->worker);
@@ -99,7 +101,7 @@ wf_time cards_turn(struct courier *courier, wf_time monotonic)
                 stripe_account_of(courier, courier->policies->associations[i].id);
             if (!account || account->unfit || account->is_pretend || now < account->sweep_at)
                 continue;
-            account->sweep_at = WF_NEVER;
+            account->sweep_at = WF_NEVER; /* until this sweep ends */
             read_page(
                 account,
                 &(struct sweep){STRIPE_PAYMENTS, clock->wall(clock), now >= account->deep_sweep_at},

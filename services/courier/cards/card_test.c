@@ -43,8 +43,8 @@ static void fail(json_t *report, const struct stripe_answer *answer)
                      {"permission", steps[step].permission});
 }
 
-static void stepped(struct stripe_account *account, void *context,
-                    const struct stripe_answer *answer)
+static void step_answered(struct stripe_account *account, void *context,
+                          const struct stripe_answer *answer)
 {
     json_t *report = *(json_t **)context;
     if (answer->result != STRIPE_OK) {
@@ -63,6 +63,7 @@ static void stepped(struct stripe_account *account, void *context,
     size_t next = add_step(report, "ok", "");
     if (next == STEP_COUNT) {
         conclude(report, "accepted", TEXT_TEST_PASSED);
+        /* The key works, so sweep at once, unless a sweep is running (WF_NEVER). */
         account->sweep_at = account->sweep_at == WF_NEVER ? WF_NEVER : 0;
         return;
     }
@@ -70,7 +71,8 @@ static void stepped(struct stripe_account *account, void *context,
         next == STEP_EXPIRE
             ? g_strconcat(STRIPE_CHECKOUTS "/", wf_text_in(answer->json, "id"), "/expire", NULL)
             : g_strconcat(stripe_list_paths[next - STEP_LISTS], "&limit=1", NULL);
-    stripe_call(account, path, next == STEP_EXPIRE ? "" : NULL, stepped, &report, sizeof(json_t *));
+    stripe_call(account, path, next == STEP_EXPIRE ? "" : NULL, step_answered, &report,
+                sizeof(json_t *));
 }
 
 /* The test's checkout is closed at once, and no one gets its address. */
@@ -93,7 +95,7 @@ static void begin(struct courier *courier, const struct wf_association *associat
         (void)g_strlcpy(job.order.currency, wf_policy_edition(association, today)->currency,
                         sizeof job.order.currency);
         g_autofree char *form = card_checkout_form(courier, &job);
-        stripe_call(account, STRIPE_CHECKOUTS, form, stepped, &report, sizeof(json_t *));
+        stripe_call(account, STRIPE_CHECKOUTS, form, step_answered, &report, sizeof(json_t *));
     }
 }
 

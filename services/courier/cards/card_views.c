@@ -80,14 +80,15 @@ void card_list_plan(const struct payer *payer, const struct order *order, struct
     wf_buffer_fini(&row);
 }
 
-/* The gateway signs a question with no role.  To it, an order's ID is the proof that the order is the visitor's. */
 static bool may_read(const Endorse__V1__StaffQuestion *question, const char *association)
 {
     return strcmp(question->association, association) == 0 &&
            (question->role == STAFF_COORDINATOR || question->role == STAFF_AUDITOR);
 }
 
-/* An order that has ended leads to the current one, so that an old tab shows what became of the payment. */
+/* Answers with the order that was asked for.  If that has ended, it answers with the payer's current order, so that
+ * an old tab shows what became of the payment.  It does the same for an unknown order if the question sets
+ * "current". */
 int card_answer_order(void *service, struct wf_worker *worker, const ProtobufCMessage *payload,
                       const char *id, const void *state, struct wf_buffer *reply,
                       struct wf_error *error)
@@ -99,6 +100,8 @@ int card_answer_order(void *service, struct wf_worker *worker, const ProtobufCMe
     const struct order *order = WITH_ID(orders, payer, wf_text_in(asked, "order"));
     if (order ? order->state == ORDER_ENDED : wf_flag_in(asked, "current"))
         order = WITH_ID(orders, payer, payer->current);
+    /* Only staff, who have an account, need a role.  The gateway asks without one: to it, an order's ID is the proof
+     * that the order is the visitor's. */
     if (!order || (question->account[0] && !may_read(question, payer->association)))
         return wf_fail(error, WF_NOT_FOUND, "%s", TEXT_CARD_FOREIGN);
     json_auto_t *view = card_view(payer, order);

@@ -41,7 +41,7 @@ const struct card_task *payer_refused(const struct payer *payer, const char *ord
     return task && task->is_open ? task : NULL;
 }
 
-static bool has_left(const struct card_task *task)
+static bool has_money_left(const struct card_task *task)
 {
     return task->kind != TASK_REFUSED && !task->is_reversed && !task->is_pending;
 }
@@ -50,7 +50,7 @@ int64_t payer_went_back(const struct payer *payer, const char *order)
 {
     int64_t total = 0;
     FOR_EACH (task, tasks, payer) {
-        if (has_left(task) && strcmp(task->order, order) == 0)
+        if (has_money_left(task) && strcmp(task->order, order) == 0)
             total += task->amount_minor;
     }
     return total;
@@ -69,7 +69,8 @@ static void enter(struct order *order, enum order_state state, wf_time due)
     order->is_watched = false;
 }
 
-/* A full list gives up an order that was never paid, or else the oldest that needs nothing more. */
+/* Appends the event's order.  A full list first drops an order that was never paid, or else the oldest that is
+ * recorded and has no open task.  Returns NULL if there is neither. */
 static struct order *add_order(struct work *work)
 {
     struct payer *after = work->after;
@@ -104,7 +105,8 @@ static struct card_task *add_task(const struct work *work, struct card_task task
     return &after->tasks[after->task_count++];
 }
 
-/* No other order may be paid from now on.  One without a checkout just ends, since no payer has its address. */
+/* Makes work->order the one that "Pay by card" leads to.  No other order may be paid from now on, so an open
+ * checkout is due to be closed at once.  An order without a checkout just ends, since no payer has its address. */
 static void make_current(const struct work *work)
 {
     COPY(work->after->current, work->order->id);
@@ -164,6 +166,8 @@ static bool is_paid_unseen(const struct work *work, const struct order *one)
            (one->state == ORDER_RECORDED && one->since >= work->event->order.since);
 }
 
+/* Answers a request to pay with an order that is already paid, or else an unpaid one for the same fees, or else a
+ * new one. */
 static struct wf_verdict rule_order(struct work *work)
 {
     work->order = FIRST(one, orders, work->after, is_paid_unseen(work, one));
@@ -195,7 +199,9 @@ static struct wf_verdict rule_opened(struct work *work)
     return rule_unpaid(work);
 }
 
-/* After a day, Stripe has closed the checkout by itself.  If it was paid, the sweep finds it. */
+/* Retries the call after a wait that doubles each time.  The order ends if its checkout could not be created in
+ * CARD_QUICK_TRIES tries, or is still open after a day.  By then Stripe has closed it, and the sweep finds it if it
+ * was paid. */
 static struct wf_verdict rule_failed(struct work *work)
 {
     struct order *order = work->order;
@@ -209,9 +215,9 @@ static struct wf_verdict rule_failed(struct work *work)
 
 /* ---- recording the payment ---- */
 
-/* Passes the order's next fee, which is on record unless the event has a reason.  False: there is no room for the
- * task. */
-static bool pass_fee(const struct work *work)
+/* Counts the order's next fee as done.  If the event has a reason, the fee was refused, and its amount is added to
+ * the order's task.  Returns false if there is no room for that task. */
+static bool finish_fee(const struct work *work)
 {
     struct order *order = work->order;
     if (work->event->task.reason[0]) {
@@ -231,8 +237,8 @@ static bool pass_fee(const struct work *work)
 
 static struct wf_verdict rule_recorded(struct work *work)
 {
-    return work->event->place == work->order->fees_sent && pass_fee(work) ? wf_applied()
-                                                                          : wf_ignored();
+    return work->event->place == work->order->fees_sent && finish_fee(work) ? wf_applied()
+                                                                            : wf_ignored();
 }
 
 /* A payment that does not match its order has a reason, and all of it goes to the coordinator. */
@@ -242,7 +248,7 @@ static struct wf_verdict rule_paid(struct work *work)
     enter(work->order, ORDER_PAID, work->now);
     make_current(work);
     while (work->event->task.reason[0] && work->order->state == ORDER_PAID) {
-        if (!pass_fee(work))
+        if (!finish_fee(work))
             return wf_ignored();
     }
     return wf_applied();
@@ -261,9 +267,11 @@ static struct wf_verdict rule_pretend(struct work *work)
 
 /* ---- money that went back ---- */
 
-/* The task for this news, or NULL if the news changes nothing.  A reversal is final, and needs a look, since the refund
- * may have been entered by hand.  Stripe does not say when a status changed, so the task gets the day on which we saw
- * that. */
+/* Adds or updates the task for a refund or a dispute, and returns it.  Returns NULL if there is no room, if the news
+ * changes nothing, or if it is the first news of a dispute that is already reversed.
+ * A reversal is final unless it is pending, and reopens the task, since the refund may have been entered by hand.
+ * Reversed and pending together mean an inquiry that is over, which closes the task.  Stripe does not say when a
+ * status changed, so the task gets the day on which we saw that. */
 static struct card_task *task_for(const struct work *work, const struct card_task *news)
 {
     struct card_task *task = WITH_ID(tasks, work->after, news->id);
@@ -279,8 +287,8 @@ static struct card_task *task_for(const struct work *work, const struct card_tas
     return task;
 }
 
-/* Each sweep reports every refund and dispute again.  A refund of fees that were refused needs no look, since that is
- * the usual answer to them. */
+/* Records a refund or a dispute; each sweep reports them all again.  A refund is the usual answer to refused fees.
+ * So their task closes once enough has gone back, and the refund's own task stays open only if more has. */
 static struct wf_verdict rule_went_back(struct work *work)
 {
     struct card_task *task = task_for(work, &work->event->task);
@@ -288,7 +296,7 @@ static struct wf_verdict rule_went_back(struct work *work)
         return wf_ignored();
     task->on = (wf_date)wf_max(task->on, work->order->on);
     struct card_task *refused = WITH_ID(tasks, work->after, work->order->id);
-    if (refused && refused->is_open && task->kind == TASK_REFUND && has_left(task)) {
+    if (refused && refused->is_open && task->kind == TASK_REFUND && has_money_left(task)) {
         int64_t back = payer_went_back(work->after, work->order->id);
         refused->is_open = back < refused->amount_minor;
         task->is_open = back > refused->amount_minor;

@@ -69,13 +69,17 @@ void stripe_report(struct courier *courier)
 
 struct call {
     struct stripe_account *account;
-    bool writes, names_checkout;
+    bool writes;         /* it is a POST; also the index into account->refused */
+    bool names_checkout; /* its path is that of one checkout */
     stripe_done_f *done;
     max_align_t context[];
 };
 
-/* Stripe also says 400 or 404 about one checkout, such as one that was paid just before we closed it.  That is no fault of the key.
- * Nor does a good answer about one checkout show that the key may read the lists. */
+/* Updates the account's texts for stripe_report: `silent` if Stripe gave no usable answer, and `refused` (one for
+ * reads, one for writes) if it refused the call.
+ * A call about one checkout is special.  Its 400 or 404 is no fault of the key, since the checkout may have been
+ * paid just before we closed it.  And its success does not clear `refused`, since it does not show that the key may
+ * read the lists. */
 static void note_trouble(const struct call *call, const struct stripe_answer *answer)
 {
     struct stripe_account *account = call->account;

@@ -118,7 +118,7 @@ static struct wf_verdict wait_or_give_up(const struct work *work)
 
 /* The result is unknown, so the letter may have arrived.  Resend it unless its template forbids
  * that.  See SPEC-mail.md, "Unknown results". */
-static struct wf_verdict doubt(const struct work *work)
+static struct wf_verdict handle_unknown_result(const struct work *work)
 {
     work->after->possibly_twice++;
     if (work->after->mail.never_resends || work->after->unwanted)
@@ -128,7 +128,7 @@ static struct wf_verdict doubt(const struct work *work)
 
 /* Queues the letter until pace_queue.c releases it.  Its timer is only for reporting it late, or
  * for dropping a link that is about to expire.  See SPEC-mail.md, "Pace". */
-static struct wf_verdict await_turn(const struct work *work, bool is_late)
+static struct wf_verdict queue_letter(const struct work *work, bool is_late)
 {
     struct effect *after = work->after;
     wf_time longest = pace_longest_wait(after->mail.template_name);
@@ -175,17 +175,18 @@ static struct wf_verdict rule_nothing(const struct work *work)
 static struct wf_verdict rule_begin(const struct work *work)
 {
     struct effect *after = work->after;
-    wf_time said = work->event->meta.happened;
+    wf_time happened = work->event->meta.happened;
     if (work->policy->full && !work->event->is_paced)
         return wf_later(EFFECT_LATER_MS);
     after->mail = work->event->mail;
-    /* After `clock advance`, the asker can see the new time before we do. */
-    after->requested = said > work->now ? said : work->now;
-    after->asked = said > 0 && said < work->now ? said : work->now;
+    /* `requested` is the later of the asker's time and ours, and `asked` the earlier.  The asker's can be later:
+     * after `clock advance`, it can see the new time before we do. */
+    after->requested = happened > work->now ? happened : work->now;
+    after->asked = happened > 0 && happened < work->now ? happened : work->now;
     if (after->mail.not_before > after->asked)
         after->asked = after->mail.not_before;
     if (after->mail.not_before <= work->now)
-        return work->event->is_paced ? await_turn(work, work->event->is_delayed) : attempt(work);
+        return work->event->is_paced ? queue_letter(work, work->event->is_delayed) : attempt(work);
     after->state = EFFECT_HELD;
     after->due = after->mail.not_before;
     return wf_applied();
@@ -210,12 +211,14 @@ static struct wf_verdict rule_take_turn(const struct work *work)
     return finish(work, EFFECT_WITHDRAWN);
 }
 
+/* Handles the timer of a queued letter.  One that announces a deadline is reported late once, and stays queued.  Any
+ * other goes to rule_take_turn. */
 static struct wf_verdict rule_wait_on(const struct work *work)
 {
     if (!is_due(work))
         return wf_ignored();
-    bool must_tell = work->after->mail.announces && !work->after->late;
-    return must_tell ? await_turn(work, true) : rule_take_turn(work);
+    bool must_report_late = work->after->mail.announces && !work->after->late;
+    return must_report_late ? queue_letter(work, true) : rule_take_turn(work);
 }
 
 /* The sender put the letter back in the queue without trying it, so the attempt does not count. */
@@ -224,7 +227,7 @@ static struct wf_verdict rule_line_up(const struct work *work)
     if (!take_result(work))
         return wf_ignored();
     work->after->uncounted++;
-    return work->after->unwanted ? finish(work, EFFECT_WITHDRAWN) : await_turn(work, false);
+    return work->after->unwanted ? finish(work, EFFECT_WITHDRAWN) : queue_letter(work, false);
 }
 
 /* "Accepted" counts for any attempt, because the letter has arrived. */
@@ -253,7 +256,7 @@ static struct wf_verdict rule_bounce(const struct work *work)
 
 static struct wf_verdict rule_doubt(const struct work *work)
 {
-    return take_result(work) ? doubt(work) : wf_ignored();
+    return take_result(work) ? handle_unknown_result(work) : wf_ignored();
 }
 
 static struct wf_verdict rule_overdue(const struct work *work)
@@ -261,7 +264,7 @@ static struct wf_verdict rule_overdue(const struct work *work)
     if (!is_due(work))
         return wf_ignored();
     memcpy(work->after->detail, "no result", sizeof "no result");
-    return doubt(work);
+    return handle_unknown_result(work);
 }
 
 /* The address may still arrive, so try three times.  A letter with a link does not wait: a first
@@ -348,6 +351,7 @@ static struct wf_verdict rule_take_back(const struct work *work)
     return wf_applied();
 }
 
+/* Reports the letter's state to its asker again, and changes nothing. */
 static struct wf_verdict rule_say_sent(const struct work *work)
 {
     work->effects->report = true;
@@ -382,6 +386,7 @@ static struct wf_verdict rule_replace(const struct work *work)
     return wf_applied();
 }
 
+/* Withdraws the letter when its timer is due, without a report to its asker. */
 static struct wf_verdict rule_let_go(const struct work *work)
 {
     if (!is_due(work))
@@ -410,8 +415,8 @@ static rule_f *const cells[EFFECT_KIND_COUNT][EFFECT_STATE_COUNT] = {
 static void update_listed(struct effect *after)
 {
     bool is_over = after->state == EFFECT_SENT || after->state == EFFECT_WITHDRAWN;
-    bool is_first = after->state == EFFECT_SENDING && !after->mail.instead_of[0];
-    after->listed = !is_over && (after->listed || !is_first);
+    bool is_ordinary_attempt = after->state == EFFECT_SENDING && !after->mail.instead_of[0];
+    after->listed = !is_over && (after->listed || !is_ordinary_attempt);
 }
 
 struct wf_verdict effect_step(const void *policy, const void *before, const void *event,

@@ -42,7 +42,7 @@ static Endorse__V1__MailState reported_state(const struct effect *after,
 }
 
 /* WF_MESSAGE_TICK if this asker gets no reports. */
-static enum wf_message report_to(const struct wf_address *asker)
+static enum wf_message report_message_for(const struct wf_address *asker)
 {
     if (asker->service == WF_REFERENCE && strcmp(asker->kind, "ratings") == 0)
         return WF_MESSAGE_MAIL_REPORTED_RATINGS;
@@ -58,7 +58,7 @@ static void report(const struct effect_event *event, const struct effect *before
                    struct wf_plan *plan)
 {
     const struct effect_mail *sent = &after->mail;
-    enum wf_message message = report_to(&sent->asker);
+    enum wf_message message = report_message_for(&sent->asker);
     /* Lost days are reported once, and not again when a sent letter bounces later. */
     int32_t days = effects->report && !effect_ended(before->state) ? effect_days_late(after) : 0;
     bool names_day = event->named.last || event->named.on_time;
@@ -134,8 +134,8 @@ static void report_delay(const struct effect *before, const struct effect *after
 }
 
 /* A replacement tells the letter it replaced how it ended. */
-static void tell_replaced(const struct effect *after, const struct effect_effects *effects,
-                          struct wf_plan *plan)
+static void notify_replaced(const struct effect *after, const struct effect_effects *effects,
+                            struct wf_plan *plan)
 {
     Endorse__V1__MailReplaced message = ENDORSE__V1__MAIL_REPLACED__INIT;
     if (!after->mail.instead_of[0] || !effects->report)
@@ -176,11 +176,14 @@ static void write_row(const char *id, const struct effect *after, struct wf_plan
     wf_buffer_fini(&packed);
 }
 
-static wf_time failed_since(const struct effect *effect, bool is_over)
+/* When the letter failed, or WF_NEVER if it has not or is being removed.  An ended letter is due EFFECT_RETENTION
+ * after its end. */
+static wf_time failed_since(const struct effect *effect, bool is_removed)
 {
-    return effect_failed(effect->state) && !is_over ? effect->due - EFFECT_RETENTION : WF_NEVER;
+    return effect_failed(effect->state) && !is_removed ? effect->due - EFFECT_RETENTION : WF_NEVER;
 }
 
+/* When the attempt began that the relay returned through our fault, if the letter awaits a retry; else WF_NEVER. */
 static wf_time returned_since(const struct effect *effect)
 {
     bool waits = effect->state == EFFECT_WAITING &&
@@ -200,10 +203,10 @@ static bool is_misaddressed(const struct effect *effect)
 }
 
 /* Feeds `endorsectl status`.  For a letter of the exam desk, this is the only index of its failure. */
-static void watch(const struct effect *before, const struct effect *after, bool is_over,
-                  struct wf_plan *plan)
+static void update_conditions(const struct effect *before, const struct effect *after,
+                              bool is_removed, struct wf_plan *plan)
 {
-    wf_time was = failed_since(before, false), since = failed_since(after, is_over);
+    wf_time was = failed_since(before, false), since = failed_since(after, is_removed);
     if (effect_is_of_desk(&after->mail)) {
         wf_plan_watch(plan, WF_CONDITION_DESK_MAILS_FAILED, was, since);
         return;
@@ -226,16 +229,17 @@ static wf_time paced_too_long_from(const struct effect *effect)
     return effect->begun + (is_link ? EFFECT_PACED_LATE_AFTER : 2 * WF_HOUR);
 }
 
-static void list(const char *id, const struct effect *before, const struct effect *after,
-                 bool is_over, struct wf_plan *plan)
+static void update_undelivered_list(const char *id, const struct effect *before,
+                                    const struct effect *after, bool is_removed,
+                                    struct wf_plan *plan)
 {
-    watch(before, after, is_over, plan);
+    update_conditions(before, after, is_removed, plan);
     if (effect_is_of_desk(&after->mail))
         return;
     wf_plan_watch(plan, WF_CONDITION_MAILS_RETURNED, returned_since(before), returned_since(after));
     wf_plan_watch(plan, WF_CONDITION_MAILS_PACED, paced_too_long_from(before),
                   paced_too_long_from(after));
-    if (after->listed && !is_over) {
+    if (after->listed && !is_removed) {
         write_row(id, after, plan);
     } else if (before->listed) {
         wf_plan_index(plan, &(struct wf_index){.op = WF_INDEX_HASH_DROP,
@@ -310,7 +314,7 @@ int effect_plan(void *service, const void *before, const void *event_at, struct 
         report_delay(before, after, effects, plan);
     else if (effects->report || effects->notifies_late || effects->ask_anew)
         report(event, before, after, effects, plan);
-    tell_replaced(after, effects, plan);
-    list(event->meta.self.id, before, after, effects->end, plan);
+    notify_replaced(after, effects, plan);
+    update_undelivered_list(event->meta.self.id, before, after, effects->end, plan);
     return 0;
 }

@@ -27,6 +27,8 @@ static struct wf_verdict step(const void *policy, const void *before, const void
     const struct recall_event *event = event_at;
     struct recall_effects *effects = effects_at;
     (void)policy;
+    /* There are two events.  A withdrawal applies only the first time, and is passed on.  The other is the timer,
+     * which applies once it is due, and plan_recall then ends the aggregate. */
     if (event->is_withdrawn ? was->due != 0 : was->due == 0 || now < was->due)
         return wf_ignored();
     ((struct recall *)after)->due = event->is_withdrawn ? now + WF_DAY : was->due;

@@ -22,21 +22,21 @@
 #include <unistd.h>
 
 enum { LETTERS_A_TURN = 32 };
-static const wf_time timeout = 3 * WF_SECOND;
+static const wf_time retry_after = 3 * WF_SECOND;
 /* Only one instance hears of an erasure, so several look at their letters this often. */
 static const wf_time between_rounds = 10 * WF_MINUTE;
 
 struct mail_erasure {
     struct courier *courier;
     char *folder;
-    char *mark;       /* path of a file that exists during a scan, so a restart resumes it */
-    bool is_wanted;   /* an erasure came since `paths` was listed */
-    GPtrArray *paths; /* still to look at; NULL: none are */
-    char *asked;      /* the path about which the audit copy is being asked, or NULL */
-    wf_time again_at;
-    GQueue unsent;    /* IDs of undelivered letters that are still to be looked at */
-    wf_time round_at; /* when all of them are listed next; 0 at the start */
-    wf_time unsent_at;
+    char *mark;          /* path of a file that exists during a scan, so a restart resumes it */
+    bool needs_new_scan; /* an erasure came since `paths` was listed */
+    GPtrArray *paths;    /* still to look at; NULL: none are */
+    char *asked_path;    /* the path about which the audit copy is being asked, or NULL */
+    wf_time again_at;    /* after a failure, when the scan of `paths` goes on */
+    GQueue unsent;       /* IDs of undelivered letters that are still to be looked at */
+    wf_time round_at;    /* when all of them are listed next; 0 at the start */
+    wf_time unsent_at;   /* after a failure, when the scan of `unsent` goes on */
 };
 
 struct mail_erasure *mail_erasure_create(struct courier *courier)
@@ -46,7 +46,7 @@ struct mail_erasure *mail_erasure_create(struct courier *courier)
     erasure->courier = courier;
     erasure->folder = g_strdup_printf("%s/mail", state);
     erasure->mark = g_strdup_printf("%s/.erasing", erasure->folder);
-    erasure->is_wanted = access(erasure->mark, F_OK) == 0;
+    erasure->needs_new_scan = access(erasure->mark, F_OK) == 0;
     return erasure;
 }
 
@@ -56,7 +56,7 @@ void mail_erasure_destroy(struct mail_erasure **erasure)
         return;
     g_clear_pointer(&(*erasure)->paths, g_ptr_array_unref);
     g_queue_clear_full(&(*erasure)->unsent, g_free);
-    g_free((*erasure)->asked);
+    g_free((*erasure)->asked_path);
     g_free((*erasure)->mark);
     g_free((*erasure)->folder);
     g_clear_pointer(erasure, g_free);
@@ -151,7 +151,7 @@ static void try_later(struct mail_erasure *erasure, char *path, const struct wf_
     struct wf_clock *clock = wf_worker_clock(erasure->courier->worker);
     wf_log(WF_LOG_MAIL_KEPT, "cause=%s", error->text);
     g_ptr_array_insert(erasure->paths, 0, path);
-    erasure->again_at = clock->monotonic(clock) + timeout;
+    erasure->again_at = clock->monotonic(clock) + retry_after;
 }
 
 /* The first journal line of a letter has its request, which names the people. */
@@ -172,7 +172,7 @@ static int judge_line(struct mail_erasure *erasure, const ProtobufCBinaryData *b
              : 0;
     endorse__v1__mail_requested__free_unpacked(mail, NULL);
     endorse__v1__journal_line__free_unpacked(line, NULL);
-    return result ? -1 : delete_if(is_erased, erasure->asked, error);
+    return result ? -1 : delete_if(is_erased, erasure->asked_path, error);
 }
 
 static void take_answer(void *context, const struct wf_outcome *outcome)
@@ -186,8 +186,8 @@ static void take_answer(void *context, const struct wf_outcome *outcome)
     if (!given)
         (void)wf_fail(&error, WF_AGAIN, "endorse-audit does not answer");
     if (!given || (given->n_lines && judge_line(erasure, &given->lines[0], &error)))
-        try_later(erasure, g_steal_pointer(&erasure->asked), &error);
-    g_clear_pointer(&erasure->asked, g_free);
+        try_later(erasure, g_steal_pointer(&erasure->asked_path), &error);
+    g_clear_pointer(&erasure->asked_path, g_free);
     endorse__v1__lines_given__free_unpacked(given, NULL);
 }
 
@@ -201,13 +201,14 @@ static void ask_copy(struct mail_erasure *erasure, const char *path, const char 
     wanted.partition = wf_partition(id);
     wanted.aggregate = aggregate;
     wanted.limit = 1;
-    erasure->asked = g_strdup(path);
+    erasure->asked_path = g_strdup(path);
     wf_archive_ask(erasure->courier->worker, WF_MESSAGE_LINES_WANTED, &wanted.base, &wanted.proof,
                    take_answer, erasure);
 }
 
-/* A mail program may have added flags to the file's name. */
-static int look_at(struct mail_erasure *erasure, const char *path, struct wf_error *error)
+/* Deletes the kept email at `path` if it concerns an erased person, or asks the audit copy if its letter is no
+ * longer stored.  The letter's ID is the file's name up to a colon, after which a mail program may have added flags. */
+static int check_kept_email(struct mail_erasure *erasure, const char *path, struct wf_error *error)
 {
     const char *name = strrchr(path, '/') + 1;
     g_autofree char *id = g_strndup(name, strcspn(name, ":"));
@@ -275,7 +276,7 @@ static wf_time turn_unsent(struct mail_erasure *erasure, wf_time now)
     if (!result)
         return unsent->length ? now : erasure->round_at;
     wf_log(WF_LOG_MAIL_KEPT, "cause=%s", error.text);
-    return erasure->unsent_at = now + timeout;
+    return erasure->unsent_at = now + retry_after;
 }
 
 /* ---- emails that were kept ---- */
@@ -295,14 +296,14 @@ static GPtrArray *list_letters(const char *maildir)
 
 static wf_time turn_kept(struct mail_erasure *erasure, wf_time now)
 {
-    if (erasure->asked || !(erasure->is_wanted || erasure->paths))
+    if (erasure->asked_path || !(erasure->needs_new_scan || erasure->paths))
         return WF_NEVER;
     if (now < erasure->again_at)
         return erasure->again_at;
-    if (erasure->is_wanted) {
+    if (erasure->needs_new_scan) {
         g_clear_pointer(&erasure->paths, g_ptr_array_unref);
         erasure->paths = list_letters(erasure->folder);
-        erasure->is_wanted = false;
+        erasure->needs_new_scan = false;
     }
     GPtrArray *paths = erasure->paths;
     if (!paths->len) {
@@ -310,11 +311,12 @@ static wf_time turn_kept(struct mail_erasure *erasure, wf_time now)
         (void)unlink(erasure->mark);
         return WF_NEVER;
     }
-    for (int i = 0; i < LETTERS_A_TURN && paths->len && !erasure->asked && now >= erasure->again_at;
+    for (int i = 0;
+         i < LETTERS_A_TURN && paths->len && !erasure->asked_path && now >= erasure->again_at;
          i++) {
         g_autofree char *path = g_ptr_array_steal_index(paths, paths->len - 1);
         struct wf_error error = {0};
-        if (look_at(erasure, path, &error))
+        if (check_kept_email(erasure, path, &error))
             try_later(erasure, g_steal_pointer(&path), &error);
     }
     return now;
@@ -336,7 +338,7 @@ int mail_erasure_note(void *service, const struct wf_event_meta *meta, struct wf
     erasure->round_at = 0;
     if (access(erasure->folder, F_OK))
         return 0;
-    erasure->is_wanted = true;
+    erasure->needs_new_scan = true;
     if (!g_file_set_contents_full(erasure->mark, "", 0, G_FILE_SET_CONTENTS_DURABLE, 0640, NULL))
         return wf_fail(error, WF_AGAIN, "cannot write %s", erasure->mark);
     return 0;

@@ -36,7 +36,7 @@
 /* A letter in progress reports this often, or its attempt would count as lost and be repeated. */
 #define PROGRESS_REPORT_EVERY (45 * WF_SECOND)
 /* After this long without a letter leaving, status says that the relay does not answer. */
-#define NOTICED (10 * WF_SECOND)
+#define SILENCE_SHOWN_AFTER (10 * WF_SECOND)
 /* A refusal must last this long to be shown: a busy relay may refuse one letter and take the next. */
 #define REFUSAL_SHOWN_AFTER (2 * WF_SECOND)
 /* A limit of rate or connections is trouble only if slowing down this often has not helped. */
@@ -45,9 +45,10 @@ enum { SLOWDOWNS_MAX = 3 };
 struct job {
     struct mail_sender *sender;
     char id[WF_ID_MAX + 1];
-    char address[WF_EMAIL_SMTP]; /* of the recipient, while it is on the way */
-    wf_time begun, said;         /* monotonic */
-    bool has_turn, is_link;
+    char address[WF_EMAIL_SMTP];      /* of the recipient, while it is on the way */
+    wf_time begun, progress_reported; /* monotonic */
+    bool has_turn;                    /* the queue (pace_queue.c) has released it */
+    bool is_link;                     /* it carries a link that someone waits for */
     struct effect effect;
     struct news_verdict news;
     wf_mail_done_f *test_done; /* only of a test email, which has no effect */
@@ -96,6 +97,7 @@ static void report(const struct job *job, attempt_result result, const char *det
     payload.named = named;
     payload.detail = (char *)detail;
     bool accepted = result == ATTEMPT(ACCEPTED);
+    /* A letter that is unwanted has not failed, nor has one that goes back to the queue without a relay's answer. */
     bool failed =
         !accepted && result != ATTEMPT(UNWANTED) && (result != ATTEMPT(PACED) || detail[0]);
     if (accepted || failed)
@@ -119,7 +121,7 @@ static bool end_early(const struct job *job, attempt_result result, const char *
     return false;
 }
 
-static void say_underway(struct mail_sender *sender, const struct job *job)
+static void report_underway(struct mail_sender *sender, const struct job *job)
 {
     Endorse__V1__MailAttempted payload = ENDORSE__V1__MAIL_ATTEMPTED__INIT;
     payload.attempt = job->effect.attempt;
@@ -129,7 +131,7 @@ static void say_underway(struct mail_sender *sender, const struct job *job)
 }
 
 /* Raises the condition that explains `refusal`, and ends the others.  It stays until a letter has left. */
-static void tell_trouble(struct mail_sender *sender, const struct wf_mail_answer *refusal)
+static void report_trouble(struct mail_sender *sender, const struct wf_mail_answer *refusal)
 {
     for (size_t i = 0; i < WF_MAIL_CONDITIONS; i++) {
         bool holds = refusal && wf_mail_condition(refusal) == wf_mail_conditions[i];
@@ -158,7 +160,7 @@ static void note_answer(struct mail_sender *sender, const struct job *job,
     if (answer->result == WF_MAIL_ACCEPTED && !pace_queue_pace(sender->release)->refusals) {
         sender->accepted = monotonic(sender);
         sender->refusal.result = 0;
-        tell_trouble(sender, NULL);
+        report_trouble(sender, NULL);
     } else if (answer->result == WF_MAIL_REFUSED_US && is_trouble(sender, job, answer)) {
         sender->refused = sender->refusal.result ? sender->refused : monotonic(sender);
         sender->refusal = *answer;
@@ -169,11 +171,12 @@ static void note_answer(struct mail_sender *sender, const struct job *job,
 static wf_time judge_trouble(struct mail_sender *sender, wf_time now)
 {
     if (sender->refusal.result && now - sender->refused >= REFUSAL_SHOWN_AFTER) {
-        tell_trouble(sender, &sender->refusal);
+        report_trouble(sender, &sender->refusal);
     } else if (sender->refusal.result) {
         return sender->refused + REFUSAL_SHOWN_AFTER;
-    } else if (wf_mailer_is_stuck(sender->courier->mailer) && now - sender->accepted >= NOTICED) {
-        tell_trouble(sender, &(struct wf_mail_answer){.detail = "no answer", .is_silence = true});
+    } else if (wf_mailer_is_stuck(sender->courier->mailer) &&
+               now - sender->accepted >= SILENCE_SHOWN_AFTER) {
+        report_trouble(sender, &(struct wf_mail_answer){.detail = "no answer", .is_silence = true});
     }
     return WF_NEVER;
 }
@@ -230,7 +233,7 @@ static void append_rest(const struct effect_mail *mail, GString *sealed)
 
 /* What a coordinator wrote to the recipient, and a former address, travel sealed under the recipient's key. */
 static int open_argument(struct courier *courier, const struct effect_mail *mail, const char *name,
-                         const char *place, struct wf_buffer *words, struct wf_error *error)
+                         const char *label, struct wf_buffer *words, struct wf_error *error)
 {
     const char *first = effect_value(mail, name);
     struct wf_about about = {0};
@@ -241,7 +244,7 @@ static int open_argument(struct courier *courier, const struct effect_mail *mail
         append_rest(mail, sealed);
     memcpy(about.person, mail->to_person, sizeof about.person);
     memcpy(about.association, mail->association, sizeof about.association);
-    return wf_personal_open_words(courier->people, courier->person_key, &about, place, sealed->str,
+    return wf_personal_open_words(courier->people, courier->person_key, &about, label, sealed->str,
                                   words, error);
 }
 
@@ -424,11 +427,12 @@ static void send_batch(struct mail_sender *sender, struct job *const *jobs, size
     struct wf_error error = {0};
     for (size_t i = 0; i < count; i++)
         name_cards(jobs[i], &cards[2 * i]);
-    bool all = !read_cards(sender->courier, cards, 2 * count, &error);
+    bool is_batch_read = !read_cards(sender->courier, cards, 2 * count, &error);
     for (size_t i = 0; i < count; i++) {
         /* One unreadable record must not hold up the rest of the batch. */
-        bool opened = all || (error.code == WF_BROKEN && !read_cards(sender->courier, &cards[2 * i],
-                                                                     2, &(struct wf_error){0}));
+        bool opened = is_batch_read ||
+                      (error.code == WF_BROKEN &&
+                       !read_cards(sender->courier, &cards[2 * i], 2, &(struct wf_error){0}));
         opened = opened && !choose_address(sender->courier, &jobs[i]->effect.mail, &cards[2 * i]);
         if (!opened)
             (void)end_early(jobs[i], ATTEMPT(FAILED), "records not readable");
@@ -450,9 +454,10 @@ void mail_sender_add(struct mail_sender *sender, const char *id, const struct ef
     memcpy(job->id, id, strlen(id) + 1);
     job->sender = sender;
     job->effect = *effect;
-    job->said = monotonic(sender);
+    job->progress_reported = monotonic(sender);
     job->has_turn = has_turn;
     job->is_link = pace_rank_of(effect->mail.template_name) < PACE_CASE;
+    /* A link goes after the other links and before all other letters.  Any other job goes last (`behind` is NULL). */
     GList *behind = job->is_link ? sender->waiting.head : NULL;
     while (behind && ((const struct job *)behind->data)->is_link)
         behind = behind->next;
@@ -511,18 +516,18 @@ static wf_time report_progress(struct mail_sender *sender, const GQueue *list, w
         struct job *job = at->data;
         if (job->test_done)
             continue;
-        if (now - job->said >= PROGRESS_REPORT_EVERY) {
-            say_underway(sender, job);
-            job->said = now;
+        if (now - job->progress_reported >= PROGRESS_REPORT_EVERY) {
+            report_underway(sender, job);
+            job->progress_reported = now;
         }
-        next = earlier(next, job->said + PROGRESS_REPORT_EVERY);
+        next = earlier(next, job->progress_reported + PROGRESS_REPORT_EVERY);
     }
     return next;
 }
 
 /* Under a sending limit, puts the waiting jobs that have no turn, such as retries, into the
  * queue. */
-static void give_back(struct mail_sender *sender)
+static void requeue_waiting(struct mail_sender *sender)
 {
     for (GList *at = sender->waiting.head, *next; at; at = next) {
         struct job *job = at->data;
@@ -554,7 +559,7 @@ wf_time mail_sender_turn(struct mail_sender *sender, wf_time now)
     next = earlier(next, mail_probe_turn(sender->courier, now));
     bool begins = false;
     if (pace_is_limited(pace_queue_pace(sender->release)))
-        give_back(sender);
+        requeue_waiting(sender);
     while (sender->waiting.length && sender->on_the_way.length < sender->at_once) {
         begin_waiting(sender, now);
         begins = true; /* a new transfer needs another turn at once */

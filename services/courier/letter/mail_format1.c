@@ -76,7 +76,9 @@ static const char *words_for(const char *stored)
 static const char figure_pattern[] =
     "\\d{4}-\\d\\d-\\d\\d|(?:([A-Z]{3}) )?(\\d{1,12})\\.(\\d\\d)( h\\b)?";
 
-static gboolean say_figure(const GMatchInfo *match, GString *out, gpointer context)
+/* Formats one match of figure_pattern.  parts[1] is the currency, [2] and [3] are the digits around the point, and
+ * [4] is " h".  GLib leaves out unmatched groups at the end, so a date has only parts[0].  FALSE means to go on. */
+static gboolean format_figure(const GMatchInfo *match, GString *out, gpointer context)
 {
     const struct older *older = context;
     g_auto(GStrv) parts = g_match_info_fetch_all(match);
@@ -97,21 +99,23 @@ static gboolean say_figure(const GMatchInfo *match, GString *out, gpointer conte
     return FALSE;
 }
 
-static void say(struct older *older, const char *stored)
+/* Appends a stored phrase in the current words, with its figures formatted.  In a bare code, hyphens become spaces. */
+static void format_phrase(struct older *older, const char *stored)
 {
     g_autoptr(GRegex) figures = g_regex_new(figure_pattern, G_REGEX_RAW, 0, NULL);
     g_autofree char *words =
-        g_regex_replace_eval(figures, words_for(stored), -1, 0, 0, say_figure, older, NULL);
+        g_regex_replace_eval(figures, words_for(stored), -1, 0, 0, format_figure, older, NULL);
     bool is_code = !strchr(words, ' ');
     wf_buffer_text(&older->text, is_code ? g_strdelimit(words, "-", ' ') : words);
 }
 
-static void say_items(struct older *older, const char *separator, const char *stored)
+/* Splits `stored` at the regular expression `separator`, and appends each item as a line that begins with "- ". */
+static void format_items(struct older *older, const char *separator, const char *stored)
 {
     g_auto(GStrv) items = g_regex_split_simple(separator, stored, G_REGEX_RAW, 0);
     for (char **item = items; stored[0] && *item; item++) {
         wf_buffer_text(&older->text, item == items ? "- " : "\n- ");
-        say(older, *item);
+        format_phrase(older, *item);
     }
 }
 
@@ -123,7 +127,7 @@ static int age_line_of(const char *words)
 }
 
 /* The network's label ("Family Specialist") gets its age line; an association's own stays. */
-static void say_label(const char *label, int age_line, struct wf_buffer *out)
+static void format_label(const char *label, int age_line, struct wf_buffer *out)
 {
     g_autoptr(GString) spelled = g_string_new(label);
     (void)g_string_replace(spelled, " - ", ", ", 0);
@@ -148,7 +152,7 @@ static bool reword_labels(struct older *older, const char *name, const char *pat
     for (bool found = g_regex_match(regex, value_of(older, name), 0, &match); found;
          found = g_match_info_next(match, NULL)) {
         g_auto(GStrv) parts = g_match_info_fetch_all(match);
-        say_label(parts[1], age_line_of(parts[2]), &older->text);
+        format_label(parts[1], age_line_of(parts[2]), &older->text);
         g_ptr_array_add(titles, g_strdup(wf_buffer_string(&older->text)));
         wf_buffer_clear(&older->text);
     }
@@ -167,19 +171,19 @@ static void reword_application(struct older *older)
     struct wf_buffer title = {0};
     if (!category || !value_of(older, "age-line")[0])
         return;
-    say_label(wf_category_title(older->edition, category->value, age_line), age_line, &title);
+    format_label(wf_category_title(older->edition, category->value, age_line), age_line, &title);
     const char *words = wf_buffer_string(&title);
     wf_format_text(&older->text, strchr("AEIOU", words[0]) ? TEXT_WITH_AN : TEXT_WITH_A,
                    {"category", words});
     wf_buffer_fini(&title);
     put_text(older, "category");
-    say_items(older, ", ", value_of(older, "reasons"));
+    format_items(older, ", ", value_of(older, "reasons"));
     put_text(older, "reasons");
-    say_items(older, "; ", value_of(older, "criteria"));
+    format_items(older, "; ", value_of(older, "criteria"));
     put_text(older, "criteria");
-    say(older, value_of(older, "state"));
+    format_phrase(older, value_of(older, "state"));
     put_text(older, "state");
-    say(older, value_of(older, "next"));
+    format_phrase(older, value_of(older, "next"));
     put_text(older, "next");
 }
 
@@ -197,7 +201,7 @@ static void reword_standing(struct older *older)
     if (!reword_labels(older, "categories", "(?:^|, )(.+?) \\((IMH|ECMH)-E\\)") ||
         value_of(older, "missing-items")[0] || strcmp(value_of(older, "needs"), "nothing") == 0)
         return;
-    say_items(older, ", (?!signed again|satisfied)", value_of(older, "needs"));
+    format_items(older, ", (?!signed again|satisfied)", value_of(older, "needs"));
     put_text(older, "missing-items");
 }
 

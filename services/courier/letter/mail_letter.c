@@ -82,10 +82,10 @@ static void write_secure_link(const struct courier *courier, const struct effect
     if (!mail->link_application[0])
         return;
     if (mail->link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_STAFF && !link.request) {
-        bool has_slot = leads_to_association(mail);
+        bool names_association = leads_to_association(mail);
         /* This link signs no one in.  It names the association, as some staff have several. */
-        wf_buffer_format(out, "%s/staff%s%s", door.url, has_slot ? "/" : "",
-                         has_slot ? mail->association : "");
+        wf_buffer_format(out, "%s/staff%s%s", door.url, names_association ? "/" : "",
+                         names_association ? mail->association : "");
         return;
     }
     memcpy(link.id, mail->link_application, sizeof link.id);
@@ -171,8 +171,8 @@ static bool leads_to_own_page(const struct mail_letter *letter)
 }
 
 /* Fills in where an applicant continues their application, and where they start a new one. */
-static void write_applicant_places(const struct courier *courier, const struct mail_letter *letter,
-                                   struct wf_buffer out[static VALUE_COUNT])
+static void write_applicant_links(const struct courier *courier, const struct mail_letter *letter,
+                                  struct wf_buffer out[static VALUE_COUNT])
 {
     const struct effect_mail *mail = &letter->effect->mail;
     const struct mail_look *look = letter->look;
@@ -326,7 +326,7 @@ static void write_values(const struct courier *courier, const struct mail_letter
     wf_buffer_text(&out[VALUE_COORDINATOR_PHONE], contact->phone);
     wf_buffer_text(&out[VALUE_COORDINATOR_EMAIL], contact->email);
     wf_buffer_text(&out[VALUE_WEBSITE], contact->website);
-    write_applicant_places(courier, letter, out);
+    write_applicant_links(courier, letter, out);
     if (effect_value(mail, "by-application"))
         write_way_to_apply(letter, out);
     else if (contact->renewal_url[0])
@@ -381,6 +381,9 @@ static const char *page_with_cards(const struct courier *courier, const struct m
     bool is_renewal = mail->asker.service == WF_RENEWAL;
     bool is_lapse = strcmp(mail->template_name, "standing-lapsed") == 0 &&
                     !effect_value(&filled->mail, "by-application");
+    /* Our renewal page has the button for renewals, returns, and lapses that need no new application, unless the
+     * association has a renewal_url of its own.  The applicant's page has it except after "application-emerging"
+     * letters. */
     bool has_button =
         is_renewal ? !look->branding.contact.renewal_url[0] &&
                          (g_str_has_prefix(mail->template_name, "renewal-") ||
@@ -438,9 +441,9 @@ static char *start_of_item(const char *locale, const char *words)
 static void extend_membership(const char *locale, struct wf_buffer *list)
 {
     g_autofree char *start = start_of_item(locale, "membership through {{date}}");
-    g_autofree char *said =
+    g_autofree char *form_day_item =
         start_of_item(locale, "a renewed membership if the form is sent after {{date}}");
-    if (strstr(wf_buffer_string(list), said))
+    if (strstr(wf_buffer_string(list), form_day_item))
         return;
     g_auto(GStrv) lines = g_strsplit(wf_buffer_string(list), "\n", -1);
     wf_buffer_clear(list);
@@ -457,8 +460,9 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
     const char *locale = letter->look->locale;
     for (int32_t i = 0; i < filled->mail.argument_count && i < EFFECT_ARGUMENTS_MAX; i++) {
         const struct effect_argument *argument = &filled->mail.arguments[i];
-        bool is_opened = letter->words && strcmp(argument->name, "sealed-words") == 0;
-        const char *value = is_opened ? letter->words : value_in(locale, &filled->mail, argument);
+        bool is_unsealed_words = letter->words && strcmp(argument->name, "sealed-words") == 0;
+        const char *value =
+            is_unsealed_words ? letter->words : value_in(locale, &filled->mail, argument);
         if (strcmp(argument->name, "by-hand") == 0 && leads_to_own_page(letter))
             value = TEXT_ANSWER_ON_OWN_PAGE;
         if (g_str_has_prefix(locale, "es") && names_categories(argument->name))
@@ -469,7 +473,7 @@ static void add_arguments(const struct courier *courier, const struct mail_lette
             extend_membership(locale, &filled->texts[filled->count]);
         add_how_to_pay(courier, letter->look, filled, argument->name);
         add_how_to_join(letter->look, filled, argument);
-        filled->values[filled->count++].name = is_opened ? "words" : argument->name;
+        filled->values[filled->count++].name = is_unsealed_words ? "words" : argument->name;
     }
 }
 
@@ -524,7 +528,8 @@ struct mail_filled *mail_letter_fill(const struct courier *courier,
     for (size_t i = 0; i < filled->count; i++)
         filled->values[i].value = wf_buffer_string(&filled->texts[i]);
     write_notes(courier, letter, filled->values[VALUE_CONTACT].value, &filled->body);
-    /* A note keeps an association's own wording true too. It comes first, since "registry" alarms. */
+    /* Tell an unlisted person so in a note before the text, where they read it before any mention of the registry.
+     * As a note, it also keeps an association's own wording true. */
     if (effect_value(&filled->mail, "unlisted"))
         wf_buffer_format(&filled->body, "%s\n\n", wf_in(look->locale, TEXT_UNLISTED));
     mail_template_render(template_of(look), filled->values, filled->count, &filled->subject,
@@ -545,6 +550,7 @@ static void write_html(const struct mail_look *look, struct mail_filled *filled,
                        struct wf_buffer *html)
 {
     bool is_form = filled->mail.link_purpose == ENDORSE__V1__LINK_PURPOSE__LINK_PURPOSE_UNSPECIFIED;
+    /* Collect the texts whose URLs we trust: the template, the association's links, and our own link values. */
     struct wf_buffer trusted = {0};
     wf_buffer_format(&trusted, "%s %s %s", template_of(look)->body, look->branding.paying.link,
                      look->branding.paying.join_link);
